@@ -163,8 +163,11 @@ let node: [Target] = [
         "NodeHTTP",
         in: "Sources/Node",
         imports: [
-"Access", "CSVText", "Carts", "ChangeFeed", "HTTPCommon", "HTTPSupport", "JSON", "Ledger", "LedgerAPI", "LedgerQueries", "NetSupport", "NodeInterface", "Raft", "Replica", "Reports", "SQLiteSupport", "WebAssets", .logging, .nioCore, .nioHTTP1, .nioPosix, .serviceLifecycle,
-]
+            "Access", "CSVText", "Carts", "ChangeFeed", "HTTPCommon", "HTTPSupport", "JSON",
+            "Ledger", "LedgerAPI", "LedgerQueries", "NetSupport", "NodeInterface", "Raft",
+            "Replica", "Reports", "SQLiteSupport", "WebAssets", .logging, .nioCore, .nioHTTP1,
+            .nioPosix, .serviceLifecycle,
+        ]
     ),
 ]
 
@@ -237,8 +240,13 @@ let program: [Target] = [
         "Server",
         in: "Sources/Program",
         imports: [
-"Access", "AgentCore", "Backup", "CLIArguments", "CProgram", "Carts", "ChangeFeed", "GRPCWire", "HTTPCommon", "JSON", "Ledger", "LedgerAPI", "LedgerClient", "LedgerDatabase", "Node", "NodeHTTP", "NodeInterface", "NodeRPC", "ProcessSupport", "Raft", "RaftLog", "RaftTransport", "Replica", "Reports", "SQLiteSupport", "SecureWire", "StoreAgent", "Tabular", "Threads", "TillHTTP", "WebAssets", .argumentParser, .logging, .nioCore, .nioHTTP1, .nioPosix, .serviceLifecycle, .system, .unixSignals,
-]
+            "Access", "AgentCore", "Backup", "CLIArguments", "CProgram", "Carts", "ChangeFeed",
+            "GRPCWire", "HTTPCommon", "JSON", "Ledger", "LedgerAPI", "LedgerClient",
+            "LedgerDatabase", "Node", "NodeHTTP", "NodeInterface", "NodeRPC", "ProcessSupport",
+            "Raft", "RaftLog", "RaftTransport", "Replica", "Reports", "SQLiteSupport", "SecureWire",
+            "StoreAgent", "Tabular", "Threads", "TillHTTP", "WebAssets", .argumentParser, .logging,
+            .nioCore, .nioHTTP1, .nioPosix, .serviceLifecycle, .system, .unixSignals,
+        ]
     ),
     module(
         "CLI",
@@ -343,10 +351,11 @@ let laboratory: [Target] = [
         "Lab",
         in: "Sources/Laboratory",
         imports: [
-            "AgentCore", "CLI", "CLIArguments", "CLIOutput", "FreePorts", "GRPCWire",
-            "ImportExport", "JSON", "Ledger", "LedgerAPI", "LedgerClient", "ProcessSupport",
-            "SecureWire", "Server", "Simulation", "StoreAgent", "Tabular", .argumentParser,
-            .histogram, .nioCore, .nioHTTP1, .nioPosix, .system, .unixSignals,
+            "AgentCore", "Bytes", "CLI", "CLIArguments", "CLIOutput", "FreePorts", "GRPCWire",
+            "ImportExport", "JSON", "Ledger", "LedgerAPI", "LedgerClient", "Node", "ProcessSupport",
+            "Raft", "RaftLog", "RaftTransport", "SecureWire", "Server", "Simulation", "StoreAgent",
+            "Tabular", .argumentParser, .histogram, .nioCore, .nioHTTP1, .nioPosix, .system,
+            .unixSignals,
         ]
     ),
 ]

@@ -80,7 +80,9 @@ final class ReportDatabase {
 
     func cursor() throws(DatabaseError) -> Cursor {
         let row = try connection.prepare("SELECT * FROM cursor")
-        guard try row.step() else { throw DatabaseError(.corrupt, "the reports' file has no cursor") }
+        guard try row.step() else {
+            throw DatabaseError(.corrupt, "the reports' file has no cursor")
+        }
         return Cursor(
             sequence: row.unsigned(0),
             position: Position(row.unsigned(1)),

@@ -43,7 +43,9 @@ extension ReportReader {
     }
 
     /// Returns the period's figures for each item, ranked by net money in a currency, or else by units less returns.
-    package func salesByProduct(rankedBy currency: String?) throws(DatabaseError) -> [Ranked<Figures>] {
+    package func salesByProduct(
+        rankedBy currency: String?
+    ) throws(DatabaseError) -> [Ranked<Figures>] {
         var sums: [LevelKey: Figures] = [:]
         try forEachSale(in: period, ofEachItem: true) { _, key, takings in
             sums[LevelKey(location: .unnamed, item: key.item), default: Figures()].add(takings)

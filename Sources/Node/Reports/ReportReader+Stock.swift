@@ -110,7 +110,9 @@ extension ReportReader {
     }
 
     private func archivedItems() throws(DatabaseError) -> Set<ItemKey> {
-        let row = try ledger.prepare("SELECT key FROM item WHERE state = \(Item.State.archived.rawValue)")
+        let row = try ledger.prepare(
+            "SELECT key FROM item WHERE state = \(Item.State.archived.rawValue)"
+        )
         var keys: Set<ItemKey> = []
         while try row.step() { keys.insert(ItemKey(UInt32(truncatingIfNeeded: row.integer(0)))) }
         return keys

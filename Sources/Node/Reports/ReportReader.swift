@@ -32,7 +32,8 @@ package struct ReportReader {
         guard first <= last, last - first < ReportQuery.daysMax else {
             throw .malformed(
                 field: "from",
-                reason: "must be the period's last day, or at most \(ReportQuery.daysMax - 1) days before it"
+                reason:
+                    "must be the period's last day, or at most \(ReportQuery.daysMax - 1) days before it"
             )
         }
         period = first...last

@@ -3,7 +3,7 @@ package import Ledger
 package import LedgerDatabase
 import LedgerQueries
 package import NodeInterface
-import SQLiteSupport
+package import SQLiteSupport
 import Synchronization
 
 /// Answers reports on one low-priority thread, from a file that it fills from the journal.
@@ -35,7 +35,8 @@ package final class ReportService: @unchecked Sendable {
     ) async throws(QueryFailure) -> Report<Value> {
         let deadline = ContinuousClock.now + slice
         let result = try await run { [self] (ledger) throws(DatabaseError) in
-            try withDatabase { (database) throws(DatabaseError) -> Result<Report<Value>, QueryFailure> in
+            try withDatabase {
+                (database) throws(DatabaseError) -> Result<Report<Value>, QueryFailure> in
                 let stores = try StoreDirectory(ledger)
                 var item: ItemKey?
                 if let sku = query.sku { item = try ledger.itemKey(sku) }
@@ -82,7 +83,8 @@ package final class ReportService: @unchecked Sendable {
 
     /// Reads the journal's new rows in the background, if a report has ever been requested from this node.
     package func catchUp() {
-        guard access(path, F_OK) == 0, !isCatchingUp.exchange(true, ordering: .sequentiallyConsistent)
+        guard access(path, F_OK) == 0,
+            !isCatchingUp.exchange(true, ordering: .sequentiallyConsistent)
         else { return }
         let isQueued = readers.run { [self] reader in
             isCatchingUp.store(false, ordering: .sequentiallyConsistent)
@@ -129,13 +131,18 @@ package final class ReportService: @unchecked Sendable {
                 do throws(DatabaseError) {
                     continuation.resume(returning: .success(try job(reader.get())))
                 } catch {
-                    let failure: QueryFailure =
-                        error.code == .cancelled ? .read(.notReady) : QueryFailure(.database(error))
-                    continuation.resume(returning: .failure(failure))
+                    continuation.resume(returning: .failure(QueryFailure(reading: error)))
                 }
             }
             if !isQueued { continuation.resume(returning: .failure(.read(.overloaded))) }
         }
         return try result.get()
+    }
+}
+
+extension QueryFailure {
+    /// Creates the failure for a reader's error, which is `.cancelled` while a snapshot replaces the database.
+    package init(reading error: DatabaseError) {
+        self = error.code == .cancelled ? .read(.notReady) : QueryFailure(.database(error))
     }
 }

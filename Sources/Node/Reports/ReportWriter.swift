@@ -83,12 +83,16 @@ struct ReportWriter {
     }
 
     /// Returns the cursor's row in the journal, after checking that the file can be continued from it.
-    private mutating func resume(after cursor: ReportDatabase.Cursor) throws(DatabaseError) -> JournalPoint {
+    private mutating func resume(
+        after cursor: ReportDatabase.Cursor
+    ) throws(DatabaseError) -> JournalPoint {
         let point = try ledger.snapshot { (ledger) throws(DatabaseError) in
             try ledger.point(of: min(cursor.sequence, ledger.header().ledger.journalSequence))
         }
         var isValid =
-            (point.sequence, point.position, point.logTime) == (cursor.sequence, cursor.position, cursor.logTime)
+            (point.sequence, point.position, point.logTime) == (
+                cursor.sequence, cursor.position, cursor.logTime
+            )
         try database.forEachRow("SELECT location, name FROM zone") { row in
             let key = LocationKey(UInt32(truncatingIfNeeded: row.integer(0)))
             zoned.insert(key)

@@ -16,7 +16,13 @@ struct StoreDirectory {
 
     init(_ ledger: DatabaseReader) throws(DatabaseError) {
         let all = try ledger.snapshot { (ledger) throws(DatabaseError) in try ledger.locations() }
-            .map { Store(key: $0.key, location: $0.location, calendar: .init(zoneName: $0.location.timeZone)) }
+            .map {
+                Store(
+                    key: $0.key,
+                    location: $0.location,
+                    calendar: .init(zoneName: $0.location.timeZone)
+                )
+            }
         stores = all.sorted { $0.location.id < $1.location.id }
         for store in all { calendars[store.key] = store.calendar }
         calendars[.unnamed] = all.first?.calendar
@@ -26,7 +32,10 @@ struct StoreDirectory {
     func calendar(_ key: LocationKey) -> StoreCalendar? { calendars[key] }
 
     /// Returns the calendar of a location that may have been created since the directory was read.
-    func calendar(_ key: LocationKey, _ ledger: DatabaseReader) throws(DatabaseError) -> StoreCalendar {
+    func calendar(
+        _ key: LocationKey,
+        _ ledger: DatabaseReader
+    ) throws(DatabaseError) -> StoreCalendar {
         if let known = calendars[key] { return known }
         return StoreCalendar(zoneName: try ledger.location(key)?.timeZone ?? "")
     }

@@ -167,6 +167,7 @@ import Testing
             #expect(text.contains("ok  tills"))
             #expect(text.contains("ok  facts"))
             #expect(text.contains("The books balance."))
+            #expect(text.contains(/is at http:\/\/127\.0\.0\.1:\d+\/office\n/))
             #expect(text.matches(of: /http:\/\/127\.0\.0\.1:\d+\n/).count == 3)
             // The output isn't a terminal, so it must have no control sequences.
             #expect(!text.contains("\u{1B}"))

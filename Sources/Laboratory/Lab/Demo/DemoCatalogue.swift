@@ -16,6 +16,19 @@ enum DemoCatalogue {
             self.price = price
             self.origin = origin
         }
+
+        var command: Command {
+            let attributes = [Attribute(name: "made in", value: origin)]
+            return .upsertItem(
+                UpsertItem(
+                    sku: sku,
+                    title: title,
+                    attributes: attributes,
+                    price: price,
+                    currency: "EUR"
+                )
+            )
+        }
     }
 
     /// A store or a warehouse.
@@ -117,17 +130,6 @@ enum DemoCatalogue {
 
     /// The commands that create the catalogue and the opening stock.
     static var commands: [Command] {
-        let items = products.map { product in
-            Command.upsertItem(
-                UpsertItem(
-                    sku: product.sku,
-                    title: product.title,
-                    attributes: [Attribute(name: "made in", value: product.origin)],
-                    price: product.price,
-                    currency: "EUR"
-                )
-            )
-        }
         let receipts = shops.map { shop in
             Command.receive(
                 Receive(
@@ -138,6 +140,6 @@ enum DemoCatalogue {
                 )
             )
         }
-        return items + shops.map(\.command) + receipts
+        return products.map(\.command) + shops.map(\.command) + receipts
     }
 }

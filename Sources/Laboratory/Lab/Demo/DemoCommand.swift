@@ -8,10 +8,10 @@ struct DemoCommand: AsyncParsableCommand {
         abstract:
             "Run a local cluster with shops that keep selling through a store outage and a leader crash.",
         discussion: """
-            Starts real node processes on this machine, loads a small catalogue, and lets four stores and a web shop \
-            sell at the same time. Customers reserve, buy, cancel, abandon their carts, and order more than is in \
-            stock. HTTP clients read availability from the followers, and the demo shows each follower's staleness \
-            bound.
+            Starts real node processes on this machine, with a small catalogue and five weeks of history for the back \
+            office, and lets four stores and a web shop sell at the same time. Customers reserve, buy, cancel, abandon \
+            their carts, and order more than is in stock. HTTP clients read availability from the followers, and the \
+            demo shows each follower's staleness bound.
 
             Two of the stores sell through an agent ('estoque store run'). One of them is disconnected from all nodes \
             for a third of the time, and keeps selling from its allotment. When it reconnects, it sends its sales to \

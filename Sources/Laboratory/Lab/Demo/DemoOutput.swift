@@ -25,6 +25,9 @@ enum DemoOutput {
         Terminal.out(
             "Open \(scheme)://\(last.http)/ to shop, and \(scheme)://\(last.http)/ops to watch the cluster."
         )
+        Terminal.out(
+            "The back office, with \(DemoHistory.days) days of history, is at \(scheme)://\(last.staff ?? last.http)/office"
+        )
         var curl = "curl -i"
         if let folder = cluster.clientFolder {
             Terminal.out(
@@ -54,6 +57,7 @@ enum DemoOutput {
         let scheme = cluster.clientFolder == nil ? "http" : "https"
         return [
             "  storefront    \(scheme)://\(node.http)/",
+            "  back office   \(scheme)://\(node.staff ?? node.http)/office",
             "  operations    \(scheme)://\(node.http)/ops",
         ] + stores.map { "  till          http://\($0.http)/ (\($0.location))" }
     }

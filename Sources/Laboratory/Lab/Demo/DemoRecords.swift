@@ -39,6 +39,16 @@ final class DemoRecords: Sendable {
         state = Mutex(State(entries: ReservoirSample(max: entriesMax)))
     }
 
+    /// Creates records that start with the stock that a history left of the products that the tills sell.
+    convenience init(after history: DemoHistory) {
+        self.init()
+        let skus = Set(DemoCatalogue.products.map(\.sku))
+        let levels = history.stock.filter { skus.contains($0.key.sku) }.mapValues {
+            Expected(onHand: $0)
+        }
+        state.withLock { $0.expectedLevels = levels }
+    }
+
     /// Records an answer, and updates the expected stock levels.
     func record(_ request: Request, _ answer: Answer) {
         state.withLock { state in

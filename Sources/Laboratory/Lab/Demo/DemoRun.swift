@@ -1,4 +1,5 @@
 import CLI
+import CLIOutput
 import Ledger
 import LedgerClient
 import ProcessSupport
@@ -31,14 +32,17 @@ struct DemoRun: Sendable {
             scoreboard.end()
         } body: {
             Terminal.out("Starting \(nodes == 1 ? "a node" : "\(nodes) nodes") …")
+            let history = DemoHistory(endingBefore: .now)
             let cluster = try await LocalCluster.start(
                 nodes: nodes,
                 directory: directory,
                 isSecure: isSecure,
-                hasRoles: isSecure
+                hasRoles: isSecure,
+                hasOffice: true,
+                past: history.commands
             )
             do {
-                let isGood = try await show(cluster, scoreboard)
+                let isGood = try await show(cluster, DemoRecords(after: history), scoreboard)
                 await cluster.stop(keepingFiles: !isGood)
                 return isGood
             } catch {
@@ -50,15 +54,12 @@ struct DemoRun: Sendable {
         guard isGood else { throw CommandFailure("the books do not balance") }
     }
 
-    private func show(_ cluster: LocalCluster, _ scoreboard: Scoreboard) async throws -> Bool {
-        let records = DemoRecords()
+    private func show(
+        _ cluster: LocalCluster,
+        _ records: DemoRecords,
+        _ scoreboard: Scoreboard
+    ) async throws -> Bool {
         let tills = tills(cluster, records, scoreboard)
-        guard let first = tills.first else { return true }
-        for command in DemoCatalogue.commands {
-            guard await first.submit(command, counting: nil) else {
-                throw CommandFailure("cannot load the demo's catalogue and stock")
-            }
-        }
         let agents = try await DemoStores.start(
             at: DemoCatalogue.shopsWithAgents,
             of: cluster,
@@ -167,7 +168,7 @@ struct DemoRun: Sendable {
         }
         async let killed = leaderFault.run()
         async let cut = storeFault?.run()
-        await withTaskGroup { group in
+        async let closed: Void = withTaskGroup { group in
             for till in tills { addTasks(of: till, scoreboard, to: &group) }
             for till in storeTills(stores, tills, scoreboard) {
                 for _ in 0..<Self.tillsPerAgent { group.addTask { await till.run() } }
@@ -179,7 +180,10 @@ struct DemoRun: Sendable {
                 }
             }
         }
-        return DemoFaults(leader: await killed, store: await cut)
+        let faults = DemoFaults(leader: await killed, store: await cut)
+        if duration == nil { scoreboard.slowDown() }
+        await closed
+        return faults
     }
 
     private func addTasks(

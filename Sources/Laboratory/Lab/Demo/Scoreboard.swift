@@ -47,6 +47,10 @@ final class Scoreboard: Sendable {
     private let score: Mutex<Score>
     private let opened = Mutex(ContinuousClock.now)
     private let over = Atomic(false)
+    private let isSlow = Atomic(false)
+
+    /// The longest pause between a till's customers once the shops have slowed down.
+    private static let slowPause = Duration.seconds(30)
 
     init(nodes: Int) {
         score = Mutex(Score(readings: Array(repeating: .none, count: nodes)))
@@ -60,6 +64,15 @@ final class Scoreboard: Sendable {
 
     /// Signals all tasks that the shops are closing.
     func end() { over.store(true, ordering: .relaxed) }
+
+    /// Makes customers rare, so that today's sales don't dwarf the history while a person explores the demo.
+    func slowDown() { isSlow.store(true, ordering: .relaxed) }
+
+    /// Sleeps until a till's next customer comes, or until the demo ends.
+    func waitForCustomer(atMost limit: Duration, _ random: inout some RandomNumberGenerator) async {
+        let limit = isSlow.load(ordering: .relaxed) ? Self.slowPause : limit
+        await pause(for: limit * Double.random(in: 0.2...1, using: &random))
+    }
 
     /// The time since the shops opened.
     var elapsed: Duration { opened.withLock { $0.duration(to: .now) } }
@@ -91,6 +104,8 @@ final class Scoreboard: Sendable {
         score.withLock { score in
             score.acknowledged += 1
             if isReplay { score.replayed += 1 }
+            // Once customers are rare, a pause says nothing about the cluster.
+            guard !isSlow.load(ordering: .relaxed) else { return }
             score.longestPause = max(score.longestPause, score.lastAnswer.duration(to: now))
             score.lastAnswer = now
         }

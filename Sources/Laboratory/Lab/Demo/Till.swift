@@ -22,8 +22,7 @@ struct Till: Sendable {
         var random = Xoshiro256()
         while !scoreboard.isOver {
             await serve(&random)
-            let pause = pauseMax * Double.random(in: 0.2...1, using: &random)
-            await scoreboard.pause(for: pause)
+            await scoreboard.waitForCustomer(atMost: pauseMax, &random)
         }
     }
 
@@ -137,7 +136,11 @@ struct Till: Sendable {
     /// Returns the lines with quantities that exceed any stock.
     private func tooMuch(_ lines: [StockLine]) -> [StockLine] {
         lines.map { line in
-            StockLine(sku: line.sku, location: line.location, quantity: 1_000_000)
+            StockLine(
+                sku: line.sku,
+                location: line.location,
+                quantity: DemoCatalogue.delivery + DemoCatalogue.low
+            )
         }
     }
 

@@ -1,5 +1,6 @@
 import CLI
 import Foundation
+import FreePorts
 import Ledger
 import LedgerAPI
 import LedgerClient
@@ -44,6 +45,8 @@ final class LocalCluster: Sendable {
     ///   - directory: The directory for their files, or nil for a temporary one.
     ///   - isSecure: Whether the nodes use TLS, with generated certificates.
     ///   - hasRoles: Whether the nodes admit only `admin`, which is the name in the clients' certificate.
+    ///   - hasOffice: Whether the last node serves the back office, which without roles needs a staff address.
+    ///   - past: The commands that the ledger has received before the nodes start.
     ///   - executable: The path of the `estoque` program.
     /// - Returns: The cluster, which has a leader.
     /// - Throws: An error with the end of the nodes' logs if no leader is elected.
@@ -52,6 +55,8 @@ final class LocalCluster: Sendable {
         directory: String? = nil,
         isSecure: Bool = false,
         hasRoles: Bool = false,
+        hasOffice: Bool = false,
+        past: [PastCommand] = [],
         executable: String = SiblingProgram.path(of: "estoque") ?? "estoque"
     ) async throws -> LocalCluster {
         let directory = try WorkDirectory(named: directory)
@@ -61,6 +66,14 @@ final class LocalCluster: Sendable {
             let certificates =
                 isSecure ? try makeCertificates(for: &nodes, in: directory.path) : nil
             let token = hasRoles ? try shareToken(of: &nodes) : nil
+            if hasOffice, !hasRoles {
+                nodes[count - 1].staff = try FreePorts.take(1).first.map {
+                    NodeAddress(host: "127.0.0.1", port: $0)
+                }
+            }
+            if !past.isEmpty {
+                try nodes.writeLogs(of: past, actor: Ledger.Actor(unchecked: "shop"))
+            }
             cluster = LocalCluster(
                 nodes: nodes,
                 directory: directory,

@@ -15,6 +15,10 @@ struct LocalNode: Sendable {
     var certificates: String?
     /// Whether the node admits only callers who have been granted a role.
     var hasRoles = false
+    /// The address of the pages for staff, if the node has one.
+    var staff: NodeAddress?
+
+    static let clusterName = "estoque"
 
     /// Plans nodes n1, n2, … on free loopback ports, with their files under `directory`.
     static func plan(_ count: Int, in directory: String) throws -> [LocalNode] {
@@ -38,6 +42,7 @@ struct LocalNode: Sendable {
         [
             "node", "start", "--exit-with-parent",
             "--id", id,
+            "--cluster", Self.clusterName,
             "--data", data,
             "--peer-address", "\(peer)",
             "--rpc-address", "\(rpc)",
@@ -45,5 +50,6 @@ struct LocalNode: Sendable {
             "--members", members.map { "\($0.id)=\($0.peer)" }.joined(separator: ","),
         ] + (certificates.map { ["--certificates", $0] } ?? [])
             + (hasRoles ? ["--access", "roles"] : [])
+            + (staff.map { ["--staff-address", "\($0)"] } ?? [])
     }
 }

@@ -1,5 +1,5 @@
 package import Raft
-import RaftLog
+package import RaftLog
 package import RaftTransport
 
 /// A cluster's 16-byte identity, written as 32 hexadecimal digits.
@@ -48,5 +48,5 @@ package struct ClusterID: Hashable, Sendable, CustomStringConvertible {
 
     package var description: String { log.description }
     var transport: ClusterIdentity { ClusterIdentity(high: high, low: low) }
-    var log: LogIdentity.Cluster { LogIdentity.Cluster(high: high, low: low) }
+    package var log: LogIdentity.Cluster { LogIdentity.Cluster(high: high, low: low) }
 }

@@ -5,7 +5,10 @@ extension OpenAPI {
     static let day: JSONValue = ["type": "string", "format": "date"]
 
     static let reports: JSONValue = [
-        "TodayReport": report(["total": ref("SalesFigures"), "waitingFor": list(of: "LateStore")], of: ref("SalesRow")),
+        "TodayReport": report(
+            ["total": ref("SalesFigures"), "waitingFor": list(of: "LateStore")],
+            of: ref("SalesRow")
+        ),
         "SalesReport": report(
             [
                 "from": day, "to": day, "by": oneOf(ReportHandlers.groupings),
@@ -17,7 +20,9 @@ extension OpenAPI {
             ["days": number, "units": number],
             of: levelRow([
                 "onHand": number, "lastSale": optionalTime,
-                "idleDays": count("The days since the last sale, or since the shelf was last empty."),
+                "idleDays": count(
+                    "The days since the last sale, or since the shelf was last empty."
+                ),
                 "value": ["oneOf": [ref("Price"), ["type": "null"]]],
             ])
         ),
@@ -35,41 +40,59 @@ extension OpenAPI {
         "SalesFigures": closed(figures),
         "SalesRow": closed(
             salesNames + figures + [
-                "incomplete": typed("boolean", "Whether a store has yet to report sales that belong in this row.")
+                "incomplete": typed(
+                    "boolean",
+                    "Whether a store has yet to report sales that belong in this row."
+                )
             ],
             optional: salesNames.members.map { $0.name }
         ),
         "Takings": closed([
             "currency": string,
-            "gross": typed("integer", "The value of the sold units before discounts, in minor units."),
+            "gross": typed(
+                "integer",
+                "The value of the sold units before discounts, in minor units."
+            ),
             "discounts": number, "refunds": number,
-            "net": typed("integer", "The gross amount less discounts and refunds, which may be negative."),
+            "net": typed(
+                "integer",
+                "The gross amount less discounts and refunds, which may be negative."
+            ),
         ]),
         "LateStore": closed(["location": string, "name": string, "knownThrough": optionalTime]),
     ]
 
     private static let string: JSONValue = ["type": "string"]
     private static let number: JSONValue = ["type": "integer", "format": "int64"]
-    private static let optionalTime: JSONValue = ["type": ["string", "null"], "format": "date-time"]
+    private static let optionalTime: JSONValue = [
+        "type": ["string", "null"], "format": "date-time",
+    ]
     private static let demand: JSONValue = ["requests": number, "missingUnits": number]
     private static let salesNames: JSONValue = [
-        "day": day, "month": string, "location": string, "name": string, "sku": string, "title": string,
+        "day": day, "month": string, "location": string, "name": string, "sku": string,
+        "title": string,
     ]
     private static let figures: JSONValue = [
         "sales": count("The number of receipts and of orders that were shipped or handed over."),
         "units": number, "returnedUnits": number,
-        "unpricedUnits": count("The units that were sold without a recorded price, which `money` lacks."),
+        "unpricedUnits": count(
+            "The units that were sold without a recorded price, which `money` lacks."
+        ),
         "money": list(of: "Takings"),
     ]
 
     private static func levelRow(_ members: JSONValue) -> JSONValue {
-        let names: JSONValue = ["sku": string, "title": string, "location": optionalText, "name": optionalText]
+        let names: JSONValue = [
+            "sku": string, "title": string, "location": optionalText, "name": optionalText,
+        ]
         return closed(names + members)
     }
 
     private static func report(_ members: JSONValue, of row: JSONValue) -> JSONValue {
         let common: JSONValue = [
-            "rowCount": count("The number of rows in the whole report, all of which the CSV file has."),
+            "rowCount": count(
+                "The number of rows in the whole report, all of which the CSV file has."
+            ),
             "rows": ["type": "array", "items": row], "position": number,
             "progress": count(
                 "The percentage of the journal that the node has read. Below 100, the figures are partial."

@@ -10,7 +10,9 @@ enum ReportHandlers {
     static let groupings = ["day", "month", "store", "product"]
 
     static func today(_ call: StaffCall) async throws(HTTPProblem) -> HTTPResponse {
-        let report = try await call.report { (reader) throws(DatabaseError) in try reader.salesToday() }
+        let report = try await call.report { (reader) throws(DatabaseError) in
+            try reader.salesToday()
+        }
         let late = Set(report.waitingFor.map { $0.location.id })
         let total = Figures(summing: report.value.map { $0.figures })
         return try call.respond(
@@ -49,7 +51,9 @@ enum ReportHandlers {
         _ call: StaffCall,
         by grouping: String
     ) async throws(HTTPProblem) -> HTTPResponse {
-        let report = try await call.report { (reader) throws(DatabaseError) in try reader.salesByDay() }
+        let report = try await call.report { (reader) throws(DatabaseError) in
+            try reader.salesByDay()
+        }
         var groups: [(name: String, days: ClosedRange<Day>, figures: Figures)] = []
         for (day, figures) in zip(report.period, report.value) {
             let name = grouping == "day" ? day.dayText : String(day.dayText.dropLast("-01".count))
@@ -64,13 +68,19 @@ enum ReportHandlers {
             named: "sales-by-\(grouping)",
             columns: [grouping] + ReportRow.salesColumns,
             rows: groups.map {
-                ReportRow([(grouping, $0.name)], $0.figures, isIncomplete: report.isIncomplete($0.days))
+                ReportRow(
+                    [(grouping, $0.name)],
+                    $0.figures,
+                    isIncomplete: report.isIncomplete($0.days)
+                )
             }
         )
     }
 
     private static func salesByStore(_ call: StaffCall) async throws(HTTPProblem) -> HTTPResponse {
-        let report = try await call.report { (reader) throws(DatabaseError) in try reader.salesByStore() }
+        let report = try await call.report { (reader) throws(DatabaseError) in
+            try reader.salesByStore()
+        }
         let late = Set(report.waitingFor.map { $0.location.id })
         return try call.respond(
             report,
@@ -104,7 +114,9 @@ enum ReportHandlers {
     static func idleStock(_ call: StaffCall) async throws(HTTPProblem) -> HTTPResponse {
         let report = try await call.report { (reader) throws(DatabaseError) in
             let ranking = try reader.idleStock()
-            return (ranking: ranking, units: ranking.reduce(Int128(0)) { $0 + Int128($1.value.onHand) })
+            return (
+                ranking: ranking, units: ranking.reduce(Int128(0)) { $0 + Int128($1.value.onHand) }
+            )
         }
         return try await call.respond(
             report,
@@ -119,7 +131,9 @@ enum ReportHandlers {
     }
 
     static func stockouts(_ call: StaffCall) async throws(HTTPProblem) -> HTTPResponse {
-        let report = try await call.report { (reader) throws(DatabaseError) in try reader.stockouts() }
+        let report = try await call.report { (reader) throws(DatabaseError) in
+            try reader.stockouts()
+        }
         return try await call.respond(
             report,
             report.periodJSON + report.waitingFor.json,
@@ -130,7 +144,9 @@ enum ReportHandlers {
     }
 
     static func refusedDemand(_ call: StaffCall) async throws(HTTPProblem) -> HTTPResponse {
-        let report = try await call.report { (reader) throws(DatabaseError) in try reader.refusedDemand() }
+        let report = try await call.report { (reader) throws(DatabaseError) in
+            try reader.refusedDemand()
+        }
         let total = report.value.days.reduce(into: RefusedDemand()) { $0.add($1) }
         let days: [JSONValue] = zip(report.period, report.value.days).map { day, demand in
             ["day": .text(day.dayText)] + demand.json
@@ -153,5 +169,7 @@ extension Report {
 }
 
 extension StoreSales {
-    fileprivate var names: ReportRow.Names { [("location", location.id.text), ("name", location.name)] }
+    fileprivate var names: ReportRow.Names {
+        [("location", location.id.text), ("name", location.name)]
+    }
 }

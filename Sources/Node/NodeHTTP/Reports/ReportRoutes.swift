@@ -22,7 +22,11 @@ extension StaffRoute {
                 "A sale counts on the store's own day, and an order when it is shipped or handed over. Products are ranked, so the first rows are the best sellers.",
             example: "/v1/reports/sales?by=product&days=7",
             parameters: [
-                .init("by", "What each row sums up. The default is `day`.", OpenAPI.oneOf(ReportHandlers.groupings)),
+                .init(
+                    "by",
+                    "What each row sums up. The default is `day`.",
+                    OpenAPI.oneOf(ReportHandlers.groupings)
+                ),
                 .init(
                     "rank",
                     "Ranks products by their net sales in this currency, instead of by units.",
@@ -36,7 +40,8 @@ extension StaffRoute {
             path: "/v1/reports/idle-stock",
             id: "reportIdleStock",
             summary: "Stock that doesn't sell",
-            description: "The stock that has been on hand for `days` days without a sale, with the most units first.",
+            description:
+                "The stock that has been on hand for `days` days without a sale, with the most units first.",
             parameters: [days] + ranking,
             content: .jsonOrCSV("IdleStockReport"),
             problems: [.itemNotFound, .locationNotFound]
@@ -45,7 +50,8 @@ extension StaffRoute {
             path: "/v1/reports/stockouts",
             id: "reportStockouts",
             summary: "Time out of stock",
-            description: "How long each store had nothing of an item to sell, with the longest time first.",
+            description:
+                "How long each store had nothing of an item to sell, with the longest time first.",
             parameters: period + ranking,
             content: .jsonOrCSV("StockoutReport"),
             problems: [.itemNotFound, .locationNotFound]
@@ -54,14 +60,16 @@ extension StaffRoute {
             path: "/v1/reports/refused-demand",
             id: "reportRefusedDemand",
             summary: "Demand that was refused for lack of stock",
-            description: "The sales and holds that the cluster refused, with the most missing units first.",
+            description:
+                "The sales and holds that the cluster refused, with the most missing units first.",
             parameters: period + ranking,
             content: .jsonOrCSV("RefusedDemandReport"),
             problems: [.itemNotFound, .locationNotFound]
         ) { call throws(HTTPProblem) in try await ReportHandlers.refusedDemand(call) },
     ]
 
-    private static let common: [StaffParameter] = ["location", .format] + StaffParameter.consistency
+    private static let common: [StaffParameter] =
+        ["location", .format] + StaffParameter.consistency
     private static let ranking: [StaffParameter] = ["sku", "page_size"] + common
     private static let days = StaffParameter(
         "days",

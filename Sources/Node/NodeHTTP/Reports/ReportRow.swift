@@ -27,7 +27,8 @@ extension ReportRow {
         "currency", "sales", "units", "returned_units", "gross", "discounts", "refunds", "net",
         "incomplete",
     ]
-    static let idleColumns = levelColumns + ["on_hand", "last_sale", "idle_days", "value", "currency"]
+    static let idleColumns =
+        levelColumns + ["on_hand", "last_sale", "idle_days", "value", "currency"]
     static let stockoutColumns = levelColumns + ["days_out", "times", "still_out"]
     static let refusedColumns = levelColumns + ["requests", "missing_units"]
 
@@ -68,7 +69,12 @@ extension ReportRow {
                 "onHand": .integer(idle.onHand), "lastSale": .text(lastSale),
                 "idleDays": .integer(idle.days), "value": valueJSON ?? .null,
             ],
-            [["\(idle.onHand)", lastSale ?? "", "\(idle.days)", amount ?? "", value?.currency ?? ""]]
+            [
+                [
+                    "\(idle.onHand)", lastSale ?? "", "\(idle.days)", amount ?? "",
+                    value?.currency ?? "",
+                ]
+            ]
         )
     }
 
@@ -120,5 +126,7 @@ extension Figures {
 }
 
 extension RefusedDemand {
-    var json: JSONValue { ["requests": .integer(requests), "missingUnits": .integer(missingUnits)] }
+    var json: JSONValue {
+        ["requests": .integer(requests), "missingUnits": .integer(missingUnits)]
+    }
 }

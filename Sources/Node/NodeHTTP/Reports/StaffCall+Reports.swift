@@ -32,7 +32,9 @@ extension StaffCall {
         // Read the agents first, so that the report has at least the sales that they are said to have sent.
         try await addAgents(to: &selection)
         let report: Report<Value>
-        do { report = try await service.report(selection, compute) } catch { throw HTTPProblem(error) }
+        do { report = try await service.report(selection, compute) } catch {
+            throw HTTPProblem(error)
+        }
         guard report.progress.isCurrent || !wantsCSV else {
             throw HTTPProblem(
                 .notReady,
@@ -69,7 +71,9 @@ extension StaffCall {
         row: @escaping @Sendable (RowLabel, Value) -> ReportRow
     ) async throws(HTTPProblem) -> HTTPResponse {
         let (service, size) = (try reportService, try query.pageSize(limits))
-        @Sendable func rows(_ part: ArraySlice<Ranked<Value>>) async throws(HTTPProblem) -> [ReportRow] {
+        @Sendable func rows(
+            _ part: ArraySlice<Ranked<Value>>
+        ) async throws(HTTPProblem) -> [ReportRow] {
             do {
                 let labels = try await service.labels(of: part.map { $0.key })
                 return zip(labels, part).map { row($0, $1.value) }
@@ -78,12 +82,19 @@ extension StaffCall {
             }
         }
         guard try wantsCSV else {
-            return report.response(members, rows: try await rows(ranking.prefix(size)), of: ranking.count)
+            return report.response(
+                members,
+                rows: try await rows(ranking.prefix(size)),
+                of: ranking.count
+            )
         }
-        return csv(named: "\(name).csv") { [chunk = limits.pageSizeMax, header = header(columns)] send in
+        return csv(named: "\(name).csv") {
+            [chunk = limits.pageSizeMax, header = header(columns)] send in
             try await send(ByteBuffer(bytes: header))
             for start in stride(from: 0, to: ranking.count, by: chunk) {
-                try await send(ByteBuffer(bytes: try await rows(ranking[start...].prefix(chunk)).csv))
+                try await send(
+                    ByteBuffer(bytes: try await rows(ranking[start...].prefix(chunk)).csv)
+                )
             }
         }
     }
@@ -136,7 +147,11 @@ extension StaffCall {
 }
 
 extension Report {
-    fileprivate func response(_ members: JSONValue, rows: [ReportRow], of count: Int) -> HTTPResponse {
+    fileprivate func response(
+        _ members: JSONValue,
+        rows: [ReportRow],
+        of count: Int
+    ) -> HTTPResponse {
         let common: JSONValue = [
             "rowCount": .integer(Int64(count)), "rows": .array(rows.map { $0.json }),
             "position": .number(progress.position.rawValue),

@@ -25,7 +25,7 @@ struct StoreTill: Sendable {
         var random = Xoshiro256()
         while !scoreboard.isOver {
             await sell(basket(&random))
-            await scoreboard.pause(for: pauseMax * Double.random(in: 0.2...1, using: &random))
+            await scoreboard.waitForCustomer(atMost: pauseMax, &random)
         }
     }
 
