@@ -25,6 +25,12 @@ extension ListTable<OrderList.Row> {
         ListColumn("payBy", .optional(.time)) { $0.order.terms?.payBy },
         ListColumn("total", .total) { $0.order.currentTotal },
         ListColumn("amountDue", .total) { $0.order.amountDue },
+        ListColumn("refunded", .total) { row in
+            let amounts = row.order.refunds.compactMap(\.amount)
+            return Dictionary(grouping: amounts, by: \.currency).sorted { $0.key < $1.key }.map { currency, amounts in
+                Money(amount: Int64(clamping: amounts.reduce(0) { $0 + Int128($1.amount) }), currency: currency)
+            }
+        },
         ListColumn(
             "otherLines",
             .integer,
