@@ -50,7 +50,7 @@ class Caller:
         status, text = self.fetch(path, consistency="linearizable", **query)
         assert status == 200, (path, query, text)
         schema = self.description["paths"][path]["get"]["responses"]["200"]["content"]["application/json"]["schema"]
-        jsonschema.validate(json.loads(text), {**schema, "components": self.description["components"]})
+        jsonschema.Draft202012Validator({**schema, "components": self.description["components"]}).validate(json.loads(text))
         return json.loads(text)
 
     def rows(self, path, *keys, **query):
