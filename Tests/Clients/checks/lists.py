@@ -119,11 +119,11 @@ def check_contents(admin):
     assert admin.rows("/v1/orders", "order", "state", state="closed") == [("shipped", "FULFILLED")]
     assert admin.rows("/v1/transfers", "transfer", "overdue") == [("to-porto", False), ("to-lisbon", False)]
     assert admin.rows("/v1/open-conflicts", "kind", "locationName", "title") == [
-        ("NEGATIVE_ON_HAND", "Lisbon", "Blue mug"), ("NEGATIVE_ON_HAND", "Porto", "Blue mug")]
+        (kind, name, "Blue mug") for name in ("Lisbon", "Porto") for kind in ("OVERSOLD", "NEGATIVE_ON_HAND")]
     assert admin.rows("/v1/location-status", "location", "facts", "openConflicts") == [
-        ("lisbon", 1, 1), ("porto", 1, 1), ("depot", 0, 0)]
+        ("lisbon", 1, 2), ("porto", 1, 2), ("depot", 0, 0)]
     attention = admin.get("/v1/attention")
-    assert [attention[part]["count"] for part in ("conflicts", "orders", "overdueTransfers", "soldOut")] == [2, 2, 0, 2]
+    assert [attention[part]["count"] for part in ("conflicts", "orders", "overdueTransfers", "soldOut")] == [4, 2, 0, 2]
 
 
 def check_pages_and_files(node, admin):
@@ -156,7 +156,7 @@ def check_bad_requests(admin):
             ("/v1/level-history", {"sku": "tea", "points": 1}), ("/v1/level-history", {"sku": "tea", "points": "many"}),
             ("/v1/level-history", {"sku": "tea", "from": "2026-02-01T00:00:00Z", "until": "2026-01-01T00:00:00Z"}),
             ("/v1/transfers", {"transfer": "to-porto", "state": "open"}), ("/v1/attention", {"format": "csv"})):
-        assert admin.refusal(path, **query) == (400, "MALFORMED"), (path, query)
+        assert admin.refusal(path, **query) == (400, "INVALID_ARGUMENT"), (path, query)
     assert admin.refusal("/v1/levels", sku="coffee", format="csv") == (404, "ITEM_NOT_FOUND")
     assert admin.refusal("/v1/orders", location="faro") == (404, "LOCATION_NOT_FOUND")
 

@@ -80,14 +80,15 @@ struct StaffListCaseTests {
         try shop.fulfill(2)
         try shop.erase([2])
         try shop.twin.settle()
-        let start = shop.now
+        let start = shop.twin.memory.header.logTime
+        let created = shop.twin.memory.journal.last { $0.kind == .reserve }?.logTime
         let closed = try shop.reader.all(OrderList(.closed))
         #expect(closed.map(\.order.recipient) == [OrderShop.recipient(2).redacted, OrderShop.recipient(1)])
         try shop.pass(days: 12)
         #expect(try shop.reader.rows.cut().sequence > 0)
         let open = try shop.reader.all(OrderList(.open))
         #expect(open.map(\.order.recipient) == [OrderShop.recipient(3)])
-        #expect(open.map(\.times.created) == [start] && open.first?.lines.first?.price == OrderShop.price)
+        #expect(open.map(\.times.created) == [created] && open.first?.lines.first?.price == OrderShop.price)
         #expect(try shop.reader.all(OrderList(.closed)).isEmpty)
         #expect(try shop.reader.all(OrderList(.numbered(Reference(unchecked: "order-1")))) == [closed[1]])
         let points = try shop.reader.all(LevelHistory(sku: OrderShop.lamp, from: start, points: 13))
