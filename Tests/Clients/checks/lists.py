@@ -27,21 +27,27 @@ class Caller:
     """Sends requests with one token, and checks each JSON answer against the API's description."""
 
     def __init__(self, own, token):
-        self.port, self.token = own.followers()[0].http_port, token
-        self.context = ssl.create_default_context(cafile=own.folders.directory / "till/authority.pem")
+        self.token = token
+        context = ssl.create_default_context(cafile=own.folders.directory / "till/authority.pem")
+        self.connection = http.client.HTTPSConnection("localhost", own.followers()[0].http_port, context=context, timeout=30)
         self.description = json.loads(self.send("/openapi.json")[1])
 
     def send(self, target, body=None):
-        connection = http.client.HTTPSConnection("localhost", self.port, context=self.context, timeout=30)
         headers = {"Authorization": f"Bearer {self.token}"} if self.token else {}
         if body:
             headers |= {"Content-Type": "application/json", "Idempotency-Key": secrets.token_hex(8)}
-        try:
-            connection.request("POST" if body else "GET", target, body and json.dumps(body), headers)
-            response = connection.getresponse()
+
+        def exchange():
+            self.connection.request("POST" if body else "GET", target, body and json.dumps(body), headers)
+            response = self.connection.getresponse()
             return response.status, response.read().decode()
-        finally:
-            connection.close()
+
+        try:
+            return exchange()
+        except (ConnectionError, ssl.SSLError):
+            # The node closes a connection that has been idle.
+            self.connection.close()
+            return exchange()
 
     def fetch(self, path, **query):
         return self.send(f"{path}?{urllib.parse.urlencode(query, quote_via=urllib.parse.quote)}")

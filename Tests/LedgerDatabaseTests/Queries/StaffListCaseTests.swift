@@ -17,7 +17,11 @@ struct StaffListCaseTests {
     private func transfer(_ name: String, in shop: inout OrderShop) throws -> TransferID {
         let id = TransferID(unchecked: name)
         let lines = [ItemLine(sku: OrderShop.lamp, quantity: 1)]
-        try shop.send(.createTransfer(CreateTransfer(transfer: id, from: OrderShop.place, to: Self.south, lines: lines)))
+        try shop.send(
+            .createTransfer(
+                CreateTransfer(transfer: id, from: OrderShop.place, to: Self.south, lines: lines)
+            )
+        )
         return id
     }
 
@@ -25,7 +29,9 @@ struct StaffListCaseTests {
         var shop = try OrderShop()
         func filters() throws -> [LevelFilter] {
             try shop.twin.settle()
-            return try LevelFilter.allCases.filter { try !shop.reader.all(LevelList(filter: $0)).isEmpty }
+            return try LevelFilter.allCases.filter {
+                try !shop.reader.all(LevelList(filter: $0)).isEmpty
+            }
         }
         #expect(try filters() == [.inStock])
         try shop.send(.sell(Sell(lines: line(99_994))))
@@ -38,13 +44,23 @@ struct StaffListCaseTests {
         #expect(try filters() == [.soldOut, .negative])
         try shop.send(.receive(Receive(lines: line(50))))
         #expect(try filters() == [.inStock])
-        #expect(try shop.reader.snapshot { (reader) throws(DatabaseError) in try reader.overlay().keys.count } == 1)
+        #expect(
+            try shop.reader.snapshot { (reader) throws(DatabaseError) in
+                try reader.overlay().keys.count
+            } == 1
+        )
     }
 
-    @Test func `a transfer is overdue after three days without a change, and a store is silent after a minute`() throws {
+    @Test
+    func
+        `a transfer is overdue after three days without a change, and a store is silent after a minute`()
+        throws
+    {
         var shop = try OrderShop()
         try shop.send(.upsertLocation(UpsertLocation(id: Self.south, name: "South")))
-        let (forgotten, shipped) = (try transfer("forgotten", in: &shop), try transfer("shipped", in: &shop))
+        let (forgotten, shipped) = (
+            try transfer("forgotten", in: &shop), try transfer("shipped", in: &shop)
+        )
         try shop.twin.settle()
         #expect(try shop.reader.all(LocationList(isSilentOnly: true)).isEmpty)
         try shop.pass(days: 3)
@@ -52,10 +68,15 @@ struct StaffListCaseTests {
         try shop.send(.shipTransfer(ShipTransfer(transfer: shipped)))
         try shop.pass(days: 1)
         #expect(try shop.reader.all(TransferList(.overdue)).map(\.transfer.id) == [forgotten])
-        #expect(try shop.reader.all(LocationList(isSilentOnly: true)).map(\.site.location.id) == [OrderShop.place])
+        #expect(
+            try shop.reader.all(LocationList(isSilentOnly: true)).map(\.site.location.id) == [
+                OrderShop.place
+            ]
+        )
     }
 
-    @Test func `a reader decodes a closed transfer only once while it looks for open ones`() throws {
+    @Test func `a reader decodes a closed transfer only once while it looks for open ones`() throws
+    {
         var shop = try OrderShop()
         try shop.send(.upsertLocation(UpsertLocation(id: Self.south, name: "South")))
         let oldest = try transfer("oldest", in: &shop)
@@ -66,13 +87,16 @@ struct StaffListCaseTests {
         try shop.twin.settle()
         let limits = ListLimits(scanned: 100, decoded: 40)
         let pages = try (0..<2).map { _ in
-            try shop.reader.page(of: TransferList(.open), PageRequest(size: 10), limits: limits).page
+            try shop.reader.page(of: TransferList(.open), PageRequest(size: 10), limits: limits)
+                .page
         }
         #expect(pages[0].rows.isEmpty && pages[0].nextPageToken != nil)
         #expect(pages[1].rows.map(\.transfer.id) == [oldest] && pages[1].nextPageToken == nil)
     }
 
-    @Test func `open orders and history outlast archiving, and an erased recipient is not listed`() throws {
+    @Test func `open orders and history outlast archiving, and an erased recipient is not listed`()
+        throws
+    {
         var shop = try OrderShop()
         try shop.send(.setRetention(SetRetention(days: 8)))
         for customer in 1...3 { try shop.order(customer) }
@@ -83,31 +107,56 @@ struct StaffListCaseTests {
         let start = shop.twin.memory.header.logTime
         let created = shop.twin.memory.journal.last { $0.kind == .reserve }?.logTime
         let closed = try shop.reader.all(OrderList(.closed))
-        #expect(closed.map(\.order.recipient) == [OrderShop.recipient(2).redacted, OrderShop.recipient(1)])
+        #expect(
+            closed.map(\.order.recipient) == [
+                OrderShop.recipient(2).redacted, OrderShop.recipient(1),
+            ]
+        )
         try shop.pass(days: 12)
         #expect(try shop.reader.rows.cut().sequence > 0)
         let open = try shop.reader.all(OrderList(.open))
         #expect(open.map(\.order.recipient) == [OrderShop.recipient(3)])
-        #expect(open.map(\.times.created) == [created] && open.first?.lines.first?.price == OrderShop.price)
+        #expect(
+            open.map(\.times.created) == [created]
+                && open.first?.lines.first?.price == OrderShop.price
+        )
         #expect(try shop.reader.all(OrderList(.closed)).isEmpty)
-        #expect(try shop.reader.all(OrderList(.numbered(Reference(unchecked: "order-1")))) == [closed[1]])
+        #expect(
+            try shop.reader.all(OrderList(.numbered(Reference(unchecked: "order-1")))) == [
+                closed[1]
+            ]
+        )
         let points = try shop.reader.all(LevelHistory(sku: OrderShop.lamp, from: start, points: 13))
         #expect(points.map(\.total.onHand) == (0...12).map { 99_998 - $0 })
-        #expect(try shop.reader.all(MovementList(), PageRequest(size: 4)).map(\.movement.onHand).reduce(0, +) == 99_986)
+        #expect(
+            try shop.reader.all(MovementList(), PageRequest(size: 4)).map(\.movement.onHand).reduce(
+                0,
+                +
+            ) == 99_986
+        )
     }
 
     @Test func `a token belongs to its query and its location`() throws {
         var shop = try OrderShop()
         try shop.pass(days: 3)
-        let token = try shop.reader.page(of: MovementList(), PageRequest(size: 1)).page.nextPageToken
+        let token = try shop.reader.page(of: MovementList(), PageRequest(size: 1)).page
+            .nextPageToken
         let foreign = LedgerQueryError.malformed(
             field: "page_token",
             reason: "belongs to another query: only the page size may change between pages"
         )
         #expect(try shop.reader.all(MovementList(), PageRequest(size: 9, token: token)).count == 3)
-        #expect(throws: foreign) { try shop.reader.all(MovementList(sku: OrderShop.lamp), PageRequest(size: 1, token: token)) }
         #expect(throws: foreign) {
-            try shop.reader.all(MovementList(), PageRequest(location: OrderShop.place, size: 1, token: token))
+            try shop.reader.all(
+                MovementList(sku: OrderShop.lamp),
+                PageRequest(size: 1, token: token)
+            )
+        }
+        #expect(throws: foreign) {
+            try shop.reader.all(
+                MovementList(),
+                PageRequest(location: OrderShop.place, size: 1, token: token)
+            )
         }
     }
 }

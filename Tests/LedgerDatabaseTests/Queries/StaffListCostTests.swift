@@ -58,24 +58,33 @@ struct StaffListCostTests {
         ]
         #expect(costs.allSatisfy { $0 < 200_000 }, "\(costs)")
         let soldOut = try cost(LevelList(filter: .soldOut), reader)
-        #expect(soldOut.page.rows.map(\.item.sku.text) == ["sku-500"] && soldOut.page.nextPageToken == nil)
+        #expect(
+            soldOut.page.rows.map(\.item.sku.text) == ["sku-500"]
+                && soldOut.page.nextPageToken == nil
+        )
         #expect(soldOut.instructions < 50_000)
         let products = try cost(ProductList(), reader)
         #expect(products.page.rows.map(\.total.onHand) == Array(repeating: 10_000, count: 100))
         #expect(products.instructions < 500_000)
         // Low levels have no index. One page covers a whole store, and the chain takes several.
         let low = try cost(LevelList(filter: .low), reader, store)
-        #expect(low.page.rows.map(\.item.sku.text) == ["sku-99999"] && low.page.nextPageToken == nil)
+        #expect(
+            low.page.rows.map(\.item.sku.text) == ["sku-99999"] && low.page.nextPageToken == nil
+        )
         let chain = try cost(LevelList(filter: .low), reader)
         #expect(chain.page.rows.isEmpty && chain.page.nextPageToken != nil)
         #expect(chain.instructions < 30 * ListLimits().scannedMax)
-        print("COSTS", costs, soldOut.instructions, products.instructions, low.instructions, chain.instructions)
     }
 
-    @Test func `a page of documents or movements costs no more in a journal that is five times as long`() throws {
+    @Test
+    func `a page of documents or movements costs no more in a journal that is five times as long`()
+        throws
+    {
         var shop = try OrderShop()
         let (south, idle) = (LocationID(unchecked: "south"), LocationID(unchecked: "idle"))
-        for id in [south, idle] { try shop.send(.upsertLocation(UpsertLocation(id: id, name: "Store"))) }
+        for id in [south, idle] {
+            try shop.send(.upsertLocation(UpsertLocation(id: id, name: "Store")))
+        }
         let limits = ListLimits(scanned: 80, decoded: 40)
         var counts = MovementList()
         counts.kind = .count
@@ -84,8 +93,15 @@ struct StaffListCostTests {
             for customer in customers {
                 try shop.order(customer)
                 if customer.isMultiple(of: 2) { try shop.fulfill(customer) }
-                let (id, lines) = (TransferID(unchecked: "t-\(customer)"), [ItemLine(sku: OrderShop.lamp, quantity: 1)])
-                try shop.send(.createTransfer(CreateTransfer(transfer: id, from: OrderShop.place, to: south, lines: lines)))
+                let (id, lines) = (
+                    TransferID(unchecked: "t-\(customer)"),
+                    [ItemLine(sku: OrderShop.lamp, quantity: 1)]
+                )
+                try shop.send(
+                    .createTransfer(
+                        CreateTransfer(transfer: id, from: OrderShop.place, to: south, lines: lines)
+                    )
+                )
             }
             try shop.twin.settle()
             let request = PageRequest(location: idle, size: 100)
@@ -99,6 +115,5 @@ struct StaffListCostTests {
         let (short, long) = (try costs(after: 1...100), try costs(after: 101...500))
         // The counter advances in steps, and each statement keeps its own remainder.
         #expect(zip(short, long).allSatisfy { $1 <= $0 + 1_000 }, "\(short) \(long)")
-        print("COSTS", short, long)
     }
 }

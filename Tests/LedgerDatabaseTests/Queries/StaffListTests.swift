@@ -74,8 +74,17 @@ struct StaffListTests {
                 View(request: PageRequest(size: 500), limits: ListLimits()),
                 View(request: PageRequest(size: 7), limits: tight),
                 View(request: PageRequest(location: places[1], size: 3), limits: ListLimits()),
-                View(request: PageRequest(scope: [places[2], LocationID(unchecked: "planned"), places[0]], size: 4), limits: tight),
-                View(request: PageRequest(scope: [places[0]], location: places[1], size: 9), limits: tight),
+                View(
+                    request: PageRequest(
+                        scope: [places[2], LocationID(unchecked: "planned"), places[0]],
+                        size: 4
+                    ),
+                    limits: tight
+                ),
+                View(
+                    request: PageRequest(scope: [places[0]], location: places[1], size: 9),
+                    limits: tight
+                ),
             ]
         }
 
@@ -86,11 +95,16 @@ struct StaffListTests {
         /// Returns the levels that a view covers, sorted by key.
         func levels(_ levels: [LevelKey: StockLevel], _ view: View) -> [LevelList.Row] {
             levels.sorted { $0.key < $1.key }.compactMap { key, level in
-                guard let item = contents.items[key.item], let location = contents.locations[key.location],
+                guard let item = contents.items[key.item],
+                    let location = contents.locations[key.location],
                     view.covers(location.id)
                 else { return nil }
                 return LevelList.Row(
-                    item: ItemLabel(sku: item.sku, title: item.title, isArchived: item.state == .archived),
+                    item: ItemLabel(
+                        sku: item.sku,
+                        title: item.title,
+                        isArchived: item.state == .archived
+                    ),
                     site: Site(location: location, agent: contents.agents[location.id]),
                     level: level
                 )
@@ -134,14 +148,22 @@ struct StaffListTests {
         #expect(past != chain.contents.levels)
         for view in chain.views {
             for filter in [nil] + LevelFilter.allCases.map(Optional.some) {
-                let expected = chain.levels(chain.contents.levels, view).filter { Self.passes($0, filter) }
+                let expected = chain.levels(chain.contents.levels, view).filter {
+                    Self.passes($0, filter)
+                }
                 #expect(try chain.all(LevelList(filter: filter), view) == expected)
-                #expect(try chain.all(LevelList(sku: sku, filter: filter), view) == expected.filter { $0.item.sku == sku })
+                #expect(
+                    try chain.all(LevelList(sku: sku, filter: filter), view)
+                        == expected.filter { $0.item.sku == sku }
+                )
                 let found = try chain.all(LevelList(text: "sku-", filter: filter), view)
                 #expect(found.count == expected.count && found.allSatisfy(expected.contains))
                 var then = chain.levels(past, view).filter { Self.passes($0, filter) }
                 for index in then.indices { then[index].site.agent = nil }
-                #expect(try chain.all(LevelList(filter: filter, moment: .position(position)), view) == then)
+                #expect(
+                    try chain.all(LevelList(filter: filter, moment: .position(position)), view)
+                        == then
+                )
             }
         }
     }
@@ -158,17 +180,28 @@ struct StaffListTests {
                     (search.includesActive, search.sort) = (active, sort)
                     let rows = try chain.all(ProductList(search: search), view)
                     let expected = items.filter { $0.state == .active ? active : archived }
-                    #expect(!expected.isEmpty && rows.map(\.item) == (sort == nil ? expected : expected.reversed()))
+                    #expect(
+                        !expected.isEmpty
+                            && rows.map(\.item) == (sort == nil ? expected : expected.reversed())
+                    )
                     for row in rows {
                         let own = levels.filter { $0.item.sku == row.item.sku }.map(\.level)
                         #expect(row.total.onHand == own.map(\.onHand).reduce(0, +))
-                        #expect(row.total.sellable == own.map { $0.available + $0.allotted }.reduce(0, +))
+                        #expect(
+                            row.total.sellable
+                                == own.map { $0.available + $0.allotted }.reduce(0, +)
+                        )
                     }
                 }
             }
-            let offers = chain.contents.offers.sorted { $0.key < $1.key }.map(\.value).filter { view.covers($0.location) }
+            let offers = chain.contents.offers.sorted { $0.key < $1.key }.map(\.value).filter {
+                view.covers($0.location)
+            }
             #expect(try chain.all(OfferList(), view).map(\.offer) == offers)
-            #expect(try chain.all(OfferList(sku: items[1].sku), view).map(\.offer) == offers.filter { $0.sku == items[1].sku })
+            #expect(
+                try chain.all(OfferList(sku: items[1].sku), view).map(\.offer)
+                    == offers.filter { $0.sku == items[1].sku }
+            )
         }
         #expect(!chain.contents.offers.isEmpty)
     }
@@ -186,12 +219,16 @@ struct StaffListTests {
             for view in chain.views {
                 var expected: [(sequence: UInt64, movement: Movement)] = []
                 for row in chain.journal.reversed() where query.kind ?? row.kind == row.kind {
-                    guard query.from.map({ row.logTime >= $0 }) ?? true, query.until.map({ row.logTime < $0 }) ?? true
+                    guard query.from.map({ row.logTime >= $0 }) ?? true,
+                        query.until.map({ row.logTime < $0 }) ?? true
                     else { continue }
-                    for movement in row.movements where !query.changesOnHand || movement.onHand != 0 {
+                    for movement in row.movements where !query.changesOnHand || movement.onHand != 0
+                    {
                         let location = try #require(chain.contents.locations[movement.key.location])
                         let sku = chain.contents.items[movement.key.item]?.sku
-                        if view.covers(location.id), query.sku ?? sku == sku { expected.append((row.sequence, movement)) }
+                        if view.covers(location.id), query.sku ?? sku == sku {
+                            expected.append((row.sequence, movement))
+                        }
                     }
                 }
                 let rows = try chain.all(query, view)
@@ -210,12 +247,16 @@ struct StaffListTests {
         for view in chain.views {
             var request = view.request
             request.size = 100
-            let points = try chain.reader.all(LevelHistory(sku: sku, from: first, points: 40), request)
+            let points = try chain.reader.all(
+                LevelHistory(sku: sku, from: first, points: 40),
+                request
+            )
             #expect(points.count == 40 && points.first?.time == first)
             #expect(try points.last?.time == chain.reader.header().ledger.logTime)
             for point in points {
                 var total = StockTotal()
-                for row in chain.levels(chain.pastLevels { $0.logTime <= point.time }, view) where row.item.sku == sku {
+                for row in chain.levels(chain.pastLevels { $0.logTime <= point.time }, view)
+                where row.item.sku == sku {
                     total.add(row.level)
                 }
                 #expect(point.total == total)
@@ -224,7 +265,8 @@ struct StaffListTests {
     }
 
     @Test(arguments: seeds)
-    func `orders match the ledger, with only the lines at the list's locations`(seed: UInt64) throws {
+    func `orders match the ledger, with only the lines at the list's locations`(seed: UInt64) throws
+    {
         let chain = try Chain(seed: seed)
         let orders = try chain.contents.reservations.filter(\.isOrder)
             .map { (order: $0, rows: try chain.rows(of: .reservation($0.id))) }
@@ -240,13 +282,20 @@ struct StaffListTests {
                 #expect(rows.map(\.order) == expected.map(\.order))
                 #expect(rows.map(\.times.created) == expected.map(\.rows.first.logTime))
                 for row in rows {
-                    #expect(row.lines.map(\.units) == row.order.lines.filter { view.covers($0.location) })
+                    #expect(
+                        row.lines.map(\.units)
+                            == row.order.lines.filter { view.covers($0.location) }
+                    )
                     let number = Reference(unchecked: row.order.id.text)
                     #expect(try chain.all(OrderList(.numbered(number)), view) == [row])
                 }
             }
-            for (order, _) in orders where !order.lines.contains(where: { view.covers($0.location) }) {
-                #expect(try chain.all(OrderList(.numbered(Reference(unchecked: order.id.text))), view).isEmpty)
+            for (order, _) in orders
+            where !order.lines.contains(where: { view.covers($0.location) }) {
+                #expect(
+                    try chain.all(OrderList(.numbered(Reference(unchecked: order.id.text))), view)
+                        .isEmpty
+                )
             }
         }
     }
@@ -254,18 +303,34 @@ struct StaffListTests {
     @Test(arguments: seeds)
     func `transfers match the ledger`(seed: UInt64) throws {
         let chain = try Chain(seed: seed)
-        let transfers = try chain.contents.transfers.map { (transfer: $0, rows: try chain.rows(of: .transfer($0.id))) }
-            .sorted { $0.rows.first.sequence > $1.rows.first.sequence }
-        #expect(transfers.contains { $0.transfer.isOpen } && transfers.contains { !$0.transfer.isOpen })
+        let transfers = try chain.contents.transfers.map {
+            (transfer: $0, rows: try chain.rows(of: .transfer($0.id)))
+        }
+        .sorted { $0.rows.first.sequence > $1.rows.first.sequence }
+        #expect(
+            transfers.contains { $0.transfer.isOpen } && transfers.contains { !$0.transfer.isOpen }
+        )
         for view in chain.views {
-            let expected = transfers.filter { view.covers($0.transfer.from) || view.covers($0.transfer.to) }
+            let expected = transfers.filter {
+                view.covers($0.transfer.from) || view.covers($0.transfer.to)
+            }
             let all = try chain.all(TransferList(.all), view)
             #expect(all.map(\.transfer) == expected.map(\.transfer))
-            #expect(all.map(\.times) == expected.map { DocumentTimes(created: $0.rows.first.logTime, changed: $0.rows.last.logTime) })
+            #expect(
+                all.map(\.times)
+                    == expected.map {
+                        DocumentTimes(created: $0.rows.first.logTime, changed: $0.rows.last.logTime)
+                    }
+            )
             #expect(try chain.all(TransferList(.open), view) == all.filter(\.transfer.isOpen))
-            #expect(try chain.all(TransferList(.closed), view) == all.filter { !$0.transfer.isOpen })
+            #expect(
+                try chain.all(TransferList(.closed), view) == all.filter { !$0.transfer.isOpen }
+            )
             for (transfer, _) in transfers {
-                #expect(try chain.all(TransferList(.all, id: transfer.id), view) == all.filter { $0.transfer == transfer })
+                #expect(
+                    try chain.all(TransferList(.all, id: transfer.id), view)
+                        == all.filter { $0.transfer == transfer }
+                )
             }
         }
     }
@@ -277,12 +342,22 @@ struct StaffListTests {
         for view in chain.views {
             let conflicts = try chain.all(ConflictList(), view)
             let expected = chain.contents.conflicts.filter { view.covers($0.value.location) }
-            #expect(conflicts.count == expected.count && conflicts.allSatisfy { expected[$0.key] == $0.conflict })
+            #expect(
+                conflicts.count == expected.count
+                    && conflicts.allSatisfy { expected[$0.key] == $0.conflict }
+            )
             #expect(Set(conflicts.map(\.key)).count == conflicts.count)
-            let locations = chain.contents.locations.sorted { $0.key < $1.key }.map(\.value).filter { view.covers($0.id) }
+            let locations = chain.contents.locations.sorted { $0.key < $1.key }.map(\.value).filter
+            { view.covers($0.id) }
             let rows = try chain.all(LocationList(), view)
-            #expect(rows.map(\.site) == locations.map { Site(location: $0, agent: chain.contents.agents[$0.id]) })
-            #expect(rows.map(\.openConflicts) == locations.map { place in expected.count { $0.value.location == place.id } })
+            #expect(
+                rows.map(\.site)
+                    == locations.map { Site(location: $0, agent: chain.contents.agents[$0.id]) }
+            )
+            #expect(
+                rows.map(\.openConflicts)
+                    == locations.map { place in expected.count { $0.value.location == place.id } }
+            )
         }
     }
 
@@ -290,19 +365,31 @@ struct StaffListTests {
         let chain = try Chain(seed: 7)
         let own = LocationID(unchecked: "store-2")
         var random = SplitMix(seed: 1)
-        func check<Query: ListQuery>(_ query: Query, numbers: Int = 1, _ locations: (Query.Row) -> [LocationID]) throws {
+        func check<Query: ListQuery>(
+            _ query: Query,
+            numbers: Int = 1,
+            _ locations: (Query.Row) -> [LocationID]
+        ) throws {
             var hash = QueryFingerprint(kind: 6)
             hash.add(String(describing: query))
             hash.add("")
             var accepted = 0
             for _ in 0..<100 {
                 let cursor = (0..<numbers).flatMap { _ in
-                    let edges: [UInt64] = [0, 5, 6, 300, 1 << 32, 3 << 32, 1 << 32 - 1, 1 << 63 - 1, .max, random.next()]
-                    return withUnsafeBytes(of: edges[Int(random.next() % 10)].littleEndian) { Array($0) }
+                    let edges: [UInt64] = [
+                        0, 5, 6, 300, 1 << 32, 3 << 32, 1 << 32 - 1, 1 << 63 - 1, .max,
+                        random.next(),
+                    ]
+                    return withUnsafeBytes(of: edges[Int(random.next() % 10)].littleEndian) {
+                        Array($0)
+                    }
                 }
                 let token = PageToken(fingerprint: hash.value, cursor: cursor).text
                 do throws(LedgerQueryError) {
-                    let page = try chain.reader.page(of: query, PageRequest(scope: [own], size: 5, token: token)).page
+                    let page = try chain.reader.page(
+                        of: query,
+                        PageRequest(scope: [own], size: 5, token: token)
+                    ).page
                     #expect(page.rows.allSatisfy { locations($0).contains(own) })
                     accepted += 1
                 } catch {

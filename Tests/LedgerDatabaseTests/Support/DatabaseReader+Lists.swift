@@ -15,7 +15,10 @@ extension DatabaseReader {
         repeat {
             let page = try page(of: query, request, limits: limits).page
             #expect(page.rows.count <= request.size)
-            try #require(page.nextPageToken == nil || page.nextPageToken != request.token, "the list doesn't advance")
+            try #require(
+                page.nextPageToken == nil || page.nextPageToken != request.token,
+                "the list doesn't advance"
+            )
             rows += page.rows
             request.token = page.nextPageToken
         } while request.token != nil

@@ -63,9 +63,8 @@ package struct LevelHistory: ListQuery {
         // A chart has no next page, so it gets the work of several.
         let affordable = 4 * context.decodesLeft / (LevelList.pastLevelCost * max(1, locations))
         let steps = min(UInt64(max(2, min(points, affordable)) - 1), span)
-        return (0..<steps).map { LogTime(microseconds: first.microseconds + span / steps * $0) } + [
-            last
-        ]
+        let offsets = (0..<steps).map { UInt64(UInt128(span) * UInt128($0) / UInt128(steps)) }
+        return offsets.map { LogTime(microseconds: first.microseconds + $0) } + [last]
     }
 
     private func hasChanged(

@@ -27,8 +27,13 @@ extension ListTable<OrderList.Row> {
         ListColumn("amountDue", .total) { $0.order.amountDue },
         ListColumn("refunded", .total) { row in
             let amounts = row.order.refunds.compactMap(\.amount)
-            return Dictionary(grouping: amounts, by: \.currency).sorted { $0.key < $1.key }.map { currency, amounts in
-                Money(amount: Int64(clamping: amounts.reduce(0) { $0 + Int128($1.amount) }), currency: currency)
+            return Dictionary(grouping: amounts, by: \.currency).sorted { $0.key < $1.key }.map {
+                currency,
+                amounts in
+                Money(
+                    amount: Int64(clamping: amounts.reduce(0) { $0 + Int128($1.amount) }),
+                    currency: currency
+                )
             }
         },
         ListColumn(
