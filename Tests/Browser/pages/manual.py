@@ -7,11 +7,13 @@ from playwright.sync_api import expect
 
 from checks import asking
 from checks.runner import check
+from pages.office import office
 from pages.offline import agent_at
 from pages.shots import fill
 from pages.till import NOTICED_MS, Scanner
 from pages.window import searchable
 
+SAMPLE = pathlib.Path(__file__).parents[3] / "cluster/sample"
 WINDOW = {"viewport": {"width": 1200, "height": 760}, "reduced_motion": "reduce"}
 TALL_WINDOW = {**WINDOW, "viewport": {"width": 1200, "height": 980}}
 #: The operations page's shortest time range.
@@ -58,11 +60,32 @@ def take_operations(shop, path):
         page.screenshot(path=path)
 
 
+def take_office(shop, path):
+    """Books a morning's orders, and hands over all but the last three."""
+    chance = random.Random(1)
+    with office(shop, is_stocked=False) as one:
+        for kind in ("locations", "items", "stock"):
+            one.node.run("import", kind, str(SAMPLE / f"{kind}.csv"))
+        levels = one.get("/v1/levels?filter=in_stock&consistency=linearizable")["levels"]
+        customers = [None] * 30 + ["Ana Lima", "Rui Tavares", "Marta Reis"]
+        for number, (level, name) in enumerate(zip(chance.sample(levels, len(customers)), customers, strict=True), 1040):
+            line = {"sku": level["sku"], "location": level["location"], "quantity": min(level["sellable"], chance.randint(1, 3)),
+                    "price": one.get(f"/v1/items/{level['sku']}")["price"]}
+            one.post("/v1/orders", {"source": "web", "number": f"W-{number}", "payment": f"pay-{number}", "lines": [line],
+                                    "recipient": {"name": name or "Customer", "contact": "customer@example.com"}})
+            if not name:
+                one.post(f"/v1/pickups/web:W-{number}/fulfill", {})
+        with one.visit(**{**WINDOW, "viewport": {"width": 1280, "height": 680}}) as page:
+            expect(page.locator(".figures")).to_contain_text("€")
+            page.screenshot(path=path)
+
+
 @check
 def screenshots_for_the_manual_are_taken_on_request(shop):
     if "MANUAL_IMAGES" not in os.environ:
         return
     folder = pathlib.Path(os.environ["MANUAL_IMAGES"])
+    take_office(shop, folder / "office.png")
     fill(shop)
     take_storefront(shop, folder / "storefront.png")
     with agent_at(shop, "lisboa", "espresso-cup", 4) as agent:

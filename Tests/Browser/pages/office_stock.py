@@ -25,9 +25,13 @@ def update(page, *arguments):
     submit(page, "Save")
 
 
+def store_token(one):
+    return one.node.grant("rui", "store", "--location", "lisbon", "--location", "porto")
+
+
 @check
 def office_stock_is_received_adjusted_and_written_off(shop):
-    with office(shop) as one, one.visit("/stock/product/tea") as page:
+    with office(shop, has_roles=True) as one, one.visit("/stock/product/tea", token=store_token(one)) as page:
         for action, quantity, reason, on_hand, damaged in (
                 ("Receive", 10, None, 50, 0), ("Adjust: remove units", 3, "Stolen", 47, 0), ("Adjust: add units", 1, "Found", 48, 0),
                 ("Mark as damaged", 5, "Broken", 48, 5), ("Put damaged units back on sale", 1, None, 48, 4),
@@ -39,7 +43,7 @@ def office_stock_is_received_adjusted_and_written_off(shop):
         movements = page.get_by_role("table", name="Movements").locator("tbody th")
         expect(movements).to_contain_text(["Write-offFaulty", "Write-offBroken", "AdjustmentFound", "AdjustmentStolen", "Delivery"])
         page.get_by_role("img", name="Units for sale over time").press("End")
-        expect(page.locator(".plot-readout")).to_contain_text(": 245")
+        expect(page.locator(".plot-readout")).to_contain_text(": 45")
         one.assert_well_made(page, "stock-product")
 
         dialog = fill_update(page, "porto", "Write off units for sale", 4, "Broken")
@@ -80,6 +84,14 @@ def office_stock_takes_a_scanned_delivery_and_asks_about_an_unusual_one(shop):
         expect(page.locator(".toast")).to_have_text("502 units received at Porto.")
         expect(cell(page, "mug@porto", "On hand")).to_have_text("2")
         expect(cell(page, "tea@porto", "On hand")).to_have_text("503")
+
+        # A live update leaves the reader where they have scrolled to.
+        one.open(page, "/stock").mouse.wheel(0, 5000)
+        expect(page.get_by_role("link", name="Export")).to_be_in_viewport(ratio=1)
+        top = page.evaluate("scrollY")
+        one.sell("porto", "tea", 1)
+        expect(cell(page, "tea@porto", "On hand")).to_have_text("502")
+        assert top > 100 and abs(page.evaluate("scrollY") - top) < 2, (top, page.evaluate("scrollY"))
 
 
 @check

@@ -3365,7 +3365,11 @@ text: ##"""
 .changes { margin: .4rem 0 0; padding-left: 1.2rem; }
 .sellable { display: inline-flex; flex-wrap: nowrap; align-items: center; gap: .5rem; }
 .stacked .sellable { flex-direction: row-reverse; flex-wrap: wrap-reverse; justify-content: flex-end; gap: 0 .4rem; }
-.stacked .share { display: none; }
+.table.stacked tbody tr > td:has(> .zero) { display: none; }
+.table.stacked td:has(> .update) { position: absolute; top: .7rem; right: 0; grid-column: auto; }
+.table.stacked tr:has(.update) > th { padding-right: 6rem; }
+.editor .form > .actions { position: sticky; bottom: 0; padding-block: .6rem; border-top: 1px solid var(--line); background: var(--surface); }
+.editor :is(input, textarea, button), .editor .complaint { scroll-margin-bottom: 5rem; }
 @media (max-width: 1150px) {
   .editor { grid-template-columns: minmax(0, 1fr); }
 }
@@ -4940,11 +4944,12 @@ export const locationFilter = (view) => myLocations().length > 1
  * Returns a search field that is bound to the parameter `q` of the URL's query.
  * @param {View} view
  * @param {string} label
+ * @param {string} [placeholder]
  */
-export function searchFilter(view, label) {
+export function searchFilter(view, label, placeholder) {
   /** @type {ReturnType<typeof setTimeout>} */
   let timer;
-  const control = input("q", { type: "search", value: view.query.q, maxlength: 200, oninput: () => {
+  const control = input("q", { type: "search", value: view.query.q, placeholder, maxlength: 200, oninput: () => {
     clearTimeout(timer);
     timer = setTimeout(() => view.setQuery({ q: control.value.trim() }), TYPING_PAUSE);
   } });
@@ -5708,6 +5713,7 @@ text: ##"""
 .table.stacked tbody tr > * { display: block; min-width: 0; padding: 0; border: 0; text-align: left; white-space: normal; overflow-wrap: anywhere; }
 .table.stacked tbody tr > :is(th, [data-kind="actions"]) { grid-column: 1 / -1; }
 .table.stacked tbody tr > th { font-weight: 600; }
+.table.stacked th .muted { font-weight: 400; }
 .table.stacked tbody tr > td[data-long] { grid-column: 1 / -1; }
 .table.stacked tbody tr > td:empty { display: none; }
 .table.stacked td[data-name]::before { content: attr(data-name); display: block; color: var(--muted); font-size: .78rem; }
@@ -5738,6 +5744,7 @@ text: ##"""
 .dialog.wide { width: min(48rem, 100vw - 1.5rem); }
 .dialog > :is(h2, p) { overflow-wrap: anywhere; }
 .dialog > h2 { font-size: 1.3rem; }
+.dialog .figures { grid-template-columns: repeat(auto-fit, minmax(5rem, 1fr)); }
 .dialog::backdrop { background: rgb(0 0 0 / .45); }
 
 .plot { display: grid; grid-template-columns: auto minmax(0, 1fr); gap: .3rem .6rem; margin: 0; }
@@ -5755,6 +5762,10 @@ text: ##"""
 .plot-line { fill: none; stroke: var(--accent); stroke-width: 2; }
 .plot-area { fill: var(--accent-soft); opacity: .7; }
 .share { width: 100%; min-width: 3rem; height: .5rem; border-radius: 4px; background: var(--raised); }
+@media (max-width: 999px) {
+  .table :is(th, td) { padding-inline: .35rem; }
+  .table thead th { font-size: .75rem; }
+}
 @media (max-width: 560px) {
   .toolbar > .field { flex: 1 1 9rem; }
   .toolbar > .field.grow { flex-basis: 100%; }
@@ -5804,7 +5815,7 @@ export const button = (label, onclick, { kind = "", ...attributes } = {}) => h("
 export const link = (href, label, className) => h("a", { href, class: className }, label);
 
 /** @param {string} address A list's route, with its filters. */
-export const exportLink = (address) => h("a", { class: "button quiet export", href: url(address, { format: "csv" }), download: true }, t("officeExport"));
+export const exportLink = (address) => h("a", { class: "button export", href: url(address, { format: "csv" }), download: true }, t("officeExport"));
 
 /**
  * @param {Tone} tone
@@ -6887,9 +6898,8 @@ addWords({
   productsAdd: ["Add product", "Adicionar produto"],
   productsAdded: ["Product added.", "Produto adicionado."],
   productsImport: ["Import", "Importar"],
-  productsSearch: ["Search by name, code or barcode", "Buscar por nome, código ou código de barras"],
   productsCategory: ["Category", "Categoria"],
-  productsAllCategories: ["All categories", "Todas as categorias"],
+  productsAllCategories: ["All", "Todas"],
   productsActive: ["Active", "Ativo"],
   productsArchived: ["Archived", "Arquivado"],
   productsAll: ["All", "Todos"],
@@ -6942,8 +6952,8 @@ addWords({
   productsArchive: ["Archive", "Arquivar"],
   productsArchiveTitle: ["Archive {title}?", "Arquivar {title}?"],
   productsArchiveHint: [
-    "An archived product can’t be sold. Its stock and history stay, and you can restore it.",
-    "Um produto arquivado não pode ser vendido. O estoque e o histórico ficam, e você pode restaurá-lo."],
+    "An archived product can’t be sold. Its history stays, and you can restore it. Only a product without stock can be archived.",
+    "Um produto arquivado não pode ser vendido. O histórico fica, e você pode restaurá-lo. Só é possível arquivar um produto sem estoque."],
   productsRestore: ["Restore", "Restaurar"],
   productsRestoreTitle: ["Restore {title}?", "Restaurar {title}?"],
   productsRestoreHint: ["A restored product can be sold again.", "Um produto restaurado pode ser vendido de novo."],
@@ -7037,7 +7047,7 @@ async function showList(view) {
       : emptyState(t("productsNone"), t("productsNoneHint"), add())),
   });
   view.add(card(null,
-    toolbar(searchFilter(view, t("productsSearch")), await categoryFilter(view),
+    toolbar(searchFilter(view, t("officeFindProduct"), t("officeFindProductHint")), await categoryFilter(view),
       filter(view, "state", t("officeStatus"), [["", t("productsActive")], ["archived", t("productsArchived")], ["all", t("productsAll")]]),
       filter(view, "sort", t("sortBy"), [["", t("productsTitle")], ["newest", t("sortNewest")], ["price", t("sortCheapest")], ["price_descending", t("sortDearest")]])),
     chosen?.bar, list));
@@ -7672,7 +7682,7 @@ export function updateLevel(level) {
   const kind = select("", Object.keys(actions).map((name) => [name, t(`stockAction_${name}`)]), { onchange: choose });
   choose();
   dialog({
-    title: `${level.title || level.sku} · ${locationName(level.location)}`, submit: t("officeSave"),
+    title: `${level.title || level.sku}\u00a0· ${locationName(level.location)}`, submit: t("officeSave"),
     body: [figures(["sellable", "onHand", "unavailable"].map((bucket) => [t(`stockBucket_${bucket}`), level[bucket]])), field(t("stockWhat"), kind), fields],
     action: async (values) => {
       await chosen.send(values);
@@ -7718,8 +7728,8 @@ export function levelColumns({ hasProduct, hasLocation, isPast }) {
       !isPast && (!isChain || level.connected === false) && freshness(level)) },
     { label: t("stockBucket_sellable"), kind: "number", cell: sellableCell },
     ...BUCKETS.slice(0, isChain ? 4 : BUCKETS.length).map((bucket) => /** @type {import("./office-parts.js").Column} */ ({
-      label: t(`stockBucket_${bucket}`), kind: "number", cell: (level) => level[bucket] || h("span", { class: "muted" }, "0") })),
-    !isPast && may("stock") && { label: t("officeActions"), kind: "actions", cell: (level) => button(t("stockUpdate"), () => updateLevel(level)) },
+      label: t(`stockBucket_${bucket}`), kind: "number", cell: (level) => level[bucket] || h("span", { class: bucket === "onHand" ? "muted" : "muted zero" }, "0") })),
+    !isPast && may("stock") && { label: t("officeActions"), kind: "actions", cell: (level) => button(t("stockUpdate"), () => updateLevel(level), { kind: "update" }) },
   ];
 }
 
@@ -7903,7 +7913,7 @@ import "./office-stock-words.js";
 import { segment } from "./api.js";
 import { h } from "./dom.js";
 import { chart } from "./office-chart.js";
-import { may, myLocations, read, readRows, url } from "./office-data.js";
+import { locationName, may, myLocations, read, readRows, url } from "./office-data.js";
 import { field, filter, input, locationFilter, searchFilter, toolbar } from "./office-forms.js";
 import { button, card, emptyState, exportLink, figures, freshness, link, notice, table, tabs, when } from "./office-parts.js";
 import { receiveGoods } from "./office-stock-actions.js";
@@ -7915,13 +7925,19 @@ import { t } from "./text.js";
 const DAY = 86_400_000;
 
 /**
+ * @param {{ location: string }} one
+ * @param {{ location: string }} other
+ */
+const byLocationName = (one, other) => locationName(one.location).localeCompare(locationName(other.location), undefined, { numeric: true });
+
+/**
  * Returns the field that chooses a past moment, in the reader's time zone.
  * @param {View} view
  */
 function momentFilter(view) {
   /** @param {Date} date */
   const local = (date) => (Number.isNaN(date.getTime()) ? "" : new Date(date.getTime() - date.getTimezoneOffset() * 60_000).toISOString().slice(0, 19));
-  const control = input("as_of", { type: "datetime-local", step: 1, value: local(new Date(view.query.as_of)), onchange: () => {
+  const control = input("as_of", { type: "datetime-local", value: local(new Date(view.query.as_of)), onchange: () => {
     const date = new Date(control.value);
     // While a year is being typed it is 2, 20 and 202; a future moment is the present.
     if (!(date.getFullYear() < 1970)) view.setQuery({ as_of: date.getTime() < Date.now() ? date.toISOString() : "" });
@@ -7955,17 +7971,18 @@ function showLevels(view) {
   showHeading(view);
   const isOneLocation = () => Boolean(view.query.location) || myLocations().length === 1;
   view.add(card(null,
-    toolbar(searchFilter(view, t("officeFindProduct")), locationFilter(view),
+    toolbar(searchFilter(view, t("officeFindProduct"), t("officeFindProductHint")), locationFilter(view),
       filter(view, "filter", t("stockShow"), ["", "low", "sold_out", "negative", "in_stock"].map((name) => [name, t(`stockFilter_${name}`)])), momentFilter(view)),
+    legend(),
     view.list({
       path: "/v1/levels", member: "levels", label: t("stockLevels"), key: (level) => `${level.sku}@${level.location}`,
       parameters: () => ({ q: view.query.q, location: view.query.location, filter: view.query.filter, as_of: view.query.as_of }),
-      above: ({ levels: [first] }) => pastNotice(view) || (isOneLocation() && first && h("p", {}, `${first.locationName || first.location} `, freshness(first))),
+      above: ({ levels: [first] }) => pastNotice(view) || (isOneLocation() && first && h("p", {}, `${locationName(first.location)} `, freshness(first))),
       columns: () => levelColumns({ hasProduct: true, hasLocation: !isOneLocation(), isPast: Boolean(view.query.as_of) }),
       empty: () => (view.query.q || view.query.filter || view.query.as_of
         ? emptyState(t("stockNoMatch"), "", link(url("/office/stock", { location: view.query.location }), t("stockShowAll"), "button"))
         : emptyState(t("stockNone"), t("stockNoneHint"), may("imports") && link("/office/files?kind=stock", t("stockImport"), "button"))),
-    }), legend()));
+    })));
 }
 
 /**
@@ -8007,7 +8024,8 @@ async function showProduct(view, sku) {
     pastNotice(view),
     figures(["sellable", "onHand", "reserved", "incoming"].map((bucket) => [t(`stockBucket_${bucket}`), rows.reduce((sum, row) => sum + row[bucket], 0)])),
     rows.length
-      ? [table({ label: t("stockByLocation"), rows, key: (level) => level.location, columns: levelColumns({ hasProduct: false, hasLocation: true, isPast: Boolean(view.query.as_of) }) }),
+      ? [table({ label: t("stockByLocation"), rows: rows.sort(byLocationName), key: (level) => level.location,
+        columns: levelColumns({ hasProduct: false, hasLocation: true, isPast: Boolean(view.query.as_of) }) }),
         h("div", { class: "pager" }, exportLink(url("/v1/levels", parameters())))]
       : emptyState(t("stockNone"), t("stockNoneOfProduct")),
   ]);
@@ -8697,6 +8715,9 @@ function redraw(region, content) {
   const identity = (node) => [node.closest("[data-key]")?.getAttribute("data-key"), node.tagName, node.getAttribute("href") ?? node.textContent].join();
   const focused = region.contains(document.activeElement) ? identity(document.activeElement) : null;
   const opened = [...region.querySelectorAll("details[open] > summary")].map(identity);
+  // New tables are shorter until they are stacked, and a page that shrinks loses its scroll position.
+  region.style.minHeight = `${region.offsetHeight}px`;
+  requestAnimationFrame(() => { region.style.minHeight = ""; });
   region.replaceChildren(...h("div", {}, content).childNodes);
   for (const summary of region.querySelectorAll("summary")) {
     if (opened.includes(identity(summary))) summary.parentElement.setAttribute("open", "");
@@ -9004,6 +9025,9 @@ addWords({
   officeFailure_OVERLOADED: [
     "The server is busy, and nothing was changed. Try again in a moment.",
     "O servidor está ocupado, e nada foi alterado. Tente de novo em instantes."],
+  officeFailure_STOCK_REMAINS: [
+    "There is still stock, so nothing was changed. Sell the remaining units or write them off first.",
+    "Ainda há estoque, então nada foi alterado. Venda as unidades restantes ou dê baixa nelas antes."],
   officeFailure_UNREACHABLE: ["The server isn’t answering. Check your connection.", "O servidor não responde. Confira sua conexão."],
   officeFailure_VERSION_MISMATCH: [
     "Someone else changed this in the meantime, so nothing was saved. Review the current values, and try again.",

@@ -99,11 +99,12 @@ export const locationFilter = (view) => myLocations().length > 1
  * Returns a search field that is bound to the parameter `q` of the URL's query.
  * @param {View} view
  * @param {string} label
+ * @param {string} [placeholder]
  */
-export function searchFilter(view, label) {
+export function searchFilter(view, label, placeholder) {
   /** @type {ReturnType<typeof setTimeout>} */
   let timer;
-  const control = input("q", { type: "search", value: view.query.q, maxlength: 200, oninput: () => {
+  const control = input("q", { type: "search", value: view.query.q, placeholder, maxlength: 200, oninput: () => {
     clearTimeout(timer);
     timer = setTimeout(() => view.setQuery({ q: control.value.trim() }), TYPING_PAUSE);
   } });

@@ -32,7 +32,7 @@ export const button = (label, onclick, { kind = "", ...attributes } = {}) => h("
 export const link = (href, label, className) => h("a", { href, class: className }, label);
 
 /** @param {string} address A list's route, with its filters. */
-export const exportLink = (address) => h("a", { class: "button quiet export", href: url(address, { format: "csv" }), download: true }, t("officeExport"));
+export const exportLink = (address) => h("a", { class: "button export", href: url(address, { format: "csv" }), download: true }, t("officeExport"));
 
 /**
  * @param {Tone} tone

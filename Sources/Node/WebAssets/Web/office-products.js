@@ -50,7 +50,7 @@ async function showList(view) {
       : emptyState(t("productsNone"), t("productsNoneHint"), add())),
   });
   view.add(card(null,
-    toolbar(searchFilter(view, t("productsSearch")), await categoryFilter(view),
+    toolbar(searchFilter(view, t("officeFindProduct"), t("officeFindProductHint")), await categoryFilter(view),
       filter(view, "state", t("officeStatus"), [["", t("productsActive")], ["archived", t("productsArchived")], ["all", t("productsAll")]]),
       filter(view, "sort", t("sortBy"), [["", t("productsTitle")], ["newest", t("sortNewest")], ["price", t("sortCheapest")], ["price_descending", t("sortDearest")]])),
     chosen?.bar, list));

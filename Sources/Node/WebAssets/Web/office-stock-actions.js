@@ -164,7 +164,7 @@ export function updateLevel(level) {
   const kind = select("", Object.keys(actions).map((name) => [name, t(`stockAction_${name}`)]), { onchange: choose });
   choose();
   dialog({
-    title: `${level.title || level.sku} · ${locationName(level.location)}`, submit: t("officeSave"),
+    title: `${level.title || level.sku}\u00a0· ${locationName(level.location)}`, submit: t("officeSave"),
     body: [figures(["sellable", "onHand", "unavailable"].map((bucket) => [t(`stockBucket_${bucket}`), level[bucket]])), field(t("stockWhat"), kind), fields],
     action: async (values) => {
       await chosen.send(values);

@@ -30,8 +30,8 @@ export function levelColumns({ hasProduct, hasLocation, isPast }) {
       !isPast && (!isChain || level.connected === false) && freshness(level)) },
     { label: t("stockBucket_sellable"), kind: "number", cell: sellableCell },
     ...BUCKETS.slice(0, isChain ? 4 : BUCKETS.length).map((bucket) => /** @type {import("./office-parts.js").Column} */ ({
-      label: t(`stockBucket_${bucket}`), kind: "number", cell: (level) => level[bucket] || h("span", { class: "muted" }, "0") })),
-    !isPast && may("stock") && { label: t("officeActions"), kind: "actions", cell: (level) => button(t("stockUpdate"), () => updateLevel(level)) },
+      label: t(`stockBucket_${bucket}`), kind: "number", cell: (level) => level[bucket] || h("span", { class: bucket === "onHand" ? "muted" : "muted zero" }, "0") })),
+    !isPast && may("stock") && { label: t("officeActions"), kind: "actions", cell: (level) => button(t("stockUpdate"), () => updateLevel(level), { kind: "update" }) },
   ];
 }
 

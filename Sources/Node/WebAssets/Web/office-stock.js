@@ -3,7 +3,7 @@ import "./office-stock-words.js";
 import { segment } from "./api.js";
 import { h } from "./dom.js";
 import { chart } from "./office-chart.js";
-import { may, myLocations, read, readRows, url } from "./office-data.js";
+import { locationName, may, myLocations, read, readRows, url } from "./office-data.js";
 import { field, filter, input, locationFilter, searchFilter, toolbar } from "./office-forms.js";
 import { button, card, emptyState, exportLink, figures, freshness, link, notice, table, tabs, when } from "./office-parts.js";
 import { receiveGoods } from "./office-stock-actions.js";
@@ -15,13 +15,19 @@ import { t } from "./text.js";
 const DAY = 86_400_000;
 
 /**
+ * @param {{ location: string }} one
+ * @param {{ location: string }} other
+ */
+const byLocationName = (one, other) => locationName(one.location).localeCompare(locationName(other.location), undefined, { numeric: true });
+
+/**
  * Returns the field that chooses a past moment, in the reader's time zone.
  * @param {View} view
  */
 function momentFilter(view) {
   /** @param {Date} date */
   const local = (date) => (Number.isNaN(date.getTime()) ? "" : new Date(date.getTime() - date.getTimezoneOffset() * 60_000).toISOString().slice(0, 19));
-  const control = input("as_of", { type: "datetime-local", step: 1, value: local(new Date(view.query.as_of)), onchange: () => {
+  const control = input("as_of", { type: "datetime-local", value: local(new Date(view.query.as_of)), onchange: () => {
     const date = new Date(control.value);
     // While a year is being typed it is 2, 20 and 202; a future moment is the present.
     if (!(date.getFullYear() < 1970)) view.setQuery({ as_of: date.getTime() < Date.now() ? date.toISOString() : "" });
@@ -55,17 +61,18 @@ function showLevels(view) {
   showHeading(view);
   const isOneLocation = () => Boolean(view.query.location) || myLocations().length === 1;
   view.add(card(null,
-    toolbar(searchFilter(view, t("officeFindProduct")), locationFilter(view),
+    toolbar(searchFilter(view, t("officeFindProduct"), t("officeFindProductHint")), locationFilter(view),
       filter(view, "filter", t("stockShow"), ["", "low", "sold_out", "negative", "in_stock"].map((name) => [name, t(`stockFilter_${name}`)])), momentFilter(view)),
+    legend(),
     view.list({
       path: "/v1/levels", member: "levels", label: t("stockLevels"), key: (level) => `${level.sku}@${level.location}`,
       parameters: () => ({ q: view.query.q, location: view.query.location, filter: view.query.filter, as_of: view.query.as_of }),
-      above: ({ levels: [first] }) => pastNotice(view) || (isOneLocation() && first && h("p", {}, `${first.locationName || first.location} `, freshness(first))),
+      above: ({ levels: [first] }) => pastNotice(view) || (isOneLocation() && first && h("p", {}, `${locationName(first.location)} `, freshness(first))),
       columns: () => levelColumns({ hasProduct: true, hasLocation: !isOneLocation(), isPast: Boolean(view.query.as_of) }),
       empty: () => (view.query.q || view.query.filter || view.query.as_of
         ? emptyState(t("stockNoMatch"), "", link(url("/office/stock", { location: view.query.location }), t("stockShowAll"), "button"))
         : emptyState(t("stockNone"), t("stockNoneHint"), may("imports") && link("/office/files?kind=stock", t("stockImport"), "button"))),
-    }), legend()));
+    })));
 }
 
 /**
@@ -107,7 +114,8 @@ async function showProduct(view, sku) {
     pastNotice(view),
     figures(["sellable", "onHand", "reserved", "incoming"].map((bucket) => [t(`stockBucket_${bucket}`), rows.reduce((sum, row) => sum + row[bucket], 0)])),
     rows.length
-      ? [table({ label: t("stockByLocation"), rows, key: (level) => level.location, columns: levelColumns({ hasProduct: false, hasLocation: true, isPast: Boolean(view.query.as_of) }) }),
+      ? [table({ label: t("stockByLocation"), rows: rows.sort(byLocationName), key: (level) => level.location,
+        columns: levelColumns({ hasProduct: false, hasLocation: true, isPast: Boolean(view.query.as_of) }) }),
         h("div", { class: "pager" }, exportLink(url("/v1/levels", parameters())))]
       : emptyState(t("stockNone"), t("stockNoneOfProduct")),
   ]);

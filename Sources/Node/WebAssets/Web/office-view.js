@@ -37,6 +37,9 @@ function redraw(region, content) {
   const identity = (node) => [node.closest("[data-key]")?.getAttribute("data-key"), node.tagName, node.getAttribute("href") ?? node.textContent].join();
   const focused = region.contains(document.activeElement) ? identity(document.activeElement) : null;
   const opened = [...region.querySelectorAll("details[open] > summary")].map(identity);
+  // New tables are shorter until they are stacked, and a page that shrinks loses its scroll position.
+  region.style.minHeight = `${region.offsetHeight}px`;
+  requestAnimationFrame(() => { region.style.minHeight = ""; });
   region.replaceChildren(...h("div", {}, content).childNodes);
   for (const summary of region.querySelectorAll("summary")) {
     if (opened.includes(identity(summary))) summary.parentElement.setAttribute("open", "");

@@ -95,6 +95,9 @@ addWords({
   officeFailure_OVERLOADED: [
     "The server is busy, and nothing was changed. Try again in a moment.",
     "O servidor está ocupado, e nada foi alterado. Tente de novo em instantes."],
+  officeFailure_STOCK_REMAINS: [
+    "There is still stock, so nothing was changed. Sell the remaining units or write them off first.",
+    "Ainda há estoque, então nada foi alterado. Venda as unidades restantes ou dê baixa nelas antes."],
   officeFailure_UNREACHABLE: ["The server isn’t answering. Check your connection.", "O servidor não responde. Confira sua conexão."],
   officeFailure_VERSION_MISMATCH: [
     "Someone else changed this in the meantime, so nothing was saved. Review the current values, and try again.",
