@@ -193,10 +193,10 @@ def assert_changes_nothing_at_porto(o, token):
             ("/v1/transfers", {"transfer": "other", "from": "porto", "to": "depot", "lines": one["lines"]}),
             ("/v1/transfers/to-porto/arrive", {}), ("/v1/transfers/to-porto/cancel", {}),
             (f"/v1/pickups/{order}/fulfill", {}), (f"/v1/reservations/{order}/cancel", {}),
-            (f"/v1/conflicts/{conflict}/resolve", {"decision": "DISMISS"}),
+            (f"/v1/conflicts/{conflict}/resolve", {"decision": "DISMISS", "reason": "CHECKED"}),
             ("/v1/batches", {"writes": [{"path": "/v1/receipts", "body": one}]}),
             ("/v1/customers:erase", {"contact": "of-porto@example.com"}),
-            ("/v1/locations:upsert", {"id": "porto", "name": "Renamed"}), ("/v1/items:upsert", {"sku": "pot", "title": "Renamed"}),
+            ("/v1/locations:upsert", {"location": "porto", "name": "Renamed"}), ("/v1/items:upsert", {"sku": "pot", "title": "Renamed"}),
             ("/v1/access:grant", {"name": "lia", "role": "store", "locations": ["porto"]})):
         status, answer = o.request(path, body, token=token)
         assert status == 403, (path, status, answer)
