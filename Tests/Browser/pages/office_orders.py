@@ -1,0 +1,105 @@
+"""The back office's screen Orders."""
+from playwright.sync_api import expect
+
+from checks.runner import check
+from pages.office import PHONE, PRODUCTS, cell, office, row, submit
+from pages.office_transfers import book_units, enter, levels, open_screen, press
+
+ANA = {"name": "Ana <b>Lima</b>", "contact": "ana@example.com", "address": "Rua do Ouro 1\n1100-060 Lisboa"}
+RUI = {"name": "Rui Costa", "contact": "rui@example.com"}
+
+
+def paid_order(chain, number, recipient, *lines):
+    """Books a marketplace's order with lines of SKU, location and quantity, and returns its id."""
+    chain.post("/v1/orders", {"source": "market", "number": number, "payment": f"pay-{number}", "recipient": recipient, "lines": [
+        {"sku": sku, "location": location, "quantity": quantity, "price": {"amount": PRODUCTS[sku][1], "currency": "EUR"}}
+        for sku, location, quantity in lines]})
+    return f"market:{number}"
+
+
+def unpaid_order(chain, number, line):
+    chain.node.run("reservation", "reserve", line, "--owner", "customer:c-1", "--id", f"cart-{number}")
+    chain.node.run("reservation", "confirm", f"cart-{number}", "--order", number, "--name", RUI["name"], "--contact", RUI["contact"])
+
+
+def open_order(page, number):
+    open_screen(page, "Orders").get_by_label("Find an order by its number").fill(number)
+    expect(page.locator("tbody th a")).to_have_text([number])
+    page.get_by_role("link", name=number).click()
+    expect(page.get_by_role("heading", level=1)).to_have_text(f"Order {number}")
+
+
+def open_picking_list(page):
+    open_screen(page, "Orders").get_by_role("button", name="Picking list").click()
+
+
+def take_return(page, values):
+    book_units(page, "Take a return", values, "Record the return")
+
+
+@check
+def office_picks_ships_takes_back_and_erases_a_warehouses_order(shop):
+    with office(shop) as chain:
+        first = paid_order(chain, "M-1", ANA, ("tea", "depot", 4), ("mug", "depot", 2))
+        with chain.visit("/orders") as page:
+            expect(cell(page, first, "Customer")).to_have_text(ANA["name"])
+            second = paid_order(chain, "M-2", ANA, ("tea", "depot", 3), ("pot", "porto", 1))
+            expect(cell(page, second, "Location")).to_have_text("Central depot, Porto")
+            chain.assert_well_made(page, "orders")
+            open_picking_list(page)
+            expect(row(page, "depot/tea").locator("td")).to_have_text(["M-1 × 4M-2 × 3", "7"])
+            chain.assert_well_made(page, "picking")
+            page.get_by_label("Location").select_option(label="Porto")
+            expect(page.locator("tbody th a")).to_have_text(["Moka pot"])
+
+            open_order(page, "M-1")
+            book_units(page, "Ship", {"Units: Stoneware mug": 1})
+            expect(cell(page, "depot/mug", "Open")).to_have_text("1")
+            chain.assert_well_made(page, "order")
+            expect(press(page, "Cancel order")).to_contain_text("cancelling doesn’t refund it")
+            submit(page, "Cancel order")
+            expect(page.locator(".badge")).to_have_text(["Shipped", "Paid"])
+
+            dialog = press(page, "Take a return")
+            enter(dialog, {"Units: Green tea": 2})
+            expect(dialog.get_by_label("Refund in EUR")).to_have_value("7.00")
+            enter(dialog, {"Refund in EUR": "26.01"})
+            dialog.get_by_label("Returned to").select_option(label="Lisboa")
+            dialog.get_by_role("button", name="Record the return").click()
+            expect(dialog.get_by_role("alert")).to_contain_text("Refund above what is left of the payment")
+            enter(dialog, {"Refund in EUR": "4.35"})
+            submit(page, "Record the return")
+            expect(cell(page, "depot/tea", "Returned")).to_have_text("2")
+            assert levels(chain, "tea", "depot", "lisbon") + levels(chain, "mug", "depot") == [196, 42, 59]
+            assert [refund["amount"] for refund in chain.get("/v1/orders/M-1")["refunds"]] == [{"amount": 435, "currency": "EUR"}]
+
+            book_units(page, "Erase customer")
+            expect(page.locator("#toast")).to_have_text("The customer was erased from 2 orders.")
+            expect(page.get_by_text("Details erased")).to_be_visible()
+            assert "recipient" not in chain.get("/v1/orders/M-2")
+
+
+@check
+def office_records_a_payment_and_hands_over_on_a_phone(shop):
+    with office(shop) as chain:
+        unpaid_order(chain, "A-17", "pot@porto=2")
+        with chain.visit("/orders", viewport=PHONE) as page:
+            page.get_by_role("link", name="A-17").click()
+            expect(press(page, "Hand over")).to_contain_text("€59.80 is still due")
+            page.keyboard.press("Escape")
+            book_units(page, "Record payment", {"Payment reference": "pi_17"})
+            book_units(page, "Hand over")
+            expect(page.locator(".badge")).to_have_text(["Handed over", "Paid"])
+            chain.assert_well_made(page, "order")
+            assert levels(chain, "pot", "porto") == [6]
+
+            chain.open(page, "/orders?state=closed")
+            for contact, answer in (("ana@example.com", "No order has these details."), (RUI["contact"], "erased from 1 order.")):
+                book_units(page, "Erase customer", {"E-mail address or telephone number": contact})
+                expect(page.locator("#toast")).to_contain_text(answer)
+            expect(cell(page, "cart-A-17", "Customer")).to_have_text("Details erased")
+            for text in ("A-18", "€" * 70):
+                page.get_by_label("Find an order by its number").fill(text)
+                expect(page.get_by_text("No order has this number")).to_be_visible()
+                page.get_by_label("Find an order by its number").fill("")
+                expect(row(page, "cart-A-17")).to_be_visible()
