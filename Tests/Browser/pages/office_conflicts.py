@@ -9,7 +9,7 @@ from checks.runner import check
 from checks.stores import Outbox, sale
 from estoque.v1 import commands_pb2, ledger_pb2_grpc, stores_pb2, stores_pb2_grpc, types_pb2
 from pages.office import PHONE, cell, office, row, submit
-from pages.office_orders import ANA, RUI, paid_order, unpaid_order
+from pages.office_orders import RUI, paid_order
 from pages.office_transfers import book_count, enter, levels, open_screen
 from pages.wording import assert_no_flag_or_code
 
@@ -47,20 +47,6 @@ def open_conflicts(chain):
         send("SubmitFacts", **Outbox("porto").write(sale("pot", "porto", 1)))
         with contextlib.suppress(grpc.RpcError):
             send("SubmitFacts", **Outbox("porto").write(sale("pot", "porto", 2)))
-
-
-def seed(chain):
-    """Gives the screens Transfers, Counts, Orders, Stores and Conflicts something to show. The details are at `SEEDED`."""
-    for transfer, to in (("T-1", "porto"), ("T-2", "lisbon")):
-        chain.post("/v1/transfers", {"transfer": transfer, "from": "depot", "to": to, "document": f"note-{to}",
-                                     "lines": [{"sku": "tea", "quantity": 24}, {"sku": "mug", "quantity": 6}]})
-    chain.post("/v1/transfers/T-1/ship", {})
-    paid_order(chain, "M-1", ANA, ("tea", "depot", 4), ("mug", "depot", 2), ("pot", "porto", 1))
-    unpaid_order(chain, "A-17", "mug@depot=1")
-    open_conflicts(chain)
-
-
-SEEDED = ["/transfers/T-1", "/counts/lisbon", "/orders/market:M-1", "/orders?list=picking"]
 
 
 def conflict(page, title, about):
@@ -119,7 +105,7 @@ def office_explains_each_conflict_and_its_buttons_resolve_it(shop):
 @check
 def office_shows_a_store_its_conflicts_in_portuguese_but_no_decisions(shop):
     with office(shop, has_roles=True) as chain:
-        seed(chain)
+        open_conflicts(chain)
         with chain.visit("/conflicts", chain.node.grant("rui", "store", "--location", "lisbon"), locale="pt-BR", viewport=PHONE) as page:
             expect(page.locator(".conflict")).to_have_count(9)
             expect(conflict(page, "Preço alterado duas vezes", "Green tea")).to_contain_text("Só um gerente ou um administrador")
