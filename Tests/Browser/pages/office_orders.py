@@ -98,7 +98,7 @@ def office_records_a_payment_and_hands_over_on_a_phone(shop):
                 book_units(page, "Erase customer", {"E-mail address or telephone number": contact})
                 expect(page.locator("#toast")).to_contain_text(answer)
             expect(cell(page, "cart-A-17", "Customer")).to_have_text("Details erased")
-            for text in ("A-18", "€" * 70):
+            for text in ("A-18", RUI["name"]):
                 page.get_by_label("Find an order by its number").fill(text)
                 expect(page.get_by_text("No order has this number")).to_be_visible()
                 page.get_by_label("Find an order by its number").fill("")

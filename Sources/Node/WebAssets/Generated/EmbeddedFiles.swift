@@ -5546,7 +5546,7 @@ function details(order) {
         [t("orderPlacedAt"), when(order.createdAt)],
         [t("orderSum"), amounts(order.total)],
         isOpen && !order.paid && order.payBy && [t("orderPayBy"), when(order.payBy)],
-        order.refunded?.length > 0 && [t("orderRefunded"), amounts(order.refunded)],
+        order.refunded.length > 0 && [t("orderRefunded"), amounts(order.refunded)],
       ])),
       card({ title: t("orderCustomer"), actions: may("erase") && order.recipientName && button(t("orderErase"), () => erase(order)) }, facts([
         [t("orderName"), customer(order)],
@@ -5622,6 +5622,8 @@ function showList(view) {
     view.list({
       path: "/v1/orders", member: "orders", label: t("officeScreen_orders"), key: (order) => order.reservation,
       parameters: () => (view.query.q ? { number: view.query.q } : { state: view.query.state, location: view.query.location }),
+      // The API refuses a text that can't be an order's number, such as a customer's name.
+      isNoMatch: (failure) => Boolean(view.query.q) && failure.status === 400,
       columns: [
         { label: t("orderColumn"), cell: (order) => h("div", { class: "named" }, orderLink(order), h("span", { class: "muted small" }, when(order.createdAt))) },
         { label: t("orderCustomer"), cell: customer },
@@ -8889,8 +8891,9 @@ export class View {
    * @param {boolean} [list.exports]
    * @param {number} [list.pageSize]
    * @param {boolean} [list.isLive] A list with input fields must not be redrawn while the user types.
+   * @param {(failure: Failure) => boolean} [list.isNoMatch] Whether a failed read means that the list is empty.
    */
-  list({ path, parameters = () => ({}), member, label, columns, key, empty, above, exports = true, pageSize = PAGE_SIZE, isLive = true }) {
+  list({ path, parameters = () => ({}), member, label, columns, key, empty, above, exports = true, pageSize = PAGE_SIZE, isLive = true, isNoMatch }) {
     /** @type {string[]} The tokens that led to the current page. */
     let tokens = [];
     let address = "";
@@ -8898,7 +8901,10 @@ export class View {
       if (address !== url(path, parameters())) tokens = [];
       address = url(path, parameters());
       const asked = address;
-      let page = await read(asked, { page_size: pageSize, page_token: tokens.at(-1) });
+      let page = await read(asked, { page_size: pageSize, page_token: tokens.at(-1) }).catch((failure) => {
+        if (isNoMatch?.(failure)) return { [member]: [] };
+        throw failure;
+      });
       // The server bounds the work for one page, so a rare filter can yield an empty page that isn't the last.
       while (!page[member].length && page.nextPageToken && asked === address && !this.isClosed) {
         page = await read(asked, { page_size: pageSize, page_token: page.nextPageToken });

@@ -85,7 +85,7 @@ function details(order) {
         [t("orderPlacedAt"), when(order.createdAt)],
         [t("orderSum"), amounts(order.total)],
         isOpen && !order.paid && order.payBy && [t("orderPayBy"), when(order.payBy)],
-        order.refunded?.length > 0 && [t("orderRefunded"), amounts(order.refunded)],
+        order.refunded.length > 0 && [t("orderRefunded"), amounts(order.refunded)],
       ])),
       card({ title: t("orderCustomer"), actions: may("erase") && order.recipientName && button(t("orderErase"), () => erase(order)) }, facts([
         [t("orderName"), customer(order)],
@@ -161,6 +161,8 @@ function showList(view) {
     view.list({
       path: "/v1/orders", member: "orders", label: t("officeScreen_orders"), key: (order) => order.reservation,
       parameters: () => (view.query.q ? { number: view.query.q } : { state: view.query.state, location: view.query.location }),
+      // The API refuses a text that can't be an order's number, such as a customer's name.
+      isNoMatch: (failure) => Boolean(view.query.q) && failure.status === 400,
       columns: [
         { label: t("orderColumn"), cell: (order) => h("div", { class: "named" }, orderLink(order), h("span", { class: "muted small" }, when(order.createdAt))) },
         { label: t("orderCustomer"), cell: customer },

@@ -211,8 +211,9 @@ export class View {
    * @param {boolean} [list.exports]
    * @param {number} [list.pageSize]
    * @param {boolean} [list.isLive] A list with input fields must not be redrawn while the user types.
+   * @param {(failure: Failure) => boolean} [list.isNoMatch] Whether a failed read means that the list is empty.
    */
-  list({ path, parameters = () => ({}), member, label, columns, key, empty, above, exports = true, pageSize = PAGE_SIZE, isLive = true }) {
+  list({ path, parameters = () => ({}), member, label, columns, key, empty, above, exports = true, pageSize = PAGE_SIZE, isLive = true, isNoMatch }) {
     /** @type {string[]} The tokens that led to the current page. */
     let tokens = [];
     let address = "";
@@ -220,7 +221,10 @@ export class View {
       if (address !== url(path, parameters())) tokens = [];
       address = url(path, parameters());
       const asked = address;
-      let page = await read(asked, { page_size: pageSize, page_token: tokens.at(-1) });
+      let page = await read(asked, { page_size: pageSize, page_token: tokens.at(-1) }).catch((failure) => {
+        if (isNoMatch?.(failure)) return { [member]: [] };
+        throw failure;
+      });
       // The server bounds the work for one page, so a rare filter can yield an empty page that isn't the last.
       while (!page[member].length && page.nextPageToken && asked === address && !this.isClosed) {
         page = await read(asked, { page_size: pageSize, page_token: page.nextPageToken });
