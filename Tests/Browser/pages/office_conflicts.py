@@ -39,7 +39,8 @@ def open_conflicts(chain):
             stores_pb2.SubmittedFact(claimed_time_us=1, kind=9, version=1, payload=handover.SerializeToString())))
         for sku in ("tea", "mug"):
             chain.post("/v1/prices", {"location": "lisbon", "sku": sku, "price": {"amount": 400, "currency": "EUR"}})
-            send("SetOffer", sku=sku, location_id="lisbon", price=types_pb2.Money(amount=299, currency="EUR"), base_price={})
+            send("SetOffer", sku=sku, location_id="lisbon", price=types_pb2.Money(amount=299, currency="EUR"), base_price={},
+                 update_mask={"paths": ["price"]})
         # Each count began before the last two units left.
         for sku, book in (("tea", 41), ("mug", 14)):
             chain.post("/v1/counts", {"location": "lisbon", "lines": [{"sku": sku, "counted": book - 3, "book": book}]})

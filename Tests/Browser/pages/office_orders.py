@@ -5,7 +5,7 @@ from checks.runner import check
 from pages.office import PHONE, PRODUCTS, cell, office, row, submit
 from pages.office_transfers import book_units, enter, levels, open_screen, press
 
-ANA = {"name": "Ana <b>Lima</b>", "contact": "ana@example.com", "address": "Rua do Ouro 1\n1100-060 Lisboa"}
+ANA = {"name": "Ana <b>Lima</b>", "contact": "ana@example.com", "address": "Rua do Ouro 1, 1100-060 Lisboa"}
 RUI = {"name": "Rui Costa", "contact": "rui@example.com"}
 
 

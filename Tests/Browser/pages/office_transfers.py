@@ -174,7 +174,7 @@ def office_books_a_long_count_in_parts_and_asks_about_unusual_numbers(shop):
     with office(shop) as chain, chain.visit() as page:
         (file := chain.node.directory / "beads.csv").write_text("\n".join(["sku,title", *(f"{sku},Bead" for sku in skus)]))
         chain.node.run("import", "items", str(file))
-        chain.post("/v1/locations:upsert", {"id": "porto", "name": "Porto", "quantityBound": 100})
+        chain.post("/v1/locations:upsert", {"location": "porto", "name": "Porto", "quantityBound": 100})
         lines = [{"sku": sku, "title": "Bead", "counted": 500 if sku == skus[-1] else 2, "book": 0} for sku in skus]
         page.evaluate("(draft) => { localStorage['estoque.count.porto'] = draft; }", json.dumps({"lines": lines}))
         chain.open(page, "/counts/porto/review").get_by_role("button", name="Book the next 200 products").click()

@@ -4292,7 +4292,9 @@ text: ##"""
 .conflict > p { max-width: 48rem; overflow-wrap: anywhere; }
 .conflict .button { max-width: 100%; overflow-wrap: anywhere; }
 .references { display: flex; flex-wrap: wrap; gap: 0 1rem; }
-.address { white-space: pre-line; }
+.facts a { display: inline-block; min-height: 24px; }
+/* A centred dialog would jump with each line that is added. */
+.dialog.growing { margin-top: 6vh; max-height: 88vh; }
 .count-sheet tr:has(input:not(:placeholder-shown)) > th::after { content: " ✓"; color: var(--good); }
 .count-sheet tbody th > .named { display: inline-grid; }
 
@@ -5552,7 +5554,7 @@ function details(order) {
         [t("orderName"), customer(order)],
         order.recipientContact && [t("orderContact"), order.recipientContact],
         order.handover && [t("orderHandover"), t(`order_${order.handover}`)],
-        order.recipientAddress && [t("orderAddress"), h("span", { class: "address" }, order.recipientAddress)],
+        order.recipientAddress && [t("orderAddress"), order.recipientAddress],
       ]))),
     order.otherLines > 0 && notice("info", t("orderOtherLines", { count: order.otherLines })),
     locationsOf(order.lines).map((location) => goods(order, location)),
@@ -8334,7 +8336,7 @@ export function show(view) {
 name: "office-transfers-new.js",
 text: ##"""
 // The form that creates a transfer.
-import { segment, uuid } from "./api.js";
+import { uuid } from "./api.js";
 import { h, say } from "./dom.js";
 import { allLocations, myLocations, read } from "./office-data.js";
 import { dialog, field, Invalid, locationOptions, productPicker, quantityInput, select } from "./office-forms.js";
@@ -8359,7 +8361,7 @@ function placeSelect(name, places, value) {
   return select(name, options.length === 1 ? options : [["", t("transferChoose")], ...options], { required: true, value });
 }
 
-/** @param {{ from?: string, to?: string, sku?: string }} given The values with which the form starts. */
+/** @param {{ from?: string, to?: string, item?: { sku: string, title: string } }} given The values with which the form starts. */
 export function newTransfer(given) {
   const transfer = newID();
   const from = placeSelect("from", myLocations(), given.from);
@@ -8417,7 +8419,7 @@ export function newTransfer(given) {
   const picker = productPicker(add, t("transferAddProduct"));
   from.addEventListener("change", () => lines.forEach(showStock));
   draw();
-  if (given.sku) read(`/v1/items/${segment(given.sku)}`).then(add, () => {});
+  if (given.item) add(given.item);
   dialog({
     title: t("transferNew"), lead: t("transferCreateHint"), isWide: true, submit: t("transferCreate"),
     body: [h("div", { class: "row" }, field(t("transferFrom"), from), field(t("transferTo"), to)), picker, listed,
@@ -8433,7 +8435,7 @@ export function newTransfer(given) {
       go(`/office/transfers/${transfer}`);
       return t("transferCreated");
     },
-  });
+  }).classList.add("growing");
 }
 
 """##
@@ -8640,7 +8642,7 @@ function showTransfer(view, id) {
 }
 
 /** @param {View} view */
-function showList(view) {
+async function showList(view) {
   /** @param {string} kind */
   const create = (kind) => may("stock") && button(t("transferNew"), () => newTransfer({ from: view.query.location }), { kind });
   view.title(t("officeScreen_transfers"), { actions: create("primary") });
@@ -8664,13 +8666,13 @@ function showList(view) {
   if (!opensForm || !may("stock")) return;
   // Going back to this address must not open the form again.
   view.setQuery({ new: "", sku: "", to: "" });
-  newTransfer({ sku, to });
+  const item = sku && await read(`/v1/items/${segment(sku)}`).catch(() => null);
+  if (!view.isClosed) newTransfer({ item, to });
 }
 
 /** @param {View} view */
 export function show(view) {
-  if (view.path.length) showTransfer(view, view.path[0]);
-  else showList(view);
+  return view.path.length ? showTransfer(view, view.path[0]) : showList(view);
 }
 
 """##

@@ -91,7 +91,7 @@ function details(order) {
         [t("orderName"), customer(order)],
         order.recipientContact && [t("orderContact"), order.recipientContact],
         order.handover && [t("orderHandover"), t(`order_${order.handover}`)],
-        order.recipientAddress && [t("orderAddress"), h("span", { class: "address" }, order.recipientAddress)],
+        order.recipientAddress && [t("orderAddress"), order.recipientAddress],
       ]))),
     order.otherLines > 0 && notice("info", t("orderOtherLines", { count: order.otherLines })),
     locationsOf(order.lines).map((location) => goods(order, location)),

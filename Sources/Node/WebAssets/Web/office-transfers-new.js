@@ -1,5 +1,5 @@
 // The form that creates a transfer.
-import { segment, uuid } from "./api.js";
+import { uuid } from "./api.js";
 import { h, say } from "./dom.js";
 import { allLocations, myLocations, read } from "./office-data.js";
 import { dialog, field, Invalid, locationOptions, productPicker, quantityInput, select } from "./office-forms.js";
@@ -24,7 +24,7 @@ function placeSelect(name, places, value) {
   return select(name, options.length === 1 ? options : [["", t("transferChoose")], ...options], { required: true, value });
 }
 
-/** @param {{ from?: string, to?: string, sku?: string }} given The values with which the form starts. */
+/** @param {{ from?: string, to?: string, item?: { sku: string, title: string } }} given The values with which the form starts. */
 export function newTransfer(given) {
   const transfer = newID();
   const from = placeSelect("from", myLocations(), given.from);
@@ -82,7 +82,7 @@ export function newTransfer(given) {
   const picker = productPicker(add, t("transferAddProduct"));
   from.addEventListener("change", () => lines.forEach(showStock));
   draw();
-  if (given.sku) read(`/v1/items/${segment(given.sku)}`).then(add, () => {});
+  if (given.item) add(given.item);
   dialog({
     title: t("transferNew"), lead: t("transferCreateHint"), isWide: true, submit: t("transferCreate"),
     body: [h("div", { class: "row" }, field(t("transferFrom"), from), field(t("transferTo"), to)), picker, listed,
@@ -98,5 +98,5 @@ export function newTransfer(given) {
       go(`/office/transfers/${transfer}`);
       return t("transferCreated");
     },
-  });
+  }).classList.add("growing");
 }

@@ -115,7 +115,7 @@ function showTransfer(view, id) {
 }
 
 /** @param {View} view */
-function showList(view) {
+async function showList(view) {
   /** @param {string} kind */
   const create = (kind) => may("stock") && button(t("transferNew"), () => newTransfer({ from: view.query.location }), { kind });
   view.title(t("officeScreen_transfers"), { actions: create("primary") });
@@ -139,11 +139,11 @@ function showList(view) {
   if (!opensForm || !may("stock")) return;
   // Going back to this address must not open the form again.
   view.setQuery({ new: "", sku: "", to: "" });
-  newTransfer({ sku, to });
+  const item = sku && await read(`/v1/items/${segment(sku)}`).catch(() => null);
+  if (!view.isClosed) newTransfer({ item, to });
 }
 
 /** @param {View} view */
 export function show(view) {
-  if (view.path.length) showTransfer(view, view.path[0]);
-  else showList(view);
+  return view.path.length ? showTransfer(view, view.path[0]) : showList(view);
 }
