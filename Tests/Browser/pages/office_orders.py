@@ -47,10 +47,10 @@ def office_picks_ships_takes_back_and_erases_a_warehouses_order(shop):
             expect(cell(page, second, "Location")).to_have_text("Central depot, Porto")
             chain.assert_well_made(page, "orders")
             open_picking_list(page)
-            expect(row(page, "depot/tea").locator("td")).to_have_text(["M-1 × 4M-2 × 3", "7"])
+            expect(row(page, "depot/tea").locator(".references span, td")).to_have_text(["M-1 × 4", "M-2 × 3", "7"])
             chain.assert_well_made(page, "picking")
             page.get_by_label("Location").select_option(label="Porto")
-            expect(page.locator("tbody th a")).to_have_text(["Moka pot"])
+            expect(page.locator("tbody .named a")).to_have_text(["Moka pot"])
 
             open_order(page, "M-1")
             book_units(page, "Ship", {"Units: Stoneware mug": 1})
@@ -70,6 +70,7 @@ def office_picks_ships_takes_back_and_erases_a_warehouses_order(shop):
             enter(dialog, {"Refund in EUR": "4.35"})
             submit(page, "Record the return")
             expect(cell(page, "depot/tea", "Returned")).to_have_text("2")
+            expect(page.locator(".facts div", has_text="Refunded")).to_contain_text("€4.35")
             assert levels(chain, "tea", "depot", "lisbon") + levels(chain, "mug", "depot") == [196, 42, 59]
             assert [refund["amount"] for refund in chain.get("/v1/orders/M-1")["refunds"]] == [{"amount": 435, "currency": "EUR"}]
 

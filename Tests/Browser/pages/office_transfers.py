@@ -73,7 +73,7 @@ def office_ships_a_transfer_receives_a_part_and_cancels_the_rest(shop):
         expect(dialog.get_by_role("alert")).to_contain_text("70 needed, 60 available")
         enter(dialog, {"Units: Stoneware mug": 10})
         submit(page, "Ship")
-        expect(cell(page, "mug", "On its way")).to_have_text("10")
+        expect(cell(page, "mug", "On the way")).to_have_text("10")
 
         dialog = press(page, "Receive")
         enter(dialog, {"Damaged: Green tea": 2})
@@ -85,13 +85,13 @@ def office_ships_a_transfer_receives_a_part_and_cancels_the_rest(shop):
         chain.assert_well_made(page, "transfer")
         assert levels(chain, "tea", "depot", "porto") == [170, 25]
 
-        expect(press(page, "Cancel transfer")).to_contain_text("The 17 units that are on their way go back into the stock of Central depot.")
+        expect(press(page, "Cancel transfer")).to_contain_text("The 17 units that are on the way go back into the stock of Central depot.")
         submit(page, "Cancel transfer")
         expect(page.locator(".badge")).to_have_text("Completed")
         expect(page.get_by_role("main").get_by_role("button")).to_have_count(0)
         assert levels(chain, "tea", "depot", "porto") + levels(chain, "mug", "depot") == [177, 25, 60]
         expect(open_screen(page, "Transfers").get_by_text("No transfers here")).to_be_visible()
-        page.get_by_label("Show").select_option(label="Finished transfers")
+        page.get_by_label("Show").select_option(label="Finished")
         expect(cell(page, transfer, "Units")).to_have_text("100")
 
 
@@ -101,11 +101,11 @@ def office_prefills_a_transfer_and_offers_a_store_only_its_own_side(shop):
         with chain.visit("/transfers?new=1&sku=tea&to=porto", viewport=PHONE) as page:
             dialog = page.get_by_role("dialog")
             dialog.get_by_label("From").select_option(label="Porto")
-            expect(cell(page, "tea", "In stock there")).to_have_text("3")
+            expect(cell(page, "tea", "Stock at source")).to_have_text("3")
             dialog.get_by_role("button", name="Create transfer").click()
             expect(dialog.get_by_role("alert")).to_have_text("Choose two different locations.")
             dialog.get_by_label("From").select_option(label="Central depot")
-            expect(cell(page, "tea", "In stock there")).to_have_text("200")
+            expect(cell(page, "tea", "Stock at source")).to_have_text("200")
             chain.assert_well_made(page, "new-transfer")
             submit(page, "Create transfer")
             book_units(page, "Ship")
@@ -130,7 +130,12 @@ def office_books_a_counts_differences_and_keeps_later_sales(shop):
         enter(page, {"Counted: Moka pot": -1})
         page.get_by_role("button", name="Review differences").click()
         expect(page.locator("input:invalid")).to_be_focused()
-        enter(page, {"Counted: Moka pot": 1})
+        # A scanner types a code and Enter.
+        enter(page, {"Counted: Moka pot": "", "Find a product by name, code or barcode": "pot"})
+        page.keyboard.press("Enter")
+        expect(page.get_by_label("Counted: Moka pot")).to_be_focused()
+        page.keyboard.type("1\n")
+        expect(page.get_by_role("searchbox")).to_be_focused()
         page.get_by_role("button", name="Review differences").click()
         expect(page.locator("tbody td")).to_have_text(["40", "37", "-3", "0", "1", "+1", "12", "12", "Matches"])
         chain.assert_well_made(page, "count-review")

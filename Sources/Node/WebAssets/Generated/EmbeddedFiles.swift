@@ -3525,8 +3525,8 @@ addWords({
     "{store} registrou uma entrega, devolução ou transferência de {product} que não bate com o pedido, o recibo ou a transferência ({why}). O estoque já inclui isso, e só falta conferir os documentos."],
   conflictUnknown: ["Product not in the catalogue", "Produto fora do catálogo"],
   conflictUnknownText: [
-    "{store} sold or moved {product}, which wasn’t in the catalogue. The change of {change} isn’t in the stock yet.",
-    "{store} vendeu ou movimentou {product}, que não estava no catálogo. A mudança de {change} ainda não entrou no estoque."],
+    "{store} sold or moved “{product}”, which wasn’t in the catalogue. The stock doesn’t include that change ({change}) yet.",
+    "{store} vendeu ou movimentou “{product}”, que não estava no catálogo. Essa mudança ({change}) ainda não entrou no estoque."],
   conflictEdit: ["Price changed twice", "Preço alterado duas vezes"],
   conflictEditText: [
     "{store} set the price of {product} to {price}, while head office set it to {current}. Head office’s price applies for now.",
@@ -3953,6 +3953,12 @@ const difference = (line) => line.counted - line.book;
 /** @param {number} change */
 const differenceBadge = (change) => (change ? badge(change < 0 ? "bad" : "warn", signed(change)) : badge("good", t("countMatches")));
 
+/** @param {HTMLInputElement} control */
+function startTyping(control) {
+  control.focus();
+  control.select();
+}
+
 /** @param {string} [location] */
 function start(location) {
   const options = locationOptions(myLocations().filter(({ state }) => state !== "CLOSED"));
@@ -3971,7 +3977,7 @@ const discardButton = (location) => button(t("countDiscard"), () => dialog({
     discard(location);
     go("/office/counts");
   },
-}), { kind: "quiet" });
+}));
 
 /** @param {View} view */
 function showOverview(view) {
@@ -4028,9 +4034,7 @@ function showSheet(view, location) {
       onkeydown: (/** @type {KeyboardEvent} */ event) => {
         if (event.key !== "Enter") return;
         // After the last row, the next scan should replace the search.
-        const next = control.closest("tr").nextElementSibling?.querySelector("input") ?? search.querySelector("input");
-        next.focus();
-        next.select();
+        startTyping(control.closest("tr").nextElementSibling?.querySelector("input") ?? search.querySelector("input"));
       },
     });
     return control;
@@ -4052,6 +4056,13 @@ function showSheet(view, location) {
     empty: () => emptyState(t("countNoProducts"), t("countNoProductsHint")),
   });
   sheet.classList.add("count-sheet");
+  // A scanner ends its code with Enter, and the product's number comes next.
+  search.querySelector("input").addEventListener("keydown", async (/** @type {any} */ event) => {
+    if (event.key !== "Enter") return;
+    view.setQuery({ q: event.target.value.trim() });
+    await view.reload();
+    if (document.activeElement === event.target) startTyping(sheet.querySelector("input") ?? event.target);
+  });
   showProgress();
   view.title(t("countTitle", { store: locationName(location) }), {
     lead: t("countHint"), back: ["/office/counts", t("officeScreen_counts")], actions: [button(t("countReview"), review, { kind: "primary" }), discardButton(location)],
@@ -4291,10 +4302,11 @@ text: ##"""
 /* The screens Transfers, Counts, Orders, Stores and Conflicts. */
 .conflict > p { max-width: 48rem; overflow-wrap: anywhere; }
 .conflict .button { max-width: 100%; overflow-wrap: anywhere; }
-.references { display: flex; flex-wrap: wrap; gap: 0 1rem; }
+.references { display: flex; flex-wrap: wrap; align-items: baseline; gap: 0 .75rem; }
 .facts a { display: inline-block; min-height: 24px; }
 /* A centred dialog would jump with each line that is added. */
 .dialog.growing { margin-top: 6vh; max-height: 88vh; }
+.card:has(> .count-sheet) { max-width: 48rem; }
 .count-sheet tr:has(input:not(:placeholder-shown)) > th::after { content: " ✓"; color: var(--good); }
 .count-sheet tbody th > .named { display: inline-grid; }
 
@@ -5335,8 +5347,8 @@ import { addWords } from "./office-words.js";
 
 addWords({
   ordersShow: ["Show", "Mostrar"],
-  orders_open: ["Open orders", "Pedidos abertos"],
-  orders_closed: ["Finished orders", "Pedidos encerrados"],
+  orders_open: ["Open", "Abertos"],
+  orders_closed: ["Finished", "Encerrados"],
   ordersSearch: ["Find an order by its number", "Buscar pedido pelo número"],
   ordersNone: ["No orders here", "Nenhum pedido aqui"],
   ordersNoneHint: [
@@ -5347,6 +5359,7 @@ addWords({
   ordersNoMatchHint: [
     "Enter the whole number, as it is on the customer’s confirmation.",
     "Digite o número completo, como aparece na confirmação do cliente."],
+  orderMissingHint: ["Check the address, or find the order in the list.", "Confira o endereço ou procure o pedido na lista."],
   orderPlacedAt: ["Placed", "Feito em"],
   orderCustomer: ["Customer", "Cliente"],
   orderNoCustomer: ["No details", "Sem dados"],
@@ -5436,7 +5449,7 @@ addWords({
   pickingHint: ["Everything that open orders still need, by store.", "Tudo o que os pedidos abertos ainda precisam, por loja."],
   pickingPrint: ["Print", "Imprimir"],
   pickingUnits: ["Units to pick", "Unidades a separar"],
-  pickingOrders: ["For orders", "Para os pedidos"],
+  pickingOrders: ["Orders:", "Pedidos:"],
   pickingNone: ["Nothing to pick", "Nada a separar"],
   pickingNoneHint: ["No open order needs goods from here.", "Nenhum pedido aberto precisa de mercadorias daqui."],
   pickingPartial: [
@@ -5548,7 +5561,7 @@ function details(order) {
         [t("orderPlacedAt"), when(order.createdAt)],
         [t("orderSum"), amounts(order.total)],
         isOpen && !order.paid && order.payBy && [t("orderPayBy"), when(order.payBy)],
-        order.refunded.length > 0 && [t("orderRefunded"), amounts(order.refunded)],
+        order.refunded?.length > 0 && [t("orderRefunded"), amounts(order.refunded)],
       ])),
       card({ title: t("orderCustomer"), actions: may("erase") && order.recipientName && button(t("orderErase"), () => erase(order)) }, facts([
         [t("orderName"), customer(order)],
@@ -5570,7 +5583,7 @@ function showOrder(view, id) {
   const title = (name) => view.title(t("orderHeading", { number: name }), { back: ["/office/orders", t("officeScreen_orders")] });
   title(id);
   view.add(view.live(async () => (await read("/v1/orders", { number: id })).orders[0] ?? null, (order) => {
-    if (!order) return card(null, emptyState(t("ordersNoMatch"), t("ordersNoMatchHint")));
+    if (!order) return card(null, emptyState(t("ordersNoMatch"), t("orderMissingHint")));
     if (!view.heading.textContent.endsWith(` ${numberOf(order)}`)) title(numberOf(order));
     return details(order);
   }));
@@ -5592,9 +5605,8 @@ function pickingCard(lines, location) {
     label: locationName(location), key: ([line]) => `${location}/${line.sku}`,
     rows: [...products.values()].sort(([one], [other]) => titleOf(one).localeCompare(titleOf(other))),
     columns: [
-      { label: t("officeProduct"), cell: ([line]) => productCell(line) },
-      { label: t("pickingOrders"), cell: (row) => h("div", { class: "references" },
-        row.map((/** @type {any} */ line) => h("span", {}, orderLink(line.order), `\u00a0×\u00a0${number(line.open)}`))) },
+      { label: t("officeProduct"), cell: (row) => [productCell(row[0]), h("div", { class: "references small" }, t("pickingOrders"),
+        row.map((/** @type {any} */ line) => h("span", {}, orderLink(line.order), `\u00a0×\u00a0${number(line.open)}`)))] },
       { label: t("pickingUnits"), kind: "number", cell: (row) => h("strong", {}, number(sum(row, open))) },
     ],
   }));
@@ -8068,7 +8080,7 @@ addWords({
     "O caixa continua vendendo enquanto a loja está sem conexão, e envia essas vendas quando ela volta."],
   storesShow: ["Show", "Mostrar"],
   storesAll: ["All", "Todos"],
-  storesSilentOnly: ["Silent stores", "Lojas sem contato"],
+  storesSilentOnly: ["Silent", "Sem contato"],
   storesNone: ["No stores yet", "Ainda não há lojas"],
   storesNoneHint: ["Import your stores and warehouses from a spreadsheet.", "Importe suas lojas e depósitos de uma planilha."],
   storesNoneNext: ["Import stores", "Importar lojas"],
@@ -8448,10 +8460,10 @@ import { addWords } from "./office-words.js";
 
 addWords({
   transfersShow: ["Show", "Mostrar"],
-  transfers_open: ["Open transfers", "Transferências abertas"],
-  transfers_overdue: ["Overdue transfers", "Transferências atrasadas"],
-  transfers_closed: ["Finished transfers", "Transferências encerradas"],
-  transfers_all: ["All transfers", "Todas as transferências"],
+  transfers_open: ["Open", "Abertas"],
+  transfers_overdue: ["Overdue", "Atrasadas"],
+  transfers_closed: ["Finished", "Encerradas"],
+  transfers_all: ["All", "Todas"],
   transfersNone: ["No transfers here", "Nenhuma transferência aqui"],
   transfersNoneHint: [
     "A transfer moves goods from one store or warehouse to another.",
@@ -8472,7 +8484,7 @@ addWords({
     "For example, the number of a delivery note. Use no spaces or accents.",
     "Por exemplo, o número da nota. Não use espaços nem acentos."],
   transfer_DRAFT: ["Not shipped yet", "Ainda não enviada"],
-  transfer_IN_TRANSIT: ["On its way", "A caminho"],
+  transfer_IN_TRANSIT: ["On the way", "A caminho"],
   transferPartlyShipped: ["Partly shipped", "Enviada em parte"],
   transfer_CLOSED: ["Completed", "Concluída"],
   transfer_CANCELLED: ["Cancelled", "Cancelada"],
@@ -8480,14 +8492,14 @@ addWords({
   transferProducts: ["Products", "Produtos"],
   transferRequested: ["Requested", "Solicitadas"],
   transferShipped: ["Shipped", "Enviadas"],
-  transferInTransit: ["On its way", "A caminho"],
+  transferInTransit: ["On the way", "A caminho"],
   transferReceived: ["Received", "Recebidas"],
   transferDamaged: ["Damaged", "Avariadas"],
   transferLost: ["Lost", "Extraviadas"],
   transferChoose: ["Choose…", "Escolha…"],
   transferSamePlace: ["Choose two different locations.", "Escolha dois locais diferentes."],
   transferAddProduct: ["Add a product", "Adicionar um produto"],
-  transferAtSource: ["In stock there", "Estoque na origem"],
+  transferAtSource: ["Stock at source", "Estoque na origem"],
   transferRemoveProduct: ["Remove {title}", "Remover {title}"],
   transferNoLines: ["Search for the products that you want to move.", "Busque os produtos que você quer transferir."],
   transferNeedsLines: ["Add at least one product.", "Adicione pelo menos um produto."],
@@ -8502,7 +8514,7 @@ addWords({
   transferShipDone: ["Goods shipped.", "Mercadorias enviadas."],
   transferReceive: ["Receive", "Receber"],
   transferReceiveText: [
-    "Enter what has arrived at {store}. Units that you leave out stay on their way.",
+    "Enter what has arrived at {store}. Units that you leave out stay on the way.",
     "Informe o que chegou em {store}. As unidades que você não informar continuam a caminho."],
   transferGood: ["Good", "Em bom estado"],
   transferReceiveDone: ["Goods received.", "Mercadorias recebidas."],
@@ -8511,8 +8523,8 @@ addWords({
     "Nothing more can be shipped or received. This can’t be undone.",
     "Nada mais poderá ser enviado nem recebido. Não é possível desfazer."],
   transferCancelReturns: [
-    { one: "The {count} unit that is on its way goes back into the stock of {store}.",
-      other: "The {count} units that are on their way go back into the stock of {store}." },
+    { one: "The {count} unit that is on the way goes back into the stock of {store}.",
+      other: "The {count} units that are on the way go back into the stock of {store}." },
     { one: "A {count} unidade a caminho volta para o estoque de {store}.", other: "As {count} unidades a caminho voltam para o estoque de {store}." }],
   transferCancelDone: ["Transfer cancelled.", "Transferência cancelada."],
   transferShipTitle: ["Ship transfer {id}", "Enviar a transferência {id}"],

@@ -47,8 +47,8 @@ addWords({
     "{store} registrou uma entrega, devolução ou transferência de {product} que não bate com o pedido, o recibo ou a transferência ({why}). O estoque já inclui isso, e só falta conferir os documentos."],
   conflictUnknown: ["Product not in the catalogue", "Produto fora do catálogo"],
   conflictUnknownText: [
-    "{store} sold or moved {product}, which wasn’t in the catalogue. The change of {change} isn’t in the stock yet.",
-    "{store} vendeu ou movimentou {product}, que não estava no catálogo. A mudança de {change} ainda não entrou no estoque."],
+    "{store} sold or moved “{product}”, which wasn’t in the catalogue. The stock doesn’t include that change ({change}) yet.",
+    "{store} vendeu ou movimentou “{product}”, que não estava no catálogo. Essa mudança ({change}) ainda não entrou no estoque."],
   conflictEdit: ["Price changed twice", "Preço alterado duas vezes"],
   conflictEditText: [
     "{store} set the price of {product} to {price}, while head office set it to {current}. Head office’s price applies for now.",

@@ -22,6 +22,12 @@ const difference = (line) => line.counted - line.book;
 /** @param {number} change */
 const differenceBadge = (change) => (change ? badge(change < 0 ? "bad" : "warn", signed(change)) : badge("good", t("countMatches")));
 
+/** @param {HTMLInputElement} control */
+function startTyping(control) {
+  control.focus();
+  control.select();
+}
+
 /** @param {string} [location] */
 function start(location) {
   const options = locationOptions(myLocations().filter(({ state }) => state !== "CLOSED"));
@@ -40,7 +46,7 @@ const discardButton = (location) => button(t("countDiscard"), () => dialog({
     discard(location);
     go("/office/counts");
   },
-}), { kind: "quiet" });
+}));
 
 /** @param {View} view */
 function showOverview(view) {
@@ -97,9 +103,7 @@ function showSheet(view, location) {
       onkeydown: (/** @type {KeyboardEvent} */ event) => {
         if (event.key !== "Enter") return;
         // After the last row, the next scan should replace the search.
-        const next = control.closest("tr").nextElementSibling?.querySelector("input") ?? search.querySelector("input");
-        next.focus();
-        next.select();
+        startTyping(control.closest("tr").nextElementSibling?.querySelector("input") ?? search.querySelector("input"));
       },
     });
     return control;
@@ -121,6 +125,13 @@ function showSheet(view, location) {
     empty: () => emptyState(t("countNoProducts"), t("countNoProductsHint")),
   });
   sheet.classList.add("count-sheet");
+  // A scanner ends its code with Enter, and the product's number comes next.
+  search.querySelector("input").addEventListener("keydown", async (/** @type {any} */ event) => {
+    if (event.key !== "Enter") return;
+    view.setQuery({ q: event.target.value.trim() });
+    await view.reload();
+    if (document.activeElement === event.target) startTyping(sheet.querySelector("input") ?? event.target);
+  });
   showProgress();
   view.title(t("countTitle", { store: locationName(location) }), {
     lead: t("countHint"), back: ["/office/counts", t("officeScreen_counts")], actions: [button(t("countReview"), review, { kind: "primary" }), discardButton(location)],

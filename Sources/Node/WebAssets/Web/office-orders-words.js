@@ -3,8 +3,8 @@ import { addWords } from "./office-words.js";
 
 addWords({
   ordersShow: ["Show", "Mostrar"],
-  orders_open: ["Open orders", "Pedidos abertos"],
-  orders_closed: ["Finished orders", "Pedidos encerrados"],
+  orders_open: ["Open", "Abertos"],
+  orders_closed: ["Finished", "Encerrados"],
   ordersSearch: ["Find an order by its number", "Buscar pedido pelo número"],
   ordersNone: ["No orders here", "Nenhum pedido aqui"],
   ordersNoneHint: [
@@ -15,6 +15,7 @@ addWords({
   ordersNoMatchHint: [
     "Enter the whole number, as it is on the customer’s confirmation.",
     "Digite o número completo, como aparece na confirmação do cliente."],
+  orderMissingHint: ["Check the address, or find the order in the list.", "Confira o endereço ou procure o pedido na lista."],
   orderPlacedAt: ["Placed", "Feito em"],
   orderCustomer: ["Customer", "Cliente"],
   orderNoCustomer: ["No details", "Sem dados"],
@@ -104,7 +105,7 @@ addWords({
   pickingHint: ["Everything that open orders still need, by store.", "Tudo o que os pedidos abertos ainda precisam, por loja."],
   pickingPrint: ["Print", "Imprimir"],
   pickingUnits: ["Units to pick", "Unidades a separar"],
-  pickingOrders: ["For orders", "Para os pedidos"],
+  pickingOrders: ["Orders:", "Pedidos:"],
   pickingNone: ["Nothing to pick", "Nada a separar"],
   pickingNoneHint: ["No open order needs goods from here.", "Nenhum pedido aberto precisa de mercadorias daqui."],
   pickingPartial: [

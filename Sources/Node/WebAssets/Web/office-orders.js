@@ -85,7 +85,7 @@ function details(order) {
         [t("orderPlacedAt"), when(order.createdAt)],
         [t("orderSum"), amounts(order.total)],
         isOpen && !order.paid && order.payBy && [t("orderPayBy"), when(order.payBy)],
-        order.refunded.length > 0 && [t("orderRefunded"), amounts(order.refunded)],
+        order.refunded?.length > 0 && [t("orderRefunded"), amounts(order.refunded)],
       ])),
       card({ title: t("orderCustomer"), actions: may("erase") && order.recipientName && button(t("orderErase"), () => erase(order)) }, facts([
         [t("orderName"), customer(order)],
@@ -107,7 +107,7 @@ function showOrder(view, id) {
   const title = (name) => view.title(t("orderHeading", { number: name }), { back: ["/office/orders", t("officeScreen_orders")] });
   title(id);
   view.add(view.live(async () => (await read("/v1/orders", { number: id })).orders[0] ?? null, (order) => {
-    if (!order) return card(null, emptyState(t("ordersNoMatch"), t("ordersNoMatchHint")));
+    if (!order) return card(null, emptyState(t("ordersNoMatch"), t("orderMissingHint")));
     if (!view.heading.textContent.endsWith(` ${numberOf(order)}`)) title(numberOf(order));
     return details(order);
   }));
@@ -129,9 +129,8 @@ function pickingCard(lines, location) {
     label: locationName(location), key: ([line]) => `${location}/${line.sku}`,
     rows: [...products.values()].sort(([one], [other]) => titleOf(one).localeCompare(titleOf(other))),
     columns: [
-      { label: t("officeProduct"), cell: ([line]) => productCell(line) },
-      { label: t("pickingOrders"), cell: (row) => h("div", { class: "references" },
-        row.map((/** @type {any} */ line) => h("span", {}, orderLink(line.order), `\u00a0×\u00a0${number(line.open)}`))) },
+      { label: t("officeProduct"), cell: (row) => [productCell(row[0]), h("div", { class: "references small" }, t("pickingOrders"),
+        row.map((/** @type {any} */ line) => h("span", {}, orderLink(line.order), `\u00a0×\u00a0${number(line.open)}`)))] },
       { label: t("pickingUnits"), kind: "number", cell: (row) => h("strong", {}, number(sum(row, open))) },
     ],
   }));

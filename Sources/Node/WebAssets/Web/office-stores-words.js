@@ -7,7 +7,7 @@ addWords({
     "O caixa continua vendendo enquanto a loja está sem conexão, e envia essas vendas quando ela volta."],
   storesShow: ["Show", "Mostrar"],
   storesAll: ["All", "Todos"],
-  storesSilentOnly: ["Silent stores", "Lojas sem contato"],
+  storesSilentOnly: ["Silent", "Sem contato"],
   storesNone: ["No stores yet", "Ainda não há lojas"],
   storesNoneHint: ["Import your stores and warehouses from a spreadsheet.", "Importe suas lojas e depósitos de uma planilha."],
   storesNoneNext: ["Import stores", "Importar lojas"],
