@@ -3342,6 +3342,8 @@ name: "office-catalogue.css",
 text: ##"""
 /* What only the screens Today, Products and Stock need. */
 .today { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(100%, 27rem), 1fr)); gap: 1rem; align-items: start; }
+.today .card-head { flex-wrap: nowrap; }
+.today .card-head .actions { flex: none; }
 .task { display: grid; gap: .4rem; padding-top: .9rem; border-top: 1px solid var(--line); }
 .task-head { display: flex; align-items: center; justify-content: space-between; gap: .75rem; }
 .task-head h3 { display: flex; align-items: center; gap: .5rem; font-size: .95rem; }
@@ -3363,6 +3365,7 @@ text: ##"""
 .pair { display: grid; grid-template-columns: minmax(0, 2fr) minmax(0, 3fr) auto; gap: .5rem; align-items: center; }
 .pair.delivery { grid-template-columns: minmax(0, 1fr) 6rem auto; overflow-wrap: anywhere; }
 .changes { margin: .4rem 0 0; padding-left: 1.2rem; }
+.table:not(.stacked) td .named .badge { white-space: normal; }
 .sellable { display: inline-flex; flex-wrap: nowrap; align-items: center; gap: .5rem; }
 .stacked .sellable { flex-direction: row-reverse; flex-wrap: wrap-reverse; justify-content: flex-end; gap: 0 .4rem; }
 .table.stacked tbody tr > td:has(> .zero) { display: none; }
@@ -5689,7 +5692,8 @@ text: ##"""
 .nothing .actions { margin-top: .5rem; justify-content: center; }
 .loading { padding: 2rem 0; text-align: center; }
 .facts, .figures { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(100%, 13rem), 1fr)); gap: .75rem 1.5rem; margin: 0; }
-.figures { grid-template-columns: repeat(auto-fit, minmax(7.5rem, 1fr)); }
+.figures { display: flex; flex-wrap: wrap; }
+.figures > div { flex: 1 1 auto; min-width: 7.5rem; }
 :is(.facts, .figures) dt { color: var(--muted); font-size: .83rem; }
 :is(.facts, .figures) dd { margin: 0; overflow-wrap: anywhere; }
 .figures dd { font-size: clamp(1.15rem, 3vw, 1.5rem); font-weight: 650; line-height: 1.25; }
@@ -5718,12 +5722,14 @@ text: ##"""
 .table [data-kind="actions"] .actions { justify-content: flex-end; }
 .table [data-kind="check"] { width: 2rem; }
 .table .button { min-height: 32px; white-space: nowrap; }
+.table:not(.stacked) :is(td .badge, time) { white-space: nowrap; }
 .named { display: grid; justify-items: start; line-height: 1.35; }
 .pager { display: flex; flex-wrap: wrap; justify-content: space-between; gap: .5rem; }
 .pager:empty { display: none; }
 .pager .actions { margin-left: auto; }
 /* A table that lacks the width for its columns becomes a list of blocks. `table` in office-parts.js sets the class. */
 .table.stacked :is(table, tbody) { display: block; }
+:is(.card, .card > .region:first-child) > .table.stacked:first-child tbody tr:first-child { border-top: 0; }
 .table.stacked thead { display: none; }
 .table.stacked tbody tr { position: relative; display: grid; grid-template-columns: repeat(auto-fill, minmax(6rem, 1fr)); gap: .35rem .75rem; padding: .7rem 0; border-top: 1px solid var(--line); }
 .table.stacked tbody tr > * { display: block; min-width: 0; padding: 0; border: 0; text-align: left; white-space: normal; overflow-wrap: anywhere; }
@@ -5740,7 +5746,8 @@ text: ##"""
 .toolbar { display: flex; flex-wrap: wrap; align-items: flex-end; gap: .6rem .75rem; }
 .toolbar:empty { display: none; }
 .toolbar > .field { flex: 0 1 13rem; }
-.toolbar > :is(.grow, .picker) { flex: 1 1 14rem; }
+.toolbar > .field:has(select) { flex-basis: auto; min-width: 9rem; max-width: min(100%, 22rem); }
+.toolbar > :is(.grow, .picker) { flex: 1 1 19rem; }
 .field { display: grid; grid-template-columns: minmax(0, 1fr); gap: .2rem; align-content: start; min-width: 0; }
 .field > label, .fields legend { font-size: .85rem; font-weight: 600; }
 :is(.screen, .dialog) :is(input:not([type="checkbox"], [type="radio"], [type="file"]), select, textarea) { width: 100%; min-width: 0; min-height: 38px; padding: .3rem .6rem; border: 1px solid var(--field); border-radius: 8px; background: var(--surface); color: inherit; font: inherit; }
@@ -5755,12 +5762,15 @@ text: ##"""
 .matches { display: grid; }
 .matches > * { min-height: 40px; padding: .5rem .6rem; border: 0; border-bottom: 1px solid var(--line); background: none; text-align: left; overflow-wrap: anywhere; }
 .matches button:hover { background: var(--accent-soft); cursor: pointer; }
-.dialog { width: min(30rem, 100vw - 1.5rem); max-width: none; padding: clamp(1rem, 3vw, 1.5rem); border: 1px solid var(--line); border-radius: 14px; background: var(--surface); color: var(--ink); box-shadow: var(--shadow); }
+.dialog { width: min(30rem, 100vw - 1.5rem); max-width: none; padding: clamp(1rem, 3vw, 1.5rem); padding-bottom: 1rem; border: 1px solid var(--line); border-radius: 14px; background: var(--surface); color: var(--ink); box-shadow: var(--shadow); }
 .dialog[open] { display: grid; grid-template-columns: minmax(0, 1fr); gap: .9rem; }
 .dialog.wide { width: min(48rem, 100vw - 1.5rem); }
 .dialog > :is(h2, p) { overflow-wrap: anywhere; }
 .dialog > h2 { font-size: 1.3rem; }
-.dialog .figures { grid-template-columns: repeat(auto-fit, minmax(5rem, 1fr)); }
+.dialog .figures > div { min-width: 0; }
+/* The buttons of a long dialog stay in view. The offset is the dialog's padding. */
+.dialog .form > .actions { position: sticky; bottom: -1rem; margin-bottom: -1rem; padding-block: .6rem 1rem; background: var(--surface); }
+.dialog { scroll-padding-bottom: 4.5rem; }
 .dialog::backdrop { background: rgb(0 0 0 / .45); }
 
 .plot { display: grid; grid-template-columns: auto minmax(0, 1fr); gap: .3rem .6rem; margin: 0; }
@@ -5784,6 +5794,7 @@ text: ##"""
 }
 @media (max-width: 560px) {
   .toolbar > .field { flex: 1 1 9rem; }
+  .toolbar > .field:has(select) { flex: 1 1 auto; max-width: 100%; }
   .toolbar > .field.grow { flex-basis: 100%; }
 }
 @media (pointer: coarse) {
@@ -6414,7 +6425,7 @@ function changeAll(items, onDone) {
     };
     preview.replaceChildren(table({ label: t("productsPreview"), rows: items, key: (item) => item.sku, columns: [
       { label: t("officeProduct"), cell: (item) => item.title || item.sku },
-      { label: t("productsBefore"), cell: change.describe }, { label: t("productsAfter"), cell: after }] }));
+      { label: t("productsBefore"), kind: "number", cell: change.describe }, { label: t("productsAfter"), kind: "number", cell: after }] }));
   };
   const action = async () => {
     const edits = items.map((item) => ({ item, members: all[kind.value].of(item) })).filter(({ members }) => members);
@@ -7753,11 +7764,11 @@ export function levelColumns({ hasProduct, hasLocation, isPast }) {
 const signed = (change) => number(change, { signDisplay: "exceptZero" });
 
 /** @param {any} movement */
-function causeCell({ kind, reason, document, transfer, sale }) {
+function causeCell({ kind, reason, document, transfer }) {
   const label = named(`stockKind_${kind}`, "stockKindOther");
   // Other programs' reasons are shown as they are, and the ledger's own codes not at all.
   const why = hasText(`stockReason_${reason}`) ? t(`stockReason_${reason}`) : !/^[A-Z_]+$/.test(reason) && reason;
-  const note = [why, document ?? sale].filter(Boolean).join(" · ");
+  const note = [why, document].filter(Boolean).join(" · ");
   return h("div", { class: "named" }, transfer ? link(`/office/transfers/${segment(transfer)}`, label) : label, note ? h("span", { class: "muted small" }, note) : null);
 }
 
@@ -7780,7 +7791,7 @@ export const movementList = (view, sku) => view.list({
   columns: [
     { label: t("stockCause"), cell: causeCell },
     !sku && { label: t("officeProduct"), cell: (movement) => productCell(movement) },
-    { label: t("officeWhen"), cell: ({ time, actor }) => h("div", { class: "named" }, when(time), actor ? h("span", { class: "muted small" }, actor) : null) },
+    { label: t("officeWhen"), cell: ({ time, actor }) => h("div", { class: "named" }, h("time", {}, when(time)), actor ? h("span", { class: "muted small" }, actor) : null) },
     { label: t("officeLocation"), cell: (movement) => locationName(movement.location) },
     { label: t("stockChange"), kind: "number", cell: changeCell },
     { label: t("stockOnHandAfter"), kind: "number", cell: (movement) => movement.onHandAfter },
@@ -8212,13 +8223,6 @@ addWords({
   todayStep_orders: ["Prepare", "Preparar"],
   todayStep_overdueTransfers: ["Follow up", "Acompanhar"],
   todayStep_soldOut: ["Restock", "Repor"],
-  todayConflict: ["Conflict", "Conflito"],
-  todayConflict_OVERSOLD: ["Sold and also promised", "Vendido e também prometido"],
-  todayConflict_NEGATIVE_ON_HAND: ["Stock below zero", "Estoque abaixo de zero"],
-  todayConflict_UNKNOWN_ITEM: ["Unknown product sold", "Venda de produto desconhecido"],
-  todayConflict_UNMATCHED: ["Record without a match", "Registro sem correspondência"],
-  todayConflict_EDIT: ["Price changed twice", "Preço alterado duas vezes"],
-  todayConflict_FORK: ["Two computers for one store", "Dois computadores para uma loja"],
   todayLastSeen: ["last seen {time}", "último contato {time}"],
   todayIncoming: ["{count} on the way", "{count} a caminho"],
   todaySales: ["Today’s sales", "Vendas de hoje"],
@@ -8249,6 +8253,7 @@ addWords({
 name: "office-today.js",
 text: ##"""
 // The screen "Today": what needs attention, each with its next step, and today's sales by store.
+import "./office-conflicts-words.js";
 import "./office-today-words.js";
 import { segment } from "./api.js";
 import { h } from "./dom.js";
@@ -8259,6 +8264,8 @@ import { dateFormat, money, named, number, t } from "./text.js";
 
 /** The number of stores whose sales are listed; the reports have all of them. */
 const STORES_SHOWN = 12;
+const CONFLICT_TITLES = new Map([
+  ["OVERSOLD", "conflictOversold"], ["NEGATIVE_ON_HAND", "conflictNegative"], ["UNKNOWN_ITEM", "conflictUnknown"], ["EDIT", "conflictEdit"], ["FORK", "conflictFork"]]);
 
 /**
  * The sections of `/v1/attention`, the most urgent first. `row` returns a link's target, its text and a note.
@@ -8267,7 +8274,7 @@ const STORES_SHOWN = 12;
 const TASKS = [
   { name: "conflicts", tone: "bad", href: "/office/conflicts", row: (conflict) => [
     url("/office/conflicts", { location: conflict.location }),
-    [named(`todayConflict_${conflict.kind}`, "todayConflict"), conflict.title || conflict.sku].filter(Boolean).join(": "), locationName(conflict.location)] },
+    [named(CONFLICT_TITLES.get(conflict.kind), "conflictOther"), conflict.title || conflict.sku].filter(Boolean).join(": "), locationName(conflict.location)] },
   { name: "silentStores", tone: "warn", href: "/office/stores", row: (store) => [
     "/office/stores", locationName(store.location), store.lastSeen ? t("todayLastSeen", { time: ago(store.lastSeen) }) : t("officeNeverReported")] },
   { name: "orders", tone: "info", href: "/office/orders", row: (order) => [

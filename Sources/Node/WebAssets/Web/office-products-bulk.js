@@ -89,7 +89,7 @@ function changeAll(items, onDone) {
     };
     preview.replaceChildren(table({ label: t("productsPreview"), rows: items, key: (item) => item.sku, columns: [
       { label: t("officeProduct"), cell: (item) => item.title || item.sku },
-      { label: t("productsBefore"), cell: change.describe }, { label: t("productsAfter"), cell: after }] }));
+      { label: t("productsBefore"), kind: "number", cell: change.describe }, { label: t("productsAfter"), kind: "number", cell: after }] }));
   };
   const action = async () => {
     const edits = items.map((item) => ({ item, members: all[kind.value].of(item) })).filter(({ members }) => members);

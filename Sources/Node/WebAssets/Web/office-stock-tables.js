@@ -39,11 +39,11 @@ export function levelColumns({ hasProduct, hasLocation, isPast }) {
 const signed = (change) => number(change, { signDisplay: "exceptZero" });
 
 /** @param {any} movement */
-function causeCell({ kind, reason, document, transfer, sale }) {
+function causeCell({ kind, reason, document, transfer }) {
   const label = named(`stockKind_${kind}`, "stockKindOther");
   // Other programs' reasons are shown as they are, and the ledger's own codes not at all.
   const why = hasText(`stockReason_${reason}`) ? t(`stockReason_${reason}`) : !/^[A-Z_]+$/.test(reason) && reason;
-  const note = [why, document ?? sale].filter(Boolean).join(" · ");
+  const note = [why, document].filter(Boolean).join(" · ");
   return h("div", { class: "named" }, transfer ? link(`/office/transfers/${segment(transfer)}`, label) : label, note ? h("span", { class: "muted small" }, note) : null);
 }
 
@@ -66,7 +66,7 @@ export const movementList = (view, sku) => view.list({
   columns: [
     { label: t("stockCause"), cell: causeCell },
     !sku && { label: t("officeProduct"), cell: (movement) => productCell(movement) },
-    { label: t("officeWhen"), cell: ({ time, actor }) => h("div", { class: "named" }, when(time), actor ? h("span", { class: "muted small" }, actor) : null) },
+    { label: t("officeWhen"), cell: ({ time, actor }) => h("div", { class: "named" }, h("time", {}, when(time)), actor ? h("span", { class: "muted small" }, actor) : null) },
     { label: t("officeLocation"), cell: (movement) => locationName(movement.location) },
     { label: t("stockChange"), kind: "number", cell: changeCell },
     { label: t("stockOnHandAfter"), kind: "number", cell: (movement) => movement.onHandAfter },

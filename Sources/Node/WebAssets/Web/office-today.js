@@ -1,4 +1,5 @@
 // The screen "Today": what needs attention, each with its next step, and today's sales by store.
+import "./office-conflicts-words.js";
 import "./office-today-words.js";
 import { segment } from "./api.js";
 import { h } from "./dom.js";
@@ -9,6 +10,8 @@ import { dateFormat, money, named, number, t } from "./text.js";
 
 /** The number of stores whose sales are listed; the reports have all of them. */
 const STORES_SHOWN = 12;
+const CONFLICT_TITLES = new Map([
+  ["OVERSOLD", "conflictOversold"], ["NEGATIVE_ON_HAND", "conflictNegative"], ["UNKNOWN_ITEM", "conflictUnknown"], ["EDIT", "conflictEdit"], ["FORK", "conflictFork"]]);
 
 /**
  * The sections of `/v1/attention`, the most urgent first. `row` returns a link's target, its text and a note.
@@ -17,7 +20,7 @@ const STORES_SHOWN = 12;
 const TASKS = [
   { name: "conflicts", tone: "bad", href: "/office/conflicts", row: (conflict) => [
     url("/office/conflicts", { location: conflict.location }),
-    [named(`todayConflict_${conflict.kind}`, "todayConflict"), conflict.title || conflict.sku].filter(Boolean).join(": "), locationName(conflict.location)] },
+    [named(CONFLICT_TITLES.get(conflict.kind), "conflictOther"), conflict.title || conflict.sku].filter(Boolean).join(": "), locationName(conflict.location)] },
   { name: "silentStores", tone: "warn", href: "/office/stores", row: (store) => [
     "/office/stores", locationName(store.location), store.lastSeen ? t("todayLastSeen", { time: ago(store.lastSeen) }) : t("officeNeverReported")] },
   { name: "orders", tone: "info", href: "/office/orders", row: (order) => [
