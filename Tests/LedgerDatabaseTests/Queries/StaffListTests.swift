@@ -7,123 +7,6 @@ import Testing
 
 /// Tests that the lists for staff match a random ledger in memory, for any locations, page size and limit on work.
 struct StaffListTests {
-    /// A way of reading a list, with the locations that it must cover.
-    private struct View {
-        var request: PageRequest
-        var limits: ListLimits
-
-        func covers(_ location: LocationID) -> Bool {
-            request.scope?.contains(location) ?? true && request.location ?? location == location
-        }
-    }
-
-    /// Everything in the ledger, in the order of its keys.
-    private struct Contents: LedgerVisitor {
-        var items: [ItemKey: Item] = [:]
-        var locations: [LocationKey: Location] = [:]
-        var levels: [LevelKey: StockLevel] = [:]
-        var offers: [LevelKey: Offer] = [:]
-        var reservations: [Reservation] = []
-        var transfers: [Transfer] = []
-        var conflicts: [StoreRecordKey: Conflict] = [:]
-        var agents: [LocationID: StoreAgent] = [:]
-
-        mutating func visit(_ item: Item, key: ItemKey) { items[key] = item }
-        mutating func visit(_ location: Location, key: LocationKey) { locations[key] = location }
-        mutating func visit(_ level: StockLevel, key: LevelKey) { levels[key] = level }
-        mutating func visit(_ offer: Offer, key: LevelKey) { offers[key] = offer }
-        mutating func visit(_ reservation: Reservation) { reservations.append(reservation) }
-        mutating func visit(_ sale: Sale) {}
-        mutating func visit(_ transfer: Transfer) { transfers.append(transfer) }
-        mutating func visit(_ row: JournalRow) {}
-        mutating func visit(_ header: LedgerHeader) {}
-        mutating func visit(_ record: StoreRecord, key: StoreRecordKey) {
-            if case .conflict(let conflict) = record { conflicts[key] = conflict }
-            if case .agent(let agent) = record { agents[agent.location] = agent }
-        }
-    }
-
-    /// A random ledger, in SQLite and in memory.
-    private struct Chain {
-        let directory: TemporaryDirectory
-        let reader: DatabaseReader
-        let journal: [JournalRow]
-        var contents = Contents()
-        let views: [View]
-
-        init(seed: UInt64) throws {
-            directory = try TemporaryDirectory()
-            var limits = DatabaseLimits()
-            limits.indexSegmentRows = 300
-            limits.levelSweepChanges = 200...200
-            var twin = try Twin(directory.database(limits: limits))
-            var history = StoreHistory(seed: seed)
-            for entry in history.opening() { try twin.apply(entry) }
-            // The history sets a retention period at a later step, which would hide old documents from the visitor.
-            for step in 0..<670 {
-                try twin.apply(history.next(twin.memory))
-                if step.isMultiple(of: 40) { try twin.settle() }
-            }
-            try twin.settle()
-            reader = try twin.file.openReader()
-            journal = twin.memory.journal
-            twin.memory.visit(&contents)
-            let places = history.base.locations
-            let tight = ListLimits(scanned: 2, decoded: 3)
-            views = [
-                View(request: PageRequest(size: 500), limits: ListLimits()),
-                View(request: PageRequest(size: 7), limits: tight),
-                View(request: PageRequest(location: places[1], size: 3), limits: ListLimits()),
-                View(
-                    request: PageRequest(
-                        scope: [places[2], LocationID(unchecked: "planned"), places[0]],
-                        size: 4
-                    ),
-                    limits: tight
-                ),
-                View(
-                    request: PageRequest(scope: [places[0]], location: places[1], size: 9),
-                    limits: tight
-                ),
-            ]
-        }
-
-        func all<Query: ListQuery>(_ query: Query, _ view: View) throws -> [Query.Row] {
-            try reader.all(query, view.request, limits: view.limits)
-        }
-
-        /// Returns the levels that a view covers, sorted by key.
-        func levels(_ levels: [LevelKey: StockLevel], _ view: View) -> [LevelList.Row] {
-            levels.sorted { $0.key < $1.key }.compactMap { key, level in
-                guard let item = contents.items[key.item],
-                    let location = contents.locations[key.location],
-                    view.covers(location.id)
-                else { return nil }
-                return LevelList.Row(
-                    item: ItemLabel(
-                        sku: item.sku,
-                        title: item.title,
-                        isArchived: item.state == .archived
-                    ),
-                    site: Site(location: location, agent: contents.agents[location.id]),
-                    level: level
-                )
-            }
-        }
-
-        /// Replays the movements of the journal rows that are included.
-        func pastLevels(where isIncluded: (JournalRow) -> Bool) -> [LevelKey: StockLevel] {
-            let movements = journal.filter(isIncluded).flatMap(\.movements)
-            return Dictionary(movements.map { ($0.key, $0.after) }) { $1 }
-        }
-
-        /// Returns the first and the last journal row that contain a document.
-        func rows(of name: Document.Name) throws -> (first: JournalRow, last: JournalRow) {
-            let rows = journal.filter { $0.carried?.name == name }
-            return (try #require(rows.first), try #require(rows.last))
-        }
-    }
-
     private static let seeds: [UInt64] = [7, 21]
 
     private static func passes(_ row: LevelList.Row, _ filter: LevelFilter?) -> Bool {
@@ -141,27 +24,27 @@ struct StaffListTests {
 
     @Test(arguments: seeds)
     func `levels match the ledger, now and at a past position`(seed: UInt64) throws {
-        let chain = try Chain(seed: seed)
+        let ledger = try ListedLedger(seed: seed)
         let sku = SKU(unchecked: "sku-2")
-        let position = chain.journal[chain.journal.count / 2].position
-        let past = chain.pastLevels { $0.position <= position }
-        #expect(past != chain.contents.levels)
-        for view in chain.views {
+        let position = ledger.journal[ledger.journal.count / 2].position
+        let past = ledger.pastLevels { $0.position <= position }
+        #expect(past != ledger.contents.levels)
+        for view in ledger.views {
             for filter in [nil] + LevelFilter.allCases.map(Optional.some) {
-                let expected = chain.levels(chain.contents.levels, view).filter {
+                let expected = ledger.levels(ledger.contents.levels, view).filter {
                     Self.passes($0, filter)
                 }
-                #expect(try chain.all(LevelList(filter: filter), view) == expected)
+                #expect(try ledger.all(LevelList(filter: filter), view) == expected)
                 #expect(
-                    try chain.all(LevelList(sku: sku, filter: filter), view)
+                    try ledger.all(LevelList(sku: sku, filter: filter), view)
                         == expected.filter { $0.item.sku == sku }
                 )
-                let found = try chain.all(LevelList(text: "sku-", filter: filter), view)
+                let found = try ledger.all(LevelList(text: "sku-", filter: filter), view)
                 #expect(found.count == expected.count && found.allSatisfy(expected.contains))
-                var then = chain.levels(past, view).filter { Self.passes($0, filter) }
+                var then = ledger.levels(past, view).filter { Self.passes($0, filter) }
                 for index in then.indices { then[index].site.agent = nil }
                 #expect(
-                    try chain.all(LevelList(filter: filter, moment: .position(position)), view)
+                    try ledger.all(LevelList(filter: filter, moment: .position(position)), view)
                         == then
                 )
             }
@@ -170,15 +53,15 @@ struct StaffListTests {
 
     @Test(arguments: seeds)
     func `products and offers match the ledger`(seed: UInt64) throws {
-        let chain = try Chain(seed: seed)
-        let items = chain.contents.items.sorted { $0.key < $1.key }.map(\.value)
-        for view in chain.views {
-            let levels = chain.levels(chain.contents.levels, view)
+        let ledger = try ListedLedger(seed: seed)
+        let items = ledger.contents.items.sorted { $0.key < $1.key }.map(\.value)
+        for view in ledger.views {
+            let levels = ledger.levels(ledger.contents.levels, view)
             for (active, archived) in [(true, true), (true, false), (false, true)] {
                 for sort in [nil, ItemSearch.Sort.newest] {
                     var search = ItemSearch(includesArchived: archived)
                     (search.includesActive, search.sort) = (active, sort)
-                    let rows = try chain.all(ProductList(search: search), view)
+                    let rows = try ledger.all(ProductList(search: search), view)
                     let expected = items.filter { $0.state == .active ? active : archived }
                     #expect(
                         !expected.isEmpty
@@ -194,44 +77,46 @@ struct StaffListTests {
                     }
                 }
             }
-            let offers = chain.contents.offers.sorted { $0.key < $1.key }.map(\.value).filter {
+            let offers = ledger.contents.offers.sorted { $0.key < $1.key }.map(\.value).filter {
                 view.covers($0.location)
             }
-            #expect(try chain.all(OfferList(), view).map(\.offer) == offers)
+            #expect(try ledger.all(OfferList(), view).map(\.offer) == offers)
             #expect(
-                try chain.all(OfferList(sku: items[1].sku), view).map(\.offer)
+                try ledger.all(OfferList(sku: items[1].sku), view).map(\.offer)
                     == offers.filter { $0.sku == items[1].sku }
             )
         }
-        #expect(!chain.contents.offers.isEmpty)
+        #expect(!ledger.contents.offers.isEmpty)
     }
 
     @Test(arguments: seeds)
     func `movements match the journal`(seed: UInt64) throws {
-        let chain = try Chain(seed: seed)
+        let ledger = try ListedLedger(seed: seed)
         var narrow = MovementList()
-        narrow.from = chain.journal[100].logTime
-        narrow.until = chain.journal[600].logTime
+        narrow.from = ledger.journal[100].logTime
+        narrow.until = ledger.journal[600].logTime
         narrow.changesOnHand = true
         var sales = MovementList(sku: SKU(unchecked: "sku-1"))
         sales.kind = .sell
         for query in [MovementList(), narrow, sales] {
-            for view in chain.views {
+            for view in ledger.views {
                 var expected: [(sequence: UInt64, movement: Movement)] = []
-                for row in chain.journal.reversed() where query.kind ?? row.kind == row.kind {
+                for row in ledger.journal.reversed() where query.kind ?? row.kind == row.kind {
                     guard query.from.map({ row.logTime >= $0 }) ?? true,
                         query.until.map({ row.logTime < $0 }) ?? true
                     else { continue }
                     for movement in row.movements where !query.changesOnHand || movement.onHand != 0
                     {
-                        let location = try #require(chain.contents.locations[movement.key.location])
-                        let sku = chain.contents.items[movement.key.item]?.sku
+                        let location = try #require(
+                            ledger.contents.locations[movement.key.location]
+                        )
+                        let sku = ledger.contents.items[movement.key.item]?.sku
                         if view.covers(location.id), query.sku ?? sku == sku {
                             expected.append((row.sequence, movement))
                         }
                     }
                 }
-                let rows = try chain.all(query, view)
+                let rows = try ledger.all(query, view)
                 #expect(rows.map(\.cause.sequence) == expected.map(\.sequence))
                 #expect(rows.map(\.movement) == expected.map(\.movement))
                 if view.request.scope == nil { #expect(!expected.isEmpty) }
@@ -241,21 +126,21 @@ struct StaffListTests {
 
     @Test(arguments: seeds)
     func `each point of a history is the total at its time`(seed: UInt64) throws {
-        let chain = try Chain(seed: seed)
+        let ledger = try ListedLedger(seed: seed)
         let sku = SKU(unchecked: "sku-1")
-        let first = try #require(chain.journal.first).logTime.earlier(by: Milliseconds(1))
-        for view in chain.views {
+        let first = try #require(ledger.journal.first).logTime.earlier(by: Milliseconds(1))
+        for view in ledger.views {
             var request = view.request
             request.size = 100
-            let points = try chain.reader.all(
+            let points = try ledger.reader.all(
                 LevelHistory(sku: sku, from: first, points: 40),
                 request
             )
             #expect(points.count == 40 && points.first?.time == first)
-            #expect(try points.last?.time == chain.reader.header().ledger.logTime)
+            #expect(try points.last?.time == ledger.reader.header().ledger.logTime)
             for point in points {
                 var total = StockTotal()
-                for row in chain.levels(chain.pastLevels { $0.logTime <= point.time }, view)
+                for row in ledger.levels(ledger.pastLevels { $0.logTime <= point.time }, view)
                 where row.item.sku == sku {
                     total.add(row.level)
                 }
@@ -267,18 +152,18 @@ struct StaffListTests {
     @Test(arguments: seeds)
     func `orders match the ledger, with only the lines at the list's locations`(seed: UInt64) throws
     {
-        let chain = try Chain(seed: seed)
-        let orders = try chain.contents.reservations.filter(\.isOrder)
-            .map { (order: $0, rows: try chain.rows(of: .reservation($0.id))) }
+        let ledger = try ListedLedger(seed: seed)
+        let orders = try ledger.contents.reservations.filter(\.isOrder)
+            .map { (order: $0, rows: try ledger.rows(of: .reservation($0.id))) }
             .sorted { $0.rows.first.sequence < $1.rows.first.sequence }
         #expect(orders.contains { $0.order.isOpen } && orders.contains { !$0.order.isOpen })
-        for view in chain.views {
+        for view in ledger.views {
             let expected = orders.filter { $0.order.lines.contains { view.covers($0.location) } }
             let open = expected.filter { $0.order.state == .confirmed }
                 .filter { $0.order.lines.contains { view.covers($0.location) && $0.open > 0 } }
             let closed = Array(expected.filter { !$0.order.isOpen }.reversed())
             for (selection, expected) in [(OrderList.Selection.open, open), (.closed, closed)] {
-                let rows = try chain.all(OrderList(selection), view)
+                let rows = try ledger.all(OrderList(selection), view)
                 #expect(rows.map(\.order) == expected.map(\.order))
                 #expect(rows.map(\.times.created) == expected.map(\.rows.first.logTime))
                 for row in rows {
@@ -287,13 +172,13 @@ struct StaffListTests {
                             == row.order.lines.filter { view.covers($0.location) }
                     )
                     let number = Reference(unchecked: row.order.id.text)
-                    #expect(try chain.all(OrderList(.numbered(number)), view) == [row])
+                    #expect(try ledger.all(OrderList(.numbered(number)), view) == [row])
                 }
             }
             for (order, _) in orders
             where !order.lines.contains(where: { view.covers($0.location) }) {
                 #expect(
-                    try chain.all(OrderList(.numbered(Reference(unchecked: order.id.text))), view)
+                    try ledger.all(OrderList(.numbered(Reference(unchecked: order.id.text))), view)
                         .isEmpty
                 )
             }
@@ -302,19 +187,19 @@ struct StaffListTests {
 
     @Test(arguments: seeds)
     func `transfers match the ledger`(seed: UInt64) throws {
-        let chain = try Chain(seed: seed)
-        let transfers = try chain.contents.transfers.map {
-            (transfer: $0, rows: try chain.rows(of: .transfer($0.id)))
+        let ledger = try ListedLedger(seed: seed)
+        let transfers = try ledger.contents.transfers.map {
+            (transfer: $0, rows: try ledger.rows(of: .transfer($0.id)))
         }
         .sorted { $0.rows.first.sequence > $1.rows.first.sequence }
         #expect(
             transfers.contains { $0.transfer.isOpen } && transfers.contains { !$0.transfer.isOpen }
         )
-        for view in chain.views {
+        for view in ledger.views {
             let expected = transfers.filter {
                 view.covers($0.transfer.from) || view.covers($0.transfer.to)
             }
-            let all = try chain.all(TransferList(.all), view)
+            let all = try ledger.all(TransferList(.all), view)
             #expect(all.map(\.transfer) == expected.map(\.transfer))
             #expect(
                 all.map(\.times)
@@ -322,13 +207,13 @@ struct StaffListTests {
                         DocumentTimes(created: $0.rows.first.logTime, changed: $0.rows.last.logTime)
                     }
             )
-            #expect(try chain.all(TransferList(.open), view) == all.filter(\.transfer.isOpen))
+            #expect(try ledger.all(TransferList(.open), view) == all.filter(\.transfer.isOpen))
             #expect(
-                try chain.all(TransferList(.closed), view) == all.filter { !$0.transfer.isOpen }
+                try ledger.all(TransferList(.closed), view) == all.filter { !$0.transfer.isOpen }
             )
             for (transfer, _) in transfers {
                 #expect(
-                    try chain.all(TransferList(.all, id: transfer.id), view)
+                    try ledger.all(TransferList(.all, id: transfer.id), view)
                         == all.filter { $0.transfer == transfer }
                 )
             }
@@ -337,22 +222,22 @@ struct StaffListTests {
 
     @Test(arguments: seeds)
     func `locations and conflicts match the ledger`(seed: UInt64) throws {
-        let chain = try Chain(seed: seed)
-        #expect(!chain.contents.conflicts.isEmpty && !chain.contents.agents.isEmpty)
-        for view in chain.views {
-            let conflicts = try chain.all(ConflictList(), view)
-            let expected = chain.contents.conflicts.filter { view.covers($0.value.location) }
+        let ledger = try ListedLedger(seed: seed)
+        #expect(!ledger.contents.conflicts.isEmpty && !ledger.contents.agents.isEmpty)
+        for view in ledger.views {
+            let conflicts = try ledger.all(ConflictList(), view)
+            let expected = ledger.contents.conflicts.filter { view.covers($0.value.location) }
             #expect(
                 conflicts.count == expected.count
                     && conflicts.allSatisfy { expected[$0.key] == $0.conflict }
             )
             #expect(Set(conflicts.map(\.key)).count == conflicts.count)
-            let locations = chain.contents.locations.sorted { $0.key < $1.key }.map(\.value).filter
+            let locations = ledger.contents.locations.sorted { $0.key < $1.key }.map(\.value).filter
             { view.covers($0.id) }
-            let rows = try chain.all(LocationList(), view)
+            let rows = try ledger.all(LocationList(), view)
             #expect(
                 rows.map(\.site)
-                    == locations.map { Site(location: $0, agent: chain.contents.agents[$0.id]) }
+                    == locations.map { Site(location: $0, agent: ledger.contents.agents[$0.id]) }
             )
             #expect(
                 rows.map(\.openConflicts)
@@ -362,7 +247,7 @@ struct StaffListTests {
     }
 
     @Test func `a random cursor is refused or continues within the caller's locations`() throws {
-        let chain = try Chain(seed: 7)
+        let ledger = try ListedLedger(seed: 7)
         let own = LocationID(unchecked: "store-2")
         var random = SplitMix(seed: 1)
         func check<Query: ListQuery>(
@@ -386,7 +271,7 @@ struct StaffListTests {
                 }
                 let token = PageToken(fingerprint: hash.value, cursor: cursor).text
                 do throws(LedgerQueryError) {
-                    let page = try chain.reader.page(
+                    let page = try ledger.reader.page(
                         of: query,
                         PageRequest(scope: [own], size: 5, token: token)
                     ).page

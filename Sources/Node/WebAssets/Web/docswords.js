@@ -363,6 +363,18 @@ export const portuguese = {
     "O horário de funcionamento semanal, na hora local, como Mo-Fr 09:00-19:00; Sa 10:00-14:00.",
 
   // Lists.
+  "The units on hand that are neither reserved nor unavailable, including allotted ones.":
+    "As unidades físicas que não estão reservadas nem indisponíveis, incluindo as da cota da loja.",
+  "Null if the location has no agent, and for a past level.":
+    "Nulo se o local não tem agente, e para um nível passado.",
+  "Null if the location has no agent.":
+    "Nulo se o local não tem agente.",
+  "The number of lines that are left out because they are at other locations.":
+    "O número de linhas omitidas por serem de outros locais.",
+  "The time since `knownThrough`, whose sales may still arrive.":
+    "O tempo desde `knownThrough`, cujas vendas ainda podem chegar.",
+  "Whether the list has a next page, so that the count may be too low.":
+    "Se a lista tem outra página, caso em que a contagem pode ser baixa demais.",
   "Items with their total stock": "Itens com o seu estoque total",
   "The stock is added up over the caller's locations. With `sku`, only that item is listed.":
     "O estoque é somado nos locais de quem chama. Com `sku`, só esse item é listado.",
