@@ -1,5 +1,6 @@
-import Ledger
 import Testing
+
+@testable import Ledger
 
 /// Tests access grants, and which commands each role may send.
 @Suite struct AccessTests {
@@ -68,6 +69,31 @@ import Testing
         #expect(reasons == words.map { isInForce ? $0 : nil })
     }
 
+    @Test func `a manager's grant needs the newest feature version, and reaches every location`() throws {
+        var scene = Scene.stocked()
+        scene.usesStoreLinks = true
+        let command = Command.setAccess(SetAccess(name: Self.till, as: .manager))
+        #expect(command.featureVersion == .storeLinks)
+        #expect(Command.setAccess(SetAccess(name: Self.till, as: .operator)).featureVersion == .access)
+        scene.run(command)
+        #expect(scene.state.journal.last?.reason?.text == "GRANT_MANAGER")
+        let manager = try #require(grant(scene))
+        #expect(manager.namedRole == .manager && manager.scope == nil && manager.reaches(.south))
+        // Replacing the role must not leave the manager's reach behind.
+        scene.run(.setAccess(SetAccess(name: Self.till, role: .store, locations: [.north])))
+        #expect(grant(scene)?.reaches(.south) == false)
+    }
+
+    @Test func `a manager runs stock and catalogue, but not access, settings or agents`() {
+        let manager = AccessGrant(name: Self.till, as: .manager, locations: [], tokens: [])
+        #expect(AccessNeed.allCases.filter(manager.allows) == [.nothing, .goods, .named, .holds, .books, .commands])
+        let edit = UpsertItem(sku: SKU(unchecked: "tea"), title: "Tea").command
+        let grant = Command.setAccess(SetAccess(name: Self.till, role: .admin))
+        #expect(manager.reachToCheck(of: .batch(Batch(commands: [edit]))) == [])
+        #expect(manager.reachToCheck(of: grant) == nil)
+        #expect(manager.reachToCheck(of: .batch(Batch(commands: [edit, grant]))) == nil)
+    }
+
     @Test func `adding a token keeps the previous token valid and drops older ones`() {
         var scene = Scene.stocked()
         for number in 1...3 as ClosedRange<UInt64> {
@@ -104,6 +130,8 @@ import Testing
             (SetAccess(name: till, role: .store, locations: [.north, .north]), "location_ids"),
             (SetAccess(name: till, role: nil, token: .start), "token_digest"),
             (SetAccess(name: .anonymous, role: .admin), "role"),
+            (SetAccess(name: .anonymous, as: .manager), "role"),
+            (SetAccess(name: till, as: .manager, locations: [.north]), "location_ids"),
             (SetAccess(name: .anonymous, role: .reader, token: .start), "role"),
         ]
     )

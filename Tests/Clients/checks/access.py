@@ -16,14 +16,17 @@ from checks.apart import Folders, apart, fetch
 from checks.asking import ask, line, make, make_store, new_id, new_item, new_location, taken_apart
 from checks.runner import check, eventually
 
-ROLES = ("admin", "operator", "store", "channel", "reader")
+#: In the order of their numbers in the API.
+ROLES = ("admin", "operator", "store", "channel", "reader", "manager")
 ADMIN = {"admin"}
+MANAGERS = {"admin", "manager"}
 OPERATIONS = {"admin", "operator"}
-BOOKS = {"admin", "operator", "store"}
-HOLDS = {"admin", "operator", "store", "channel"}
+BOOKS = {"admin", "operator", "manager", "store"}
+HOLDS = {"admin", "operator", "manager", "store", "channel"}
 ALL = set(ROLES)
-SHOP = {"admin", "store"}
-CARTS = {"admin", "store", "channel"}
+SHOP = {"admin", "manager", "store"}
+AGENTS = {"admin", "store"}
+CARTS = {"admin", "manager", "store", "channel"}
 
 DENIED = (grpc.StatusCode.UNAUTHENTICATED, grpc.StatusCode.PERMISSION_DENIED)
 STREAMS = ("WatchChanges", "Verify", "Backup")
@@ -65,8 +68,8 @@ def in_batch(place):
 
 # Whoever may, and how it is asked at a place. Where that makes a difference, a store may only at its own.
 METHODS = {
-    "UpsertItem": (ADMIN, lambda p: tried("UpsertItem", sku=p.sku, title="Tea", state=1)),
-    "UpsertLocation": (ADMIN, lambda p: tried("UpsertLocation", location_id=p.location, kind=1, state=1)),
+    "UpsertItem": (MANAGERS, lambda p: tried("UpsertItem", sku=p.sku, title="Tea", state=1)),
+    "UpsertLocation": (MANAGERS, lambda p: tried("UpsertLocation", location_id=p.location, kind=1, state=1)),
     "Receive": (SHOP, lambda p: tried("Receive", lines=lines(p))),
     "Adjust": (SHOP, lambda p: tried("Adjust", lines=lines(p), reason="found")),
     "Sell": (SHOP, sale),
@@ -112,13 +115,13 @@ METHODS = {
     "Verify": (OPERATIONS, lambda p: books_pb2.VerifyRequest()),
     "Backup": (OPERATIONS, lambda p: books_pb2.BackupRequest()),
     "ReadVolume": (OPERATIONS, lambda p: books_pb2.ReadVolumeRequest()),
-    "RegisterStore": (SHOP, lambda p: tried_store("RegisterStore", location_id=p.location, instance="till")),
-    "SubmitFacts": (SHOP, lambda p: make_store(
+    "RegisterStore": (AGENTS, lambda p: tried_store("RegisterStore", location_id=p.location, instance="till")),
+    "SubmitFacts": (AGENTS, lambda p: make_store(
         "SubmitFacts", location_id=p.location, epoch=1, first_sequence=1, previous_hash=bytes(32))),
-    "GrantAllotment": (SHOP, lambda p: tried_store("GrantAllotment", location_id=p.location, epoch=1, lines=items(p))),
-    "RecallAllotment": (ADMIN, lambda p: tried_store("RecallAllotment", location_id=p.location, lines=items(p))),
+    "GrantAllotment": (AGENTS, lambda p: tried_store("GrantAllotment", location_id=p.location, epoch=1, lines=items(p))),
+    "RecallAllotment": (MANAGERS, lambda p: tried_store("RecallAllotment", location_id=p.location, lines=items(p))),
     "RevokeAllotment": (ADMIN, lambda p: tried_store("RevokeAllotment", location_id=p.location, reason="lost")),
-    "ResolveConflict": (ADMIN, lambda p: tried_store(
+    "ResolveConflict": (MANAGERS, lambda p: tried_store(
         "ResolveConflict", conflict_id="5-100000001-0-0", decision=1, reason="seen")),
     "ReplayFact": (ADMIN, lambda p: tried_store(
         "ReplayFact", mark=store_types_pb2.FactMark(location_id=p.location, epoch=1, sequence=1), reason="read")),
@@ -141,7 +144,7 @@ METHODS = {
         request_id=new_id(), actor="checks", days=90, validate_only=True)),
     "GetRetention": (OPERATIONS, lambda p: books_pb2.GetRetentionRequest()),
     "ListAccess": (OPERATIONS, lambda p: access_pb2.ListAccessRequest()),
-    "ListStoreAccess": (SHOP, lambda p: access_pb2.ListStoreAccessRequest(location_id=p.location)),
+    "ListStoreAccess": (AGENTS, lambda p: access_pb2.ListStoreAccessRequest(location_id=p.location)),
     "FindSale": (BOOKS, lambda p: orders_pb2.FindSaleRequest(number="none")),
     "BookPaidOrder": (SHOP, lambda p: orders_pb2.BookPaidOrderRequest(
         request_id=new_id(), actor="checks", source="market", number=new_id(), payment_reference="pi_1", validate_only=True,
@@ -149,8 +152,8 @@ METHODS = {
     "SetOrderPolicy": (ADMIN, lambda p: orders_pb2.SetOrderPolicyRequest(request_id=new_id(), actor="checks", validate_only=True)),
     "GetOrderPolicy": (BOOKS, lambda p: orders_pb2.GetOrderPolicyRequest()),
     "ExportCustomer": (OPERATIONS, lambda p: orders_pb2.ExportCustomerRequest(customer={"contact": "nobody@example.com"})),
-    "EraseCustomer": (ADMIN, lambda p: orders_pb2.EraseCustomerRequest(actor="checks", customer={"contact": "nobody@example.com"})),
-    "EraseRecipients": (ADMIN, lambda p: orders_pb2.EraseRecipientsRequest(
+    "EraseCustomer": (MANAGERS, lambda p: orders_pb2.EraseCustomerRequest(actor="checks", customer={"contact": "nobody@example.com"})),
+    "EraseRecipients": (MANAGERS, lambda p: orders_pb2.EraseRecipientsRequest(
         request_id=new_id(), actor="checks", orders=["none"], validate_only=True)),
 }
 
@@ -161,7 +164,7 @@ ROUTES = {
     "/v1/transfers/{outgoing}": BOOKS, "/v1/sales/none": BOOKS, "/v1/movements": BOOKS, "/v1/stores": BOOKS,
     "/v1/stores/{location}": BOOKS, "/v1/conflicts": BOOKS, "/v1/cluster": OPERATIONS, "/metrics": OPERATIONS,
     "/v1/stock/{location}/{sku}?as_of=1": ALL,
-    "/v1/orders/none": BOOKS, "/v1/sales:find?number=none": BOOKS, "/v1/order-policy": BOOKS,
+    "/v1/orders/none": BOOKS, "/v1/sales:find?number=none": BOOKS, "/v1/order-policy": BOOKS, "/v1/access": OPERATIONS,
 }
 
 
@@ -187,15 +190,22 @@ WRITES = {
         "transfer": new_id(), "from": p.location, "to": p.neighbour, "lines": [{"sku": p.sku, "quantity": 1}]}),
     "/v1/transfers/{outgoing}/ship": (SHOP, lambda p: {}),
     "/v1/transfers/{incoming}/arrive": (SHOP, lambda p: {}),
-    "/v1/items:upsert": (ADMIN, lambda p: {"sku": p.sku, "title": "Tea"}),
-    "/v1/locations:upsert": (ADMIN, lambda p: {"location": p.location, "name": "Lisbon"}),
+    "/v1/items:upsert": (MANAGERS, lambda p: {"sku": p.sku, "title": "Tea"}),
+    "/v1/locations:upsert": (MANAGERS, lambda p: {"location": p.location, "name": "Lisbon"}),
     "/v1/orders": (SHOP, lambda p: {"source": "market", "number": new_id(), "payment": "pi_1", "lines": [
         {"sku": p.sku, "location": p.location, "quantity": 1, "price": {"amount": 250, "currency": "EUR"}}]}),
     "/v1/order-policy:set": (ADMIN, lambda p: {"unpaidMinutes": 0, "recipientDays": 0}),
+    "/v1/stock-policies": (SHOP, lambda p: {"location": p.location, "sku": p.sku, "safetyStock": 1}),
+    "/v1/transfers/{outgoing}/cancel": (SHOP, lambda p: {}),
+    "/v1/reservations/{hold}/cancel": (SHOP, lambda p: {}),
+    "/v1/batches": (SHOP, lambda p: {"writes": [{"path": "/v1/receipts", "body": shelf(p)}]}),
+    "/v1/conflicts/5-100000001-0-0/resolve": (MANAGERS, lambda p: {"decision": "DISMISS", "reason": "seen"}),
+    "/v1/access:grant": (ADMIN, lambda p: {"name": "x", "role": "reader"}),
+    "/v1/access:revoke": (ADMIN, lambda p: {"name": "x"}),
     "/v1/customers:export": (OPERATIONS, lambda p: {"contact": "nobody@example.com"}),
-    "/v1/customers:erase": (ADMIN, lambda p: {"contact": "nobody@example.com"}),
+    "/v1/customers:erase": (MANAGERS, lambda p: {"contact": "nobody@example.com"}),
 }
-PUBLIC = ("/livez", "/readyz", "/", "/ops", "/docs", "/openapi.json", "/assets/base.css")
+PUBLIC = ("/livez", "/readyz", "/", "/ops", "/office", "/docs", "/openapi.json", "/assets/base.css")
 
 
 def called(channel, service, method, request, token):
@@ -290,7 +300,7 @@ def every_method_and_route_is_for_those_roles_alone(cluster):
                             expected = None if role in allowed else "ROLE"
                             if role is None:
                                 expected = "UNAUTHENTICATED"
-                            elif role == "store" and place is theirs and allowed in (SHOP, CARTS):
+                            elif role == "store" and place is theirs and allowed in (SHOP, AGENTS, CARTS):
                                 expected = "STORE_SCOPE"
                             if reason != expected:
                                 wrong.append((method, role, "own" if place is mine else "other", reason, expected))
@@ -307,7 +317,8 @@ def every_method_and_route_is_for_those_roles_alone(cluster):
                 if (code if code in (401, 403) else None) != expected:
                     wrong.append((route, role, code, expected))
         described = json.loads(fetch(follower, *trusted[:2], path="/openapi.json")[1])["paths"]
-        shops = {path for path, methods in described.items() if {"Shops", "Orders"} & {*methods.get("post", {}).get("tags", ())}}
+        shops = {path for path, methods in described.items() if {"Shops", "Orders", "Back office"} & {*methods.get("post", {}).get("tags", ())}
+                 and not path.startswith("/v1/imports")}
         assert len(shops) == len(WRITES), f"without a row, or without a route: {shops}, {set(WRITES)}"
         for route, (allowed, body) in WRITES.items():
             for role in (None, *ROLES):

@@ -65,8 +65,8 @@ def thousands_of_requests_are_answered_as_described(cluster):
             continue
         if "get" in methods:
             answer = http_ask(node, f"{path}?{fresh}")
-            # A node without roles serves orders only at its staff address.
-            assert answer.status == (403 if "Orders" in methods["get"]["tags"] else 200), (path, answer.status, answer.body)
+            # A node without roles serves these only at its staff address.
+            assert answer.status == (403 if {"Orders", "Back office"} & {*methods["get"]["tags"]} else 200), (path, answer.status, answer.body)
     ended = subprocess.run(
         [pathlib.Path(sys.executable).parent / "st", "--config-file", RUN / "schemathesis.toml", "run",
          f"http://127.0.0.1:{node.http_port}/openapi.json", "--no-color", "--workers", "1",

@@ -53,9 +53,12 @@ def both_programs_give_each_other_copies_and_step_back_until_something_new_is_us
                     return any(row["reason"] == "GRANT_READER" for row in exported(cluster, "journal", *at(old))[0])
 
                 assert not grant_has_a_reason()
+                manager = [cluster.binary, "access", "grant", "eva", "--role", "manager", *at(new)]
+                assert subprocess.run(manager, capture_output=True, timeout=60).returncode != 0
                 restart(old, cluster)
                 cluster.wait_ready(old, 30)
                 eventually(grant_has_a_reason, 60, "the feature version has risen")
+                assert subprocess.run(manager, capture_output=True, timeout=60).returncode == 0
             assert level(old, sku, location).on_hand == 98
             restart(old, released)
             assert old.process.wait(timeout=30) != 0

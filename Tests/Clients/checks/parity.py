@@ -34,6 +34,11 @@ TWINS = {
     "/v1/orders/none": "FindSale", "/v1/sales:find?number=none": "FindSale", "/v1/orders": "BookPaidOrder",
     "/v1/order-policy": "GetOrderPolicy", "/v1/order-policy:set": "SetOrderPolicy",
     "/v1/customers:export": "ExportCustomer", "/v1/customers:erase": "EraseCustomer",
+    "/v1/stock-policies": "SetStockPolicy", "/v1/transfers/{outgoing}/cancel": "CancelTransfer", "/v1/batches": "AtomicBatch",
+    # Unlike Release, this route is for staff only, as Fulfill is.
+    "/v1/reservations/{hold}/cancel": "Fulfill",
+    "/v1/conflicts/5-100000001-0-0/resolve": "ResolveConflict",
+    "/v1/access": "ListAccess", "/v1/access:grant": "SetAccess", "/v1/access:revoke": "SetAccess",
 }
 DENIALS = ("UNAUTHENTICATED", "ROLE", "STORE_SCOPE")
 CHANNEL, READER = 4, 5

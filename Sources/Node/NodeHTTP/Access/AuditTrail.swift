@@ -1,3 +1,4 @@
+import CSVText
 import HTTPCommon
 import HTTPSupport
 import JSON
@@ -15,6 +16,8 @@ struct AuditTrail: Sendable {
         .grantAllotment,
         .recallAllotment, .returnAllotment, .disconnectStore, .reopen,
     ]
+
+    private static let columns = ["position", "time", "kind", "actor", "subject", "reason", "refused"]
 
     private let call: StaffCall
     private let actor: Ledger.Actor?
@@ -45,7 +48,21 @@ struct AuditTrail: Sendable {
             return .json(["entries": .array(first.entries), "nextPageToken": .text(first.next)])
         }
         return call.csv(named: "audit.csv") { send in
-            try await send(ByteBuffer(string: "position\n"))
+            var bytes = CSVRecord.byteOrderMark
+            CSVRecord.append(Self.columns, to: &bytes)
+            var current = first
+            while true {
+                for entry in current.entries {
+                    let cells = Self.columns.map { entry[$0] ?? .null }
+                        .map { $0 == .null ? "" : $0.text.map(FormulaGuard.cell) ?? $0.rendered }
+                    CSVRecord.append(cells, to: &bytes)
+                }
+                if !bytes.isEmpty { try await send(ByteBuffer(bytes: bytes)) }
+                guard let token = current.next else { return }
+                try Task.checkCancellation()
+                bytes = []
+                current = try await page(token)
+            }
         }
     }
 

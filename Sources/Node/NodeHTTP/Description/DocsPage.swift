@@ -73,8 +73,10 @@ struct DocsPage {
 
     private mutating func article(_ operation: APIOperation) {
         let writes = operation.route.isWrite && operation.id != "exportCustomer"
+        // The page's form can send a POST only with a JSON body.
+        let example = operation.method == "post" && operation.body == nil ? "" : operation.example
         html += """
-            <article class="panel" id="\(operation.id)" data-example="\(Self.text(operation.example))" \
+            <article class="panel" id="\(operation.id)" data-example="\(Self.text(example))" \
             data-body="\(operation.body ?? "")"\(writes ? " data-writes" : "")>
             <h3>\(Self.name(operation))</h3>
             <p><strong>\(Self.words(operation.summary)).</strong> \
@@ -84,7 +86,7 @@ struct DocsPage {
         let described = OpenAPI.document["paths"]?[operation.path]?[operation.method]
         parameters(described?["parameters"]?.elements ?? [])
         if operation.method == "get" {
-            let example = Self.text(operation.example)
+            let example = Self.text(example)
             html +=
                 "<noscript><p>For example: <a href=\"\(example)\">\(example)</a></p></noscript>\n"
         }

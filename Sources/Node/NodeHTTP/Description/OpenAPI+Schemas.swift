@@ -5,7 +5,9 @@ extension OpenAPI {
     /// All schemas, each of which lists every property that it allows; a test validates real responses against them.
     static let schemas =
         basics + catalogue + documents + movements + stores + carts + shops + orders + office
-    private static let office = caller + access + imports + lists + reports
+
+    /// The schemas of the back office's own routes.
+    static let office = caller + access + imports + lists + reports
 
     private static let basics: JSONValue = [
         "Identifier": [

@@ -5,6 +5,7 @@ import Ledger
 import LedgerAPI
 import LedgerDatabase
 import NIOCore
+import NIOHTTP1
 import Node
 import NodeInterface
 import Testing
@@ -18,7 +19,8 @@ import Testing
         let routes = Route.allCases.filter { $0 != .other }.map(\.index)
         #expect(described.sorted() == routes.sorted())
         #expect(Set(APIOperation.all.map(\.id)).count == APIOperation.all.count)
-        #expect(Set(APIOperation.all.map(\.path)).count == APIOperation.all.count)
+        #expect(Set(APIOperation.all.map { $0.method + $0.path }).count == APIOperation.all.count)
+        #expect(Set(Route.allCases.map(\.label)).count == Route.allCases.count)
     }
 
     @Test(arguments: APIOperation.all)
@@ -26,12 +28,14 @@ import Testing
         let segments = operation.path.split(separator: "/").map {
             $0.hasPrefix("{") ? "x" : String($0)
         }
-        let target = RequestTarget("/" + segments.joined(separator: "/"))
+        let method = HTTPMethod(rawValue: operation.method.uppercased())
+        let target = RequestTarget("/" + segments.joined(separator: "/"), method: method)
         #expect(target.route == operation.route)
         #expect(target.segments.count >= operation.pathParameters.count)
-        #expect(RequestTarget(operation.example).route == operation.route)
+        #expect(RequestTarget(operation.example, method: method).route == operation.route)
         let methods = operation.route.allow.split(separator: ", ").map { $0.lowercased() }
-        #expect(methods.filter { $0 != "head" && $0 != "options" } == [operation.method])
+        let described = APIOperation.all.filter { $0.path == operation.path }.map(\.method)
+        #expect(methods.filter { $0 != "head" && $0 != "options" } == described.sorted())
     }
 
     @Test func `the server accepts every documented query parameter and rejects an unknown one`()
@@ -65,10 +69,10 @@ import Testing
         var check = SchemaCheck()
         try await withServer(node) { server in
             for operation in APIOperation.all
-            where !operation.route.isWrite && !operation.route.isAboutOrders {
+            where !operation.route.isWrite && operation.route.declaration == nil {
                 let schema: String
                 switch operation.content {
-                case .json(let name), .textOrJSON(let name): schema = name
+                case .json(let name), .textOrJSON(let name), .jsonOrCSV(let name): schema = name
                 case .other: continue
                 }
                 for target in FakeNode.targets[operation.route] ?? [operation.example] {
@@ -136,8 +140,9 @@ import Testing
         )
         check.check(try parse(String(buffer: detailed)), by: "MovementList")
         #expect(check.faults == [])
-        // A documented property that no response ever has would be a mistake.
-        for schema in OpenAPI.schemas.members {
+        // A documented property that no response ever has would be a mistake. The back office's responses need a real
+        // ledger, so the client checks validate them.
+        for schema in OpenAPI.schemas.members where OpenAPI.office[schema.name] == nil {
             for property in schema.value["properties"]?.members ?? [] {
                 #expect(check.seen.contains("\(schema.name).\(property.name)"))
             }
@@ -198,7 +203,7 @@ import Testing
         let calls = OrderEndpointTests.calls
         #expect(
             Set(calls.map { RequestTarget($0.target).route })
-                == Set(Route.allCases.filter(\.isAboutOrders))
+                == Set(APIOperation.all.filter { $0.group == .orders }.map(\.route))
         )
         try await withServer(FakeNode.withOrders(), authorizer: staff.authorizer) { server in
             for call in calls {
@@ -240,7 +245,7 @@ import Testing
         let staff = Staff()
         let node = FakeNode.documented()
         let samples = WriteSample.all()
-        #expect(Set(samples.map(\.route)) == Set(Route.allCases.filter(\.isShopWrite)))
+        #expect(Set(samples.map(\.route)) == Set(APIOperation.all.filter { $0.group == .shops }.map(\.route)))
         try await withServer(node, authorizer: staff.authorizer) { server in
             for sample in samples {
                 let operation = APIOperation.all.first { $0.route == sample.route }
@@ -257,6 +262,13 @@ import Testing
                 )
                 check.check(try parse(answer.body), by: "WriteAnswer")
             }
+            let refused = try await server.get(
+                "/v1/batches",
+                method: "POST",
+                headers: staff.headers(.admin),
+                body: #"{"writes":[{"path":"/v1/sales","body":{}}]}"#
+            )
+            check.check(try parse(refused.body), by: "Problem")
         }
     }
 

@@ -35,6 +35,8 @@ import Testing
         func check(_ id: String, _ options: [String: String], by caller: ImportCaller?) -> String {
             told(caller)
         }
+        func preview(of id: String, for caller: ImportCaller?) -> String { told(caller) }
+        func refusals(of id: String, for caller: ImportCaller?) -> String { told(caller) }
         func run(_ id: String, by caller: ImportCaller?) -> String { told(caller) }
         func refusedRows(of id: String, for caller: ImportCaller?) -> ByteBuffer {
             ByteBuffer(string: told(caller))
@@ -46,7 +48,7 @@ import Testing
     private static let asked = [
         ("GET", "/v1/imports"), ("POST", file), ("GET", "/v1/imports/1"),
         ("POST", "/v1/imports/1/check"), ("POST", "/v1/imports/1/run"),
-        ("GET", "/v1/imports/1/refused.csv"),
+        ("GET", "/v1/imports/1/refused.csv"), ("GET", "/v1/imports/1/preview"), ("GET", "/v1/imports/1/refusals"),
     ]
 
     private let staff = Staff()
@@ -84,8 +86,10 @@ import Testing
         _ body: (TestServer) async throws -> Void
     ) async throws {
         try await running(host: "localhost", body) { logger, onServerRunning in
-            ImportServer(
-                service: FakeImportService(),
+            var services = StaffServices()
+            services.imports = FakeImportService()
+            return StaffServer(
+                services: services,
                 node: node,
                 authorizer: authorizer,
                 host: "127.0.0.1",
@@ -93,6 +97,39 @@ import Testing
                 eventLoopGroup: MultiThreadedEventLoopGroup.singleton,
                 onServerRunning: onServerRunning
             )
+        }
+    }
+
+    @Test func `the back office is served at the staff address, and at the HTTP address only with roles`() async throws {
+        func expectOffice(_ server: TestServer) async throws {
+            for path in ["/office", "/office/products/tea?tab=stock"] {
+                let page = try await server.get(path)
+                #expect(page.status == 200 && page.headers["content-type"] == "text/html; charset=utf-8")
+            }
+            #expect(try await server.get("/offices").status == 404)
+        }
+        try await withPage(nil, expectOffice)
+        try await withPage(staff.authorizer, expectOffice)
+        try await withServer(FakeNode(), authorizer: staff.authorizer, expectOffice)
+        try await withServer(FakeNode()) { server in
+            for path in ["/office", "/v1/caller", "/v1/imports", "/v1/access", "/v1/audit"] {
+                let answer = try await server.get(path)
+                #expect(answer.status == 403 && answer.body.contains("STAFF_ONLY"), "\(path)")
+            }
+            #expect(try await server.get("/assets/office.html").status == 404)
+        }
+    }
+
+    @Test func `the staff address serves reads by role, with their staleness bound and without caching`() async throws {
+        try await withPage(staff.authorizer, node: .stocked()) { server in
+            let item = try await server.get("/v1/items/tea", headers: staff.headers(.reader))
+            #expect(item.status == 200 && item.body.contains(#""sku":"tea""#))
+            #expect(item.headers["estoque-position"] != nil && item.headers["estoque-staleness-ms"] != nil)
+            #expect(item.headers["cache-control"] == "private, no-store")
+            #expect(item.headers["access-control-allow-origin"] == nil)
+            #expect(try await server.get("/v1/items/tea").status == 401)
+            #expect(try await server.get("/v1/movements", headers: staff.headers(.reader)).status == 403)
+            #expect(try await server.get("/v1/items/tea", method: "POST", headers: staff.headers(.admin)).status == 405)
         }
     }
 

@@ -1,4 +1,5 @@
 import Ledger
+import NIOHTTP1
 import Node
 import NodeInterface
 
@@ -12,7 +13,7 @@ struct WriteSample: Sendable {
     /// The outcome with which the fake ledger answers.
     let outcome: Outcome
 
-    var route: Route { RequestTarget(path).route }
+    var route: Route { RequestTarget(path, method: .POST).route }
 
     private static let stock = Outcome.levels([
         LevelView(sku: "tea", location: "s1", level: level("s1", onHand: 7).level)
@@ -24,6 +25,30 @@ struct WriteSample: Sendable {
     static func all() -> [WriteSample] { ofShops() + ofAdmins }
 
     static let ofAdmins = [
+        WriteSample(
+            path: "/v1/conflicts/5-4294967297-0-0/resolve",
+            body: #"{"decision":"APPLY","reason":"counted"}"#,
+            command: .resolveConflict(
+                ResolveConflict(
+                    conflict: StoreRecordKey(kind: .oversold, place: 4_294_967_297, sequence: 0, line: 0),
+                    decision: .apply,
+                    reason: "counted"
+                )
+            ),
+            outcome: .done
+        ),
+        WriteSample(
+            path: "/v1/items:upsert",
+            body: #"{"sku":"tea","state":"ARCHIVED","only":["state"],"expectedVersion":3}"#,
+            command: UpsertItem(sku: "tea", title: "", state: .archived, expectedVersion: 3, fields: .state).command,
+            outcome: .version(4)
+        ),
+        WriteSample(
+            path: "/v1/locations:upsert",
+            body: #"{"location":"s1","name":"Lisbon","expectedVersion":0}"#,
+            command: UpsertLocation(id: "s1", name: "Lisbon", expectedVersion: 0).command,
+            outcome: .version(1)
+        ),
         WriteSample(
             path: "/v1/order-policy:set",
             body: #"{"unpaidMinutes":90,"recipientDays":30}"#,
@@ -129,6 +154,42 @@ struct WriteSample: Sendable {
         var paid = reservation
         paid.payment = OrderPayment(reference: "pi_1", time: LogTime(microseconds: 1))
         return [
+            WriteSample(
+                path: "/v1/stock-policies",
+                body: #"{"location":"s1","sku":"tea","safetyStock":2,"backorderLimit":0,"expectedVersion":5}"#,
+                command: .setStockPolicy(
+                    SetStockPolicy(sku: "tea", location: "s1", safetyStock: 2, backorderLimit: 0, expectedVersion: 5)
+                ),
+                outcome: stock
+            ),
+            WriteSample(
+                path: "/v1/prices",
+                body: #"{"location":"s1","sku":"tea","price":null,"expectedVersion":2}"#,
+                command: .setOffer(SetOffer(sku: "tea", location: "s1", fields: .price, expectedVersion: 2)),
+                outcome: .offer(offer)
+            ),
+            WriteSample(
+                path: "/v1/transfers/t1/cancel",
+                body: #"{"reason":"mistake"}"#,
+                command: .cancelTransfer(CancelTransfer(transfer: "t1", reason: "mistake")),
+                outcome: .transfer(transfer)
+            ),
+            WriteSample(
+                path: "/v1/reservations/r%2F1/cancel",
+                body: #"{"reason":"late","lines":[{"sku":"tea","location":"s1","quantity":2}]}"#,
+                command: .release(Release(reservation: "r/1", lines: lines, reason: "late")),
+                outcome: .reservation(reservation)
+            ),
+            WriteSample(
+                path: "/v1/batches",
+                body: """
+                    {"writes":[{"path":"/v1/receipts","body":{\(written)}},{"path":"/v1/transfers/t1/cancel","body":{}}]}
+                    """,
+                command: .batch(
+                    Batch(commands: [.receive(Receive(lines: lines)), .cancelTransfer(CancelTransfer(transfer: "t1"))])
+                ),
+                outcome: .batch([stock, .transfer(transfer)])
+            ),
             WriteSample(
                 path: "/v1/sales",
                 body: "{\(written),\"sale\":\"r-1\",\"document\":\"d\"}",

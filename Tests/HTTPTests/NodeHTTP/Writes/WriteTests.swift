@@ -108,6 +108,17 @@ import Testing
     @Test(arguments: [
         ("/v1/sales", "{\"lines\":[{\"sku\":\"tea\",\"quantity\":1}]}", "location is required"),
         ("/v1/sales", "{\"location\":\"s1\",\"lines\":[]}", "lines must be 1 to"),
+        ("/v1/reservations/r-1/cancel", #"{"lines":[]}"#, "lines must not be empty"),
+        ("/v1/stock-policies", #"{"location":"s1","sku":"tea"}"#, "safetyStock must be given"),
+        (
+            "/v1/prices", #"{"location":"s1","sku":"tea","price":null,"expectedVersion":-1}"#,
+            "expectedVersion must not be negative"
+        ),
+        ("/v1/conflicts/5-1-0-0/resolve", #"{"decision":"MAYBE","reason":"r"}"#, "decision must be APPLY or DISMISS"),
+        ("/v1/batches", #"{"writes":[]}"#, "writes must be 1 to 100"),
+        ("/v1/batches", #"{"writes":[{"path":"/v1/sales"}]}"#, "writes[0].body must be an object"),
+        ("/v1/batches", #"{"writes":[{"path":"/v1/batches","body":{}}]}"#, "writes[0].path must be that of a write"),
+        ("/v1/batches", #"{"writes":[{"path":"/v1/access:grant","body":{}}]}"#, "writes[0].path must be that of a write"),
         (
             "/v1/sales",
             "{\"location\":\"s1\",\"lines\":[{\"sku\":\"tea\",\"quantity\":1,\"price\":null}]}",

@@ -131,6 +131,11 @@ struct VolumeEqualityTests {
             try reader.wholeHistory(HistoryQuery(.all, order: .oldestFirst, pageSize: 700))
                 == journal
         )
+        var byKind = HistoryQuery(.all, pageSize: 23)
+        byKind.kinds = [.upsertLocation, .adjust, .cancelTransfer]
+        try #require(
+            try reader.wholeHistory(byKind) == journal.filter { byKind.kinds?.contains($0.kind) == true }.reversed()
+        )
         for _ in 0..<6 {
             let (sku, place) = (
                 random.pick(names.skus.dropLast()), random.pick(names.locations.dropLast())
