@@ -261,7 +261,7 @@ def templates_import_as_they_are_and_columns_are_matched_from_a_preview(cluster)
 
         # The file is far larger than any other body that the HTTP address takes.
         rows = [f"example-mug;example-store;2;7;{'x' * 1_000}"] * 100 + [f"<b>no</b>;example-store;1;7;{'x' * 1_000}"] * 201
-        file = manager.upload("stock", "\n".join(["Delivery of Monday", "Thing;Loja;Boxes;Qty;Remark", *rows]))
+        file = manager.upload("stock", "\n".join(["Delivery of Monday", "Thing;Loja;Boxes;Motivo;Remark", *rows]))
         assert file["phase"] == "asks", file
         path = f"/v1/imports/{file['id']}"
 
@@ -269,12 +269,12 @@ def templates_import_as_they_are_and_columns_are_matched_from_a_preview(cluster)
             return [(column["name"], column["field"]) for column in manager.get(f"{path}/preview")["columns"]]
 
         preview = manager.get(f"{path}/preview")
-        assert matches()[:3] == [("Thing", None), ("Loja", "location"), ("Boxes", None)] and matches()[3][1], preview
+        assert matches() == [("Thing", None), ("Loja", "location"), ("Boxes", None), ("Motivo", "reason"), ("Remark", None)]
         assert preview["rows"] == [["example-mug", "example-store", "2", "7", "x" * 200]] * 10
         assert {"name": "sku", "required": True} in preview["fields"]
-        manager.send(target(f"{path}/check", {"columns": "Thing=sku\nBoxes=receive\nQty="}), "POST")
+        manager.send(target(f"{path}/check", {"columns": "Thing=sku\nBoxes=receive\nMotivo="}), "POST")
         assert manager.checked(file["id"])["report"]["lines"]["imported"] == 100
-        assert matches() == [("Thing", "sku"), ("Loja", "location"), ("Boxes", "receive"), ("Qty", None), ("Remark", None)]
+        assert matches() == [("Thing", "sku"), ("Loja", "location"), ("Boxes", "receive"), ("Motivo", None), ("Remark", None)]
         refusals = manager.get(f"{path}/refusals")
         assert refusals["more"] and [one["line"] for one in refusals["refusals"]] == list(range(103, 303)), refusals
         assert "<b>no</b>" in refusals["refusals"][0]["message"]

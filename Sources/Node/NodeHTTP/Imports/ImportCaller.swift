@@ -26,12 +26,7 @@ extension StaffCall {
             or: .node,
             in: request.head.headers["cookie"].map { $0[...] }
         ).flatMap { BearerToken(authorization: $0) }
-        guard let token else {
-            throw HTTPProblem(
-                .unauthenticated,
-                detail: "a token is required here; sign in, or send Authorization: Bearer"
-            )
-        }
+        guard let token else { throw .tokenRequired }
         return ImportCaller(name: grant.name.text, isAdmin: grant.role == .admin, token: token)
     }
 }

@@ -53,6 +53,7 @@ enum StaffAccess: Sendable {
                 }
                 return try authorizer.authorize(token: token, to: need, operation, from: origin)
             } catch {
+                if case .unknown(showsToken: false) = error { throw .tokenRequired }
                 throw HTTPProblem(error)
             }
         }
@@ -60,6 +61,12 @@ enum StaffAccess: Sendable {
 }
 
 extension HTTPProblem {
+    /// The caller has sent no token, where a certificate isn't enough.
+    static let tokenRequired = HTTPProblem(
+        .unauthenticated,
+        detail: "a token is required here; sign in, or send Authorization: Bearer"
+    )
+
     /// The request is for staff, and has arrived at an address that may be public.
     static let staffOnly = HTTPProblem(
         .staffOnly,
