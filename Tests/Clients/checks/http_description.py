@@ -33,6 +33,17 @@ def the_description_is_valid_and_the_same_on_every_node(cluster):
         assert path.encode() in page.body, path
 
 
+def fuzz(node, *options):
+    """Has schemathesis send generated requests to a node, and compare the answers with the description."""
+    ended = subprocess.run(
+        [pathlib.Path(sys.executable).parent / "st", "--config-file", RUN / "schemathesis.toml", "run",
+         f"http://127.0.0.1:{node.http_port}/openapi.json", "--no-color", "--workers", "1", "--generation-deterministic",
+         "--continue-on-failure", "--request-timeout", "10", "--warnings", "off", *options],
+        cwd=node.directory, timeout=SECONDS, text=True,
+        stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
+    assert ended.returncode == 0, ended.stdout[-8000:]
+
+
 def fill_in_examples(node):
     """Makes what the description's examples ask for."""
     sku, location, porto = "earl-grey", "lisbon", "porto"
@@ -67,14 +78,8 @@ def thousands_of_requests_are_answered_as_described(cluster):
             answer = http_ask(node, f"{path}?{fresh}")
             # A node without roles serves these only at its staff address.
             assert answer.status == (403 if {"Orders", "Back office"} & {*methods["get"]["tags"]} else 200), (path, answer.status, answer.body)
-    ended = subprocess.run(
-        [pathlib.Path(sys.executable).parent / "st", "--config-file", RUN / "schemathesis.toml", "run",
-         f"http://127.0.0.1:{node.http_port}/openapi.json", "--no-color", "--workers", "1",
-         "--phases", "examples,coverage,fuzzing", "--max-examples", "15", "--generation-deterministic",
-         *(word for path in WAITING for word in ("--exclude-path", path)),
-         "--continue-on-failure", "--request-timeout", "10", "--warnings", "off"],
-        cwd=node.directory, timeout=SECONDS, text=True,
-        stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
-    assert ended.returncode == 0, ended.stdout[-8000:]
+    # At this address the back office only answers 403, so office_api.py fuzzes it.
+    fuzz(node, "--phases", "examples,coverage,fuzzing", "--max-examples", "15", "--exclude-tag", "Back office",
+         *(word for path in WAITING for word in ("--exclude-path", path)))
     told = json.loads(http_ask(node, "/readyz", headers={"Accept": "application/json"}).body)
     assert told["ready"] is True, told

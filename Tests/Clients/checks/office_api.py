@@ -12,6 +12,7 @@ import jsonschema
 from checks.access import BOOKS, OPERATIONS, ROLES, SHOP, WRITES, grant, lines, places
 from checks.asking import ask, line, new_id, new_location, new_name
 from checks.cluster import listens, reserve_ports
+from checks.http_description import fill_in_examples, fuzz
 from checks.http_reads import http_ask
 from checks.parity import DENIALS, bearer, logged, with_roles
 from checks.runner import check, eventually
@@ -282,3 +283,15 @@ def templates_import_as_they_are_and_columns_are_matched_from_a_preview(cluster)
             assert shop.of("store").send(f"{path}/{part}").status == 404
         # A caller who may not import is refused before the file is read.
         assert shop.of(None).send("/v1/imports?kind=stock&name=a.csv", "POST", headers={"content-length": "99999999"}).status == 401
+
+
+@check
+def generated_requests_to_the_back_office_are_answered_as_described(cluster):
+    with office(cluster, "office-fuzzed") as shop:
+        fill_in_examples(shop.admin)
+        writes = "setStockPolicy|cancelTransfer|cancelOrder|resolveConflict|writeBatch"
+        # An upload starts a process, which is too slow to repeat.
+        fuzz(shop.node, "--phases", "examples,fuzzing", "--max-examples", "10", "--header", f"Authorization: Bearer {shop.node.token}",
+             "--include-tag", "Back office", "--include-operation-id-regex", f"^({writes})$", "--exclude-operation-id", "uploadImport",
+             "--checks", "not_a_server_error,status_code_conformance,content_type_conformance,response_schema_conformance")
+        assert http_ask(shop.node, "/readyz/write").status == 200

@@ -42,7 +42,8 @@ enum StaffAccess: Sendable {
                 if let token { authorizer.grants.grant(token: token) } else {
                     authorizer.grants.grant(named: name ?? .anonymous)
                 }
-            guard let grant else { throw HTTPProblem(.unauthenticated(showsToken: false)) }
+            // Orders' numbers can be guessed, so a visitor gets no further whatever its role. A command is checked later.
+            guard let grant, grant.name != .anonymous || need == .commands else { throw HTTPProblem(.unauthenticated(showsToken: false)) }
             return grant
         case .tokens(let authorizer):
             let origin = RequestOrigin(request)

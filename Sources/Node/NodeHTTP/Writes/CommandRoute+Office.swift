@@ -62,7 +62,7 @@ extension CommandRoute {
                 For admins and managers. `APPLY` books the pending units or adopts the store's price. `DISMISS` \
                 changes nothing else.
                 """,
-            example: "/v1/conflicts/5-4294967297-0-0/resolve",
+            example: "/v1/conflicts/5-100000001-0-0/resolve",
             body: "ResolutionRequest",
             read: { body, target throws(HTTPProblem) in
                 .resolveConflict(try ResolveConflict(body, at: target))

@@ -1368,6 +1368,9 @@ const additions = (names) => ({
   // Sent as they are, these examples erase nobody and let no order expire.
   CustomerRequest: { contact: "nobody@example.com" },
   OrderPolicy: { unpaidMinutes: 0, recipientDays: 0 },
+  GrantRequest: { role: "reader" },
+  StockPolicyRequest: { safetyStock: 0 },
+  BatchRequest: { writes: [{ path: "/v1/items:upsert", body: { sku: "example-item", title: "Example" } }] },
   TransferRequest: { transfer: uuid() },
   ItemRequest: { sku: "example-item", title: "Example" },
   LocationRequest: { location: "example-shop", name: "Example" },

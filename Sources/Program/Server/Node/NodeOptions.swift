@@ -33,8 +33,8 @@ package struct NodeOptions: ParsableArguments {
 
     @Option(
         help: """
-            The HOST:PORT for the staff's import page and for writes over HTTP. Without --access roles, anyone who \
-            can reach it may write (default: disabled).
+            The HOST:PORT for the back office, the import page and writes over HTTP. Without --access roles, anyone \
+            who can reach it may read and change everything (default: disabled).
             """
     )
     var staffAddress: String?

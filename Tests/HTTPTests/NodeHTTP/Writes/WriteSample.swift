@@ -26,7 +26,7 @@ struct WriteSample: Sendable {
 
     static let ofAdmins = [
         WriteSample(
-            path: "/v1/conflicts/5-4294967297-0-0/resolve",
+            path: "/v1/conflicts/5-100000001-0-0/resolve",
             body: #"{"decision":"APPLY","reason":"counted"}"#,
             command: .resolveConflict(
                 ResolveConflict(
