@@ -69,12 +69,16 @@ import Testing
         #expect(reasons == words.map { isInForce ? $0 : nil })
     }
 
-    @Test func `a manager's grant needs the newest feature version, and reaches every location`() throws {
+    @Test func `a manager's grant needs the newest feature version, and reaches every location`()
+        throws
+    {
         var scene = Scene.stocked()
         scene.usesStoreLinks = true
         let command = Command.setAccess(SetAccess(name: Self.till, as: .manager))
         #expect(command.featureVersion == .storeLinks)
-        #expect(Command.setAccess(SetAccess(name: Self.till, as: .operator)).featureVersion == .access)
+        #expect(
+            Command.setAccess(SetAccess(name: Self.till, as: .operator)).featureVersion == .access
+        )
         scene.run(command)
         #expect(scene.state.journal.last?.reason?.text == "GRANT_MANAGER")
         let manager = try #require(grant(scene))
@@ -86,7 +90,11 @@ import Testing
 
     @Test func `a manager runs stock and catalogue, but not access, settings or agents`() {
         let manager = AccessGrant(name: Self.till, as: .manager, locations: [], tokens: [])
-        #expect(AccessNeed.allCases.filter(manager.allows) == [.nothing, .goods, .named, .holds, .books, .commands])
+        #expect(
+            AccessNeed.allCases.filter(manager.allows) == [
+                .nothing, .goods, .named, .holds, .books, .commands,
+            ]
+        )
         let edit = UpsertItem(sku: SKU(unchecked: "tea"), title: "Tea").command
         let grant = Command.setAccess(SetAccess(name: Self.till, role: .admin))
         #expect(manager.reachToCheck(of: .batch(Batch(commands: [edit]))) == [])

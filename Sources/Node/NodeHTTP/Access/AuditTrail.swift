@@ -17,7 +17,9 @@ struct AuditTrail: Sendable {
         .recallAllotment, .returnAllotment, .disconnectStore, .reopen,
     ]
 
-    private static let columns = ["position", "time", "kind", "actor", "subject", "reason", "refused"]
+    private static let columns = [
+        "position", "time", "kind", "actor", "subject", "reason", "refused",
+    ]
 
     private let call: StaffCall
     private let actor: Ledger.Actor?

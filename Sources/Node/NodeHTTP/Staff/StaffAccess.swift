@@ -43,7 +43,9 @@ enum StaffAccess: Sendable {
                     authorizer.grants.grant(named: name ?? .anonymous)
                 }
             // Orders' numbers can be guessed, so a visitor gets no further whatever its role. A command is checked later.
-            guard let grant, grant.name != .anonymous || need == .commands else { throw HTTPProblem(.unauthenticated(showsToken: false)) }
+            guard let grant, grant.name != .anonymous || need == .commands else {
+                throw HTTPProblem(.unauthenticated(showsToken: false))
+            }
             return grant
         case .tokens(let authorizer):
             let origin = RequestOrigin(request)

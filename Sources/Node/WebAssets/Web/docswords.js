@@ -148,11 +148,11 @@ export const portuguese = {
   "Without `lines`, everything in transit is received in saleable condition.":
     "Sem `lines`, recebe tudo o que está em trânsito, em condição de venda.",
   "Creates or replaces an item": "Cria ou substitui um produto",
-  "For admins. Omitted members are cleared, except the barcodes and the image, and the state defaults to ACTIVE. To update only some members, use `only`.":
-    "Para administradores. Os campos omitidos são apagados, exceto os códigos de barras e a imagem, e o estado padrão é ACTIVE. Para atualizar só alguns campos, use `only`.",
+  "For admins and managers. Omitted members are cleared, except the barcodes and the image, and the state defaults to ACTIVE. To update only some members, use `only`.":
+    "Para administradores e gerentes. Os campos omitidos são apagados, exceto os códigos de barras e a imagem, e o estado padrão é ACTIVE. Para atualizar só alguns campos, use `only`.",
   "Creates or replaces a location": "Cria ou substitui um local",
-  "For admins. By default, a location is an ACTIVE STORE that sells online, with priority 100.":
-    "Para administradores. Por padrão, um local é STORE, está ACTIVE, vende online e tem prioridade 100.",
+  "For admins and managers. By default, a location is an ACTIVE STORE that sells online, with priority 100.":
+    "Para administradores e gerentes. Por padrão, um local é STORE, está ACTIVE, vende online e tem prioridade 100.",
   "The exact stock of an item at a location": "O estoque exato de um produto em um local",
   "Returns every quantity; all are zero if the location has never stocked the item. With `as_of`, returns the stock at a past position or time, and `consistency` must be omitted.":
     "Retorna todas as quantidades; são zero se o local nunca teve o produto. Com `as_of`, retorna o estoque em uma posição ou um instante do passado, e `consistency` deve ser omitido.",
@@ -330,8 +330,8 @@ export const portuguese = {
     "Quando os pedidos não pagos expiram e quando os destinatários são apagados",
   "Erases a customer's name, contact and address from their orders":
     "Apaga o nome, o contato e o endereço de um cliente dos pedidos dele",
-  "For admins. The orders and the stock history stay. The request is safe to repeat, and can't be undone.":
-    "Para administradores. Os pedidos e o histórico do estoque permanecem. A requisição pode ser repetida com segurança, e não pode ser desfeita.",
+  "For admins and managers. The orders and the stock history stay. The request is safe to repeat, and can't be undone.":
+    "Para administradores e gerentes. Os pedidos e o histórico do estoque permanecem. A requisição pode ser repetida com segurança, e não pode ser desfeita.",
   "A customer's orders, with their personal data": "Os pedidos de um cliente, com seus dados pessoais",
   "For admins and operators.": "Para administradores e operadores.",
   "With PRICE_CHANGED: the current prices of the lines that differ.": "Com PRICE_CHANGED: os preços atuais das linhas que diferem.",
@@ -456,4 +456,89 @@ export const portuguese = {
   "With `csv`, the response is a file with all pages.": "Com `csv`, a resposta é um arquivo com todas as páginas.",
 
   // Writes, access and files.
+
+  "Sets an item's safety stock and backorder limit at a location":
+    "Define o estoque de segurança e o limite de encomendas de um item em um local",
+  "A member that is omitted keeps its value.": "Um membro omitido mantém o seu valor.",
+  "Cancels a transfer": "Cancela uma transferência",
+  "Goods in transit return to their source.": "A mercadoria em trânsito volta à origem.",
+  "Cancels an order, or some of its units": "Cancela um pedido, ou algumas das suas unidades",
+  "Without `lines`, everything that is still open is cancelled.": "Sem `lines`, cancela tudo o que ainda está em aberto.",
+  "Closes a conflict": "Encerra um conflito",
+  "For admins and managers. `APPLY` books the pending units or adopts the store's price. `DISMISS` changes nothing else.":
+    "Para administradores e gerentes. `APPLY` lança as unidades pendentes ou adota o preço da loja. `DISMISS` não muda mais nada.",
+  "The id of a conflict.": "O id de um conflito.",
+  "Applies up to 100 writes, all of them or none": "Aplica até 100 escritas, todas ou nenhuma",
+  "Each write has the `path` and the `body` of another route of this group.":
+    "Cada escrita tem o `path` e o `body` de outra rota deste grupo.",
+  "The caller's name, role and locations, and the tasks that the role allows":
+    "O nome, o papel e os locais de quem chama, e as tarefas que o papel permite",
+  "The log position that this node has applied": "A posição do log que este nó já aplicou",
+  "It is cheap to poll. Reload your data when the position changes.":
+    "A consulta é barata. Recarregue os seus dados quando a posição mudar.",
+  "The names that have access, with their roles": "Os nomes que têm acesso, com os seus papéis",
+  "Grants a role to a name, replacing any role that it had": "Concede um papel a um nome, no lugar do que ele tinha",
+  "For admins.": "Para administradores.",
+  "Revokes a name's role and tokens, on all nodes": "Revoga o papel e os tokens de um nome, em todos os nós",
+  "Who changed what, newest first": "Quem mudou o quê, do mais recente ao mais antigo",
+  "For admins and operators. A short or empty page may still have a next page.":
+    "Para administradores e operadores. Uma página curta ou vazia ainda pode ter uma próxima.",
+  "`access` (the default) lists grants and revocations. `all` lists every change but sales, carts and agents' messages.":
+    "`access` (o padrão) lista concessões e revogações. `all` lista todas as mudanças, exceto vendas, carrinhos e mensagens dos agentes.",
+  "Only the changes that this caller made.": "Só as mudanças feitas por este usuário.",
+  "Only the changes to this name or document.": "Só as mudanças neste nome ou documento.",
+  "The caller's imports, newest first": "As importações de quem chama, da mais recente à mais antiga",
+  "An admin sees everybody's imports. Each node has its own.":
+    "Um administrador vê as importações de todos. Cada nó tem as suas.",
+  "Uploads a CSV file or a workbook, and starts to check it":
+    "Envia um arquivo CSV ou uma planilha, e começa a verificá-lo",
+  "Nothing changes until the import is run.": "Nada muda até que a importação seja executada.",
+  "What the file contains.": "O que o arquivo contém.",
+  "An import's phase, progress and report": "A fase, o progresso e o relatório de uma importação",
+  "The id of an import.": "O id de uma importação.",
+  "Checks a file again, with other options": "Verifica um arquivo de novo, com outras opções",
+  "One line of the form `name in the file=column` for each column to match. An empty `column` ignores it.":
+    "Uma linha no formato `name in the file=column` para cada coluna a associar. Com `column` vazio, a coluna é ignorada.",
+  "The decimal separator, if the file doesn't show it.": "O separador decimal, se o arquivo não o deixar claro.",
+  "The currency of prices that have none.": "A moeda dos preços que não têm uma.",
+  "The sheet of a workbook.": "A aba de uma planilha.",
+  "A name that makes this a new import, even if the same file was imported before.":
+    "Um nome que faz desta uma nova importação, mesmo que o mesmo arquivo já tenha sido importado.",
+  "Continues an earlier import of the same file.": "Continua uma importação anterior do mesmo arquivo.",
+  "An empty cell clears its value.": "Uma célula vazia apaga o valor.",
+  "Accepts SKUs that look like existing ones that a spreadsheet has changed.":
+    "Aceita SKUs parecidos com SKUs existentes que uma planilha alterou.",
+  "Imports even if the history is too short to rule out an earlier import.":
+    "Importa mesmo que o histórico seja curto demais para descartar uma importação anterior.",
+  "Starts or resumes the import of a checked file": "Inicia ou retoma a importação de um arquivo verificado",
+  "Each line is applied only once, however often the import is resumed.":
+    "Cada linha é aplicada uma só vez, por mais que a importação seja retomada.",
+  "The refused rows of a file, to be corrected and uploaded again":
+    "As linhas recusadas de um arquivo, para corrigir e enviar de novo",
+  "A file's first rows, and how its columns are matched":
+    "As primeiras linhas de um arquivo, e como as suas colunas foram associadas",
+  "It exists once a check has read the file, even if a required column is missing.":
+    "Existe assim que uma verificação lê o arquivo, mesmo que falte uma coluna obrigatória.",
+  "The first 200 refused lines of a file, each with its reason":
+    "As primeiras 200 linhas recusadas de um arquivo, cada uma com o seu motivo",
+  "A CSV file to fill in, with the usual columns and an example row":
+    "Um arquivo CSV para preencher, com as colunas usuais e uma linha de exemplo",
+  "The kind of file: `items`, `locations`, `offers`, `stock` or `reservations`.":
+    "O tipo de arquivo: `items`, `locations`, `offers`, `stock` ou `reservations`.",
+  "For a batch: the index of the write that was refused.": "Em um lote: o índice da escrita que foi recusada.",
+  "The write is refused unless the record has this version. 0 means that it must not exist yet.":
+    "A escrita é recusada se o registro não tiver esta versão. 0 significa que ele ainda não pode existir.",
+  "Null if the node has no roles.": "Nulo se o nó não usa papéis.",
+  "The locations to which the caller is limited. Null means all.":
+    "Os locais a que quem chama está limitado. Nulo significa todos.",
+  "Writes need a leader.": "As escritas precisam de um líder.",
+  "Whether this node runs with `--access roles`.": "Se este nó roda com `--access roles`.",
+  "A new token of at least 32 random characters. You make it, so that a retry sends the same one. Only its digest is stored.":
+    "Um novo token de pelo menos 32 caracteres aleatórios. Você o cria, para que uma nova tentativa envie o mesmo. Só o seu hash é guardado.",
+  "The time of the upload, in seconds since 1970.": "A hora do envio, em segundos desde 1970.",
+  "The options of the last check.": "As opções da última verificação.",
+  "Why the check or the import stopped.": "Por que a verificação ou a importação parou.",
+  "What `estoque import --output json` prints.": "O que `estoque import --output json` imprime.",
+  "The prefix of further columns with free names, such as `attribute:`.":
+    "O prefixo das colunas adicionais de nome livre, como `attribute:`.",
 };

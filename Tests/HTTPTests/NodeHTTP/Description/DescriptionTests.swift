@@ -245,7 +245,10 @@ import Testing
         let staff = Staff()
         let node = FakeNode.documented()
         let samples = WriteSample.all()
-        #expect(Set(samples.map(\.route)) == Set(APIOperation.all.filter { $0.group == .shops }.map(\.route)))
+        #expect(
+            Set(samples.map(\.route))
+                == Set(APIOperation.all.filter { $0.group == .shops }.map(\.route))
+        )
         try await withServer(node, authorizer: staff.authorizer) { server in
             for sample in samples {
                 let operation = APIOperation.all.first { $0.route == sample.route }

@@ -48,7 +48,8 @@ import Testing
     private static let asked = [
         ("GET", "/v1/imports"), ("POST", file), ("GET", "/v1/imports/1"),
         ("POST", "/v1/imports/1/check"), ("POST", "/v1/imports/1/run"),
-        ("GET", "/v1/imports/1/refused.csv"), ("GET", "/v1/imports/1/preview"), ("GET", "/v1/imports/1/refusals"),
+        ("GET", "/v1/imports/1/refused.csv"), ("GET", "/v1/imports/1/preview"),
+        ("GET", "/v1/imports/1/refusals"),
     ]
 
     private let staff = Staff()
@@ -100,11 +101,16 @@ import Testing
         }
     }
 
-    @Test func `the back office is served at the staff address, and at the HTTP address only with roles`() async throws {
+    @Test
+    func `the back office is served at the staff address, and at the HTTP address only with roles`()
+        async throws
+    {
         func expectOffice(_ server: TestServer) async throws {
             for path in ["/office", "/office/products/tea?tab=stock"] {
                 let page = try await server.get(path)
-                #expect(page.status == 200 && page.headers["content-type"] == "text/html; charset=utf-8")
+                #expect(
+                    page.status == 200 && page.headers["content-type"] == "text/html; charset=utf-8"
+                )
             }
             #expect(try await server.get("/offices").status == 404)
         }
@@ -120,16 +126,30 @@ import Testing
         }
     }
 
-    @Test func `the staff address serves reads by role, with their staleness bound and without caching`() async throws {
+    @Test
+    func `the staff address serves reads by role, with their staleness bound and without caching`()
+        async throws
+    {
         try await withPage(staff.authorizer, node: .stocked()) { server in
             let item = try await server.get("/v1/items/tea", headers: staff.headers(.reader))
             #expect(item.status == 200 && item.body.contains(#""sku":"tea""#))
-            #expect(item.headers["estoque-position"] != nil && item.headers["estoque-staleness-ms"] != nil)
+            #expect(
+                item.headers["estoque-position"] != nil
+                    && item.headers["estoque-staleness-ms"] != nil
+            )
             #expect(item.headers["cache-control"] == "private, no-store")
             #expect(item.headers["access-control-allow-origin"] == nil)
             #expect(try await server.get("/v1/items/tea").status == 401)
-            #expect(try await server.get("/v1/movements", headers: staff.headers(.reader)).status == 403)
-            #expect(try await server.get("/v1/items/tea", method: "POST", headers: staff.headers(.admin)).status == 405)
+            #expect(
+                try await server.get("/v1/movements", headers: staff.headers(.reader)).status == 403
+            )
+            #expect(
+                try await server.get(
+                    "/v1/items/tea",
+                    method: "POST",
+                    headers: staff.headers(.admin)
+                ).status == 405
+            )
         }
     }
 

@@ -30,7 +30,12 @@ struct WriteSample: Sendable {
             body: #"{"decision":"APPLY","reason":"counted"}"#,
             command: .resolveConflict(
                 ResolveConflict(
-                    conflict: StoreRecordKey(kind: .oversold, place: 4_294_967_297, sequence: 0, line: 0),
+                    conflict: StoreRecordKey(
+                        kind: .oversold,
+                        place: 4_294_967_297,
+                        sequence: 0,
+                        line: 0
+                    ),
                     decision: .apply,
                     reason: "counted"
                 )
@@ -40,7 +45,13 @@ struct WriteSample: Sendable {
         WriteSample(
             path: "/v1/items:upsert",
             body: #"{"sku":"tea","state":"ARCHIVED","only":["state"],"expectedVersion":3}"#,
-            command: UpsertItem(sku: "tea", title: "", state: .archived, expectedVersion: 3, fields: .state).command,
+            command: UpsertItem(
+                sku: "tea",
+                title: "",
+                state: .archived,
+                expectedVersion: 3,
+                fields: .state
+            ).command,
             outcome: .version(4)
         ),
         WriteSample(
@@ -156,16 +167,25 @@ struct WriteSample: Sendable {
         return [
             WriteSample(
                 path: "/v1/stock-policies",
-                body: #"{"location":"s1","sku":"tea","safetyStock":2,"backorderLimit":0,"expectedVersion":5}"#,
+                body:
+                    #"{"location":"s1","sku":"tea","safetyStock":2,"backorderLimit":0,"expectedVersion":5}"#,
                 command: .setStockPolicy(
-                    SetStockPolicy(sku: "tea", location: "s1", safetyStock: 2, backorderLimit: 0, expectedVersion: 5)
+                    SetStockPolicy(
+                        sku: "tea",
+                        location: "s1",
+                        safetyStock: 2,
+                        backorderLimit: 0,
+                        expectedVersion: 5
+                    )
                 ),
                 outcome: stock
             ),
             WriteSample(
                 path: "/v1/prices",
                 body: #"{"location":"s1","sku":"tea","price":null,"expectedVersion":2}"#,
-                command: .setOffer(SetOffer(sku: "tea", location: "s1", fields: .price, expectedVersion: 2)),
+                command: .setOffer(
+                    SetOffer(sku: "tea", location: "s1", fields: .price, expectedVersion: 2)
+                ),
                 outcome: .offer(offer)
             ),
             WriteSample(
@@ -186,7 +206,10 @@ struct WriteSample: Sendable {
                     {"writes":[{"path":"/v1/receipts","body":{\(written)}},{"path":"/v1/transfers/t1/cancel","body":{}}]}
                     """,
                 command: .batch(
-                    Batch(commands: [.receive(Receive(lines: lines)), .cancelTransfer(CancelTransfer(transfer: "t1"))])
+                    Batch(commands: [
+                        .receive(Receive(lines: lines)),
+                        .cancelTransfer(CancelTransfer(transfer: "t1")),
+                    ])
                 ),
                 outcome: .batch([stock, .transfer(transfer)])
             ),

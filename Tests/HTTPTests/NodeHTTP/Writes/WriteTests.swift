@@ -114,11 +114,20 @@ import Testing
             "/v1/prices", #"{"location":"s1","sku":"tea","price":null,"expectedVersion":-1}"#,
             "expectedVersion must not be negative"
         ),
-        ("/v1/conflicts/5-1-0-0/resolve", #"{"decision":"MAYBE","reason":"r"}"#, "decision must be APPLY or DISMISS"),
+        (
+            "/v1/conflicts/5-1-0-0/resolve", #"{"decision":"MAYBE","reason":"r"}"#,
+            "decision must be APPLY or DISMISS"
+        ),
         ("/v1/batches", #"{"writes":[]}"#, "writes must be 1 to 100"),
         ("/v1/batches", #"{"writes":[{"path":"/v1/sales"}]}"#, "writes[0].body must be an object"),
-        ("/v1/batches", #"{"writes":[{"path":"/v1/batches","body":{}}]}"#, "writes[0].path must be that of a write"),
-        ("/v1/batches", #"{"writes":[{"path":"/v1/access:grant","body":{}}]}"#, "writes[0].path must be that of a write"),
+        (
+            "/v1/batches", #"{"writes":[{"path":"/v1/batches","body":{}}]}"#,
+            "writes[0].path must be that of a write"
+        ),
+        (
+            "/v1/batches", #"{"writes":[{"path":"/v1/access:grant","body":{}}]}"#,
+            "writes[0].path must be that of a write"
+        ),
         (
             "/v1/sales",
             "{\"location\":\"s1\",\"lines\":[{\"sku\":\"tea\",\"quantity\":1,\"price\":null}]}",

@@ -134,7 +134,8 @@ struct VolumeEqualityTests {
         var byKind = HistoryQuery(.all, pageSize: 23)
         byKind.kinds = [.upsertLocation, .adjust, .cancelTransfer]
         try #require(
-            try reader.wholeHistory(byKind) == journal.filter { byKind.kinds?.contains($0.kind) == true }.reversed()
+            try reader.wholeHistory(byKind)
+                == journal.filter { byKind.kinds?.contains($0.kind) == true }.reversed()
         )
         for _ in 0..<6 {
             let (sku, place) = (
