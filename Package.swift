@@ -457,6 +457,10 @@ let testing: [Target] = [
         ]
     ),
     tests(
+        "ReportsTests",
+        imports: ["Ledger", "LedgerDatabase", "NodeInterface", "Reports", "SQLiteSupport", "TestSupport"]
+    ),
+    tests(
         "SecureWireTests",
         imports: [
             "GRPCWire", "Raft", "RaftTransport", "SecureWire", "TestSupport", .logging, .nioCore,
