@@ -137,6 +137,9 @@ import Testing
         try chain.sell([(.tea, 7, 650)])
         chain.now = time("2026-03-20T12:00:00Z")
         try chain.sell([(.tea, 1, 650)])
+        // The horizon never passes the day of the previous write.
+        chain.now = time("2026-03-21T12:00:00Z")
+        try chain.send(.receive(Receive(lines: [line(.pot, 1)])))
         try chain.archive(isDropping: true)
         chain.now = time("2026-03-25T12:00:00Z")
         #expect(try await chain.total().units == 1)
