@@ -458,7 +458,9 @@ let testing: [Target] = [
     ),
     tests(
         "ReportsTests",
-        imports: ["Ledger", "LedgerDatabase", "NodeInterface", "Reports", "SQLiteSupport", "TestSupport"]
+        imports: [
+            "Ledger", "LedgerDatabase", "NodeInterface", "Reports", "SQLiteSupport", "TestSupport",
+        ]
     ),
     tests(
         "SecureWireTests",

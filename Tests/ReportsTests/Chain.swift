@@ -31,15 +31,30 @@ final class Chain {
         state = try file.openState()
         writer = try file.openWriter()
         readers = ReaderPool(file, threads: 1, jobsMax: 16)
-        service = ReportService(path: directory.path("reports.sqlite"), readers: readers, slice: .seconds(600))
+        service = ReportService(
+            path: directory.path("reports.sqlite"),
+            readers: readers,
+            slice: .seconds(600)
+        )
         for (sku, price) in [(SKU.tea, 650), (.pot, 2_000), (.cup, 333)] {
-            try send(.upsertItem(UpsertItem(sku: sku, title: "A \(sku)", price: Int64(price), currency: "EUR")))
+            try send(
+                .upsertItem(
+                    UpsertItem(sku: sku, title: "A \(sku)", price: Int64(price), currency: "EUR")
+                )
+            )
         }
-        for (id, zone) in [(LocationID.lisbon, "Europe/Lisbon"), (.tokyo, "Asia/Tokyo"), (.santiago, "America/Santiago")] {
+        for (id, zone) in [
+            (LocationID.lisbon, "Europe/Lisbon"), (.tokyo, "Asia/Tokyo"),
+            (.santiago, "America/Santiago"),
+        ] {
             try setZone(zone, of: id)
-            try send(.registerStore(RegisterStore(location: id, instance: Reference(unchecked: "till"))))
+            try send(
+                .registerStore(RegisterStore(location: id, instance: Reference(unchecked: "till")))
+            )
             guard units > 0 else { continue }
-            try send(.receive(Receive(lines: [SKU.tea, .pot, .cup].map { line($0, units, at: id) })))
+            try send(
+                .receive(Receive(lines: [SKU.tea, .pot, .cup].map { line($0, units, at: id) }))
+            )
         }
     }
 
@@ -59,7 +74,11 @@ final class Chain {
 
     /// Applies a command, which must be accepted unless `isRefused`.
     func send(_ command: Command, isRefused: Bool? = false) throws {
-        let request = Request(id: RequestID(unchecked: newID()), actor: Actor(unchecked: "test"), command: command)
+        let request = Request(
+            id: RequestID(unchecked: newID()),
+            actor: Actor(unchecked: "test"),
+            command: command
+        )
         var entry = LedgerEntry.request(request, stamp: now)
         entry.usesStoreLinks = usesStoreLinks
         var changes = LedgerChanges()
@@ -69,7 +88,9 @@ final class Chain {
         let applied = try LedgerRules.apply(entry, at: position, to: &state, changes: &changes)
         let outcome = try #require(applied.answer?.outcome)
         try #require(isRefused ?? outcome.isRefusal == outcome.isRefusal, "\(outcome)")
-        if case .facts(let receipt) = outcome { try #require(!receipt.fates[0].contains(.quarantined)) }
+        if case .facts(let receipt) = outcome {
+            try #require(!receipt.fates[0].contains(.quarantined))
+        }
     }
 
     /// Reports a fact that happened at `claimed` by the store's clock, or else now.
@@ -85,7 +106,13 @@ final class Chain {
         let previous = sequence == 1 ? FactHash.start : FactHash(words: (sequence - 1, 1, 2, 3))
         try send(
             .submitFacts(
-                SubmitFacts(location: location, epoch: 1, firstSequence: sequence, previousHash: previous, facts: [submitted])
+                SubmitFacts(
+                    location: location,
+                    epoch: 1,
+                    firstSequence: sequence,
+                    previousHash: previous,
+                    facts: [submitted]
+                )
             )
         )
     }
@@ -102,7 +129,9 @@ final class Chain {
         let id = SaleID(unchecked: newID())
         let total = lines.reduce(0) { $0 + $1.units * $1.price }
         let fact = Fact(
-            command: .sell(Sell(lines: lines.map { line($0.sku, $0.units, at: location) }, sale: id)),
+            command: .sell(
+                Sell(lines: lines.map { line($0.sku, $0.units, at: location) }, sale: id)
+            ),
             prices: lines.map { Money(amount: $0.price, currency: currency) },
             payment: payment(total - discount, discount: discount, currency: currency)
         )
@@ -121,7 +150,9 @@ final class Chain {
     func reserve(_ lines: [StockLine], id: ReservationID? = nil) -> Command {
         let owner = Owner(kind: .customer, reference: Reference(unchecked: "cart"))
         let id = id ?? ReservationID(unchecked: newID())
-        return .reserve(Reserve(reservation: id, owner: owner, lines: lines, ttl: Milliseconds(60_000)))
+        return .reserve(
+            Reserve(reservation: id, owner: owner, lines: lines, ttl: Milliseconds(60_000))
+        )
     }
 
     func payment(_ amount: Int64, discount: Int64 = 0, currency: String = "EUR") -> Payment {
@@ -129,7 +160,8 @@ final class Chain {
             receipt: Reference(unchecked: newID()),
             currency: currency,
             tenders: [Payment.Part(label: Payment.cash, amount: amount)],
-            discounts: discount == 0 ? [] : [Payment.Part(label: Reference(unchecked: "SALE"), amount: discount)]
+            discounts: discount == 0
+                ? [] : [Payment.Part(label: Reference(unchecked: "SALE"), amount: discount)]
         )
     }
 
@@ -169,7 +201,9 @@ final class Chain {
         var query = ReportQuery(now: now)
         edit(&query)
         return try await service.report(query) { (reader) throws(DatabaseError) in
-            do { return try compute(reader) } catch { throw error as? DatabaseError ?? DatabaseError(.sqlite, "\(error)") }
+            do { return try compute(reader) } catch {
+                throw error as? DatabaseError ?? DatabaseError(.sqlite, "\(error)")
+            }
         }
     }
 
@@ -180,7 +214,9 @@ final class Chain {
         } _: {
             try $0.salesByDay()
         }
-        return Dictionary(uniqueKeysWithValues: zip(report.period, report.value).filter { $1 != Figures() })
+        return Dictionary(
+            uniqueKeysWithValues: zip(report.period, report.value).filter { $1 != Figures() }
+        )
     }
 
     func total(at location: LocationID? = nil, of sku: SKU? = nil) async throws -> Figures {
@@ -212,7 +248,9 @@ func line(_ sku: SKU, _ units: Quantity, at location: LocationID = .lisbon) -> S
 }
 
 func time(_ text: String) -> LogTime {
-    guard let date = try? Date(text, strategy: .iso8601) else { preconditionFailure("\(text) is not a time") }
+    guard let date = try? Date(text, strategy: .iso8601) else {
+        preconditionFailure("\(text) is not a time")
+    }
     return LogTime(seconds: Int64(date.timeIntervalSince1970))
 }
 

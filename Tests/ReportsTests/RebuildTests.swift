@@ -13,24 +13,51 @@ import Testing
         var net: Int64 = 0
     }
 
-    private func trade(_ chain: Chain, steps: Int, _ books: inout Books, _ random: inout SplitMix) throws {
+    private func trade(
+        _ chain: Chain,
+        steps: Int,
+        _ books: inout Books,
+        _ random: inout SplitMix
+    ) throws {
         for _ in 0..<steps {
-            chain.now = chain.now.advanced(by: Milliseconds(.random(in: 0...20_000_000, using: &random)))
+            chain.now = chain.now.advanced(
+                by: Milliseconds(.random(in: 0...20_000_000, using: &random))
+            )
             let store = [LocationID.lisbon, .tokyo, .santiago][.random(in: 0..<3, using: &random)]
-            let skus = [SKU.tea, .pot, .cup].shuffled(using: &random).prefix(.random(in: 1...3, using: &random))
-            let lines = skus.map { (sku: $0, units: Quantity.random(in: 1...4, using: &random), price: Int64.random(in: 50...999, using: &random)) }
+            let skus = [SKU.tea, .pot, .cup].shuffled(using: &random).prefix(
+                .random(in: 1...3, using: &random)
+            )
+            let lines = skus.map {
+                (
+                    sku: $0, units: Quantity.random(in: 1...4, using: &random),
+                    price: Int64.random(in: 50...999, using: &random)
+                )
+            }
             switch Int.random(in: 0..<6, using: &random) {
-            case 0, 1: try chain.send(.receive(Receive(lines: lines.map { line($0.sku, $0.units, at: store) })))
-            case 2: try chain.send(chain.reserve(lines.map { line($0.sku, $0.units, at: store) }), isRefused: nil)
+            case 0, 1:
+                try chain.send(
+                    .receive(Receive(lines: lines.map { line($0.sku, $0.units, at: store) }))
+                )
+            case 2:
+                try chain.send(
+                    chain.reserve(lines.map { line($0.sku, $0.units, at: store) }),
+                    isRefused: nil
+                )
             default:
                 let discount = Int64.random(in: 0...49, using: &random)
-                let claimed = chain.now.earlier(by: Milliseconds(.random(in: 0...200_000_000, using: &random)))
+                let claimed = chain.now.earlier(
+                    by: Milliseconds(.random(in: 0...200_000_000, using: &random))
+                )
                 let sale = try chain.sell(lines, at: store, claimed: claimed, discount: discount)
                 books.units += lines.reduce(0) { $0 + $1.units }
                 books.net += lines.reduce(-discount) { $0 + $1.units * $1.price }
                 guard discount.isMultiple(of: 5) else { continue }
                 let back = lines.map { ReturnLine(sku: $0.sku, soldAt: store, quantity: 1) }
-                try chain.send(.returnGoods(ReturnGoods(origin: .sale(sale), lines: back, refund: chain.payment(1))))
+                try chain.send(
+                    .returnGoods(
+                        ReturnGoods(origin: .sale(sale), lines: back, refund: chain.payment(1))
+                    )
+                )
                 books.net -= 1
             }
         }
@@ -38,13 +65,22 @@ import Testing
 
     /// Returns every report of the last year as text.
     private func everything(_ chain: Chain) async throws -> [String] {
-        let year = try await chain.run { $0.days = 365 } _: { reader in
+        let year = try await chain.run {
+            $0.days = 365
+        } _: { reader in
             [
-                "\(try reader.salesByDay())", "\(try reader.salesByStore())", "\(try reader.salesByProduct(rankedBy: "EUR"))",
+                "\(try reader.salesByDay())", "\(try reader.salesByStore())",
+                "\(try reader.salesByProduct(rankedBy: "EUR"))",
                 "\(try reader.stockouts())", "\(try reader.refusedDemand())",
             ]
         }
-        return year.value + [try await chain.run { $0.days = 1 } _: { "\(try $0.idleStock())" }.value]
+        return year.value + [
+            try await chain.run {
+                $0.days = 1
+            } _: {
+                "\(try $0.idleStock())"
+            }.value
+        ]
     }
 
     private func tradedChain(seed: UInt64 = 1, steps: Int = 120) throws -> Chain {
@@ -55,7 +91,9 @@ import Testing
     }
 
     @Test(arguments: 1...4 as ClosedRange<UInt64>)
-    func `a file that was filled step by step equals a rebuilt one, and the tills' own sums`(seed: UInt64) async throws {
+    func `a file that was filled step by step equals a rebuilt one, and the tills' own sums`(
+        seed: UInt64
+    ) async throws {
         let chain = try Chain(units: 6)
         var (books, random) = (Books(), SplitMix(seed: seed))
         for round in 0..<12 {
@@ -64,8 +102,13 @@ import Testing
             let total = try await chain.total()
             #expect(Books(units: total.units, net: total["EUR"].net) == books)
         }
-        let parts = try await chain.run { $0.days = 365 } _: {
-            [try $0.salesByStore().map(\.figures), try $0.salesByProduct(rankedBy: nil).map(\.value)]
+        let parts = try await chain.run {
+            $0.days = 365
+        } _: {
+            [
+                try $0.salesByStore().map(\.figures),
+                try $0.salesByProduct(rankedBy: nil).map(\.value),
+            ]
         }
         for rows in parts.value { #expect(rows.reduce(0) { $0 + $1["EUR"].net } == books.net) }
         let followed = try await everything(chain)
@@ -73,7 +116,9 @@ import Testing
         #expect(try await everything(chain) == followed)
     }
 
-    @Test(arguments: ["garbage", "truncated", "another version", "another history", "a longer history"])
+    @Test(arguments: [
+        "garbage", "truncated", "another version", "another history", "a longer history",
+    ])
     func `a file that can't be trusted is rebuilt`(fault: String) async throws {
         let chain = try tradedChain()
         let expected = try await everything(chain)
@@ -94,16 +139,27 @@ import Testing
         #expect(try await everything(chain) == expected)
     }
 
-    @Test func `a report during the first reading says that it is partial, and the reading continues`() async throws {
+    @Test
+    func `a report during the first reading says that it is partial, and the reading continues`()
+        async throws
+    {
         let chain = try Chain(units: 10_000)
         let sales = [Command](repeating: .sell(Sell(lines: [line(.tea, 1)])), count: 100)
         for _ in 0..<25 { try chain.send(.batch(Batch(commands: sales))) }
         try chain.restart(slice: .zero)
-        var report = try await chain.run { $0.days = 1 } _: { try $0.salesByDay()[0].units }
+        var report = try await chain.run {
+            $0.days = 1
+        } _: {
+            try $0.salesByDay()[0].units
+        }
         #expect((1..<100).contains(report.progress.percent))
         #expect((1..<2_500).contains(report.value))
         // The background job reads the second batch of rows, and the next report the third.
-        report = try await chain.run { $0.days = 1 } _: { try $0.salesByDay()[0].units }
+        report = try await chain.run {
+            $0.days = 1
+        } _: {
+            try $0.salesByDay()[0].units
+        }
         #expect((report.progress.percent, report.value) == (100, 2_500))
     }
 
@@ -128,9 +184,11 @@ import Testing
     }
 
     @Test(arguments: [false, true])
-    func `after rows were dropped, a report says where its history starts, and still finds idle stock`(
-        wasBehind: Bool
-    ) async throws {
+    func
+        `after rows were dropped, a report says where its history starts, and still finds idle stock`(
+            wasBehind: Bool
+        ) async throws
+    {
         let chain = try Chain()
         if wasBehind { _ = try await chain.total() }
         try chain.send(.setRetention(SetRetention(days: 8)))
@@ -143,7 +201,11 @@ import Testing
         try chain.archive(isDropping: true)
         chain.now = time("2026-03-25T12:00:00Z")
         #expect(try await chain.total().units == 1)
-        let report = try await chain.run { $0.days = 5 } _: { try $0.idleStock() }
+        let report = try await chain.run {
+            $0.days = 5
+        } _: {
+            try $0.idleStock()
+        }
         #expect(report.progress.historyStart == time("2026-03-20T12:00:00Z"))
         #expect(report.value.count == 9)
     }

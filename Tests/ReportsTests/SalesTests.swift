@@ -4,26 +4,38 @@ import Testing
 
 /// What counts as a sale or a return, and for how much.
 @Suite struct SalesTests {
-    @Test func `a receipt's discount is divided among its lines without losing a cent`() async throws {
+    @Test func `a receipt's discount is divided among its lines without losing a cent`()
+        async throws
+    {
         let chain = try Chain()
         try chain.sell([(.tea, 1, 100), (.pot, 1, 100), (.cup, 1, 100)], discount: 100)
         let total = try await chain.total()
         #expect((total.sales, total.units) == (1, 3))
         #expect((total["EUR"].gross, total["EUR"].discounts, total["EUR"].net) == (300, 100, 200))
-        let report = try await chain.run { _ in } _: { try $0.salesByProduct(rankedBy: nil) }
+        let report = try await chain.run { _ in
+        } _: {
+            try $0.salesByProduct(rankedBy: nil)
+        }
         #expect(report.value.map { $0.value["EUR"].discounts } == [33, 33, 34])
         #expect(report.value.map { $0.value["EUR"].gross } == [100, 100, 100])
     }
 
-    @Test func `currencies are summed separately, and each ranks products in its own way`() async throws {
+    @Test func `currencies are summed separately, and each ranks products in its own way`()
+        async throws
+    {
         let chain = try Chain()
         try chain.sell([(.tea, 5, 650), (.pot, 2, 2_000)])
         try chain.sell([(.cup, 3, 500), (.tea, 1, 900)], at: .tokyo, currency: "JPY")
         let total = try await chain.total()
         #expect(total.takings.map(\.currency) == ["EUR", "JPY"])
         #expect(total.takings.map(\.net) == [7_250, 2_400])
-        for (currency, names) in [(nil, "tea cup pot"), ("EUR", "pot tea cup"), ("JPY", "cup tea pot")] {
-            let report = try await chain.run { _ in } _: { try $0.salesByProduct(rankedBy: currency) }
+        for (currency, names) in [
+            (nil, "tea cup pot"), ("EUR", "pot tea cup"), ("JPY", "cup tea pot"),
+        ] {
+            let report = try await chain.run { _ in
+            } _: {
+                try $0.salesByProduct(rankedBy: currency)
+            }
             #expect(try await chain.named(report.value).map(\.name).joined(separator: " ") == names)
         }
     }
@@ -38,12 +50,16 @@ import Testing
         #expect(total.takings.map(\.net) == [0])
     }
 
-    @Test func `an order counts when it is handed over, at the prices of its confirmation`() async throws {
+    @Test func `an order counts when it is handed over, at the prices of its confirmation`()
+        async throws
+    {
         let chain = try Chain()
         let order = try chain.order([line(.tea, 3), line(.pot, 1, at: .santiago)])
         let cancelled = try chain.order([line(.cup, 9)])
         try chain.send(.release(Release(reservation: cancelled)))
-        try chain.send(.upsertItem(UpsertItem(sku: .tea, title: "Tea", price: 9_999, currency: "EUR")))
+        try chain.send(
+            .upsertItem(UpsertItem(sku: .tea, title: "Tea", price: 9_999, currency: "EUR"))
+        )
         #expect(try await chain.days().isEmpty)
         chain.now = time("2026-03-03T12:00:00Z")
         try chain.send(.fulfill(Fulfill(reservation: order, lines: [line(.tea, 2)])))
@@ -54,9 +70,17 @@ import Testing
         #expect(try await chain.total(at: .santiago)["EUR"].net == 2_000)
     }
 
-    @Test func `an order that was paid elsewhere counts at the marketplace's prices`() async throws {
+    @Test func `an order that was paid elsewhere counts at the marketplace's prices`() async throws
+    {
         let chain = try Chain()
-        let lines = [OrderLine(sku: .tea, location: .lisbon, quantity: 2, price: Money(amount: 555, currency: "GBP"))]
+        let lines = [
+            OrderLine(
+                sku: .tea,
+                location: .lisbon,
+                quantity: 2,
+                price: Money(amount: 555, currency: "GBP")
+            )
+        ]
         let name = Reference(unchecked: "market")
         let order = BookPaidOrder(source: name, number: name, lines: lines, payment: name)
         try chain.send(.bookPaidOrder(order))
@@ -64,7 +88,9 @@ import Testing
         #expect(try await chain.total().takings.map { "\($0.net) \($0.currency)" } == ["1110 GBP"])
     }
 
-    @Test func `an order that is paid at the till counts once, with the till's discount`() async throws {
+    @Test func `an order that is paid at the till counts once, with the till's discount`()
+        async throws
+    {
         let chain = try Chain()
         let order = try chain.order([line(.tea, 2), line(.pot, 1)])
         // The till lists the lines in another order than the reservation does.
@@ -81,20 +107,34 @@ import Testing
         #expect(try await chain.total(of: .pot)["EUR"].net == 0)
     }
 
-    @Test func `a return counts on its own day, at the store that took the goods back`() async throws {
+    @Test func `a return counts on its own day, at the store that took the goods back`()
+        async throws
+    {
         let chain = try Chain()
         let sale = try chain.sell([(.tea, 2, 650), (.pot, 1, 2_000)])
         chain.now = time("2026-03-04T12:00:00Z")
         let back = [ReturnLine(sku: .tea, soldAt: .lisbon, quantity: 1, location: .santiago)]
         try chain.send(
-            .returnGoods(ReturnGoods(origin: .sale(sale), lines: back, disposition: .damaged, refund: chain.payment(600)))
+            .returnGoods(
+                ReturnGoods(
+                    origin: .sale(sale),
+                    lines: back,
+                    disposition: .damaged,
+                    refund: chain.payment(600)
+                )
+            )
         )
-        #expect(try await chain.days(at: .lisbon).mapValues { $0["EUR"].net } == [day("2026-03-01"): 3_300])
+        #expect(
+            try await chain.days(at: .lisbon).mapValues { $0["EUR"].net } == [
+                day("2026-03-01"): 3_300
+            ]
+        )
         let returned = try #require(try await chain.days(at: .santiago)[day("2026-03-04")])
         #expect((returned.sales, returned.returnedUnits, returned["EUR"].net) == (0, 1, -600))
     }
 
-    @Test func `a return without a recorded refund takes back what the sale counted`() async throws {
+    @Test func `a return without a recorded refund takes back what the sale counted`() async throws
+    {
         let chain = try Chain()
         let sale = try chain.sell([(.tea, 4, 650)], discount: 260)
         let back = [ReturnLine(sku: .tea, soldAt: .lisbon, quantity: 1)]
@@ -106,7 +146,11 @@ import Testing
         let chain = try Chain()
         let sale = try chain.sell([(.tea, 4, 650)])
         let back = [ReturnLine(sku: .tea, soldAt: .lisbon, quantity: 1)]
-        var goods = ReturnGoods(origin: .sale(sale), lines: back, returnID: Reference(unchecked: "r-1"))
+        var goods = ReturnGoods(
+            origin: .sale(sale),
+            lines: back,
+            returnID: Reference(unchecked: "r-1")
+        )
         let fact = Fact(command: .returnGoods(goods), payment: chain.payment(650))
         goods.refund = fact.payment
         try chain.send(.returnGoods(goods))
@@ -115,7 +159,9 @@ import Testing
         #expect((total.returnedUnits, total["EUR"].refunds) == (1, 650))
     }
 
-    @Test func `money that a till moved counts even if the ledger can't match its document`() async throws {
+    @Test func `money that a till moved counts even if the ledger can't match its document`()
+        async throws
+    {
         let chain = try Chain()
         let order = try chain.order([line(.pot, 1)])
         try chain.send(.release(Release(reservation: order)))
@@ -127,12 +173,18 @@ import Testing
         try chain.report(handOver, at: .lisbon)
         let back = [ReturnLine(sku: .tea, soldAt: .lisbon, quantity: 2)]
         let goods = ReturnGoods(origin: .sale(SaleID(unchecked: "unknown")), lines: back)
-        try chain.report(Fact(command: .returnGoods(goods), payment: chain.payment(1_300)), at: .lisbon)
+        try chain.report(
+            Fact(command: .returnGoods(goods), payment: chain.payment(1_300)),
+            at: .lisbon
+        )
         let total = try await chain.total()
         #expect((total.units, total.returnedUnits, total["EUR"].net) == (1, 2, 700))
     }
 
-    @Test func `a receipt with an unknown item counts its other lines, with their share of the discount`() async throws {
+    @Test
+    func `a receipt with an unknown item counts its other lines, with their share of the discount`()
+        async throws
+    {
         let chain = try Chain()
         try chain.sell([(SKU(unchecked: "new"), 1, 3_000), (.tea, 2, 500)], discount: 400)
         let total = try await chain.total()
@@ -154,8 +206,14 @@ import Testing
         chain.usesStoreLinks = false
         let sale = try chain.sell([(.tea, 2, 650)])
         try chain.send(.fulfill(Fulfill(reservation: chain.order([line(.pot, 1)]))))
-        let goods = ReturnGoods(origin: .sale(sale), lines: [ReturnLine(sku: .tea, soldAt: .lisbon, quantity: 1)])
-        try chain.report(Fact(command: .returnGoods(goods), payment: chain.payment(650)), at: .lisbon)
+        let goods = ReturnGoods(
+            origin: .sale(sale),
+            lines: [ReturnLine(sku: .tea, soldAt: .lisbon, quantity: 1)]
+        )
+        try chain.report(
+            Fact(command: .returnGoods(goods), payment: chain.payment(650)),
+            at: .lisbon
+        )
         let total = try await chain.total()
         #expect((total.units, total.unpricedUnits, total["EUR"].net) == (3, 1, 650))
     }
@@ -163,7 +221,10 @@ import Testing
     @Test func `sums beyond 64 bits stop at the largest amount`() async throws {
         let chain = try Chain()
         for _ in 0..<2 {
-            let sell = Sell(lines: [line(.tea, LedgerLimits.quantityMax)], sale: SaleID(unchecked: chain.newID()))
+            let sell = Sell(
+                lines: [line(.tea, LedgerLimits.quantityMax)],
+                sale: SaleID(unchecked: chain.newID())
+            )
             let price = Money(amount: LedgerLimits.priceMax, currency: "EUR")
             try chain.report(Fact(command: .sell(sell), prices: [price]), at: .lisbon)
         }
