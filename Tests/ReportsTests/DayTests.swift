@@ -5,8 +5,8 @@ import Testing
 
 /// The day on which a sale counts, and whether that day is complete.
 @Suite struct DayTests {
-    /// Lisbon's summer time is from 29 March to 25 October. Santiago repeats the hour before midnight on 4 April, and
-    /// skips the one after it on 6 September.
+    // Lisbon's summer time is from 29 March to 25 October. Santiago repeats the hour before midnight on 4 April, and
+    // skips the one after it on 6 September.
     @Test(arguments: [
         (LocationID.tokyo, "2026-03-10T14:59:59Z", "2026-03-10"),
         (.tokyo, "2026-03-10T15:00:00Z", "2026-03-11"),
