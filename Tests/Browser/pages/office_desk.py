@@ -235,6 +235,13 @@ def office_files_are_matched_by_column_explained_by_line_and_exported(shop):
         expect(page.locator(".notice")).to_contain_text("The file is empty")
         upload(page, "items", "template.csv", template)
         expect(page.get_by_role("button", name="Import 1 line")).to_be_visible()
+        expect(row(page, "column-0").locator("select")).not_to_contain_text("_")
+        upload(page, "items", "twice.csv", "sku,sku\ntea,mug\n")
+        page.get_by_label("Import “sku” as").first.select_option("sku")
+        page.get_by_role("button", name="Check again").click()
+        expect(page.locator(".complaint .notice")).to_contain_text("Several columns are named “sku”.")
+        upload(page, "items", "broken.xlsx", "PK\x03\x04 and no more")
+        expect(page.locator(".notice")).to_contain_text(re.compile(r"\sbroken.xlsx is not a workbook"))
 
         upload(page, "stock", "<i>delivery.csv", "Artikel;Loja;Menge=Stk;Nota\ntea;lisbon;5;N1\nnone;lisbon;2;N1\nmug;porto;x;N1\nmug;porto;7;N1\n")
         expect(page.get_by_role("heading", level=1)).to_have_text("<i>delivery.csv")
@@ -263,7 +270,7 @@ def office_files_are_matched_by_column_explained_by_line_and_exported(shop):
         assert (mug["title"], mug["attributes"]) == ("Stoneware mug", {"Colour": "blue"}), mug
 
         page.get_by_role("link", name="Import another file").click()
-        expect(page.locator("tbody tr")).to_have_count(3)
+        expect(page.locator("tbody tr")).to_have_count(5)
         page.get_by_label("Location").select_option("porto")
         expect(page.get_by_role("link", name="Stock levels")).to_have_attribute("href", re.compile("location=porto"))
         assert {(one["sku"], one["location"]) for one in records(download(page, "Stock levels"))} == {

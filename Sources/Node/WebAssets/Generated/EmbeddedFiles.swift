@@ -4537,6 +4537,10 @@ export function readingForm(job, preview, check) {
     if (!preview || (options.sheet ?? "") !== (job.wishes.sheet ?? "")) return check(options);
     const problem = columnProblem(job.kind, preview.fields, chosen());
     if (problem) throw new Invalid(problem);
+    // A choice applies to every column of that name.
+    const names = preview.columns.map(({ name }) => mappable(name).toLowerCase());
+    const twin = preview.columns.find((_, index) => chosen()[index] && names.indexOf(names[index]) !== names.lastIndexOf(names[index]));
+    if (twin) throw new Invalid(t("filesSameName", twin));
     // Columns that the user left alone stay with the import's own matching. Of two lines for a column, the later applies.
     const lines = chosen().flatMap((name, index) => (name === checked[index] ? [] : [`${mappable(preview.columns[index].name)}=${name}`]));
     return check({ ...options, columns: [job.wishes.columns, ...lines].filter(Boolean).join("\n") });
@@ -4595,7 +4599,9 @@ const progress = (job) => card(null,
  * @param {any} job
  * @param {import("./office-files-columns.js").Preview | null} preview
  */
-function problem({ phase, kind, message = "" }, preview) {
+function problem({ phase, kind, name, message: original = "" }, preview) {
+  // The server names the file by the path of its own copy.
+  const message = original.replace(/\S*\/imports\/[\w-]+\/file(\.\w+)?/g, () => name);
   if (phase === "stopped") return [t("importStopped"), presentable(message)].filter(Boolean).join(" ");
   if (phase !== "asks") return null;
   const mismatch = preview && columnProblem(kind, preview.fields, preview.columns.map(({ field }) => field));
@@ -4820,6 +4826,9 @@ addWords({
   filesQuantityMissing: [
     "Choose what the quantities mean: exactly one column must be the quantity received, counted or adjusted. Then check again.",
     "Escolha o que as quantidades significam: exatamente uma coluna deve ser a quantidade recebida, contada ou ajustada. Depois, confira de novo."],
+  filesSameName: [
+    "Several columns are named “{name}”. Rename or delete one in the file, and upload it again.",
+    "Há várias colunas com o nome “{name}”. Renomeie ou apague uma delas no arquivo e envie-o de novo."],
   filesPartners: [
     "“{one}” and “{other}” go together. The file needs both columns, or neither.",
     "“{one}” e “{other}” andam juntas. O arquivo precisa ter as duas colunas, ou nenhuma."],
@@ -4829,8 +4838,8 @@ addWords({
   filesField_currency: ["Currency", "Moeda"],
   filesField_state: ["Status", "Situação"],
   filesField_barcodes: ["Barcodes", "Códigos de barras"],
-  filesField_image: ["Picture’s address", "Endereço da imagem"],
-  filesField_cases: ["Case barcodes", "Códigos de caixa"],
+  filesField_image_url: ["Picture’s address", "Endereço da imagem"],
+  filesField_case_codes: ["Barcodes of packs", "Códigos de barras de caixas"],
   filesField_id: ["Location code", "Código do local"],
   filesField_location: ["Location code", "Código do local"],
   filesField_name: ["Name", "Nome"],

@@ -117,6 +117,10 @@ export function readingForm(job, preview, check) {
     if (!preview || (options.sheet ?? "") !== (job.wishes.sheet ?? "")) return check(options);
     const problem = columnProblem(job.kind, preview.fields, chosen());
     if (problem) throw new Invalid(problem);
+    // A choice applies to every column of that name.
+    const names = preview.columns.map(({ name }) => mappable(name).toLowerCase());
+    const twin = preview.columns.find((_, index) => chosen()[index] && names.indexOf(names[index]) !== names.lastIndexOf(names[index]));
+    if (twin) throw new Invalid(t("filesSameName", twin));
     // Columns that the user left alone stay with the import's own matching. Of two lines for a column, the later applies.
     const lines = chosen().flatMap((name, index) => (name === checked[index] ? [] : [`${mappable(preview.columns[index].name)}=${name}`]));
     return check({ ...options, columns: [job.wishes.columns, ...lines].filter(Boolean).join("\n") });

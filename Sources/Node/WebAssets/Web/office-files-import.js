@@ -39,7 +39,9 @@ const progress = (job) => card(null,
  * @param {any} job
  * @param {import("./office-files-columns.js").Preview | null} preview
  */
-function problem({ phase, kind, message = "" }, preview) {
+function problem({ phase, kind, name, message: original = "" }, preview) {
+  // The server names the file by the path of its own copy.
+  const message = original.replace(/\S*\/imports\/[\w-]+\/file(\.\w+)?/g, () => name);
   if (phase === "stopped") return [t("importStopped"), presentable(message)].filter(Boolean).join(" ");
   if (phase !== "asks") return null;
   const mismatch = preview && columnProblem(kind, preview.fields, preview.columns.map(({ field }) => field));

@@ -67,6 +67,9 @@ addWords({
   filesQuantityMissing: [
     "Choose what the quantities mean: exactly one column must be the quantity received, counted or adjusted. Then check again.",
     "Escolha o que as quantidades significam: exatamente uma coluna deve ser a quantidade recebida, contada ou ajustada. Depois, confira de novo."],
+  filesSameName: [
+    "Several columns are named “{name}”. Rename or delete one in the file, and upload it again.",
+    "Há várias colunas com o nome “{name}”. Renomeie ou apague uma delas no arquivo e envie-o de novo."],
   filesPartners: [
     "“{one}” and “{other}” go together. The file needs both columns, or neither.",
     "“{one}” e “{other}” andam juntas. O arquivo precisa ter as duas colunas, ou nenhuma."],
@@ -76,8 +79,8 @@ addWords({
   filesField_currency: ["Currency", "Moeda"],
   filesField_state: ["Status", "Situação"],
   filesField_barcodes: ["Barcodes", "Códigos de barras"],
-  filesField_image: ["Picture’s address", "Endereço da imagem"],
-  filesField_cases: ["Case barcodes", "Códigos de caixa"],
+  filesField_image_url: ["Picture’s address", "Endereço da imagem"],
+  filesField_case_codes: ["Barcodes of packs", "Códigos de barras de caixas"],
   filesField_id: ["Location code", "Código do local"],
   filesField_location: ["Location code", "Código do local"],
   filesField_name: ["Name", "Nome"],
