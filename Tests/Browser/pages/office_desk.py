@@ -158,7 +158,7 @@ def office_reports_show_filter_and_export_what_was_sold(shop):
             page.get_by_role("link", name="Not selling").click()
             expect(page.locator(".nothing")).to_contain_text("No stock has been idle")
 
-            # A node that is still reading its journal is asked again, and a store that is behind is named.
+            # A node that is unreachable or still reading its journal is asked again, and a store that is behind is named.
             progress = [40]
 
             def partial(route):
@@ -167,6 +167,7 @@ def office_reports_show_filter_and_export_what_was_sold(shop):
                 route.fulfill(json={**answer, "progress": progress[0], "waitingFor": [{"location": "porto", "name": "Porto", "knownThrough": None}]})
 
             page.route("**/v1/reports/sales?*", partial)
+            page.route("**/v1/reports/sales?*", lambda route: route.abort(), times=1)
             go_to(page, "/reports?sku=mug")
             expect(page.locator(".notice")).to_contain_text(["only the product mug", "40% of the history", "all their sales: Porto"])
             expect(page.get_by_role("link", name="Export")).to_have_count(0)

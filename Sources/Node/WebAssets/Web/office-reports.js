@@ -87,14 +87,22 @@ export function show(view) {
   /** @type {ReturnType<typeof setTimeout>} */
   let timer;
   view.onClose(() => clearTimeout(timer));
+  const reloadSoon = () => {
+    clearTimeout(timer);
+    if (!view.isClosed) timer = setTimeout(() => view.reload(), POLL_INTERVAL);
+  };
   const load = async () => {
     clearTimeout(timer);
     const { location, sku, idle = DEFAULT_DAYS } = view.query;
     const days = report.hasPeriod ? period(view.query) : { days: idle };
     if ("from" in days && days.from > days.to) return null;
     const address = url(report.path, { ...days, location, sku, ...report.parameters?.(view.query) });
-    const answer = await read(address, { page_size: ROWS_MAX });
-    if (answer.progress < 100 && !view.isClosed) timer = setTimeout(() => view.reload(), POLL_INTERVAL);
+    const answer = await read(address, { page_size: ROWS_MAX }).catch((failure) => {
+      // A report isn't live, so nothing else would load it once the node is back.
+      if (failure.reason === "UNREACHABLE") reloadSoon();
+      throw failure;
+    });
+    if (answer.progress < 100) reloadSoon();
     return { address, answer };
   };
   /** @param {{ address: string, answer: any } | null} data */
