@@ -164,7 +164,8 @@ def office_reports_show_filter_and_export_what_was_sold(shop):
             def partial(route):
                 answer = route.fetch().json()
                 answer["rows"][-1]["incomplete"] = True
-                route.fulfill(json={**answer, "progress": progress[0], "waitingFor": [{"location": "porto", "name": "Porto", "knownThrough": None}]})
+                answer["waitingFor"] = [{"location": "porto", "name": "Porto", "knownThrough": None}]
+                route.fulfill(json={**answer, "progress": progress[0]})
 
             page.route("**/v1/reports/sales?*", partial)
             page.route("**/v1/reports/sales?*", lambda route: route.abort(), times=1)
@@ -244,7 +245,8 @@ def office_files_are_matched_by_column_explained_by_line_and_exported(shop):
         upload(page, "items", "broken.xlsx", "PK\x03\x04 and no more")
         expect(page.locator(".notice")).to_contain_text(re.compile(r"\sbroken.xlsx is not a workbook"))
 
-        upload(page, "stock", "<i>delivery.csv", "Artikel;Loja;Menge=Stk;Nota\ntea;lisbon;5;N1\nnone;lisbon;2;N1\nmug;porto;x;N1\nmug;porto;7;N1\n")
+        upload(page, "stock", "<i>delivery.csv",
+               "Artikel;Loja;Menge=Stk;Nota\ntea;lisbon;5;N1\nnone;lisbon;2;N1\nmug;porto;x;N1\nmug;porto;7;N1\n")
         expect(page.get_by_role("heading", level=1)).to_have_text("<i>delivery.csv")
         expect(page.locator(".notice")).to_contain_text("No column is imported as “Product code”.")
         expect(row(page, "column-0").locator("li")).to_have_text(["tea", "none", "mug"])

@@ -102,7 +102,8 @@ def office_screens_fit_three_widths_without_axe_violations_or_jumps(shop):
 
     with office(shop, has_roles=True) as o:
         trade(o)
-        o.post("/v1/access:grant", {"name": "maria.da.conceicao.albuquerque@example.com", "role": "store", "locations": ["lisbon", "porto"]})
+        o.post("/v1/access:grant", {"name": "maria.da.conceicao.albuquerque@example.com",
+                                    "role": "store", "locations": ["lisbon", "porto"]})
         with o.visit() as page:
             upload(page, "stock", "delivery.csv", "sku,location,receive,document,Remark\ntea,lisbon,5,N1,fragile\nnone,porto,1,N1,\n")
             imported = page.url.partition("/office")[2]
@@ -162,8 +163,9 @@ def assert_sees_only_lisbon(o, page):
 def assert_reads_only_lisbon(o, page):
     """Requests every list and report that the API describes, as JSON and as CSV."""
     description = Office(o.shop, f"http://{o.node.http}", o.token).get("/openapi.json")
-    paths = [path for path, methods in description["paths"].items()
-             if {"location", "format"} <= {one.get("name") or one["$ref"].split("/")[-1] for one in methods.get("get", {}).get("parameters", [])}]
+    reads = {path: methods["get"].get("parameters", []) for path, methods in description["paths"].items() if "get" in methods}
+    paths = [path for path, parameters in reads.items()
+             if {"location", "format"} <= {one.get("name") or one["$ref"].split("/")[-1] for one in parameters}]
     assert len(paths) >= 13, paths
     for path in paths:
         address = f"{o.base}{path}?{'sku=tea&' if path.endswith('history') else ''}"
@@ -186,7 +188,8 @@ def assert_changes_nothing_at_porto(o, token):
     order = reservation_of(o, "open-porto")
     conflict = before[-1]["conflicts"][0]["conflict"]
     for path, body in (
-            ("/v1/sales", one), ("/v1/receipts", one), ("/v1/adjustments", reasoned), ("/v1/damage", reasoned), ("/v1/write-offs", reasoned),
+            ("/v1/sales", one), ("/v1/receipts", one), ("/v1/adjustments", reasoned),
+            ("/v1/damage", reasoned), ("/v1/write-offs", reasoned),
             ("/v1/counts", {"location": "porto", "lines": [{"sku": "pot", "counted": 1, "book": 8}]}),
             ("/v1/prices", {"location": "porto", "sku": "pot", "price": {"amount": 1, "currency": "EUR"}}),
             ("/v1/stock-policies", {"location": "porto", "sku": "pot", "safetyStock": 5}),
