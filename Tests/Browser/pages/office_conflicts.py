@@ -1,5 +1,6 @@
 """The back office's screens Stores and Conflicts, with conflicts that the ledger has really opened."""
 import contextlib
+import re
 
 import grpc
 from playwright.sync_api import expect
@@ -11,6 +12,7 @@ from estoque.v1 import commands_pb2, ledger_pb2_grpc, stores_pb2, stores_pb2_grp
 from pages.office import PHONE, cell, office, row, submit
 from pages.office_orders import RUI, paid_order
 from pages.office_transfers import book_count, enter, levels, open_screen
+from pages.shop import intercept
 from pages.wording import assert_no_flag_or_code
 
 
@@ -112,3 +114,27 @@ def office_shows_a_store_its_conflicts_in_portuguese_but_no_decisions(shop):
             expect(conflict(page, "Preço alterado duas vezes", "Green tea")).to_contain_text("Só um gerente ou um administrador")
             expect(page.locator(".conflict button")).to_have_text(["Registrar uma entrega"] * 2)
             chain.assert_well_made(page, "conflicts")
+
+
+@check
+def office_explains_a_silent_store_and_conflicts_about_money(shop):
+    """The answers are edited, because a store takes a minute to become silent."""
+    def edit(member, *changes):
+        def handle(route):
+            answer = route.fetch().json()
+            route.fulfill(json={**answer, member: [{**answer[member][0], **change} for change in changes]})
+        return handle
+
+    with office(shop) as chain, chain.visit(timezone_id="UTC") as page:
+        paid_order(chain, "M-9", RUI, ("tea", "porto", 5))
+        expect(open_screen(page, "Conflicts").locator(".conflict")).to_have_count(1)
+        intercept(page, re.compile("/v1/location-status"), edit("locations", {
+            "connected": False, "silent": True, "lastSeen": "2020-03-02T10:15:00Z", "knownThrough": "2020-03-02T10:14:00Z", "quarantined": 2}))
+        expect(open_screen(page, "Stores").locator("tbody td")).to_contain_text(
+            ["Silent", "Sales since 2 Mar 2020, 10:14 are still to come", "is on and has internet.2 records couldn’t be read."])
+        intercept(page, re.compile("/v1/open-conflicts"), edit(
+            "conflicts", {"kind": "UNMATCHED", "mismatch": "ALREADY_PAID"}, {"kind": "UNMATCHED", "mismatch": "EXCEEDS_PAYMENT"},
+            {"kind": "UNMATCHED", "mismatch": "COUNT_OUTDATED", "quantity": 0}, {"kind": "EDIT"}, {"kind": "ADDED_LATER"}))
+        expect(open_screen(page, "Conflicts").locator(".conflict > p")).to_contain_text(
+            ["already paid", "refunded more than", "both in and out", "went back to the catalogue price", "Ask your administrator"])
+        page.unroute_all(behavior="ignoreErrors")

@@ -85,7 +85,7 @@ function details(order) {
         [t("orderPlacedAt"), when(order.createdAt)],
         [t("orderSum"), amounts(order.total)],
         isOpen && !order.paid && order.payBy && [t("orderPayBy"), when(order.payBy)],
-        order.refunded?.length > 0 && [t("orderRefunded"), amounts(order.refunded)],
+        order.refunded.length > 0 && [t("orderRefunded"), amounts(order.refunded)],
       ])),
       card({ title: t("orderCustomer"), actions: may("erase") && order.recipientName && button(t("orderErase"), () => erase(order)) }, facts([
         [t("orderName"), customer(order)],
