@@ -129,7 +129,8 @@ def office_explains_a_silent_store_and_conflicts_about_money(shop):
         paid_order(chain, "M-9", RUI, ("tea", "porto", 5))
         expect(open_screen(page, "Conflicts").locator(".conflict")).to_have_count(1)
         intercept(page, re.compile("/v1/location-status"), edit("locations", {
-            "connected": False, "silent": True, "lastSeen": "2020-03-02T10:15:00Z", "knownThrough": "2020-03-02T10:14:00Z", "quarantined": 2}))
+            "connected": False, "silent": True, "quarantined": 2,
+            "lastSeen": "2020-03-02T10:15:00Z", "knownThrough": "2020-03-02T10:14:00Z"}))
         expect(open_screen(page, "Stores").locator("tbody td")).to_contain_text(
             ["Silent", "Sales since 2 Mar 2020, 10:14 are still to come", "is on and has internet.2 records couldn’t be read."])
         intercept(page, re.compile("/v1/open-conflicts"), edit(

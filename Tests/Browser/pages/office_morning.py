@@ -96,7 +96,8 @@ def office_morning_of_a_manager_while_tills_sell_and_the_leader_is_killed(shop):
             expect(page.locator(".task h3")).to_contain_text(["Conflicts", "Orders waiting"])
             expect(row(page, "porto")).to_be_visible(timeout=FAILOVER_MS)
             expect(cell(open_screen(page, "Stores"), "porto", "Connection")).to_have_text("Connected")
-            remedy(conflict(open_screen(page, "Conflicts"), "More promised than in stock", "Moka pot"), "Record a delivery", "Record a delivery")
+            oversold = conflict(open_screen(page, "Conflicts"), "More promised than in stock", "Moka pot")
+            remedy(oversold, "Record a delivery", "Record a delivery")
             expect(page.get_by_text("No conflicts")).to_be_visible()
             add_product(open_screen(page, "Products"), "jam", "Fig jam", "4.50")
             update(chain.open(page, "/stock/product/mug"), "depot", "Receive", 10)
@@ -127,7 +128,8 @@ def office_morning_of_a_manager_while_tills_sell_and_the_leader_is_killed(shop):
             revoke_access(page, "rui")
             eventually(lambda: all(sold[store] > sold_before[store] for store in STORES), 30, "both tills sell after the failover")
 
-        eventually(lambda: levels(chain, "bread", *STORES) == [BREAD - sold[store] for store in STORES], 60, "the ledger has every sale once")
+        left = [BREAD - sold[store] for store in STORES]
+        eventually(lambda: levels(chain, "bread", *STORES) == left, 60, "the ledger has every sale once")
         assert levels(chain, "tea", "depot", "porto") == [200 - 15 - 4 + 1, 3 + 15]
         assert [chain.level("depot", sku)["available"] for sku in ("mug", "pot", "jam")] == [68, 2, 12]
         eventually(lambda: read_sales_report(page) == sold.total() + 4, 30, "the report has the tills' sales and the shipped order")

@@ -131,7 +131,7 @@ def office_books_a_counts_differences_and_keeps_later_sales(shop):
         page.get_by_role("button", name="Review differences").click()
         expect(page.locator("input:invalid")).to_be_focused()
         # A scanner types a code and Enter.
-        enter(page, {"Counted: Moka pot": "", "Find a product by name, code or barcode": "pot"})
+        enter(page, {"Counted: Moka pot": "", "Find a product": "pot"})
         page.keyboard.press("Enter")
         expect(page.get_by_label("Counted: Moka pot")).to_be_focused()
         page.keyboard.type("1\n")

@@ -3979,7 +3979,6 @@ addWords({
   countOfflineHint: [
     "This store is offline, so the books lack its latest sales. Count at its till if you can.",
     "Esta loja está sem conexão, e faltam as últimas vendas dela nos registros. Se puder, conte pelo caixa."],
-  countSearch: ["Find a product by name, code or barcode", "Buscar produto por nome, código ou código de barras"],
   countNoProducts: ["No products found", "Nenhum produto encontrado"],
   countNoProductsHint: ["Check the spelling, or add the product to the catalogue first.", "Confira a grafia ou cadastre o produto primeiro."],
   countCounted: ["Counted", "Contado"],
@@ -4148,7 +4147,9 @@ function showSheet(view, location) {
     if (invalid instanceof HTMLInputElement) invalid.reportValidity();
     else go(`${sheetPath(location)}/review`);
   };
-  const search = searchFilter(view, t("countSearch"));
+  // A scanner ends its code with Enter, and the product's number comes next.
+  const search = searchFilter(view, t("officeFindProduct"), t("officeFindProductHint"),
+    (control) => startTyping(sheet.querySelector("input") ?? control));
   const sheet = view.list({
     path: "/v1/products", parameters: () => ({ location, q: view.query.q, sort: "title" }), member: "products",
     label: t("countProducts"), key: (row) => row.sku, exports: false, isLive: false,
@@ -4159,13 +4160,6 @@ function showSheet(view, location) {
     empty: () => emptyState(t("countNoProducts"), t("countNoProductsHint")),
   });
   sheet.classList.add("count-sheet");
-  // A scanner ends its code with Enter, and the product's number comes next.
-  search.querySelector("input").addEventListener("keydown", async (/** @type {any} */ event) => {
-    if (event.key !== "Enter") return;
-    view.setQuery({ q: event.target.value.trim() });
-    await view.reload();
-    if (document.activeElement === event.target) startTyping(sheet.querySelector("input") ?? event.target);
-  });
   showProgress();
   view.title(t("countTitle", { store: locationName(location) }), {
     lead: t("countHint"), back: ["/office/counts", t("officeScreen_counts")], actions: [button(t("countReview"), review, { kind: "primary" }), discardButton(location)],
@@ -4407,6 +4401,8 @@ text: ##"""
 .conflict .button { max-width: 100%; overflow-wrap: anywhere; }
 .references { display: flex; flex-wrap: wrap; align-items: baseline; gap: 0 .75rem; }
 .facts a { display: inline-block; min-height: 24px; }
+[data-screen="orders"] .facts { grid-template-columns: repeat(auto-fill, minmax(9rem, 1fr)); }
+[data-screen="orders"] .table:not(.stacked) .badge { white-space: nowrap; }
 /* A centred dialog would jump with each line that is added. */
 .dialog.growing { margin-top: 6vh; max-height: 88vh; }
 .card:has(> .count-sheet) { max-width: 48rem; }
@@ -5071,13 +5067,19 @@ export const locationFilter = (view) => myLocations().length > 1
  * @param {View} view
  * @param {string} label
  * @param {string} [placeholder]
+ * @param {(control: HTMLInputElement) => void} [onEnter] Runs when the screen shows the results that Enter asked for.
  */
-export function searchFilter(view, label, placeholder) {
+export function searchFilter(view, label, placeholder, onEnter) {
   /** @type {ReturnType<typeof setTimeout>} */
   let timer;
   const control = input("q", { type: "search", value: view.query.q, placeholder, maxlength: 200, oninput: () => {
     clearTimeout(timer);
     timer = setTimeout(() => view.setQuery({ q: control.value.trim() }), TYPING_PAUSE);
+  }, onkeydown: async (/** @type {KeyboardEvent} */ event) => {
+    if (event.key !== "Enter") return;
+    clearTimeout(timer);
+    await view.setQuery({ q: control.value.trim() });
+    if (document.activeElement === control) onEnter?.(control);
   } });
   const node = field(label, control);
   node.classList.add("grow");
@@ -5198,10 +5200,11 @@ export function form({ body, submit, action, isDangerous, actions }, onDone) {
 
 /**
  * Opens a modal dialog. With an `action` it is a form that closes on success; without one it only shows its body.
- * @param {Partial<Form> & { title: string, lead?: string, isWide?: boolean }} content
+ * @param {Partial<Form> & { title: string, lead?: string, isWide?: boolean, dismiss?: string }} content
+ *   `dismiss` replaces the label "Cancel", for an action that itself cancels something.
  * @returns {HTMLDialogElement}
  */
-export function dialog({ title, lead, isWide, body, submit, action, isDangerous, actions }) {
+export function dialog({ title, lead, isWide, body, submit, action, isDangerous, actions, dismiss = t("officeCancel") }) {
   const id = `dialog-${++lastID}`;
   const opener = document.activeElement;
   const region = opener?.closest(".region");
@@ -5214,7 +5217,7 @@ export function dialog({ title, lead, isWide, body, submit, action, isDangerous,
   const node = h("dialog", { class: `dialog ${isWide ? "wide" : ""}`, "aria-labelledby": id, onclose },
     h("h2", { id }, title), lead ? h("p", { class: "muted" }, lead) : null,
     action
-      ? form({ body, submit, action, isDangerous, actions: [actions, button(t("officeCancel"), close, { kind: "quiet" })] }, close)
+      ? form({ body, submit, action, isDangerous, actions: [actions, button(dismiss, close, { kind: "quiet" })] }, close)
       : [body, h("div", { class: "actions" }, actions, button(t("officeClose"), close))]);
   document.body.append(node);
   node.showModal();
@@ -5370,7 +5373,8 @@ export function cancel(order) {
   const isSplit = order.lines.some((/** @type {any} */ line) => line.location !== order.lines[0].location);
   const units = openUnits(order.lines.map((/** @type {any} */ line) => (isSplit ? { ...line, title: `${line.title || line.sku} (${locationName(line.location)})` } : line)));
   dialog({
-    title: t("orderCancelTitle", { number: numberOf(order) }), lead: t("orderCancelText"), isWide: true, isDangerous: true, submit: t("orderCancel"),
+    title: t("orderCancelTitle", { number: numberOf(order) }), lead: t("orderCancelText"), isWide: true, isDangerous: true,
+    submit: t("orderCancel"), dismiss: t("orderKeep"),
     body: [order.paid && notice("warn", t("orderCancelPaid")), units.node],
     action: async () => {
       await write(`/v1/reservations/${segment(order.reservation)}/cancel`, { lines: units.entered().map(({ sku, location, quantity }) => ({ sku, location, quantity })) });
@@ -5516,6 +5520,7 @@ addWords({
   orderShipDone: ["Goods shipped.", "Mercadorias enviadas."],
   orderHandOverDone: ["Goods handed over.", "Mercadorias entregues."],
   orderCancel: ["Cancel order", "Cancelar pedido"],
+  orderKeep: ["Keep it", "Manter"],
   orderCancelText: [
     "These units can be sold again. To cancel only a part, lower the numbers. This can’t be undone.",
     "Estas unidades voltam a ficar à venda. Para cancelar só uma parte, diminua os números. Não é possível desfazer."],
@@ -5535,7 +5540,7 @@ addWords({
   orderReturnable: ["Can come back", "Podem voltar"],
   orderReturnTo: ["Returned to", "Devolvido em"],
   orderCondition: ["Condition", "Estado"],
-  orderRestock: ["Can be sold again", "Pode ser vendido de novo"],
+  orderRestock: ["Good", "Bom"],
   orderDamaged: ["Damaged", "Avariado"],
   orderRefund: ["Refund in {currency}", "Reembolso em {currency}"],
   orderRefundHint: [
@@ -8643,6 +8648,7 @@ addWords({
   transferGood: ["Good", "Em bom estado"],
   transferReceiveDone: ["Goods received.", "Mercadorias recebidas."],
   transferCancel: ["Cancel transfer", "Cancelar transferência"],
+  transferKeep: ["Keep it", "Manter"],
   transferCancelText: [
     "Nothing more can be shipped or received. This can’t be undone.",
     "Nada mais poderá ser enviado nem recebido. Não é possível desfazer."],
@@ -8721,7 +8727,7 @@ function cancel({ transfer, from, lines }) {
   const count = sum(lines, inTransit);
   dialog({
     title: t("transferCancelTitle", { id: transfer }), lead: t("transferCancelText"), isDangerous: true,
-    body: count > 0 && h("p", {}, t("transferCancelReturns", { count, store: locationName(from) })), submit: t("transferCancel"),
+    body: count > 0 && h("p", {}, t("transferCancelReturns", { count, store: locationName(from) })), submit: t("transferCancel"), dismiss: t("transferKeep"),
     action: async () => {
       await write(`/v1/transfers/${segment(transfer)}/cancel`, {});
       return t("transferCancelDone");
@@ -8961,7 +8967,7 @@ export class View {
     if (this.isClosed) return;
     this.query = Object.fromEntries(Object.entries({ ...this.query, ...changes }).filter(([, value]) => value));
     history.replaceState(null, "", this.address);
-    this.reload();
+    return this.reload();
   }
 
   reload() { return Promise.all([...this.#regions].map((load) => load())); }

@@ -24,7 +24,6 @@ addWords({
   countOfflineHint: [
     "This store is offline, so the books lack its latest sales. Count at its till if you can.",
     "Esta loja está sem conexão, e faltam as últimas vendas dela nos registros. Se puder, conte pelo caixa."],
-  countSearch: ["Find a product by name, code or barcode", "Buscar produto por nome, código ou código de barras"],
   countNoProducts: ["No products found", "Nenhum produto encontrado"],
   countNoProductsHint: ["Check the spelling, or add the product to the catalogue first.", "Confira a grafia ou cadastre o produto primeiro."],
   countCounted: ["Counted", "Contado"],

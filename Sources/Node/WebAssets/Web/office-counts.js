@@ -114,7 +114,9 @@ function showSheet(view, location) {
     if (invalid instanceof HTMLInputElement) invalid.reportValidity();
     else go(`${sheetPath(location)}/review`);
   };
-  const search = searchFilter(view, t("countSearch"));
+  // A scanner ends its code with Enter, and the product's number comes next.
+  const search = searchFilter(view, t("officeFindProduct"), t("officeFindProductHint"),
+    (control) => startTyping(sheet.querySelector("input") ?? control));
   const sheet = view.list({
     path: "/v1/products", parameters: () => ({ location, q: view.query.q, sort: "title" }), member: "products",
     label: t("countProducts"), key: (row) => row.sku, exports: false, isLive: false,
@@ -125,13 +127,6 @@ function showSheet(view, location) {
     empty: () => emptyState(t("countNoProducts"), t("countNoProductsHint")),
   });
   sheet.classList.add("count-sheet");
-  // A scanner ends its code with Enter, and the product's number comes next.
-  search.querySelector("input").addEventListener("keydown", async (/** @type {any} */ event) => {
-    if (event.key !== "Enter") return;
-    view.setQuery({ q: event.target.value.trim() });
-    await view.reload();
-    if (document.activeElement === event.target) startTyping(sheet.querySelector("input") ?? event.target);
-  });
   showProgress();
   view.title(t("countTitle", { store: locationName(location) }), {
     lead: t("countHint"), back: ["/office/counts", t("officeScreen_counts")], actions: [button(t("countReview"), review, { kind: "primary" }), discardButton(location)],

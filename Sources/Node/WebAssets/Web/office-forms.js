@@ -100,13 +100,19 @@ export const locationFilter = (view) => myLocations().length > 1
  * @param {View} view
  * @param {string} label
  * @param {string} [placeholder]
+ * @param {(control: HTMLInputElement) => void} [onEnter] Runs when the screen shows the results that Enter asked for.
  */
-export function searchFilter(view, label, placeholder) {
+export function searchFilter(view, label, placeholder, onEnter) {
   /** @type {ReturnType<typeof setTimeout>} */
   let timer;
   const control = input("q", { type: "search", value: view.query.q, placeholder, maxlength: 200, oninput: () => {
     clearTimeout(timer);
     timer = setTimeout(() => view.setQuery({ q: control.value.trim() }), TYPING_PAUSE);
+  }, onkeydown: async (/** @type {KeyboardEvent} */ event) => {
+    if (event.key !== "Enter") return;
+    clearTimeout(timer);
+    await view.setQuery({ q: control.value.trim() });
+    if (document.activeElement === control) onEnter?.(control);
   } });
   const node = field(label, control);
   node.classList.add("grow");
@@ -227,10 +233,11 @@ export function form({ body, submit, action, isDangerous, actions }, onDone) {
 
 /**
  * Opens a modal dialog. With an `action` it is a form that closes on success; without one it only shows its body.
- * @param {Partial<Form> & { title: string, lead?: string, isWide?: boolean }} content
+ * @param {Partial<Form> & { title: string, lead?: string, isWide?: boolean, dismiss?: string }} content
+ *   `dismiss` replaces the label "Cancel", for an action that itself cancels something.
  * @returns {HTMLDialogElement}
  */
-export function dialog({ title, lead, isWide, body, submit, action, isDangerous, actions }) {
+export function dialog({ title, lead, isWide, body, submit, action, isDangerous, actions, dismiss = t("officeCancel") }) {
   const id = `dialog-${++lastID}`;
   const opener = document.activeElement;
   const region = opener?.closest(".region");
@@ -243,7 +250,7 @@ export function dialog({ title, lead, isWide, body, submit, action, isDangerous,
   const node = h("dialog", { class: `dialog ${isWide ? "wide" : ""}`, "aria-labelledby": id, onclose },
     h("h2", { id }, title), lead ? h("p", { class: "muted" }, lead) : null,
     action
-      ? form({ body, submit, action, isDangerous, actions: [actions, button(t("officeCancel"), close, { kind: "quiet" })] }, close)
+      ? form({ body, submit, action, isDangerous, actions: [actions, button(dismiss, close, { kind: "quiet" })] }, close)
       : [body, h("div", { class: "actions" }, actions, button(t("officeClose"), close))]);
   document.body.append(node);
   node.showModal();

@@ -43,7 +43,8 @@ export function cancel(order) {
   const isSplit = order.lines.some((/** @type {any} */ line) => line.location !== order.lines[0].location);
   const units = openUnits(order.lines.map((/** @type {any} */ line) => (isSplit ? { ...line, title: `${line.title || line.sku} (${locationName(line.location)})` } : line)));
   dialog({
-    title: t("orderCancelTitle", { number: numberOf(order) }), lead: t("orderCancelText"), isWide: true, isDangerous: true, submit: t("orderCancel"),
+    title: t("orderCancelTitle", { number: numberOf(order) }), lead: t("orderCancelText"), isWide: true, isDangerous: true,
+    submit: t("orderCancel"), dismiss: t("orderKeep"),
     body: [order.paid && notice("warn", t("orderCancelPaid")), units.node],
     action: async () => {
       await write(`/v1/reservations/${segment(order.reservation)}/cancel`, { lines: units.entered().map(({ sku, location, quantity }) => ({ sku, location, quantity })) });

@@ -60,6 +60,7 @@ addWords({
   orderShipDone: ["Goods shipped.", "Mercadorias enviadas."],
   orderHandOverDone: ["Goods handed over.", "Mercadorias entregues."],
   orderCancel: ["Cancel order", "Cancelar pedido"],
+  orderKeep: ["Keep it", "Manter"],
   orderCancelText: [
     "These units can be sold again. To cancel only a part, lower the numbers. This can’t be undone.",
     "Estas unidades voltam a ficar à venda. Para cancelar só uma parte, diminua os números. Não é possível desfazer."],
@@ -79,7 +80,7 @@ addWords({
   orderReturnable: ["Can come back", "Podem voltar"],
   orderReturnTo: ["Returned to", "Devolvido em"],
   orderCondition: ["Condition", "Estado"],
-  orderRestock: ["Can be sold again", "Pode ser vendido de novo"],
+  orderRestock: ["Good", "Bom"],
   orderDamaged: ["Damaged", "Avariado"],
   orderRefund: ["Refund in {currency}", "Reembolso em {currency}"],
   orderRefundHint: [

@@ -62,6 +62,7 @@ addWords({
   transferGood: ["Good", "Em bom estado"],
   transferReceiveDone: ["Goods received.", "Mercadorias recebidas."],
   transferCancel: ["Cancel transfer", "Cancelar transferência"],
+  transferKeep: ["Keep it", "Manter"],
   transferCancelText: [
     "Nothing more can be shipped or received. This can’t be undone.",
     "Nada mais poderá ser enviado nem recebido. Não é possível desfazer."],

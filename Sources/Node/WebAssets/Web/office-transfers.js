@@ -58,7 +58,7 @@ function cancel({ transfer, from, lines }) {
   const count = sum(lines, inTransit);
   dialog({
     title: t("transferCancelTitle", { id: transfer }), lead: t("transferCancelText"), isDangerous: true,
-    body: count > 0 && h("p", {}, t("transferCancelReturns", { count, store: locationName(from) })), submit: t("transferCancel"),
+    body: count > 0 && h("p", {}, t("transferCancelReturns", { count, store: locationName(from) })), submit: t("transferCancel"), dismiss: t("transferKeep"),
     action: async () => {
       await write(`/v1/transfers/${segment(transfer)}/cancel`, {});
       return t("transferCancelDone");

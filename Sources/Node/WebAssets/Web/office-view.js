@@ -143,7 +143,7 @@ export class View {
     if (this.isClosed) return;
     this.query = Object.fromEntries(Object.entries({ ...this.query, ...changes }).filter(([, value]) => value));
     history.replaceState(null, "", this.address);
-    this.reload();
+    return this.reload();
   }
 
   reload() { return Promise.all([...this.#regions].map((load) => load())); }
