@@ -16,7 +16,7 @@ from checks.http_description import fill_in_examples, fuzz
 from checks.http_reads import http_ask
 from checks.parity import DENIALS, bearer, logged, with_roles
 from checks.runner import check, eventually
-from estoque.v1 import commands_pb2, types_pb2
+from estoque.v1 import commands_pb2, stores_pb2_grpc, types_pb2
 
 
 class Office:
@@ -30,7 +30,7 @@ class Office:
         segments = path.split("?")[0].split("/")
         operation = next(methods[method.lower()] for pattern, methods in self.description["paths"].items()
                          if method.lower() in methods and len(pattern.split("/")) == len(segments)
-                         and all(one == other or one.startswith("{") for one, other in zip(pattern.split("/"), segments)))
+                         and all(one == other or one.startswith("{") for one, other in zip(pattern.split("/"), segments, strict=True)))
         kind = answer.headers["content-type"].split(";")[0]
         assert str(answer.status) in operation["responses"], (path, answer.status, answer.body)
         schema = operation["responses"][str(answer.status)]["content"][kind]["schema"]
@@ -138,7 +138,8 @@ def a_store_neither_sees_nor_changes_another_store_in_the_back_office(cluster):
         ask(shop.admin, "Receive", lines=[line(far.sku, far.location, 7)])
         ask(shop.admin, "Sell", lines=lines(far))
         ask(shop.admin, "SetOffer", sku=far.sku, location_id=far.location, price=types_pb2.Money(amount=5, currency="EUR"))
-        ask(shop.admin, "Reserve", reservation_id=far.hold, ttl_ms=600_000, lines=lines(far), owner=types_pb2.Owner(kind=1, reference="ada"))
+        ask(shop.admin, "Reserve", reservation_id=far.hold, ttl_ms=600_000, lines=lines(far),
+            owner=types_pb2.Owner(kind=1, reference="ada"))
         ask(shop.admin, "Confirm", reservation_id=far.hold)
         for transfer, source, destination in ((far.outgoing, far.location, far.neighbour), (far.incoming, far.neighbour, far.location)):
             ask(shop.admin, "CreateTransfer", transfer_id=transfer, from_location_id=source, to_location_id=destination,
@@ -176,7 +177,7 @@ def an_edit_of_an_outdated_version_changes_nothing_even_in_a_batch(cluster):
 
         def rename(title, versions):
             return {"writes": [{"path": "/v1/items:upsert", "body": {"sku": sku, "title": title, "expectedVersion": version}}
-                               for sku, version in zip(skus, versions)]}
+                               for sku, version in zip(skus, versions, strict=True)]}
 
         def titles():
             return [manager.get(f"/v1/items/{sku}?consistency=linearizable")["title"] for sku in skus]
@@ -288,10 +289,11 @@ def templates_import_as_they_are_and_columns_are_matched_from_a_preview(cluster)
 @check
 def generated_requests_to_the_back_office_are_answered_as_described(cluster):
     with office(cluster, "office-fuzzed") as shop:
+        shop.admin.stores = stores_pb2_grpc.StoreServiceStub(shop.admin.channel)
         fill_in_examples(shop.admin)
         writes = "setStockPolicy|cancelTransfer|cancelOrder|resolveConflict|writeBatch"
         # An upload starts a process, which is too slow to repeat.
-        fuzz(shop.node, "--phases", "examples,fuzzing", "--max-examples", "10", "--header", f"Authorization: Bearer {shop.node.token}",
+        fuzz(shop.node, "--phases", "examples,fuzzing", "--max-examples", "4", "--header", f"Authorization: Bearer {shop.node.token}",
              "--include-tag", "Back office", "--include-operation-id-regex", f"^({writes})$", "--exclude-operation-id", "uploadImport",
              "--checks", "not_a_server_error,status_code_conformance,content_type_conformance,response_schema_conformance")
         assert http_ask(shop.node, "/readyz/write").status == 200

@@ -169,7 +169,7 @@ extension ConnectionHandler {
         switch part {
         case .head: preconditionFailure("a part of a request out of order")
         // The responder takes a file chunk by chunk, so the file needs no memory, and only a pause can time out.
-        case .body where isUpload(current.head, current.route) && delegated.status == 0:
+        case .body where isUpload(current.head, current.route):
             setDeadline(.now() + limits.clientTimeout)
         case .body(let bytes):
             bodyBytes += bytes.readableBytes
