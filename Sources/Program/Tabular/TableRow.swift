@@ -134,6 +134,24 @@ package struct TableRow: Sendable {
         bytes.removeLast(spaces)
     }
 
+    /// Whether the field that is being filled begins like `="0123"`, with which exporters keep a code as text.
+    var isOpenFieldTextFormula: Bool {
+        let length = openFieldBytes
+        return length > 0 && bytes[bytes.count - length] == UInt8(ascii: "=")
+            && (length == 1 || bytes[bytes.count - length + 1] == UInt8(ascii: "\""))
+    }
+
+    /// Replaces `="0123"` with `0123` in the field that is being filled.
+    mutating func unwrapOpenField() {
+        guard isOpenFieldTextFormula, openFieldBytes > 2 else { return }
+        let start = bytes.count - openFieldBytes
+        guard bytes[(start + 2)...].firstIndex(of: UInt8(ascii: "\"")) == bytes.count - 1 else {
+            return
+        }
+        bytes.removeLast()
+        bytes.removeSubrange(start..<start + 2)
+    }
+
     mutating func endField() {
         ends.append(bytes.count)
         bytes.append(UInt8(ascii: ","))

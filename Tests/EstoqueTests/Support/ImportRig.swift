@@ -84,11 +84,14 @@ struct AnalyzedFile<Rows: RowMapping> {
         importID: String? = nil,
         _ limits: ImportLimits = .small()
     ) async throws {
+        let locations = try await cluster.locations(from: Position(0))
+        var options = options
+        options.locations = locations
         analysis = try FileAnalysis(of: input, options)
         entries = try FileEntries(
             input,
             analysis,
-            locationNames: LocationNames(try await cluster.locations(from: Position(0))),
+            locationNames: LocationNames(locations),
             importID: importID,
             limits: limits
         )

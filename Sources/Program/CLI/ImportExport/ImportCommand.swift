@@ -13,8 +13,9 @@ struct ImportCommand: AsyncParsableCommand {
         discussion: """
             Files can be imported as spreadsheets save them: workbooks (.xlsx), or text separated by commas, \
             semicolons or tabs. Text may be UTF-8, UTF-16 or Windows-1252, may use decimal points or commas, and may \
-            be compressed with gzip or xz. One of the first lines must name the columns, in any order, in English or \
-            Portuguese. The command reports how it read the file. If the file is ambiguous, nothing is imported, and \
+            be compressed with gzip or xz. One of the first lines must name the columns, in any order, in English, \
+            Portuguese or Spanish. The exports of Shopify, WooCommerce, Magento and Loyverse are recognized: import \
+            one as items, and then as stock. The command reports how it read the file. If the file is ambiguous, nothing is imported, and \
             the error names the option that resolves it. Every line is either imported, or reported with its number \
             and the reason. Fields for which the file has no column stay unchanged.
 
@@ -74,7 +75,8 @@ struct ImportStock: AsyncParsableCommand {
         commandName: "stock",
         abstract: "Receive, adjust or count stock, line by line.",
         discussion: """
-            Required columns: sku, location, and exactly one of these:
+            Required columns: sku, location (or --at), and exactly one of these:
+              opening   the stock to start with, where there is none yet; may be negative
               receive   units that arrived, which are added to the stock on hand
               adjust    a positive or negative difference; needs the column reason
               counted   units that a stock count found; empty cells are skipped.

@@ -60,7 +60,15 @@ struct ImportJob {
                 try FilePreview.write(file.input, as: Rows.self, fileOptions, to: path)
             }
         }
-        return (file, try await onThread { try FileAnalysis<Rows>(of: file.input, fileOptions) })
+        do {
+            return (file, try await onThread { try FileAnalysis<Rows>(of: file.input, fileOptions) })
+        } catch is LocationsNeeded {
+            var located = fileOptions
+            located.locations = try await options.connection.withClient { client in
+                try await client.locations(from: client.position())
+            }
+            return (file, try await onThread { [located] in try FileAnalysis<Rows>(of: file.input, located) })
+        }
     }
 
     /// Runs blocking work, such as reading a file or a pipe, on a thread pool so that it blocks no async task.

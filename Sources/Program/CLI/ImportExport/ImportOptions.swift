@@ -124,6 +124,30 @@ struct ImportOptions: ParsableArguments {
     )
     var sheet: String?
 
+    @Option(
+        help: ArgumentHelp(
+            "The location of all lines, for one location's stock or offers.",
+            valueName: "location"
+        )
+    )
+    var at: String?
+
+    @Option(
+        help: ArgumentHelp(
+            "Read each column that is named after a location as opening, receive, adjust or price.",
+            valueName: "column"
+        )
+    )
+    var perStore: String?
+
+    @Option(
+        help: ArgumentHelp(
+            "Read each column that is named after a size as opening, receive, adjust or price, for the item SKU-SIZE.",
+            valueName: "column"
+        )
+    )
+    var perSize: String?
+
     @Option(help: "The decimal separator that the file uses.")
     var decimal: DecimalSign?
 
@@ -154,6 +178,10 @@ struct ImportOptions: ParsableArguments {
                 "--import-id already identifies the delivery to continue, so leave out --continue"
             )
         }
+        guard perStore == nil || at == nil && perSize == nil else {
+            throw ValidationError("--per-store can't be used with --at or --per-size")
+        }
+        if at?.isEmpty == true { throw ValidationError("--at must not be empty") }
         for text in map { _ = try ColumnMap.parsed(text) }
     }
 
@@ -182,12 +210,15 @@ struct ImportOptions: ParsableArguments {
             columns.add(name, meaning)
         }
         if let mapFile, columns != remembered { try columns.write(to: mapFile) }
-        return FileOptions(
+        var options = FileOptions(
             columns: columns,
             decimal: decimal,
             currency: currency,
             clearsEmpty: clearEmpty
         )
+        options.location = at
+        options.spread = perStore.map(ColumnSpread.perStore) ?? perSize.map(ColumnSpread.perSize)
+        return options
     }
 
     var limits: ImportLimits {

@@ -43,7 +43,8 @@ struct HistoryCommand: AsyncParsableCommand {
         help: ArgumentHelp(
             "Show the history of this document, such as an order, a receipt or a delivery note.",
             valueName: "name"
-        )
+        ),
+        transform: DocumentOption.parsed
     )
     var document: Reference?
 

@@ -8,15 +8,16 @@ package struct CurrentState: Sendable {
     private(set) var items: [SKU: Item] = [:]
     private(set) var levels: [LevelName: StockLevel] = [:]
     private var locations: [LocationID: Location] = [:]
-    private var offers: [LevelName: Offer] = [:]
+    private(set) var offers: [LevelName: Offer] = [:]
     private var reservations: [ReservationID: Reservation] = [:]
 
-    /// Fetches the rows that `commands` refer to.
+    /// Fetches the rows that `commands` refer to, and those that the completions of `incomplete` need.
     ///
     /// With `exactly`, reservations are fetched too. Otherwise they are assumed to be new, which is faster; the ledger
     /// refuses any that already exist.
     package init(
         of commands: [Command],
+        completing incomplete: [Command] = [],
         _ reader: some LedgerReader,
         from position: Position,
         exactly: Bool,
@@ -26,6 +27,11 @@ package struct CurrentState: Sendable {
         var locationIDs: Set<LocationID> = []
         var keys: Set<LevelName> = []
         var holds: Set<ReservationID> = []
+        for command in incomplete {
+            if case .setOffer(let offer) = command { skus.insert(offer.sku) }
+            guard case .adjust(let adjust) = command else { continue }
+            for line in adjust.lines { counted.insert(LevelName(sku: line.sku, location: line.location)) }
+        }
         for command in commands {
             switch command {
             case .upsertItem(let item): skus.insert(item.sku)

@@ -14,6 +14,7 @@ struct FieldColumns<Thing: FieldOwner> {
     let numbers: [NumberField]
     private let format: FieldFormat
     private let clearsEmpty: Bool
+    private let price: Int?
     private let currency: Int?
     private let attributes: [(index: Int, name: String)]
 
@@ -22,6 +23,7 @@ struct FieldColumns<Thing: FieldOwner> {
         self.format = format
         self.clearsEmpty = clearsEmpty
         self.attributes = attributes
+        price = header.index(of: "price")
         currency = header.index(of: "currency")
         fields = Thing.fields.compactMap { field in
             let index =
@@ -50,6 +52,23 @@ struct FieldColumns<Thing: FieldOwner> {
         }
     }
 
+    /// Returns whether a cell has a price for which neither the file nor the user names a currency.
+    private func isBare(_ row: TableRow, _ index: Int) -> Bool {
+        guard !row.isEmpty(index), FieldText.currency(row, currency, format).isEmpty else {
+            return false
+        }
+        let number = try? NumberText(row.trimmed(index), row.isNumber(index) ? .point : format.decimal)
+        return number.map { CurrencyMark.currency($0.mark) == nil } ?? false
+    }
+
+    func completion(of row: TableRow) -> LineCompletion? {
+        var completion = LineCompletion(addsBarcodes: format.guessedBarcodes != nil)
+        if let price, isBare(row, price) {
+            completion.barePrice = (row.trimmed(price), row.isNumber(price) ? .point : format.decimal)
+        }
+        return completion.addsBarcodes || completion.barePrice != nil ? completion : nil
+    }
+
     func read(
         _ field: Field<Thing>,
         _ row: TableRow,
@@ -60,12 +79,14 @@ struct FieldColumns<Thing: FieldOwner> {
         switch field.shape {
         case .text(let path): thing[path] = text
         case .codes(let path):
+            if let guessed = format.guessedBarcodes, guessed.index == index {
+                return thing[path] = guessed.codes(of: row)
+            }
             try FieldText.refuseRounded(text, field.column, else: .malformed)
-            thing[path] = text.split(whereSeparator: ItemCode.separators.contains).map(
-                String.init
-            )
+            thing[path] = FieldText.codes(text)
         case .attributes(let path):
             thing[path] = row.attributes(attributes, withEmpty: clearsEmpty)
+        case .price where isBare(row, index), .ownPrice where isBare(row, index): break
         case .price(let path):
             guard let price = try FieldText.price(row, index, currency, format) else { return }
             thing[path] = Money(amount: price.amount, currency: price.currency)

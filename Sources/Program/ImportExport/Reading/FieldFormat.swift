@@ -10,6 +10,8 @@ package struct FieldFormat: Sendable {
     var currency: String?
     /// Whether an empty cell clears the existing value, instead of leaving it unchanged.
     var clearsEmpty = false
+    /// The file's barcodes, if their column was recognized by a synonym.
+    var guessedBarcodes: GuessedBarcodes?
     /// The resolver for the location names that the file uses.
     var locationNames = LocationNames()
 }
@@ -55,6 +57,17 @@ package struct LocationNames: Sendable {
     ///
     /// An unknown id is passed on, for the ledger to refuse.
     func location(_ text: String) throws(Rejection) -> LocationID {
+        if let id = try known(text) ?? LocationID(text) { return id }
+        throw Rejection(
+            .invalidLocation,
+            text.isEmpty
+                ? "location is empty"
+                : "no location has the id or the name '\(Printable.shortened(text))': create one with that name"
+        )
+    }
+
+    /// Returns the location that has `text` as its id or display name, or nil if there is none.
+    func known(_ text: String) throws(Rejection) -> LocationID? {
         if let id = LocationID(text), ids.contains(id) { return id }
         let found = byName[ColumnName.simplified(text)] ?? []
         guard found.count < 2 else {
@@ -64,7 +77,6 @@ package struct LocationNames: Sendable {
                     + found.map(\.text).joined(separator: ", ") + "; use the location's id"
             )
         }
-        if let id = found.first ?? withZeros(text) { return id }
-        return try FieldText.identifier(text, "location", else: .invalidLocation)
+        return found.first ?? withZeros(text)
     }
 }

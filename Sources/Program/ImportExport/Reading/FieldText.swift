@@ -1,6 +1,6 @@
 import CLIOutput
 import Foundation
-import Ledger
+package import Ledger
 import ProcessSupport
 import Tabular
 
@@ -24,7 +24,21 @@ enum FieldText {
     /// Parses a SKU, and refuses a code that a spreadsheet has rounded to scientific notation.
     static func sku(_ text: String) throws(Rejection) -> SKU {
         try refuseRounded(text, "sku", else: .invalidSKU)
-        return try identifier(article(text), "sku", else: .invalidSKU)
+        return try identifier(article(code(text)), "sku", else: .invalidSKU)
+    }
+
+    /// Removes the apostrophe with which spreadsheets and exporters keep a numeric code as text.
+    static func code(_ text: String) -> String {
+        guard text.utf8.first == UInt8(ascii: "'") else { return text }
+        let rest = text.drop { $0 == "'" }
+        let isNumeric =
+            rest.first?.isNumber == true && rest.allSatisfy { $0.isNumber || "-./ Ee".contains($0) }
+        return isNumeric ? String(text.dropFirst()) : text
+    }
+
+    /// Splits a cell that has several barcodes.
+    static func codes(_ text: String) -> [String] {
+        text.split(whereSeparator: ItemCode.separators.contains).map { code(String($0)) }
     }
 
     static func refuseRounded(
@@ -51,8 +65,8 @@ enum FieldText {
     }
 
     /// Returns whether the text looks like a barcode that a spreadsheet has rounded, such as `7.89123E+12`.
-    private static func isRounded(_ text: String) -> Bool {
-        let bytes = Array(text.utf8)
+    static func isRounded(_ text: String) -> Bool {
+        let bytes = Array(text.utf8.drop { $0 == UInt8(ascii: "'") })
         func isDigit(_ byte: UInt8) -> Bool { UInt8(ascii: "0")...UInt8(ascii: "9") ~= byte }
         guard bytes.count >= 5, bytes[bytes.count - 3] == UInt8(ascii: "+"),
             bytes[bytes.count - 4] | 0x20 == UInt8(ascii: "e"), bytes.suffix(2).allSatisfy(isDigit)
@@ -127,13 +141,24 @@ enum FieldText {
         _ reason: Rejection.Reason
     ) throws(Rejection) -> Quantity? {
         let text = row.trimmed(index)
+        let number: NumberText
         do throws(NumberText.ParseError) {
-            let number = try NumberText(text, row.isNumber(index) ? .point : format.decimal)
-            return number.mark.isEmpty ? number.quantity : nil
+            number = try NumberText(text, row.isNumber(index) ? .point : format.decimal)
         } catch {
             guard error != .notANumber else { return nil }
             throw Rejection(reason, "\(name) '\(Printable.shortened(text))' \(error)")
         }
+        guard number.mark.isEmpty else { return nil }
+        guard !number.hasFraction else {
+            throw Rejection(
+                reason,
+                """
+                \(name) '\(Printable.shortened(text))' must be a whole number: Estoque counts only whole units, and \
+                doesn't round a fraction
+                """
+            )
+        }
+        return number.quantity
     }
 
     /// Parses a price, which must not be negative.
@@ -147,13 +172,24 @@ enum FieldText {
     ) throws(Rejection) -> Price? {
         let text = row.trimmed(index)
         guard !text.isEmpty else { return nil }
-        let named = currencyIndex.map { plain(row.trimmed($0)).uppercased() } ?? ""
-        var currency = named.isEmpty ? format.currency ?? "" : named
+        let sign = row.isNumber(index) ? .point : format.decimal
+        return try price(text, sign, currency: currency(row, currencyIndex, format))
+    }
+
+    /// Returns the currency that a row's own column or the user's option names, or an empty string.
+    static func currency(_ row: TableRow, _ index: Int?, _ format: FieldFormat) -> String {
+        let named = index.map { plain(row.trimmed($0)).uppercased() } ?? ""
+        return named.isEmpty ? format.currency ?? "" : named
+    }
+
+    /// Parses a price in `currency` or, if that is empty, in the currency whose sign the text has.
+    static func price(_ text: String, _ sign: DecimalSign, currency: String) throws(Rejection) -> Price {
+        var currency = currency
         let number: NumberText
         do throws(NumberText.ParseError) {
             number = try NumberText(
                 text,
-                row.isNumber(index) ? .point : format.decimal,
+                sign,
                 decimals: Price.decimals(of: currency)
             )
         } catch {
@@ -205,7 +241,7 @@ enum FieldText {
         return text.split { $0.isNewline || $0 == "\t" }.joined(separator: " ")
     }
 
-    /// English and Portuguese synonyms for the values that `choiceIndex` accepts, written without accents.
+    /// English, Portuguese and Spanish synonyms for the values that `choiceIndex` accepts, written without accents.
     private static let synonyms = [
         "true": "yes", "1": "yes", "y": "yes", "sim": "yes", "s": "yes", "verdadeiro": "yes",
         "false": "no", "0": "no", "n": "no", "nao": "no", "falso": "no",
@@ -213,6 +249,8 @@ enum FieldText {
         "deposito": "warehouse", "armazem": "warehouse",
         "ativo": "active", "ativa": "active", "activo": "active", "activa": "active",
         "arquivado": "archived", "fechado": "closed", "fechada": "closed",
+        "si": "yes", "verdadero": "yes", "tienda": "store", "almacen": "warehouse",
+        "archivado": "archived", "cerrado": "closed", "cerrada": "closed",
     ]
 
     /// Returns the index of `text` in `words`, ignoring case and accents, and accepting `synonyms`.
@@ -232,4 +270,9 @@ enum FieldText {
         return choiceIndex
     }
 
+}
+
+extension Reference {
+    /// Returns a document's number as an import stores it, so that `NF 881` is the same document everywhere.
+    package static func documentText(_ text: String) -> String { FieldText.plain(text) }
 }

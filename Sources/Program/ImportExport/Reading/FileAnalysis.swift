@@ -1,11 +1,10 @@
-import CLIOutput
-import Ledger
+package import Ledger
 import ProcessSupport
 package import Tabular
 
 /// The result of a first pass over a file: its format, and the rows that contradict each other.
 package struct FileAnalysis<Rows: RowMapping>: Sendable {
-    private var found: HeaderSearch.Found
+    private var shape: FileShape
     private let encoding: TextEncoding
     /// The file's format, from the user's options and from detection.
     ///
@@ -13,7 +12,7 @@ package struct FileAnalysis<Rows: RowMapping>: Sendable {
     private(set) var format: FieldFormat
     /// The line numbers of rows that share their subject (such as a SKU) with another row, keyed by the subject's hash.
     private let repeated: [UInt64: [Int]]
-    private let notes: [String]
+    private var notes: [String]
     /// The positions of the columns that the import reads.
     private let readColumns: [Int]
     /// A hash of the file's rows that doesn't depend on their order.
@@ -30,27 +29,36 @@ package struct FileAnalysis<Rows: RowMapping>: Sendable {
         as rows: Rows.Type = Rows.self,
         _ options: FileOptions = FileOptions()
     ) throws {
-        found = try HeaderSearch.find(in: input, of: rows, map: options.columns)
-        try found.dropInvalidColumns(of: input)
+        shape = try FileShape(of: input, as: rows, options)
+        let header = shape.found.header
+        var barcodes = GuessedBarcodes(header)
         let ignored = Rows.columns.filter { !$0.isRead }.map(\.name)
-        readColumns = found.header.names.enumerated().compactMap { index, name in
-            name.flatMap { ignored.contains($0) ? nil : index }
+        readColumns = header.names.indices.filter { index in
+            header.names[index].map { !ignored.contains($0) } == true && index != barcodes?.index
         }
         var format = FieldFormat()
         format.currency = options.currency
         format.clearsEmpty = options.clearsEmpty
-        let rows = try Rows(found.header, format)
-        var reader = try input.reader(separator: found.separator, encoding: nil)
+        let rows = try Rows(header, format)
+        var reader = try shape.lines(of: input, encoding: nil)
         var row = TableRow()
         var numbers = DecimalSignDetector()
         var letters = MojibakeDetector()
         var subjects = DuplicateDetector()
+        let prices = RivalPrices(header, options.columns)
         var sum: (UInt64, UInt64) = (0, 0)
+        notes = []
         while try reader.next(&row) {
-            guard row.line > found.line, row.problem == nil, !row.isBlank else { continue }
+            guard row.problem == nil else { continue }
             let hash = SipHash128(row.bytes.span)
             sum = (sum.0 &+ hash.first, sum.1 &+ hash.last)
+            if reader.exception == .totals {
+                notes.append("line \(row.line) has totals, and is passed over")
+            }
+            guard reader.exception == nil else { continue }
             letters.note(row)
+            barcodes?.note(row)
+            try prices?.check(row)
             for field in rows.numbers
             where !row.isNumber(field.index) && !row.isDigits(field.index)
                 && row.cellProblem(field.index) == nil
@@ -62,12 +70,25 @@ package struct FileAnalysis<Rows: RowMapping>: Sendable {
             }
         }
         try letters.check()
-        format.decimal = try numbers.decimalSign(configured: options.decimal)
+        // The known systems write no thousands separators, but a spreadsheet that has saved the file again may.
+        let isAsExported = shape.system != nil && shape.found.separator == UInt8(ascii: ",")
+        format.decimal = try numbers.decimalSign(
+            configured: options.decimal,
+            trustsPoints: isAsExported
+        )
+        format.guessedBarcodes = barcodes
         self.format = format
-        encoding = reader.encoding
+        encoding = reader.source.encoding
         repeated = subjects.repeated
-        notes = input.notes
+        notes += [barcodes?.summary].compactMap(\.self) + input.notes
         digest = "\(sum.0) \(sum.1)"
+    }
+
+    private var found: HeaderSearch.Found { shape.found }
+
+    /// Returns a new reader for the file's lines.
+    func lines(of input: some TableInput) throws -> LineReader {
+        try shape.lines(of: input, encoding: encoding)
     }
 
     /// Returns a new reader for the file, with the detected separator and encoding.
@@ -77,7 +98,7 @@ package struct FileAnalysis<Rows: RowMapping>: Sendable {
         try input.reader(separator: found.separator, encoding: encoding)
     }
 
-    /// The column names as the file writes them.
+    /// The column names of the lines, which are the file's own unless it has a layout.
     package var columnTexts: [String] { found.header.texts }
 
     /// Whether the import reads a column that 0.2.0 ignored, and that the user did not ask for.
@@ -86,7 +107,7 @@ package struct FileAnalysis<Rows: RowMapping>: Sendable {
     /// Leaves out the columns that 0.2.0 ignored, unless the user asked for them.
     package mutating func dropTentativeColumns(because reason: String) {
         for column in found.header.tentative {
-            found.header.leaveOut(column.index, because: reason)
+            shape.found.header.leaveOut(column.index, because: reason)
         }
     }
 
@@ -134,8 +155,8 @@ package struct FileAnalysis<Rows: RowMapping>: Sendable {
         }
         if encoding != .utf8 { parts.append(encoding.rawValue) }
         if format.decimal == .comma { parts.append("decimal commas") }
-        var sentences = [parts.joined(separator: ", ")]
-        let renamed = found.header.renamed
+        var sentences = (shape.layout?.notes ?? []) + [parts.joined(separator: ", ")]
+        let renamed = shape.system == nil ? found.header.renamed : []
         if !renamed.isEmpty { sentences.append("column " + renamed.joined(separator: ", ")) }
         let unused = found.header.unused
         if !unused.isEmpty { sentences.append("not used: " + unused.joined(separator: ", ")) }
@@ -151,6 +172,11 @@ package struct FileOptions: Sendable {
     var decimal: DecimalSign?
     var currency: String?
     var clearsEmpty = false
+    /// The id or name of the location that all lines are for.
+    package var location: String?
+    package var spread: ColumnSpread?
+    /// The ledger's locations, which must be supplied if the analysis throws ``LocationsNeeded``.
+    package var locations: [Location]?
 
     package init(
         columns: ColumnMap = ColumnMap(),
@@ -162,106 +188,5 @@ package struct FileOptions: Sendable {
         self.decimal = decimal
         self.currency = currency
         self.clearsEmpty = clearsEmpty
-    }
-}
-
-/// Detects UTF-8 text that another program has read as Windows-1252 and saved again.
-private struct MojibakeDetector {
-    private var misread: (line: Int, text: String, original: String)?
-    /// Whether some non-ASCII text can't be the result of such a misreading, which shows that the file is fine.
-    private var isSound = false
-
-    mutating func note(_ row: TableRow) {
-        guard !isSound, row.bytes.contains(where: { $0 >= 0x80 }) else { return }
-        for text in row.fields where text.utf8.contains(where: { $0 >= 0x80 }) {
-            guard let original = Windows1252.original(of: text) else {
-                isSound = true
-                return
-            }
-            if misread == nil { misread = (row.line, text, original) }
-        }
-    }
-
-    func check() throws(FileError) {
-        guard !isSound, let misread else { return }
-        throw FileError(
-            """
-            '\(Printable.shortened(misread.text))' on line \(misread.line) was \
-            '\(Printable.shortened(misread.original))' before a program misread the file as Windows-1252 and saved \
-            it. Open the original file as UTF-8, or use a workbook (.xlsx); nothing was imported
-            """
-        )
-    }
-}
-
-/// Infers the decimal sign from all of a file's numbers.
-private struct DecimalSignDetector {
-    private struct Example {
-        var line: Int
-        var text: String
-    }
-
-    private var point: Example?
-    private var comma: Example?
-    private var open: Example?
-
-    mutating func note(_ row: TableRow, _ field: NumberField) {
-        let text = row.trimmed(field.index)
-        let example = Example(line: row.line, text: text)
-        switch NumberShape(text) {
-        case .plain: break
-        case .decimal(.point): if point == nil { point = example }
-        case .decimal(.comma): if comma == nil { comma = example }
-        case .open:
-            // A price isn't ambiguous if its currency has three decimals or none.
-            let currency = field.currency.map(row.trimmed)?.uppercased() ?? ""
-            let decimals = Price.decimals(of: currency)
-            if field.currency == nil || decimals == 2, open == nil { open = example }
-        }
-    }
-
-    func decimalSign(configured: DecimalSign?) throws(FileError) -> DecimalSign {
-        if let configured { return configured }
-        switch (point, comma) {
-        case (let point?, let comma?):
-            throw FileError(
-                """
-                line \(point.line) has '\(Printable.shortened(point.text))' but line \(comma.line) has \
-                '\(Printable.shortened(comma.text))': choose the decimal separator with --decimal point or --decimal \
-                comma; nothing was imported
-                """
-            )
-        case (nil, _?): return .comma
-        case (_?, nil): return .point
-        case (nil, nil): break
-        }
-        guard let open else { return .point }
-        throw FileError(
-            """
-            '\(Printable.shortened(open.text))' on line \(open.line) may mean thousands or decimals: choose the \
-            decimal separator with --decimal comma or --decimal point; nothing was imported
-            """
-        )
-    }
-}
-
-/// Finds rows that have the same subject, such as the same SKU.
-private struct DuplicateDetector {
-    private var first: [UInt64: Int32] = [:]
-    private(set) var repeated: [UInt64: [Int]] = [:]
-
-    mutating func note(_ row: TableRow, _ subject: [Int]) {
-        let hash = Self.hash(row, subject)
-        guard let line = first.updateValue(Int32(clamping: row.line), forKey: hash) else { return }
-        repeated[hash, default: [Int(line)]].append(row.line)
-    }
-
-    static func hash(_ row: TableRow, _ subject: [Int]) -> UInt64 {
-        var bytes: [UInt8] = []
-        for index in subject {
-            bytes.append(contentsOf: row.trimmed(index).utf8)
-            bytes.append(0)
-        }
-        return SipHash128(bytes.span).first
     }
 }

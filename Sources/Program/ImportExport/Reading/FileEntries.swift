@@ -8,7 +8,7 @@ package import Tabular
 /// It reads on a thread pool, because a disk or a pipe may block.
 package final class FileEntries<Rows: RowMapping>: EntrySource {
     private struct State: Sendable {
-        var reader: any TableReader
+        var reader: LineReader
         var identities: ImportIdentities
         var row = TableRow()
         /// An entry that was read ahead, and is returned next.
@@ -40,7 +40,7 @@ package final class FileEntries<Rows: RowMapping>: EntrySource {
         rows = try analysis.rows(locationNames)
         state = Mutex(
             State(
-                reader: try analysis.reader(of: input),
+                reader: try analysis.lines(of: input),
                 identities: ImportIdentities(
                     kind: Rows.kind,
                     importID: importID,
@@ -50,7 +50,9 @@ package final class FileEntries<Rows: RowMapping>: EntrySource {
         )
     }
 
-    /// The number of data rows read so far, not counting the header, the rows above it, or blank rows.
+    /// The number of lines read so far, not counting the header, the rows above it, or blank rows.
+    ///
+    /// A row with a number for each of several stores or sizes counts once for each.
     package var recordsRead: Int { state.withLock { $0.rowsRead } }
 
     package func next() async throws -> ImportBatch? {
@@ -61,14 +63,14 @@ package final class FileEntries<Rows: RowMapping>: EntrySource {
 
     private func nextBatch(_ state: inout State) throws -> ImportBatch? {
         var batch = ImportBatch()
-        let start = state.reader.bytesConsumed
+        let start = state.reader.source.bytesConsumed
         while batch.entries.count < limits.entriesPerBatchMax,
-            state.reader.bytesConsumed - start < limits.bytesPerBatchMax,
+            state.reader.source.bytesConsumed - start < limits.bytesPerBatchMax,
             let entry = try wholeEntry(&state)
         {
             batch.entries.append(entry)
         }
-        batch.bytesConsumed = state.reader.fileBytesConsumed
+        batch.bytesConsumed = state.reader.source.fileBytesConsumed
         return batch.entries.isEmpty ? nil : batch
     }
 
@@ -92,18 +94,24 @@ package final class FileEntries<Rows: RowMapping>: EntrySource {
     }
 
     private func entry(_ state: inout State) throws -> ImportEntry? {
-        repeat {
-            guard !state.isAtEnd, try state.reader.next(&state.row) else {
-                state.isAtEnd = true
-                return nil
-            }
-        } while state.row.line <= analysis.headerLine || state.row.isBlank
+        guard !state.isAtEnd, try state.reader.next(&state.row) else {
+            state.isAtEnd = true
+            return nil
+        }
         state.rowsRead += 1
-        return ImportEntry(
-            line: state.row.line,
-            content: content(of: state.row),
-            fields: keepsFields ? [state.row.fields] : []
-        )
+        var entry = ImportEntry(line: state.row.line, content: .settled(.skipped))
+        switch state.reader.exception {
+        case nil:
+            entry.content = content(of: state.row)
+            if case .parsed = entry.content { entry.completion = rows.completion(of: state.row) }
+            if keepsFields { entry.fields = [state.row.fields] }
+        case .refused(let rejection):
+            entry.content = .settled(.refused(rejection))
+            // The row's own cells don't fit the columns of the lines.
+            if keepsFields { entry.fields = [[]] }
+        case .totals, .nothing: break
+        }
+        return entry
     }
 
     private func content(of row: TableRow) -> ImportEntry.Content {

@@ -26,10 +26,12 @@ package enum FilePreview {
         as rows: Rows.Type,
         map: ColumnMap
     ) throws -> JSONValue {
+        let export = try? ExportColumns.find(in: input, of: rows, map)
         let found = try? HeaderSearch.find(in: input, of: rows, map: map)
         var texts: [String] = []
         var cells: [JSONValue] = []
-        if let (separator, line) = try found.map({ ($0.separator, $0.line) })
+        if let (separator, line) = try export.map({ ($0.separator, $0.line) })
+            ?? found.map({ ($0.separator, $0.line) })
             ?? HeaderSearch.guess(in: input, of: rows, map: map)
         {
             var reader = try input.reader(separator: separator, encoding: nil)
@@ -45,11 +47,11 @@ package enum FilePreview {
             }
         }
         // If the matches contradict each other, only the user's own are shown.
-        let names = (try? TableHeader.names(texts, of: rows, map)) ?? texts.map(map.meaning)
+        let names = export?.names ?? (try? TableHeader.names(texts, of: rows, map)) ?? texts.map(map.meaning)
         return [
             "fields": .array(
                 rows.columns.filter(\.isRead).map {
-                    ["name": .string($0.name), "required": .bool($0.isRequired)]
+                    ["name": .string($0.name), "required": .bool($0.isRequired && export == nil)]
                 }
             ),
             "prefix": .text(rows.prefix),

@@ -11,12 +11,13 @@ enum HeaderSearch {
     }
 
     /// The maximum number of non-blank rows that are searched for the header.
-    private static let rowsMax = 30
+    static let rowsMax = 30
 
     static func find<Rows: RowMapping>(
         in input: some TableInput,
         of rows: Rows.Type,
-        map: ColumnMap
+        map: ColumnMap,
+        needsLocation: Bool = true
     ) throws -> Found {
         /// The error of the row with the most known column names, which is reported if no row is a valid header.
         var nearest: (score: Int, error: FileError)?
@@ -30,11 +31,12 @@ enum HeaderSearch {
                 rowsChecked += 1
                 let score = score(row, of: rows, map)
                 do throws(FileError) {
-                    let header = try TableHeader(row, of: rows, map: map)
+                    let header = try TableHeader(row, of: rows, map: map, needsLocation: needsLocation)
                     if score > best?.score ?? 0 {
                         best = (score, Found(separator: separator, line: row.line, header: header))
                     }
-                    break
+                    // Without a location, a title row such as `Reference: 881` can pass for a header.
+                    if needsLocation { break }
                 } catch {
                     if score > nearest?.score ?? -1 { nearest = (score, error) }
                 }
@@ -78,7 +80,7 @@ enum HeaderSearch {
     ) -> Int {
         guard row.problem == nil else { return 0 }
         let known = Set(
-            rows.columns.flatMap { [ColumnName.simplified($0.name)] + $0.alsoCalled }
+            rows.columns.flatMap { [ColumnName.simplified($0.name)] + $0.alsoCalled + $0.newerNames }
         )
         return (0..<row.count).count { index in
             let text = row.trimmed(index)

@@ -73,14 +73,12 @@ struct NumberText: Equatable {
             + (fraction.isEmpty ? "" : "." + fraction)
     }
 
-    /// The value as a whole number, or nil if it has a fraction or is out of range.
-    var quantity: Int64? {
-        let parts = digits.split(separator: ".", maxSplits: 1)
-        guard parts.count < 2 || parts[1].utf8.allSatisfy({ $0 == UInt8(ascii: "0") }) else {
-            return nil
-        }
-        return parts.first.flatMap { Int64($0) }
+    var hasFraction: Bool {
+        digits.utf8.drop { $0 != UInt8(ascii: ".") }.dropFirst().contains { $0 != UInt8(ascii: "0") }
     }
+
+    /// The value as a whole number, or nil if it has a fraction or is out of range.
+    var quantity: Int64? { hasFraction ? nil : Int64(digits.prefix { $0 != "." }) }
 
     /// Converts a full-width digit or sign, as typed in Chinese or Japanese text, to ASCII.
     private static func halfWidth(_ letter: Unicode.Scalar) -> Unicode.Scalar {

@@ -19,6 +19,9 @@ package protocol RowMapping: Sendable {
     /// A catalogue command lists in `fields` what the row sets. Its other values are filled in from the ledger later.
     func command(of row: TableRow) throws(Rejection) -> Command
 
+    /// Returns what the ledger's current rows must add to a row's command, or nil if it is complete.
+    func completion(of row: TableRow) -> LineCompletion?
+
     /// Returns whether to skip a row, such as an empty line of a count sheet or a hold that has expired.
     func skips(_ row: TableRow) -> Bool
 
@@ -48,6 +51,7 @@ extension RowMapping {
     package var subject: [Int] { [] }
     package var numbers: [NumberField] { [] }
 
+    package func completion(of row: TableRow) -> LineCompletion? { nil }
     package func skips(_ row: TableRow) -> Bool { false }
     package func join(_ next: Command, to command: inout Command) -> Bool { false }
 
@@ -60,19 +64,20 @@ extension RowMapping {
         return command
     }
 
+    func check(_ row: TableRow) throws(Rejection) { try row.check(columnCount: columnCount) }
+}
+
+extension TableRow {
     /// Refuses a row that is malformed or has the wrong number of fields.
     ///
     /// Extra empty fields at the end are ignored.
-    func check(_ row: TableRow) throws(Rejection) {
-        if let problem = row.problem { throw Rejection(.malformedCSV, "\(problem)") }
+    func check(columnCount: Int) throws(Rejection) {
+        if let problem { throw Rejection(.malformedCSV, "\(problem)") }
         guard
-            row.count == columnCount || row.count < columnCount && row.mayBeShort
-                || row.count > columnCount && (columnCount..<row.count).allSatisfy(row.isEmpty)
+            count == columnCount || count < columnCount && mayBeShort
+                || count > columnCount && (columnCount..<count).allSatisfy(isEmpty)
         else {
-            throw Rejection(
-                .wrongColumns,
-                "\(row.count) fields where the header has \(columnCount)"
-            )
+            throw Rejection(.wrongColumns, "\(count) fields where the header has \(columnCount)")
         }
     }
 }

@@ -5,7 +5,7 @@ package struct TableColumn: Sendable {
     /// The column's standard name, which exports use.
     var name: String
     var isRequired = true
-    /// Other accepted names in English and Portuguese, most likely first, in the form of `ColumnName.simplified`.
+    /// Other accepted names in English, Portuguese and Spanish, most likely first, in the form of `ColumnName.simplified`.
     var alsoCalled: [String] = []
     /// False for a column that exports include for the reader, and imports ignore.
     var isRead = true
@@ -14,6 +14,10 @@ package struct TableColumn: Sendable {
     /// Files that were imported then may have any content under this name, and must still be accepted. So the import
     /// leaves out such a column if it can't use all of it.
     var tentativeCheck: (@Sendable (String) -> String?)?
+    /// For one of several alternative columns, its names that 0.2.0 didn't know.
+    ///
+    /// They don't count beside an alternative that 0.2.0 read, because it imported such files.
+    var newerNames: [String] = []
 }
 
 /// Normalizes column names for comparison, so that `Preço unitário` becomes `precounitario`.
@@ -29,7 +33,7 @@ enum ColumnName {
     /// Generic names for a quantity column, which don't say whether it is a receipt, an adjustment or a count.
     static let quantities = [
         "quantity", "quantidade", "qty", "qtd", "qtde", "quant", "units", "unidades", "stock",
-        "estoque",
+        "estoque", "cantidad", "existencia", "existencias", "inventario",
     ]
 }
 

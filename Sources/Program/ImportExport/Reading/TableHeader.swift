@@ -13,17 +13,27 @@ package struct TableHeader: Sendable {
     /// The reason for each column that was recognized but is left out, by its index.
     private var reasons: [Int: String] = [:]
 
+    /// The columns that were matched by a synonym, and not by their standard name or the user's mapping.
+    private var guessed: Set<Int> = []
+
     /// Matches each column by the user's mapping, or else by its standard name, or else by a synonym.
     init<Rows: RowMapping>(
         _ row: TableRow,
         of rows: Rows.Type,
-        map: ColumnMap = ColumnMap()
+        map: ColumnMap = ColumnMap(),
+        needsLocation: Bool = true
     ) throws(FileError) {
         if let problem = row.problem {
             throw FileError("line \(row.line), which must name the columns: \(problem)")
         }
         texts = (0..<row.count).map(row.trimmed)
         names = try Self.names(texts, of: rows, map)
+        for (index, text) in texts.enumerated() where map.meaning(of: text) == nil {
+            guard let name = names[index],
+                ColumnName.simplified(name) != ColumnName.simplified(text)
+            else { continue }
+            guessed.insert(index)
+        }
         // A file with nothing else to import was refused by 0.2.0, and a mapped column is wanted in any case.
         if rows.columns.contains(where: {
             !$0.isRequired && $0.tentativeCheck == nil && names.contains($0.name)
@@ -36,6 +46,12 @@ package struct TableHeader: Sendable {
             }
         }
         for column in rows.columns where column.isRequired && !names.contains(column.name) {
+            let isLocation = column.name == TableColumn.location.name
+            guard needsLocation || !isLocation else { continue }
+            let others =
+                isLocation && ListKind(rawValue: rows.kind) != nil
+                ? "For one location's list, add --at LOCATION; for a column for each store, add --per-store. "
+                : ""
             // Users follow the hint blindly, so name a column only if exactly one resembles the missing one.
             let alike = unused.filter {
                 $0.split { !$0.isLetter }.contains { $0.lowercased() == column.name.lowercased() }
@@ -43,8 +59,8 @@ package struct TableHeader: Sendable {
             let hint = alike.count == 1 ? Printable.text(alike[0]) : "COLUMN"
             throw FileError(
                 """
-                the column \(column.name) is missing; the file has \(Self.list(texts)). If it has another name there, \
-                add: --map "\(hint)=\(column.name)"
+                the column \(column.name) is missing; the file has \(Self.list(texts)). \(others)If it has another \
+                name there, add: --map "\(hint)=\(column.name)"
                 """
             )
         }
@@ -54,6 +70,8 @@ package struct TableHeader: Sendable {
 
     /// Returns the index of a column, or nil if the file doesn't have it.
     package func index(of name: String) -> Int? { names.firstIndex(of: name) }
+
+    func isGuessed(_ index: Int) -> Bool { guessed.contains(index) }
 
     /// Leaves out a tentative column, which `unused` then lists with the reason.
     mutating func leaveOut(_ index: Int, because reason: String) {
@@ -110,19 +128,29 @@ package struct TableHeader: Sendable {
         let simple = texts.map(ColumnName.simplified)
         for column in rows.columns {
             let own = names.indices.filter { names[$0] == column.name }
-            let ways = [ColumnName.simplified(column.name)] + column.alsoCalled
+            let ways = [ColumnName.simplified(column.name)] + column.alsoCalled + column.newerNames
             let found =
                 own.isEmpty
                 ? ways.lazy.map { way in
                     names.indices.filter { names[$0] == nil && simple[$0] == way }
                 }.first { !$0.isEmpty } ?? [] : own
             guard found.count < 2 else {
-                if own.isEmpty, column.tentativeCheck != nil { continue }
+                // 0.2.0 ignored these columns, so it imported files that have them twice.
+                let isNew = column.name == "barcodes" && simple[found[0]] != column.name
+                if own.isEmpty, column.tentativeCheck != nil || isNew { continue }
                 throw FileError(
                     "the column \(column.name) appears twice: \(list(found.map { texts[$0] }))"
                 )
             }
             if let index = found.first { names[index] = column.name }
+        }
+        let alternatives = rows.columns.filter { !$0.newerNames.isEmpty }.compactMap { column in
+            names.firstIndex(of: column.name).map { index in
+                (index: index, isNewer: map.meaning(of: texts[index]) == nil && column.newerNames.contains(simple[index]))
+            }
+        }
+        if alternatives.contains(where: { !$0.isNewer }) {
+            for column in alternatives where column.isNewer { names[column.index] = nil }
         }
         if let prefix = rows.prefix {
             for (index, text) in texts.enumerated() where names[index] == nil {

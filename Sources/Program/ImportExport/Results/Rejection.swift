@@ -35,5 +35,7 @@ extension Rejection {
         case repeated = "REPEATED"
         /// A count would make the stock on hand negative.
         case belowZero = "BELOW_ZERO"
+        /// Opening stock was given for a level that already has other stock.
+        case hasStock = "HAS_STOCK"
     }
 }

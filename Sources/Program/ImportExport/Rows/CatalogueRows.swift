@@ -17,17 +17,21 @@ extension Item: Importable {
         "sku": [
             "skucode", "productsku", "itemsku", "codigosku", "codigo", "cod", "code", "itemcode",
             "productcode", "codigodoproduto", "codigoproduto", "referencia", "reference", "ref",
-            "ean", "gtin", "variantsku",
+            "ean", "gtin", "variantsku", "codigodelproducto", "codigodeproducto", "codigodelarticulo", "codigodearticulo", "codigoarticulo", "clave",
         ],
         "title": [
             "descricao", "name", "nome", "itemname", "productname", "nomedoproduto", "product",
-            "produto", "description", "designacao", "titulo", "artigo",
+            "produto", "description", "designacao", "titulo", "artigo", "nombre", "nombredelproducto", "producto", "descripcion", "articulo",
         ],
         "price": [
             "unitprice", "preco", "precounitario", "precodevenda", "precovenda", "pvp",
-            "regularprice", "saleprice", "retailprice", "valorunitario", "valor", "variantprice",
+            "regularprice", "saleprice", "retailprice", "valorunitario", "valor", "variantprice", "precionormal", "preciodeventa", "precioventa", "preciounitario", "precio",
         ],
-        "currency": ["moeda", "currencycode", "divisa"],
+        "currency": ["moeda", "currencycode", "divisa", "moneda"],
+        "barcodes": [
+            "barcode", "codigodebarras", "codigosdebarras", "codigobarras", "codbarras", "coddebarras", "ean", "ean13",
+            "gtin", "gtin13", "eangtin", "gtinean", "codigoean", "upc", "isbn", "variantbarcode",
+        ],
     ]
 
     package static func identity(_ text: String, _ format: FieldFormat) throws(Rejection) -> SKU {
@@ -41,14 +45,14 @@ extension Item: Importable {
 
 extension Location: Importable {
     package static let otherNames = [
-        "id": ["codigo", "code", "location", "loja", "store", "local", "filial"],
-        "name": ["nome", "title", "descricao"],
+        "id": ["codigo", "code", "location", "loja", "store", "local", "filial", "tienda", "sucursal"],
+        "name": ["nome", "title", "descricao", "nombre"],
         "kind": ["tipo", "type"],
-        "priority": ["prioridade"],
+        "priority": ["prioridade", "prioridad"],
         "sells_online": ["vendeonline", "vendaonline", "online"],
-        "address": ["endereco", "morada"],
+        "address": ["endereco", "morada", "direccion"],
         "coordinates": ["coordenadas"],
-        "time_zone": ["fusohorario"],
+        "time_zone": ["fusohorario", "zonahoraria"],
         "opening_hours": ["horario", "horariodefuncionamento"],
     ]
 
@@ -118,6 +122,8 @@ package struct CatalogueRows<Thing: Importable>: RowMapping {
     package func skips(_ row: TableRow) -> Bool {
         !row.isEmpty(identity) && !cells.fields.contains { cells.hasValue(row, $0.field, $0.index) }
     }
+
+    package func completion(of row: TableRow) -> LineCompletion? { cells.completion(of: row) }
 
     package func command(of row: TableRow) throws(Rejection) -> Command {
         var edit = Thing.Edit(

@@ -42,6 +42,8 @@ package struct OfferRows: RowMapping {
     package var subject: [Int] { [sku, location] }
     package var numbers: [NumberField] { cells.numbers }
 
+    package func completion(of row: TableRow) -> LineCompletion? { cells.completion(of: row) }
+
     package func command(of row: TableRow) throws(Rejection) -> Command {
         var offer = SetOffer(
             sku: try FieldText.sku(row.trimmed(sku)),

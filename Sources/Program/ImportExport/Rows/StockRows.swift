@@ -5,17 +5,18 @@ package import Tabular
 /// Maps the rows of a stock file: `sku,location`, and one quantity column whose name says what the numbers mean.
 ///
 /// `receive` adds goods that arrived, `adjust` applies a signed difference, and `counted` is a stock count that is
-/// compared with the `book` column. A column named just `quantity` is refused, because guessing its meaning wrongly
-/// would corrupt the stock.
+/// compared with the `book` column. `opening` is the stock with which a level starts, and may be negative. A column
+/// named just `quantity` is refused, because guessing its meaning wrongly would corrupt the stock.
 package struct StockRows: RowMapping {
     /// The meaning of the file's quantity column.
     enum Meaning: String, CaseIterable, Sendable {
         case receive
         case adjust
         case counted
+        case opening
 
         var column: TableColumn {
-            TableColumn(name: rawValue, isRequired: false, alsoCalled: otherNames)
+            TableColumn(name: rawValue, isRequired: false, alsoCalled: otherNames, newerNames: newerNames)
         }
 
         private var otherNames: [String] {
@@ -27,11 +28,26 @@ package struct StockRows: RowMapping {
                 ]
             case .adjust: ["adjustment", "ajuste", "diferenca", "difference"]
             case .counted: ["contado", "contada", "contados", "contagem"]
+            case .opening: []
+            }
+        }
+
+        private var newerNames: [String] {
+            switch self {
+            case .receive: ["recibido", "recibida", "recibidos", "cantidadrecibida"]
+            case .adjust: ["diferencia"]
+            case .counted: ["conteo", "recuento"]
+            case .opening:
+                ["opening", "openingstock", "openingbalance", "estoqueinicial", "stockinicial", "saldoinicial", "inventarioinicial", "existenciainicial"]
             }
         }
     }
 
     package static let kind = "stock"
+    /// The names of the quantity columns that change stock which the ledger already keeps.
+    static let movements = [Meaning.receive, .adjust, .counted].map(\.rawValue)
+    /// The reason of the adjustments that book opening stock, and their document if the file has none.
+    private static let opening = Reference(unchecked: "opening-stock")
     package static let columns =
         [
             TableColumn.sku, TableColumn.location,
@@ -89,13 +105,13 @@ package struct StockRows: RowMapping {
         switch meaning {
         case .adjust where reason == nil:
             throw FileError("the column reason is missing: a file with the column adjust needs it")
-        case .receive where reason != nil, .counted where reason != nil:
+        case .receive where reason != nil, .counted where reason != nil, .opening where reason != nil:
             throw FileError("the column reason is allowed only together with the column adjust")
         case .counted where book == nil:
             throw FileError(
                 "the column book is missing: it must have the stock on hand when counting began"
             )
-        case .receive where book != nil, .adjust where book != nil:
+        case .receive where book != nil, .adjust where book != nil, .opening where book != nil:
             throw FileError("the column book is allowed only together with the column counted")
         default: break
         }
@@ -109,20 +125,26 @@ package struct StockRows: RowMapping {
             return FileError(
                 "a stock file must have exactly one of the columns "
                     + Meaning.allCases.map(\.rawValue).joined(separator: ", ")
-                    + ", which says what its numbers mean"
+                    + ", which says what its numbers mean; for a column for each size, add --per-size"
             )
         }
         let vagueName = Printable.text(vague)
         return FileError(
             """
             the column \(vagueName) doesn't say what its numbers mean: add --map "\(vagueName)=receive" for goods \
-            that arrived, =counted for a stock count, or =adjust for differences
+            that arrived, =opening for the stock to start with, =counted for a stock count, or =adjust for differences
             """
         )
     }
 
     /// A count file may have each level only once, because each line is compared with the whole book value.
-    package var subject: [Int] { meaning == .counted ? [sku, location] : [] }
+    ///
+    /// A level has only one opening stock, too.
+    package var subject: [Int] { meaning == .counted || meaning == .opening ? [sku, location] : [] }
+
+    package func completion(of row: TableRow) -> LineCompletion? {
+        meaning == .opening ? LineCompletion(isOpening: true) : nil
+    }
 
     package var numbers: [NumberField] {
         [number, book].compactMap { $0.map { NumberField(index: $0) } }
@@ -162,11 +184,16 @@ package struct StockRows: RowMapping {
                 number,
                 format,
                 meaning.rawValue,
-                isSigned: meaning == .adjust
+                isSigned: meaning != .receive
             )
         )
         if meaning == .receive {
             return .receive(Receive(lines: [line], document: document, really: really))
+        }
+        if meaning == .opening {
+            return .adjust(
+                Adjust(lines: [line], reason: Self.opening, document: document ?? Self.opening, really: really)
+            )
         }
         let reason = try FieldText.reference(self.reason.map(row.trimmed) ?? "", "reason")
         guard let reason else { throw Rejection(.invalidDocument, "reason is empty") }
@@ -204,7 +231,7 @@ extension TableColumn {
         name: "location",
         alsoCalled: [
             "loja", "store", "shop", "local", "localizacao", "filial", "locationid", "storeid",
-            "deposito", "armazem", "warehouse",
+            "deposito", "armazem", "warehouse", "tienda", "sucursal", "almacen", "bodega",
         ]
     )
 }

@@ -16,6 +16,7 @@ package struct ImportEntry: Sendable {
     /// The number of the file's rows that the entry covers.
     package var rows = 1
     var content: Content
+    var completion: LineCompletion?
     /// The original cells of each of the entry's rows, if they are needed for `--mend`.
     package var fields: [[String]] = []
 }

@@ -105,7 +105,7 @@ struct CSVScanner: Sendable {
             case (.closing, Byte.space), (.closing, Byte.tab), (.closed, Byte.space),
                 (.closed, Byte.tab):
                 state = .closed
-            case (.plain, Byte.quote) where separator != Byte.tab:
+            case (.plain, Byte.quote) where separator != Byte.tab && !record.isOpenFieldTextFormula:
                 return malformed(.quoteInField, input, isWhole: isWhole)
             case (.closing, _), (.closed, _):
                 return malformed(.textAfterQuote, input, isWhole: isWhole)
@@ -133,6 +133,7 @@ struct CSVScanner: Sendable {
     private func endField(after state: State, _ record: inout TableRow) {
         guard record.problem == nil else { return }
         if state == .plain { record.trimOpenField() }
+        record.unwrapOpenField()
         guard record.count < limits.fieldsMax else {
             record.note(.tooManyFields(max: limits.fieldsMax))
             return

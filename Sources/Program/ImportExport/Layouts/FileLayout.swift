@@ -1,0 +1,98 @@
+import Ledger
+import ProcessSupport
+import Tabular
+
+/// Turns the rows of a file that is arranged in another way, such as another system's export, into ordinary lines.
+protocol FileLayout: Sendable {
+    /// The column names of the lines that ``lines(of:)`` returns.
+    var columns: [String] { get }
+    /// Phrases for the user on how the file is read.
+    var notes: [String] { get }
+    /// The number of fields that a row must have, if it may have fewer than the header.
+    var fieldsMin: Int? { get }
+    /// Returns the lines that a well-formed row stands for, which are none if it has nothing to import.
+    func lines(of row: TableRow) throws(Rejection) -> [[TableCell]]
+}
+
+/// The error with which an analysis requests ``FileOptions/locations``, which most files don't need.
+package struct LocationsNeeded: Error {}
+
+/// Where a file's header is, and how its rows become lines with standard columns.
+struct FileShape: Sendable {
+    /// The position of the file's header, and the columns of its lines.
+    var found: HeaderSearch.Found
+    /// The number of columns in the file's own header.
+    private let width: Int
+    private let totals: TotalsRow?
+    let layout: (any FileLayout)?
+    /// The system that exported the file, if it was recognized.
+    private(set) var system: ShopSystem?
+
+    init<Rows: RowMapping>(
+        of input: some TableInput,
+        as rows: Rows.Type,
+        _ options: FileOptions
+    ) throws {
+        let isList = options.spread != nil || options.location != nil
+        if options.spread == nil,
+            let export = try ExportColumns.find(in: input, of: rows, options.columns)
+        {
+            let layout = try ExportLayout(export, of: input, options)
+            let header = try TableHeader(layout.header(on: export.line), of: rows)
+            found = HeaderSearch.Found(
+                separator: export.separator,
+                line: export.line,
+                header: header
+            )
+            (width, totals, system) = (export.texts.count, nil, export.system)
+            self.layout = layout
+            return
+        }
+        guard !isList || ListKind(rawValue: rows.kind)?.hasLocations == true else {
+            throw FileError("--at, --per-store and --per-size are only for stock and offers")
+        }
+        found = try HeaderSearch.find(
+            in: input,
+            of: rows,
+            map: options.columns,
+            needsLocation: !isList
+        )
+        width = found.header.count
+        totals = TotalsRow(found.header)
+        guard isList else {
+            layout = nil
+            try found.dropInvalidColumns(of: input)
+            return
+        }
+        let list = try ListLayout(found.header, isStock: rows.kind == StockRows.kind, options)
+        layout = list
+        found.header = try TableHeader(list.header(on: found.line), of: rows, map: options.columns)
+    }
+
+    func lines(of input: some TableInput, encoding: TextEncoding?) throws -> LineReader {
+        LineReader(
+            try input.reader(separator: found.separator, encoding: encoding),
+            below: found.line,
+            width: width,
+            layout: layout,
+            totals: totals
+        )
+    }
+}
+
+/// The kinds of import that a layout can produce lines for, named like ``RowMapping/kind``.
+enum ListKind: String, Sendable {
+    case items
+    case offers
+    case stock
+
+    var hasLocations: Bool { self != .items }
+}
+
+extension FileLayout {
+    var fieldsMin: Int? { nil }
+
+    fileprivate func header(on line: Int) -> TableRow {
+        TableRow(line: line, cells: columns.map { TableCell($0) })
+    }
+}

@@ -1,0 +1,144 @@
+import CLIOutput
+import Ledger
+import ProcessSupport
+import Tabular
+
+/// Detects UTF-8 text that another program has read as Windows-1252 and saved again.
+struct MojibakeDetector {
+    private var misread: (line: Int, text: String, original: String)?
+    /// Whether some non-ASCII text can't be the result of such a misreading, which shows that the file is fine.
+    private var isSound = false
+
+    mutating func note(_ row: TableRow) {
+        guard !isSound, row.bytes.contains(where: { $0 >= 0x80 }) else { return }
+        for text in row.fields where text.utf8.contains(where: { $0 >= 0x80 }) {
+            guard let original = Windows1252.original(of: text) else {
+                isSound = true
+                return
+            }
+            if misread == nil { misread = (row.line, text, original) }
+        }
+    }
+
+    func check() throws(FileError) {
+        guard !isSound, let misread else { return }
+        throw FileError(
+            """
+            '\(Printable.shortened(misread.text))' on line \(misread.line) was \
+            '\(Printable.shortened(misread.original))' before a program misread the file as Windows-1252 and saved \
+            it. Open the original file as UTF-8, or use a workbook (.xlsx); nothing was imported
+            """
+        )
+    }
+}
+
+/// Infers the decimal sign from all of a file's numbers.
+struct DecimalSignDetector {
+    private struct Example {
+        var line: Int
+        var text: String
+    }
+
+    private var point: Example?
+    private var comma: Example?
+    private var openPoint: Example?
+    private var openComma: Example?
+
+    mutating func note(_ row: TableRow, _ field: NumberField) {
+        let text = row.trimmed(field.index)
+        let example = Example(line: row.line, text: text)
+        switch NumberShape(text) {
+        case .plain: break
+        case .decimal(.point): if point == nil { point = example }
+        case .decimal(.comma): if comma == nil { comma = example }
+        case .open(let sign):
+            // A price isn't ambiguous if its currency has three decimals or none.
+            let currency = field.currency.map(row.trimmed)?.uppercased() ?? ""
+            let decimals = Price.decimals(of: currency)
+            guard field.currency == nil || decimals == 2 else { return }
+            if sign == .point { openPoint = openPoint ?? example } else { openComma = openComma ?? example }
+        }
+    }
+
+    /// Returns the file's decimal sign; with `trustsPoints`, `1.000` is one.
+    func decimalSign(configured: DecimalSign?, trustsPoints: Bool) throws(FileError) -> DecimalSign {
+        if let configured { return configured }
+        switch (point, comma) {
+        case (let point?, let comma?):
+            throw FileError(
+                """
+                line \(point.line) has '\(Printable.shortened(point.text))' but line \(comma.line) has \
+                '\(Printable.shortened(comma.text))': choose the decimal separator with --decimal point or --decimal \
+                comma; nothing was imported
+                """
+            )
+        case (nil, _?): return .comma
+        case (_?, nil): return .point
+        case (nil, nil): break
+        }
+        guard let open = openComma ?? (trustsPoints ? nil : openPoint) else { return .point }
+        throw FileError(
+            """
+            '\(Printable.shortened(open.text))' on line \(open.line) may mean thousands or decimals: choose the \
+            decimal separator with --decimal comma or --decimal point; nothing was imported
+            """
+        )
+    }
+}
+
+/// Finds rows that have the same subject, such as the same SKU.
+struct DuplicateDetector {
+    private var first: [UInt64: Int32] = [:]
+    private(set) var repeated: [UInt64: [Int]] = [:]
+
+    mutating func note(_ row: TableRow, _ subject: [Int]) {
+        let hash = Self.hash(row, subject)
+        guard let line = first.updateValue(Int32(clamping: row.line), forKey: hash) else { return }
+        repeated[hash, default: [Int(line)]].append(row.line)
+    }
+
+    static func hash(_ row: TableRow, _ subject: [Int]) -> UInt64 {
+        var bytes: [UInt8] = []
+        for index in subject {
+            bytes.append(contentsOf: FieldText.code(row.trimmed(index)).utf8)
+            bytes.append(0)
+        }
+        return SipHash128(bytes.span).first
+    }
+}
+
+/// Stops an import that has chosen the wrong one of several columns that could be the price.
+struct RivalPrices {
+    /// The names of columns that have a price only for some items, or may have another amount than the price.
+    private static let doubtful = ["saleprice", "valor", "valorunitario"]
+
+    private let header: TableHeader
+    private let chosen: Int
+    private let rivals: [Int]
+
+    init?(_ header: TableHeader, _ map: ColumnMap) {
+        guard let chosen = header.index(of: "price"), header.isGuessed(chosen) else { return nil }
+        let names = (Item.otherNames["price"] ?? []) + ["listprice", "normalprice", "baseprice"]
+        self.header = header
+        self.chosen = chosen
+        rivals = header.texts.indices.filter { index in
+            let name = ColumnName.simplified(header.texts[index])
+            return header.names[index] == nil && map.meaning(of: header.texts[index]) == nil
+                && names.contains(name) && !Self.doubtful.contains(name)
+        }
+    }
+
+    /// Throws if a row would get no price, although another column has one.
+    func check(_ row: TableRow) throws(FileError) {
+        guard row.isEmpty(chosen), let rival = rivals.first(where: { !row.isEmpty($0) }) else {
+            return
+        }
+        let (one, other) = (Printable.text(header.texts[chosen]), Printable.text(header.texts[rival]))
+        throw FileError(
+            """
+            both \(one) and \(other) could be the price, and line \(row.line) has only \(other): choose with \
+            --map "\(other)=price" or --map "\(one)=price"; nothing was imported
+            """
+        )
+    }
+}
