@@ -71,7 +71,8 @@ import Testing
         #expect(described("0071") == "Work apron - S, Navy | 2500 EUR | Colour=Navy | Size=S")
     }
 
-    @Test func `an export without locations is the stock of the only location, or of the named one`()
+    @Test
+    func `an export without locations is the stock of the only location, or of the named one`()
         async throws
     {
         addLocation("s1", "High Street")
@@ -157,7 +158,11 @@ import Testing
         #expect(described("wc-21") == "Bench - 1,5 m | 9900 EUR | Length=1,5 m")
         #expect(described("bench-2") == "Bench - 2 m | 12000 EUR | Length=2 m")
         let stock = try await runImport(text, as: StockRows.self, into: cluster)
-        #expect(stock.summaries == ["2 ok", "3 ok", "4 INVALID_QUANTITY", "5 -", "6 -", "7 WRONG_COLUMNS"])
+        #expect(
+            stock.summaries == [
+                "2 ok", "3 ok", "4 INVALID_QUANTITY", "5 -", "6 -", "7 WRONG_COLUMNS",
+            ]
+        )
         #expect(stock.message(of: 4)?.contains("shared by all variants of 'Bench'") == true)
         #expect([cluster.onHand("stool", "s1"), cluster.onHand("wc-21", "s1")] == [3, -1])
     }
@@ -252,7 +257,8 @@ import Testing
         }
     }
 
-    @Test func `every line of a damaged export has an outcome, or the file is refused`() async throws
+    @Test func `every line of a damaged export has an outcome, or the file is refused`()
+        async throws
     {
         addLocation("s1", "High Street")
         let marks = Array(",\"\n='[]|#-".utf8)

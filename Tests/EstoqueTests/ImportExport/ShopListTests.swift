@@ -11,13 +11,20 @@ import Testing
 @Suite struct `Importing lists as shops keep them` {
     private let cluster = FakeCluster().stocked()
 
-    private func items(_ text: String, _ options: FileOptions = FileOptions()) async throws
+    private func items(
+        _ text: String,
+        _ options: FileOptions = FileOptions()
+    ) async throws
         -> ImportResult
     {
         try await runImport(text, as: ItemRows.self, into: cluster, options)
     }
 
-    private func stock(_ text: String, at location: String? = nil, _ spread: ColumnSpread? = nil)
+    private func stock(
+        _ text: String,
+        at location: String? = nil,
+        _ spread: ColumnSpread? = nil
+    )
         async throws -> ImportResult
     {
         var options = FileOptions()
@@ -26,12 +33,15 @@ import Testing
     }
 
     @Test(arguments: [
-        "sku,title,barcodes\n'007,Tea,'036000291452", "sku,title,EAN\n=\"007\",Tea,=\"036000291452\"",
+        "sku,title,barcodes\n'007,Tea,'036000291452",
+        "sku,title,EAN\n=\"007\",Tea,=\"036000291452\"",
         "sku,title,GTIN\n\"=\"\"007\"\"\",Tea,036000291452",
         "sku\ttitle\tBarcode\n=\"007\"\t=\"Tea\"\t036000291452",
         "Clave;Nombre;Código de barras\n007;Tea;036000291452",
     ])
-    func `codes are read without their text marks, under their usual names`(text: String)
+    func `codes are read without their text marks, under their usual names`(
+        text: String
+    )
         async throws
     {
         #expect(try await items(text).summaries == ["2 ok"])
@@ -97,7 +107,11 @@ import Testing
         #expect(result.message(of: 4)?.contains("--currency") == true)
         #expect([cluster.item("a")?.price, cluster.item("b")?.price] == [250, 300])
         #expect([cluster.item("a")?.currency, cluster.item("b")?.currency] == ["EUR", "JPY"])
-        #expect(try await items("sku,price\na,2.50\nb,2.50\n").summaries == ["2 there", "3 INVALID_PRICE"])
+        #expect(
+            try await items("sku,price\na,2.50\nb,2.50\n").summaries == [
+                "2 there", "3 INVALID_PRICE",
+            ]
+        )
     }
 
     @Test(arguments: ["Total,,5", ",Total geral:,5", "SOMA"])
@@ -154,7 +168,9 @@ import Testing
     }
 
     @Test(arguments: ["Opening stock", "opening", "Conteo"])
-    func `a quantity column that 0.2.0 ignored is still not used beside a delivery`(name: String) async throws {
+    func `a quantity column that 0.2.0 ignored is still not used beside a delivery`(
+        name: String
+    ) async throws {
         _ = try await stock("sku,location,\(name),received\na,s1,9,2\n")
         #expect(cluster.onHand("a", "s1") == 2)
     }

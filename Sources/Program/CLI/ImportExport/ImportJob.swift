@@ -61,13 +61,18 @@ struct ImportJob {
             }
         }
         do {
-            return (file, try await onThread { try FileAnalysis<Rows>(of: file.input, fileOptions) })
+            return (
+                file, try await onThread { try FileAnalysis<Rows>(of: file.input, fileOptions) }
+            )
         } catch is LocationsNeeded {
             var located = fileOptions
             located.locations = try await options.connection.withClient { client in
                 try await client.locations(from: client.position())
             }
-            return (file, try await onThread { [located] in try FileAnalysis<Rows>(of: file.input, located) })
+            return (
+                file,
+                try await onThread { [located] in try FileAnalysis<Rows>(of: file.input, located) }
+            )
         }
     }
 

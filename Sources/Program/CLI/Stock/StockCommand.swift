@@ -187,7 +187,10 @@ struct StockSell: AsyncParsableCommand {
 
 /// The `--document` option, which links a stock movement to a document such as a delivery note.
 struct DocumentOption: ParsableArguments {
-    @Option(help: "The document that this change belongs to, such as a delivery note or receipt.", transform: Self.parsed)
+    @Option(
+        help: "The document that this change belongs to, such as a delivery note or receipt.",
+        transform: Self.parsed
+    )
     var document: Reference?
 
     @Sendable static func parsed(_ text: String) throws -> Reference {

@@ -30,7 +30,9 @@ package struct CurrentState: Sendable {
         for command in incomplete {
             if case .setOffer(let offer) = command { skus.insert(offer.sku) }
             guard case .adjust(let adjust) = command else { continue }
-            for line in adjust.lines { counted.insert(LevelName(sku: line.sku, location: line.location)) }
+            for line in adjust.lines {
+                counted.insert(LevelName(sku: line.sku, location: line.location))
+            }
         }
         for command in commands {
             switch command {

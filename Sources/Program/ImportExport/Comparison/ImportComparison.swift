@@ -184,8 +184,9 @@ final class ImportComparison<Reader: LedgerReader>: Sendable {
         let checksEach = state.withLock(\.checksEach)
         try await load(of: batch.entries, checksEach: checksEach)
         // Fast path: stock movements need no current state, and usually none was imported before.
-        if state.withLock(\.past.isEmpty), 
- batch.entries.allSatisfy({ $0.isMovement && $0.completion == nil }) {
+        if state.withLock(\.past.isEmpty),
+            batch.entries.allSatisfy({ $0.isMovement && $0.completion == nil })
+        {
             return (batch, nil)
         }
         let present = try await CurrentState(
@@ -207,7 +208,10 @@ final class ImportComparison<Reader: LedgerReader>: Sendable {
                     continue
                 }
                 do throws(Rejection) {
-                    let remaining = try present.completed(command, by: entry.completion ?? LineCompletion())
+                    let remaining = try present.completed(
+                        command,
+                        by: entry.completion ?? LineCompletion()
+                    )
                     batch.entries[index].content =
                         remaining.map { .command($0, identity) } ?? .settled(.alreadyThere)
                 } catch {

@@ -75,7 +75,10 @@ struct ExportLayout: FileLayout {
         var (others, derived, inactive, ownPrices) = (0, 0, 0, 0)
         var example: String?
         try forEachRow(of: input) { row in
-            guard let variant = products.variant(of: row) else { return others += 1 }
+            guard let variant = products.variant(of: row) else {
+                others += 1
+                return
+            }
             for option in variant.options
             where 1...LedgerLimits.attributeNameBytesMax ~= option.name.utf8.count
                 && seen.insert("attribute:" + option.name.lowercased()).inserted

@@ -57,14 +57,19 @@ struct FieldColumns<Thing: FieldOwner> {
         guard !row.isEmpty(index), FieldText.currency(row, currency, format).isEmpty else {
             return false
         }
-        let number = try? NumberText(row.trimmed(index), row.isNumber(index) ? .point : format.decimal)
+        let number = try? NumberText(
+            row.trimmed(index),
+            row.isNumber(index) ? .point : format.decimal
+        )
         return number.map { CurrencyMark.currency($0.mark) == nil } ?? false
     }
 
     func completion(of row: TableRow) -> LineCompletion? {
         var completion = LineCompletion(addsBarcodes: format.guessedBarcodes != nil)
         if let price, isBare(row, price) {
-            completion.barePrice = (row.trimmed(price), row.isNumber(price) ? .point : format.decimal)
+            completion.barePrice = (
+                row.trimmed(price), row.isNumber(price) ? .point : format.decimal
+            )
         }
         return completion.addsBarcodes || completion.barePrice != nil ? completion : nil
     }
@@ -80,7 +85,8 @@ struct FieldColumns<Thing: FieldOwner> {
         case .text(let path): thing[path] = text
         case .codes(let path):
             if let guessed = format.guessedBarcodes, guessed.index == index {
-                return thing[path] = guessed.codes(of: row)
+                thing[path] = guessed.codes(of: row)
+                return
             }
             try FieldText.refuseRounded(text, field.column, else: .malformed)
             thing[path] = FieldText.codes(text)

@@ -183,7 +183,11 @@ enum FieldText {
     }
 
     /// Parses a price in `currency` or, if that is empty, in the currency whose sign the text has.
-    static func price(_ text: String, _ sign: DecimalSign, currency: String) throws(Rejection) -> Price {
+    static func price(
+        _ text: String,
+        _ sign: DecimalSign,
+        currency: String
+    ) throws(Rejection) -> Price {
         var currency = currency
         let number: NumberText
         do throws(NumberText.ParseError) {

@@ -56,12 +56,17 @@ struct DecimalSignDetector {
             let currency = field.currency.map(row.trimmed)?.uppercased() ?? ""
             let decimals = Price.decimals(of: currency)
             guard field.currency == nil || decimals == 2 else { return }
-            if sign == .point { openPoint = openPoint ?? example } else { openComma = openComma ?? example }
+            if sign == .point {
+                openPoint = openPoint ?? example
+            } else {
+                openComma = openComma ?? example
+            }
         }
     }
 
     /// Returns the file's decimal sign; with `trustsPoints`, `1.000` is one.
-    func decimalSign(configured: DecimalSign?, trustsPoints: Bool) throws(FileError) -> DecimalSign {
+    func decimalSign(configured: DecimalSign?, trustsPoints: Bool) throws(FileError) -> DecimalSign
+    {
         if let configured { return configured }
         switch (point, comma) {
         case (let point?, let comma?):
@@ -133,7 +138,9 @@ struct RivalPrices {
         guard row.isEmpty(chosen), let rival = rivals.first(where: { !row.isEmpty($0) }) else {
             return
         }
-        let (one, other) = (Printable.text(header.texts[chosen]), Printable.text(header.texts[rival]))
+        let (one, other) = (
+            Printable.text(header.texts[chosen]), Printable.text(header.texts[rival])
+        )
         throw FileError(
             """
             both \(one) and \(other) could be the price, and line \(row.line) has only \(other): choose with \

@@ -47,7 +47,9 @@ package enum FilePreview {
             }
         }
         // If the matches contradict each other, only the user's own are shown.
-        let names = export?.names ?? (try? TableHeader.names(texts, of: rows, map)) ?? texts.map(map.meaning)
+        let names =
+            export?.names ?? (try? TableHeader.names(texts, of: rows, map))
+            ?? texts.map(map.meaning)
         return [
             "fields": .array(
                 rows.columns.filter(\.isRead).map {

@@ -32,7 +32,10 @@ struct GuessedBarcodes: Sendable {
 
     private mutating func claim(_ text: String, line: Int, isBarcode: Bool) {
         let code = ItemCode(text)
-        guard let owner = owners[code] else { return owners[code] = (line, isBarcode) }
+        guard let owner = owners[code] else {
+            owners[code] = (line, isBarcode)
+            return
+        }
         guard owner.line != line, owner.isBarcode || isBarcode else { return }
         shared.insert(code)
         if owner.isBarcode { leftOut[owner.line] = text }

@@ -31,7 +31,12 @@ enum HeaderSearch {
                 rowsChecked += 1
                 let score = score(row, of: rows, map)
                 do throws(FileError) {
-                    let header = try TableHeader(row, of: rows, map: map, needsLocation: needsLocation)
+                    let header = try TableHeader(
+                        row,
+                        of: rows,
+                        map: map,
+                        needsLocation: needsLocation
+                    )
                     if score > best?.score ?? 0 {
                         best = (score, Found(separator: separator, line: row.line, header: header))
                     }
@@ -80,7 +85,9 @@ enum HeaderSearch {
     ) -> Int {
         guard row.problem == nil else { return 0 }
         let known = Set(
-            rows.columns.flatMap { [ColumnName.simplified($0.name)] + $0.alsoCalled + $0.newerNames }
+            rows.columns.flatMap {
+                [ColumnName.simplified($0.name)] + $0.alsoCalled + $0.newerNames
+            }
         )
         return (0..<row.count).count { index in
             let text = row.trimmed(index)

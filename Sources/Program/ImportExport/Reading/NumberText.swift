@@ -74,7 +74,9 @@ struct NumberText: Equatable {
     }
 
     var hasFraction: Bool {
-        digits.utf8.drop { $0 != UInt8(ascii: ".") }.dropFirst().contains { $0 != UInt8(ascii: "0") }
+        digits.utf8.drop { $0 != UInt8(ascii: ".") }.dropFirst().contains {
+            $0 != UInt8(ascii: "0")
+        }
     }
 
     /// The value as a whole number, or nil if it has a fraction or is out of range.

@@ -146,7 +146,11 @@ package struct TableHeader: Sendable {
         }
         let alternatives = rows.columns.filter { !$0.newerNames.isEmpty }.compactMap { column in
             names.firstIndex(of: column.name).map { index in
-                (index: index, isNewer: map.meaning(of: texts[index]) == nil && column.newerNames.contains(simple[index]))
+                (
+                    index: index,
+                    isNewer: map.meaning(of: texts[index]) == nil
+                        && column.newerNames.contains(simple[index])
+                )
             }
         }
         if alternatives.contains(where: { !$0.isNewer }) {

@@ -17,19 +17,23 @@ extension Item: Importable {
         "sku": [
             "skucode", "productsku", "itemsku", "codigosku", "codigo", "cod", "code", "itemcode",
             "productcode", "codigodoproduto", "codigoproduto", "referencia", "reference", "ref",
-            "ean", "gtin", "variantsku", "codigodelproducto", "codigodeproducto", "codigodelarticulo", "codigodearticulo", "codigoarticulo", "clave",
+            "ean", "gtin", "variantsku", "codigodelproducto", "codigodeproducto",
+            "codigodelarticulo", "codigodearticulo", "codigoarticulo", "clave",
         ],
         "title": [
             "descricao", "name", "nome", "itemname", "productname", "nomedoproduto", "product",
-            "produto", "description", "designacao", "titulo", "artigo", "nombre", "nombredelproducto", "producto", "descripcion", "articulo",
+            "produto", "description", "designacao", "titulo", "artigo", "nombre",
+            "nombredelproducto", "producto", "descripcion", "articulo",
         ],
         "price": [
             "unitprice", "preco", "precounitario", "precodevenda", "precovenda", "pvp",
-            "regularprice", "saleprice", "retailprice", "valorunitario", "valor", "variantprice", "precionormal", "preciodeventa", "precioventa", "preciounitario", "precio",
+            "regularprice", "saleprice", "retailprice", "valorunitario", "valor", "variantprice",
+            "precionormal", "preciodeventa", "precioventa", "preciounitario", "precio",
         ],
         "currency": ["moeda", "currencycode", "divisa", "moneda"],
         "barcodes": [
-            "barcode", "codigodebarras", "codigosdebarras", "codigobarras", "codbarras", "coddebarras", "ean", "ean13",
+            "barcode", "codigodebarras", "codigosdebarras", "codigobarras", "codbarras",
+            "coddebarras", "ean", "ean13",
             "gtin", "gtin13", "eangtin", "gtinean", "codigoean", "upc", "isbn", "variantbarcode",
         ],
     ]
@@ -45,7 +49,9 @@ extension Item: Importable {
 
 extension Location: Importable {
     package static let otherNames = [
-        "id": ["codigo", "code", "location", "loja", "store", "local", "filial", "tienda", "sucursal"],
+        "id": [
+            "codigo", "code", "location", "loja", "store", "local", "filial", "tienda", "sucursal",
+        ],
         "name": ["nome", "title", "descricao", "nombre"],
         "kind": ["tipo", "type"],
         "priority": ["prioridade", "prioridad"],

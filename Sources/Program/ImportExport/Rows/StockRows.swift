@@ -16,7 +16,12 @@ package struct StockRows: RowMapping {
         case opening
 
         var column: TableColumn {
-            TableColumn(name: rawValue, isRequired: false, alsoCalled: otherNames, newerNames: newerNames)
+            TableColumn(
+                name: rawValue,
+                isRequired: false,
+                alsoCalled: otherNames,
+                newerNames: newerNames
+            )
         }
 
         private var otherNames: [String] {
@@ -38,7 +43,10 @@ package struct StockRows: RowMapping {
             case .adjust: ["diferencia"]
             case .counted: ["conteo", "recuento"]
             case .opening:
-                ["opening", "openingstock", "openingbalance", "estoqueinicial", "stockinicial", "saldoinicial", "inventarioinicial", "existenciainicial"]
+                [
+                    "opening", "openingstock", "openingbalance", "estoqueinicial", "stockinicial",
+                    "saldoinicial", "inventarioinicial", "existenciainicial",
+                ]
             }
         }
     }
@@ -105,7 +113,8 @@ package struct StockRows: RowMapping {
         switch meaning {
         case .adjust where reason == nil:
             throw FileError("the column reason is missing: a file with the column adjust needs it")
-        case .receive where reason != nil, .counted where reason != nil, .opening where reason != nil:
+        case .receive where reason != nil, .counted where reason != nil,
+            .opening where reason != nil:
             throw FileError("the column reason is allowed only together with the column adjust")
         case .counted where book == nil:
             throw FileError(
@@ -140,7 +149,9 @@ package struct StockRows: RowMapping {
     /// A count file may have each level only once, because each line is compared with the whole book value.
     ///
     /// A level has only one opening stock, too.
-    package var subject: [Int] { meaning == .counted || meaning == .opening ? [sku, location] : [] }
+    package var subject: [Int] {
+        meaning == .counted || meaning == .opening ? [sku, location] : []
+    }
 
     package func completion(of row: TableRow) -> LineCompletion? {
         meaning == .opening ? LineCompletion(isOpening: true) : nil
@@ -192,7 +203,12 @@ package struct StockRows: RowMapping {
         }
         if meaning == .opening {
             return .adjust(
-                Adjust(lines: [line], reason: Self.opening, document: document ?? Self.opening, really: really)
+                Adjust(
+                    lines: [line],
+                    reason: Self.opening,
+                    document: document ?? Self.opening,
+                    really: really
+                )
             )
         }
         let reason = try FieldText.reference(self.reason.map(row.trimmed) ?? "", "reason")

@@ -22,7 +22,8 @@ struct StaffImportJob: Codable, Equatable, Sendable {
     /// The options with a value that the page can send, mapped to their command-line flags.
     private static let valueOptions = [
         "decimal": "--decimal", "currency": "--currency", "sheet": "--sheet",
-        "columns": "--map", "delivery": "--import-id", "at": "--at", "perStore": "--per-store", "perSize": "--per-size",
+        "columns": "--map", "delivery": "--import-id", "at": "--at", "perStore": "--per-store",
+        "perSize": "--per-size",
     ]
     private static let flags = [
         "continue": "--continue", "clearEmpty": "--clear-empty", "newCodes": "--new-codes",
