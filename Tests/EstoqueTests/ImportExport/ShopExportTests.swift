@@ -56,6 +56,13 @@ import Testing
         #expect(again.summaries == ["2 there", "3 there", "4 -", "5 there"])
     }
 
+    @Test func `a row of totals below an export is not a product`() async throws {
+        let text = Self.shopify + "Total,,,,,,,9,40.90,,,,\n"
+        let result = try await runImport(text, as: ItemRows.self, into: cluster, euros)
+        #expect(result.summaries.last == "6 -")
+        #expect(result.understood?.contains("line 6 has totals") == true)
+    }
+
     @Test func `a sorted export gives the same items`() async throws {
         let lines = Self.shopify.split(separator: "\n")
         let text = (lines.prefix(1) + lines.dropFirst().reversed()).joined(separator: "\n")

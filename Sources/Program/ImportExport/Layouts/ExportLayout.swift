@@ -60,11 +60,12 @@ struct ExportLayout: FileLayout {
         var reader = LineReader(
             try input.reader(separator: export.separator, encoding: nil),
             below: export.line,
-            width: export.texts.count
+            width: export.texts.count,
+            totals: TotalsRow(export)
         )
         var row = TableRow()
         while try reader.next(&row) {
-            if row.problem == nil { body(row) }
+            if row.problem == nil, reader.exception == nil { body(row) }
         }
     }
 

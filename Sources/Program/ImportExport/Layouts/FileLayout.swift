@@ -44,7 +44,7 @@ struct FileShape: Sendable {
                 line: export.line,
                 header: header
             )
-            (width, totals, system) = (export.texts.count, nil, export.system)
+            (width, totals, system) = (export.texts.count, TotalsRow(export), export.system)
             self.layout = layout
             return
         }

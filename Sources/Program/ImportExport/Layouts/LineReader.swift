@@ -84,21 +84,32 @@ struct TotalsRow: Sendable {
         "soma", "suma",
     ]
 
-    private let sku: Int
+    /// The column that names a row's item.
+    private let identity: Int
     /// The columns in which a value shows that the row is about an item, even if its SKU is `TOTAL`.
     private let describing: [Int]
 
     init?(_ header: TableHeader) {
         guard let sku = header.index(of: "sku") else { return nil }
-        self.sku = sku
+        identity = sku
         describing = ["title", "location", "currency", "barcodes", "state"]
             .compactMap(header.index(of:))
     }
 
+    init?(_ export: ExportColumns) {
+        // A variant may have no SKU, but it always has its product's handle or id.
+        guard let key = export.key ?? export.sku else { return nil }
+        identity = key
+        describing = [export.title, export.options.first?.value, export.type, export.location]
+            .compactMap(\.self)
+    }
+
     func matches(_ row: TableRow) -> Bool {
         guard row.problem == nil else { return false }
-        if row.isEmpty(sku) { return (0..<row.count).contains { Self.isLabel(row.trimmed($0)) } }
-        return describing.allSatisfy(row.isEmpty) && Self.isLabel(row.trimmed(sku))
+        if row.isEmpty(identity) {
+            return (0..<row.count).contains { Self.isLabel(row.trimmed($0)) }
+        }
+        return describing.allSatisfy(row.isEmpty) && Self.isLabel(row.trimmed(identity))
     }
 
     private static func isLabel(_ text: String) -> Bool {
