@@ -66,7 +66,7 @@ struct StaffImportJob: Codable, Equatable, Sendable {
             "--rejects", "\(directory)/rejects.csv", "--mend", "\(directory)/refused.csv",
             "--progress", "\(directory)/progress",
         ]
-        if phase == .checking { arguments += ["--dry-run", "--preview", "\(directory)/preview"] }
+        if phase == .checking { arguments += ["--preview", "\(directory)/preview", "--dry-run"] }
         for (name, value) in options.sorted(by: { $0.key < $1.key }) {
             if let option = Self.valueOptions[name] {
                 // Join flag and value into one argument, so that user input can't be taken for another flag.
