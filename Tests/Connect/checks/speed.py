@@ -15,7 +15,7 @@ def measure_a_backlog_and_single_sales(site, system):
         return site.get("/v1/availability?sku=ITEM-0&location=lisbon")["items"][0]["available"]
     # The storefront shows at most 100 units, and one more is safety stock.
     database.ring_up([("ITEM-0", 10**6 - 102, "1.00")])
-    await_levels(site, database.levels(), 600)
+    eventually(lambda: level(site, "ITEM-0")["onHand"] == 101, site.problems)
     delays, chance = [], random.Random(1)
     for left in range(99, -1, -1):
         # Without a pause, each sale would come at the same point between two polls.
