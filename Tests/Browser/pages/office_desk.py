@@ -282,3 +282,14 @@ def office_files_are_matched_by_column_explained_by_line_and_exported(shop):
         for address in page.locator(".downloads a").evaluate_all("links => links.map((link) => link.href)"):
             answer = page.request.get(address)
             assert answer.ok and answer.headers["content-type"].startswith("text/csv"), address
+
+
+@check
+def office_files_take_one_stores_list_without_a_column_of_locations(shop):
+    with office(shop) as o, o.visit("/files?kind=stock") as page:
+        upload(page, "stock", "porto.csv", "sku,receive,document\nmug,3,N2\n")
+        expect(page.locator(".notice")).to_contain_text("Say where these goods are")
+        page.get_by_label("Location of all lines").select_option("porto")
+        check_again(page, {})
+        run_import(page)
+        assert o.level("porto", "mug")["onHand"] == 3

@@ -1,6 +1,6 @@
 // The form that says how an uploaded file is read: a field for each of its columns, and the import's options.
 import { h } from "./dom.js";
-import { checkbox, field, form, input, Invalid, select } from "./office-forms.js";
+import { checkbox, field, form, input, Invalid, locationOptions, select } from "./office-forms.js";
 import { card, table } from "./office-parts.js";
 import { hasText, t } from "./text.js";
 
@@ -14,7 +14,7 @@ import { hasText, t } from "./text.js";
 
 const SAMPLES = 3;
 const SAMPLE_LENGTH = 60;
-const QUANTITIES = ["receive", "counted", "adjust"];
+const QUANTITIES = ["receive", "counted", "adjust", "opening"];
 /** Each of these fields of a stock file needs its partner, and is allowed only with it. */
 const PARTNERS = [["adjust", "reason"], ["counted", "book"]];
 
@@ -26,9 +26,10 @@ const fieldLabel = (name) => (hasText(`filesField_${name}`) ? t(`filesField_${na
  * @param {string} kind
  * @param {Preview["fields"]} fields
  * @param {(string | null)[]} chosen
+ * @param {Record<string, string>} options The import's options, of which `at` stands in for a column of locations.
  */
-export function columnProblem(kind, fields, chosen) {
-  const missing = fields.find(({ name, required }) => required && !chosen.includes(name));
+export function columnProblem(kind, fields, chosen, options) {
+  const missing = fields.find(({ name, required }) => required && !chosen.includes(name) && !(name === "location" && options.at));
   if (missing) return t("filesFieldMissing", { field: fieldLabel(missing.name) });
   if (kind !== "stock") return null;
   if (QUANTITIES.filter((name) => chosen.includes(name)).length !== 1) return t("filesQuantityMissing");
@@ -93,6 +94,8 @@ function optionFields({ kind, name, wishes, message, report }) {
   return h("div", { class: "stack import-options" },
     field(t("importDecimal"), select("decimal", [["", t("importDecimalAuto")], ["point", t("importPoint")], ["comma", t("importComma")]],
       { value: wishes.decimal })),
+    (kind === "stock" || kind === "offers")
+      && field(t("filesAt"), select("at", [["", t("filesAtColumn")], ...locationOptions()], { value: wishes.at })),
     (kind === "items" || kind === "offers") && text("currency", "importCurrency"),
     /\.xlsx$/i.test(name) && text("sheet", "importSheet"),
     kind === "stock" ? [text("delivery", "importDelivery"), flag("continue", "importContinue")] : flag("clearEmpty", "importClearEmpty"),
@@ -110,12 +113,12 @@ export function readingForm(job, preview, check) {
   const columns = preview && columnTable(preview);
   const chosen = () => columns?.controls.map((control) => control.value) ?? [];
   const checked = chosen();
-  const isMatched = !preview || !columnProblem(job.kind, preview.fields, checked);
+  const isMatched = !preview || !columnProblem(job.kind, preview.fields, checked, job.wishes);
   /** @param {Record<string, string>} options */
   const action = (options) => {
     // Another sheet has other columns, so the choices for this one don't apply to it.
     if (!preview || (options.sheet ?? "") !== (job.wishes.sheet ?? "")) return check(options);
-    const problem = columnProblem(job.kind, preview.fields, chosen());
+    const problem = columnProblem(job.kind, preview.fields, chosen(), options);
     if (problem) throw new Invalid(problem);
     // A choice applies to every column of that name.
     const names = preview.columns.map(({ name }) => mappable(name).toLowerCase());
@@ -125,7 +128,7 @@ export function readingForm(job, preview, check) {
     const lines = chosen().flatMap((name, index) => (name === checked[index] ? [] : [`${mappable(preview.columns[index].name)}=${name}`]));
     return check({ ...options, columns: [job.wishes.columns, ...lines].filter(Boolean).join("\n") });
   };
-  const options = h("details", { open: job.phase === "asks" && isMatched }, h("summary", {}, t("importDecide")), optionFields(job));
+  const options = h("details", { open: job.phase === "asks" && (isMatched || job.message?.includes("--at")) }, h("summary", {}, t("importDecide")), optionFields(job));
   const node = form({ body: [columns?.node, options], submit: t("importAgain"), action });
   if (job.phase === "checked") node.querySelector(".primary").classList.remove("primary");
   const snapshot = () => JSON.stringify([chosen(), [...options.querySelectorAll("input, select")].map((one) => [one.value, one.checked])]);

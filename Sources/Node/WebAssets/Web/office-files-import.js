@@ -39,12 +39,13 @@ const progress = (job) => card(null,
  * @param {any} job
  * @param {import("./office-files-columns.js").Preview | null} preview
  */
-function problem({ phase, kind, name, message: original = "" }, preview) {
+function problem({ phase, kind, name, wishes, message: original = "" }, preview) {
   // The server names the file by the path of its own copy.
   const message = original.replace(/\S*\/imports\/[\w-]+\/file(\.\w+)?/g, () => name);
   if (phase === "stopped") return [t("importStopped"), presentable(message)].filter(Boolean).join(" ");
   if (phase !== "asks") return null;
-  const mismatch = preview && columnProblem(kind, preview.fields, preview.columns.map(({ field }) => field));
+  if (message.includes("--at")) return t("filesAtMissing");
+  const mismatch = preview && columnProblem(kind, preview.fields, preview.columns.map(({ field }) => field), wishes);
   return mismatch ?? (message.includes("--map") ? t("filesMatchColumns") : question(message));
 }
 
