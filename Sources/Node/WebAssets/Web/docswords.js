@@ -442,8 +442,6 @@ export const portuguese = {
   "The length of the period in days. The default is 30.": "A duração do período em dias. O padrão é 30.",
   "The period's first day, instead of `days`.": "O primeiro dia do período, em vez de `days`.",
   "The period's last day. The default is today.": "O último dia do período. O padrão é hoje.",
-  "The days since the last sale, or since the shelf was last empty.":
-    "Os dias desde a última venda, ou desde a última vez em que a prateleira esteve vazia.",
   "Whether a store has yet to report sales that belong in this row.": "Se alguma loja ainda não enviou vendas que pertencem a esta linha.",
   "The value of the sold units before discounts, in minor units.": "O valor das unidades vendidas antes dos descontos, em centavos ou equivalente.",
   "The gross amount less discounts and refunds, which may be negative.": "O valor bruto menos descontos e reembolsos, que pode ser negativo.",
