@@ -46,6 +46,7 @@ def both_programs_give_each_other_copies_and_step_back_until_something_new_is_us
                 novelty = [cluster.binary, "item", "upsert", "chá verde", "--title", "Chá", "--price", "1", "--currency", "EUR", *at(first)]
                 assert subprocess.run(novelty, capture_output=True, timeout=60).returncode != 0
                 restart(old, cluster)
+                cluster.wait_ready(old, 30)
                 eventually(lambda: subprocess.run(novelty, capture_output=True, timeout=60).returncode == 0, 60, "all read it")
             else:
                 def grant_has_a_reason():
