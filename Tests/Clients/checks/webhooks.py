@@ -11,7 +11,9 @@ import standardwebhooks
 
 from checks.cluster import reserve_ports
 from checks.connector import Connector, chain, fetch
+from checks.returns import cash, post, waiting
 from checks.runner import check, eventually
+from checks.store_agent import StoreAgent
 from checks.volumes import days_ago
 
 
@@ -93,9 +95,10 @@ def deliver(ledger, count, name):
     ledger.load("stock", "sku,location,receive,document\n" + "".join(f"lamp,north,1,{name}-{n}\n" for n in range(count)))
 
 
-def order(ledger, name):
+def order(ledger, name, quantity=1):
     holds, hold, cart = f"http://127.0.0.1:{ledger.node.http_port}/v1/holds", str(uuid.uuid4()), str(uuid.uuid4())
-    assert fetch(holds, body={"requestId": hold, "cart": cart, "lines": [{"sku": "lamp", "quantity": 1, "location": "south"}]})[0] < 300
+    lines = [{"sku": "lamp", "quantity": quantity, "location": "south"}]
+    assert fetch(holds, body={"requestId": hold, "cart": cart, "lines": lines})[0] < 300
     recipient = {"name": name, "contact": "buyer@example.com"}
     assert fetch(f"{holds}/{hold}:confirm", body={"requestId": str(uuid.uuid4()), "cart": cart, "recipient": recipient})[0] == 200
     return hold
@@ -129,6 +132,19 @@ def webhooks_report_stock_orders_and_prices_to_the_endpoints_that_select_them(cl
         assert connector.get("/healthz")[0] == 200 and "FAILED" not in connector.run("check")
         assert 'estoque_connect_webhook_delivered_total{webhook="north"} 3' in connector.get("/metrics")[1]
         connector.stop()
+
+
+@check
+def webhooks_report_each_thing_that_one_command_does_to_an_order(cluster):
+    with chain(cluster, "hooks-orders") as ledger, Receiver(ledger, "shop", 'events = ["order"]') as shop, connected(ledger, shop):
+        ledger.run("order", "book", "M-1", "lamp@north=1:25.00", "--currency", "EUR", "--source", "market", "--payment", "p-1")
+        hold = order(ledger, "Some Buyer", quantity=2)
+        with StoreAgent(cluster, "south", ports=[ledger.node.rpc_port]) as till:
+            eventually(lambda: hold in waiting(till), 30, "the agent has the order")
+            body = {"lines": [{"sku": "lamp", "quantity": 1}], "releasesRest": True, "payment": cash(2500)}
+            assert post(till, f"/v1/pickups/{hold}/fulfill", body).status == 200
+            assert [event["type"].removeprefix("order.") for event in shop.events(6)] == [
+                "confirmed", "paid", "confirmed", "paid", "fulfilled", "cancelled"], shop.accepted
 
 
 @check

@@ -13,7 +13,7 @@ extension JournalEntry {
 
     /// Returns the row's events; `items` has the current state of ``editedItem``.
     func events(items: [SKU: Item]) -> [WebhookEvent] {
-        [orderEvent, priceEvent(items)].compactMap(\.self)
+        orderEvents + [priceEvent(items)].compactMap(\.self)
             + movements.enumerated().compactMap { stockEvent($1, index: $0) }
     }
 
@@ -44,38 +44,43 @@ extension JournalEntry {
         )
     }
 
-    private var orderEvent: WebhookEvent? {
-        guard case .done(.reservation(let order)) = result, let type = orderEventType(order) else {
-            return nil
-        }
+    private var orderEvents: [WebhookEvent] {
+        guard case .done(.reservation(let order)) = result else { return [] }
         var anonymous = order
         anonymous.recipient = nil
-        var event = event(
-            type,
-            suffix: "order",
-            about: order.id.text,
-            at: Set(order.lines.map(\.location)),
-            ["order": anonymous.json]
-        )
-        if order.recipient?.isRedacted == false {
-            event.bodyWithRecipient = WebhookEvent.body(
+        return orderEventTypes(order).map { type in
+            var event = event(
                 type,
-                logTime,
-                ["order": order.json] + stamp
+                suffix: type.rawValue,
+                about: order.id.text,
+                at: Set(order.lines.map(\.location)),
+                ["order": anonymous.json]
             )
+            if order.recipient?.isRedacted == false {
+                event.bodyWithRecipient = WebhookEvent.body(
+                    type,
+                    logTime,
+                    ["order": order.json] + stamp
+                )
+            }
+            return event
         }
-        return event
     }
 
-    private func orderEventType(_ reservation: Reservation) -> EventType? {
+    private func orderEventTypes(_ reservation: Reservation) -> [EventType] {
         switch kind {
-        case "CONFIRM", "BOOK_PAID_ORDER": .orderConfirmed
-        case "MARK_PAID": .orderPaid
-        case "FULFILL": .orderFulfilled
-        case "RETURN": .orderReturned
+        case "CONFIRM": return [.orderConfirmed]
+        case "BOOK_PAID_ORDER": return [.orderConfirmed, .orderPaid]
+        case "MARK_PAID": return [.orderPaid]
+        case "FULFILL":
+            // One hand-over can also take the payment, and cancel the units that stay on the shelf.
+            let cancelsRest = movements.contains { $0.change.reserved < $0.change.onHand }
+            return (fact?.payment == nil ? [] : [.orderPaid]) + [.orderFulfilled]
+                + (cancelsRest ? [.orderCancelled] : [])
+        case "RETURN": return [.orderReturned]
         // An emptied cart is released too, but it never was an order.
-        case "RELEASE" where reservation.wasConfirmed: .orderCancelled
-        default: nil
+        case "RELEASE" where reservation.wasConfirmed: return [.orderCancelled]
+        default: return []
         }
     }
 
