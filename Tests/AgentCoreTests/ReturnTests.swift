@@ -199,8 +199,8 @@ import Testing
         shop.expectTakingsMatchJournal()
     }
 
-    /// Takes back one unit of an order by its number while offline, between two sales, and returns the order.
-    private mutating func returnOrderOffline() throws -> ReservationID {
+    /// Hands over a paid order for one tea at the depot, and returns the order and its number as a till enters it.
+    private mutating func fulfilledOrder() throws -> (ReservationID, ReturnGoods.Origin) {
         let there = StockLine(sku: Shop.tea, location: Shop.depot, quantity: 1)
         shop.cluster.apply(.receive(Receive(lines: [there])))
         let id = shop.order([there])
@@ -209,12 +209,94 @@ import Testing
         )
         shop.cluster.apply(.fulfill(Fulfill(reservation: id)))
         let number = try #require(shop.cluster.state.reservation(id)?.orderReference)
+        return (id, .sale(SaleID(unchecked: number.text)))
+    }
+
+    @Test mutating func `a second restore doesn't repeat a checked return again`() throws {
+        let backup = shop.cluster
+        shop.handle([.connected(to: Reference(unchecked: "old"))])
+        let (_, number) = try fulfilledOrder()
+        #expect(shop.refund(number, 1, 250).receipt?.detail == .returned(.checked))
+        for name in ["first", "second"] {
+            shop.restart()
+            shop.cut()
+            shop.cluster = backup
+            shop.isConnected = true
+            shop.handle([.connected(to: Reference(unchecked: name))])
+            for _ in 1...3 { shop.pass(1_000) }
+            #expect(shop.level().onHand == 101 && shop.stock().onHand == 101)
+            #expect(shop.cluster.conflicts.map(\.kind) == [.unmatched])
+        }
+    }
+
+    @Test
+    mutating func `a return by number that was booked before a crash needs no second lookup`()
+        throws
+    {
+        let (_, number) = try fulfilledOrder()
+        let request = shop.refundRequest(number, 1, 250)
+        _ = shop.cluster.answer(try command(of: request).payload)
+        shop.restart()
+        shop.cut()
+        shop.pass(shop.core.settings.returnWait.rawValue)
+        #expect(shop.submit(request).receipt?.detail == .returned(.offline))
+        shop.handle([.connected(to: nil)])
+        for _ in 0..<20 {
+            shop.pass(500)
+            guard !shop.calls.isEmpty else { continue }
+            let call = shop.calls.removeFirst()
+            let isFind = if case .find = call.payload { true } else { false }
+            shop.handle([
+                .answered(call: call.id, isFind ? .declined : shop.cluster.answer(call.payload))
+            ])
+        }
+        #expect(shop.core.head.outboxDepth == 0)
+        #expect(shop.level().onHand == 101 && shop.cluster.conflicts.isEmpty)
+        shop.expectTakingsMatchJournal()
+    }
+
+    /// Returns a request for one tea whose refund is in the command, as a gRPC client sends it.
+    private mutating func ownRefundRequest(_ sale: SaleID, _ amount: Int64) -> TillRequest {
+        var goods = Shop.goods(.sale(sale), 1)
+        goods.refund = .paying(amount)
+        goods.refund?.receipt = Reference(unchecked: "own-7")
+        return TillRequest(id: shop.mint(), command: .returnGoods(goods))
+    }
+
+    enum Route: CaseIterable { case connected, offline, restarted }
+
+    @Test(arguments: Route.allCases)
+    mutating func `a refund in the command is booked under the caller's receipt number`(
+        route: Route
+    ) throws {
+        let sale = try shop.sellPaid(2, discount: 100)
+        let request = ownRefundRequest(sale, 250)
+        switch route {
+        case .connected: break
+        case .offline: shop.cut()
+        case .restarted:
+            _ = try command(of: request)
+            shop.restart()
+        }
+        let receipt = try #require(shop.submit(request).receipt)
+        #expect(receipt.detail == .returned(route == .offline ? .offline : .checked))
+        #expect(receipt.payment == nil, "the agent has issued no receipt")
+        let left = Money(amount: 150, currency: "EUR")
+        #expect(shop.submit(ownRefundRequest(sale, 250)).refusal == .exceedsPayment(remaining: left))
+        shop.reconnect()
+        let refunds = try #require(shop.cluster.state.sale(sale)).refunds
+        #expect(refunds.map(\.payment?.receipt.text) == ["own-7"])
+        #expect(refunds.map(\.payment?.amount.amount) == [250])
+        shop.expectTakingsMatchJournal()
+        shop.expectAgreement()
+    }
+
+    /// Takes back one unit of an order by its number while offline, between two sales, and returns the order.
+    private mutating func returnOrderOffline() throws -> ReservationID {
+        let (id, number) = try fulfilledOrder()
         shop.cut()
         shop.sell(1)
-        #expect(
-            shop.refund(.sale(SaleID(unchecked: number.text)), 1, 250).receipt?.detail
-                == .returned(.offline)
-        )
+        #expect(shop.refund(number, 1, 250).receipt?.detail == .returned(.offline))
         shop.sell(1)
         return id
     }

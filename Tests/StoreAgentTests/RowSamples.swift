@@ -90,6 +90,7 @@ struct RowSamples {
                     digest: 7,
                     returnID: Reference(unchecked: "return-1"),
                     goods: fact(1).fact,
+                    hasReceipt: next(2) == 0,
                     sale: next(2) == 0 ? nil : fact(2).fact
                 )
             )
@@ -99,7 +100,8 @@ struct RowSamples {
                     fact: fact(1).fact,
                     afterSequence: 4,
                     time: LogTime(microseconds: 9),
-                    till: fact(2).till
+                    till: fact(2).till,
+                    isRepeated: next(2) == 0
                 )
             )
         case .answerOrder, .handOvers, .unresolvedReturn, .source: .name("till-\(next(100))")

@@ -68,7 +68,7 @@ extension AgentCore {
             }
         if let own {
             goods.origin = own.origin
-            if let refusal = own.refusal(of: goods.lines, refund: refund) {
+            if let refusal = own.refusal(of: goods.lines, refund: refund ?? goods.refund) {
                 return .refuse(refusal)
             }
         }

@@ -10,9 +10,9 @@ extension AgentCore {
             goods.returnID = goods.returnID ?? open.returnID
         }
         let plan = try returnPlan(goods, open)
-        let fact = fact(of: plan, paid: open.refund ?? open.goods.refund)
+        let fact = fact(of: plan, paid: open.payment)
         let encoded = codec.encode(fact, occurredAt: clock.wall)
-        try noteReturn(goods, refund: open.refund)
+        try noteReturn(goods, refund: open.payment)
         if check != .checked { try apply(plan, fact) }
         var receipt = try receipt(plan, open.refund)
         receipt.detail = .returned(check)
@@ -131,12 +131,17 @@ extension AgentCore {
 
     /// Adds a fact for each checked return that a restored ledger may lack, because it ends at the fact `sequence`.
     ///
-    /// The facts have their return ids, so the ledger ignores those that it has.
+    /// The facts have their return ids, so the ledger ignores those that it has. Each is added only once: the
+    /// outbox resends it after a later restore, and a ledger that lacks the sale or order would book a second copy too.
     mutating func repeatCheckedReturns(after sequence: UInt64) throws(Rows.Failure) {
         var lost: [EncodedFact] = []
         var next = try number(Self.lastChecked)
-        while let checked = try checkedReturn(next), checked.afterSequence >= sequence {
-            lost.append(checked.fact)
+        while var checked = try checkedReturn(next), checked.afterSequence >= sequence {
+            if !checked.isRepeated {
+                lost.append(checked.fact)
+                checked.isRepeated = true
+                staged.set(.checkedReturn(checked), .checkedReturn(next))
+            }
             next -= 1
         }
         for encoded in lost.reversed() {

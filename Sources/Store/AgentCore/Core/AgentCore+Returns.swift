@@ -10,18 +10,20 @@ extension AgentCore {
     mutating func openReturn(_ plan: FactPlan, for sale: WaitingSale) throws(Rows.Failure) {
         guard let open = try prepareReturn(plan, for: sale) else { return }
         guard !link.isCutOff else { return try finish(open, .offline) }
+        store(open)
+        returns.all.append(open)
+    }
+
+    private mutating func store(_ open: OpenReturn) {
         let stored = StoredReturn(
             request: open.request,
             digest: open.digest,
             returnID: open.returnID,
-            goods: codec.encode(
-                Fact(command: .returnGoods(open.goods), payment: open.refund),
-                occurredAt: clock.wall
-            ),
+            goods: codec.encode(open.fact, occurredAt: clock.wall),
+            hasReceipt: open.refund != nil,
             sale: open.sale.map { codec.encode($0, occurredAt: clock.wall) }
         )
         staged.set(.openReturn(stored), AgentKey(.openReturn, open.request.text))
-        returns.all.append(open)
     }
 
     /// Checks everything that could keep the facts from being recorded later, and takes the receipt number.
@@ -53,8 +55,7 @@ extension AgentCore {
             let payment = try numbered(request.payment)
             open.sale = Fact(command: .sell(sell), prices: plan.prices, payment: payment)
         }
-        let facts = [Fact(command: .returnGoods(goods), payment: open.refund), open.sale]
-        for var fact in facts.compactMap({ $0 }) {
+        for var fact in [open.fact, open.sale].compactMap({ $0 }) {
             // The recorded fact may also have allotted units, a return id and a longer sale id.
             fact.rights = FactEffect(fact).lines.map { -$0.onHand }
             let size = codec.encode(fact, occurredAt: clock.wall).bytes.count + 2 * Self.idBytesMax
@@ -79,15 +80,16 @@ extension AgentCore {
         for entry in try staged.records(.openReturn, after: nil, limit: .max) {
             guard case .openReturn(let stored) = entry.record,
                 let fact = codec.decode(stored.goods, at: head.location),
-                case .returnGoods(let goods) = fact.command
+                case .returnGoods(var goods) = fact.command
             else { continue }
+            if !stored.hasReceipt { goods.refund = fact.payment }
             returns.all.append(
                 OpenReturn(
                     request: stored.request,
                     digest: stored.digest,
                     returnID: stored.returnID,
                     goods: goods,
-                    refund: fact.payment,
+                    refund: stored.hasReceipt ? fact.payment : nil,
                     sale: stored.sale.flatMap { codec.decode($0, at: head.location) },
                     deadline: clock.steady + settings.returnWait,
                     afterSequence: head.sequence,
@@ -111,7 +113,7 @@ extension AgentCore {
                 var goods = open.goods
                 goods.lines = lines
                 goods.returnID = goods.returnID ?? open.returnID
-                goods.refund = open.refund ?? goods.refund
+                goods.refund = open.payment
                 // Every attempt has one request id, so a delayed one can't be booked after a later one was refused.
                 let request = Request(
                     id: RequestID(unchecked: open.returnID.text),
@@ -156,6 +158,8 @@ extension AgentCore {
         returns.all[index].goods.origin = found.origin
         returns.all[index].purchase = found.purchase
         returns.all[index].stage = .deciding(found.purchase.matching(goods.lines))
+        // The ledger recognizes a repeated return only under its sale or order, so a restart must not lose that id.
+        if found.origin != goods.origin { store(returns.all[index]) }
     }
 
     private mutating func decide(_ index: Int, by answer: Answer) throws(Rows.Failure) {

@@ -9,8 +9,10 @@ package struct StoredReturn: Equatable, Sendable {
     package var digest: UInt64
     /// The id by which the ledger recognizes the return, unless the till chose one.
     package var returnID: Reference
-    /// The return with its numbered refund.
+    /// The return with its refund.
     package var goods: EncodedFact
+    /// Whether the refund has one of the agent's receipt numbers, and not a number that the caller chose.
+    package var hasReceipt: Bool
     /// For an exchange, the sale with its prices and its numbered payment.
     package var sale: EncodedFact?
 }
@@ -25,4 +27,6 @@ package struct CheckedReturn: Equatable, Sendable {
     package var time: LogTime
     /// The till's request and its answer, or nil for an exchange, whose sale has them.
     package var till: AnsweredTill?
+    /// Whether a restore has already put the fact into the outbox.
+    package var isRepeated = false
 }

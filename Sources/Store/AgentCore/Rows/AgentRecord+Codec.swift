@@ -33,12 +33,14 @@ extension AgentRecord {
             writer.add(open.digest)
             writer.add(open.returnID)
             writer.add(open.goods)
+            writer.add(UInt64(open.hasReceipt ? 1 : 0))
             writer.add(ifAny: open.sale) { $0.add($1) }
         case .checkedReturn(let checked):
             writer.add(checked.fact)
             writer.add(checked.afterSequence)
             writer.add(checked.time)
             writer.add(ifAny: checked.till) { $1.write(to: &$0) }
+            writer.add(UInt64(checked.isRepeated ? 1 : 0))
         case .number(let number): writer.add(number)
         case .name(let name): writer.add(name)
         }
@@ -96,6 +98,7 @@ extension AgentRecord {
                     digest: try reader.number(),
                     returnID: try reader.identifier(),
                     goods: try reader.fact(),
+                    hasReceipt: try reader.number() != 0,
                     sale: try reader.ifAny { reader throws(AgentCodecError) in try reader.fact() }
                 )
             )
@@ -107,7 +110,8 @@ extension AgentRecord {
                     time: try reader.time(),
                     till: try reader.ifAny { reader throws(AgentCodecError) in
                         try AnsweredTill(from: &reader)
-                    }
+                    },
+                    isRepeated: try reader.number() != 0
                 )
             )
         case .returned, .stale, .receipt, .returnIndex, .followsErasures:

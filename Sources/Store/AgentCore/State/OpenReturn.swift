@@ -16,7 +16,7 @@ struct OpenReturn: Sendable {
     /// The id by which the ledger recognizes the return, unless the till chose one.
     let returnID: Reference
     var goods: ReturnGoods
-    /// The refund, with its receipt number.
+    /// The refund that has one of the agent's receipt numbers, unlike a caller's own in `goods.refund`.
     var refund: Payment?
     /// For an exchange, the sale with its prices and its payment.
     var sale: Fact?
@@ -30,6 +30,16 @@ struct OpenReturn: Sendable {
     var purchase: Purchase?
     /// The number of commands that were sent without a definite answer, each of which may have booked the return.
     var unanswered = 0
+
+    /// The money that is paid back, with the agent's receipt number or the caller's.
+    var payment: Payment? { refund ?? goods.refund }
+
+    /// The return as a fact, which has the refund as its payment and not in its command.
+    var fact: Fact {
+        var command = goods
+        command.refund = nil
+        return Fact(command: .returnGoods(command), payment: payment)
+    }
 
     var items: [SKU] { goods.lines.map(\.sku) + (sale?.command.items ?? []) }
 }
