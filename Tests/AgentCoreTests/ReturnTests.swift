@@ -282,7 +282,9 @@ import Testing
         #expect(receipt.detail == .returned(route == .offline ? .offline : .checked))
         #expect(receipt.payment == nil, "the agent has issued no receipt")
         let left = Money(amount: 150, currency: "EUR")
-        #expect(shop.submit(ownRefundRequest(sale, 250)).refusal == .exceedsPayment(remaining: left))
+        #expect(
+            shop.submit(ownRefundRequest(sale, 250)).refusal == .exceedsPayment(remaining: left)
+        )
         shop.reconnect()
         let refunds = try #require(shop.cluster.state.sale(sale)).refunds
         #expect(refunds.map(\.payment?.receipt.text) == ["own-7"])
