@@ -31,6 +31,8 @@ def main():
         browser = playwright.chromium.launch(executable_path=arguments.chromium,
                                              args=["--no-sandbox", "--disable-dev-shm-usage"])
         shop = Shop(cluster, browser, arguments.shots)
+        # Importing a helper from a module of Tests/Clients also registers that module's checks.
+        runner.CHECKS[:] = [one for one in runner.CHECKS if one.__module__.startswith("pages.")]
         passed, failed = runner.run(shop, arguments.patterns)
         browser.close()
     codes = cluster.end()

@@ -125,9 +125,13 @@ def an_exchange_at_the_till_pays_out_only_the_difference_and_only_once(shop):
         cork, _ = goods(shop, page, place, "Cork coaster", 200, 0)
         _, barcode = sell(page, jam, tea)
         read = Scanner(page).read
+        # All keys arrive while the till still waits for the receipt, and must take effect in their order.
+        lookups = []
+        intercept(page, "**/v1/sales/*", lambda route: lookups.append(route), times=1)
         read(barcode, jam)
         page.keyboard.press("F8")
         read(cork)
+        eventually(lambda: page.evaluate("true") and lookups, 10, "the till asks for the receipt")[0].continue_()
         expect(page.locator("#total")).to_have_text(re.compile("Refund.*after a credit of €4.99.*€2.99"))
         page.keyboard.press("F2")
         expect(page.locator(REFUSED)).to_contain_text("Not enough stock")

@@ -155,6 +155,9 @@ extension StaffRoute {
             ("decimal", "The decimal separator, if the file doesn't show it."),
             ("currency", "The currency of prices that have none."),
             ("sheet", "The sheet of a workbook."),
+            ("at", "The location of all lines, for a file that names none."),
+            ("perStore", "What the numbers mean in a file with a column for each store."),
+            ("perSize", "What the numbers mean in a file with a column for each size."),
             (
                 "delivery",
                 "A name that makes this a new import, even if the same file was imported before."

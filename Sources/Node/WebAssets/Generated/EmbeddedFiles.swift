@@ -1977,6 +1977,9 @@ export const portuguese = {
   "The decimal separator, if the file doesn't show it.": "O separador decimal, se o arquivo não o deixar claro.",
   "The currency of prices that have none.": "A moeda dos preços que não têm uma.",
   "The sheet of a workbook.": "A aba de uma planilha.",
+  "The location of all lines, for a file that names none.": "O local de todas as linhas, para um arquivo que não indica nenhum.",
+  "What the numbers mean in a file with a column for each store.": "O que significam os números de um arquivo com uma coluna por loja.",
+  "What the numbers mean in a file with a column for each size.": "O que significam os números de um arquivo com uma coluna por tamanho.",
   "A name that makes this a new import, even if the same file was imported before.":
     "Um nome que faz desta uma nova importação, mesmo que o mesmo arquivo já tenha sido importado.",
   "Continues an earlier import of the same file.": "Continua uma importação anterior do mesmo arquivo.",
@@ -12875,7 +12878,13 @@ const KEYS = {
   },
   F6: () => { change(() => { slip.method = "CASH"; }); part("cash").focus(); },
   F7: () => inTurn(() => document.querySelector(".line[data-last] input")?.focus()),
-  F8: () => inTurn(() => { document.querySelector("#pay > button:not([hidden])")?.click(); }),
+  F8: () => inTurn(() => {
+    const button = document.querySelector("#pay > button:not([hidden])");
+    // A click would queue the exchange behind later scans, which belong to its sale and not to its return.
+    if (button?.id !== "exchange") return button?.click();
+    home();
+    return isReady() && startExchange();
+  }),
   F9: () => document.querySelector(".offer")?.click(),
   Escape: home,
 };

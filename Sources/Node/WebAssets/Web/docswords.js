@@ -500,6 +500,9 @@ export const portuguese = {
   "The decimal separator, if the file doesn't show it.": "O separador decimal, se o arquivo não o deixar claro.",
   "The currency of prices that have none.": "A moeda dos preços que não têm uma.",
   "The sheet of a workbook.": "A aba de uma planilha.",
+  "The location of all lines, for a file that names none.": "O local de todas as linhas, para um arquivo que não indica nenhum.",
+  "What the numbers mean in a file with a column for each store.": "O que significam os números de um arquivo com uma coluna por loja.",
+  "What the numbers mean in a file with a column for each size.": "O que significam os números de um arquivo com uma coluna por tamanho.",
   "A name that makes this a new import, even if the same file was imported before.":
     "Um nome que faz desta uma nova importação, mesmo que o mesmo arquivo já tenha sido importado.",
   "Continues an earlier import of the same file.": "Continua uma importação anterior do mesmo arquivo.",

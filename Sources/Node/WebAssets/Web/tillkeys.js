@@ -30,7 +30,13 @@ const KEYS = {
   },
   F6: () => { change(() => { slip.method = "CASH"; }); part("cash").focus(); },
   F7: () => inTurn(() => document.querySelector(".line[data-last] input")?.focus()),
-  F8: () => inTurn(() => { document.querySelector("#pay > button:not([hidden])")?.click(); }),
+  F8: () => inTurn(() => {
+    const button = document.querySelector("#pay > button:not([hidden])");
+    // A click would queue the exchange behind later scans, which belong to its sale and not to its return.
+    if (button?.id !== "exchange") return button?.click();
+    home();
+    return isReady() && startExchange();
+  }),
   F9: () => document.querySelector(".offer")?.click(),
   Escape: home,
 };
