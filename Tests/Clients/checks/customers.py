@@ -65,7 +65,13 @@ def recipients(node):
     """Returns the recipient of each order, from the list of reservations."""
     request = books_pb2.ListTableRequest(table=books_pb2.ListTableRequest.TABLE_RESERVATIONS, page_size=5_000,
                                          min_position=node.status().applied_position)
-    return {one.reservation_id: one.recipient for one in node.books.ListTable(request, timeout=30).reservations}
+    found = {}
+    while True:
+        page = node.books.ListTable(request, timeout=30)
+        found |= {one.reservation_id: one.recipient for one in page.reservations}
+        if not page.next_page_token:
+            return found
+        request.page_token = page.next_page_token
 
 
 @check

@@ -191,7 +191,8 @@ def an_edit_of_an_outdated_version_changes_nothing_even_in_a_batch(cluster):
         assert titles() == ["Mug", "Cup", "Mug"]
         moved = manager.post("/v1/batches", rename("Jug", (1, 2, 1)))
         assert titles() == ["Jug"] * 3
-        assert manager.get("/v1/position")["position"] >= moved["position"] > first["position"]
+        assert moved["position"] > first["position"]
+        eventually(lambda: manager.get("/v1/position")["position"] >= moved["position"], 10, "the node's position has moved")
 
         place = {"sku": shop.mine.sku, "location": shop.mine.location}
         price = {**place, "price": {"amount": 700, "currency": "EUR"}, "expectedVersion": 0}

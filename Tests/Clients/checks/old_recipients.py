@@ -41,7 +41,7 @@ def a_new_backup_lacks_the_recipient_of_an_order_whose_rows_were_dropped(cluster
     directory, dropping = cluster.nodes[0].directory, ("--volumes-days", "0")
     with contextlib.ExitStack() as stack:
         with days_ago(directory, 16):
-            own = stack.enter_context(killed_later(cluster, ("dropping",), lambda node: dropping))
+            own = stack.enter_context(killed_later(cluster, ("forgetting",), lambda node: dropping))
         node, = own.nodes
 
         def estoque(*words):
