@@ -36,11 +36,12 @@ extension AgentRecord {
             writer.add(UInt64(open.hasReceipt ? 1 : 0))
             writer.add(ifAny: open.sale) { $0.add($1) }
         case .checkedReturn(let checked):
+            writer.add(UInt64(checked.isRepeated ? 1 : 0))
             writer.add(checked.fact)
             writer.add(checked.afterSequence)
             writer.add(checked.time)
+            // The answer must come last, because its optional fields are read until the row ends.
             writer.add(ifAny: checked.till) { $1.write(to: &$0) }
-            writer.add(UInt64(checked.isRepeated ? 1 : 0))
         case .number(let number): writer.add(number)
         case .name(let name): writer.add(name)
         }
@@ -103,6 +104,7 @@ extension AgentRecord {
                 )
             )
         case .checkedReturn:
+            let isRepeated = try reader.number() != 0
             self = .checkedReturn(
                 CheckedReturn(
                     fact: try reader.fact(),
@@ -111,7 +113,7 @@ extension AgentRecord {
                     till: try reader.ifAny { reader throws(AgentCodecError) in
                         try AnsweredTill(from: &reader)
                     },
-                    isRepeated: try reader.number() != 0
+                    isRepeated: isRepeated
                 )
             )
         case .returned, .stale, .receipt, .returnIndex, .followsErasures:
