@@ -83,8 +83,12 @@ def both_programs_share_a_shelf_when_only_the_nodes_are_upgraded(cluster):
 
             # Going offline puts a kind of row into the agent's feed that the released program doesn't know.
             assert agent.wait_for_allotment(node, sku) == 4
+            eventually(lambda: availability(node, sku, store)["available"] == 4, 60, "the new allotment is shown too")
             agent.process.send_signal(signal.SIGSTOP)
-            assert hold(node, sku, store, 4).json["lines"][0]["unreachable"] == 4
+            # Until all its threads have stopped, the agent could still answer the recall.
+            os.waitid(os.P_PID, agent.process.pid, os.WSTOPPED)
+            answer = hold(node, sku, store, 4)
+            assert answer.json["lines"][0].get("unreachable") == 4, answer.body
             eventually(lambda: not availability(node, sku, store)["connected"], 10, "the store is offline")
             agent.process.send_signal(signal.SIGCONT)
             eventually(lambda: availability(node, sku, store)["connected"], 60, "the store is connected")
