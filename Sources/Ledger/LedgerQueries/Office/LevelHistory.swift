@@ -4,7 +4,7 @@ import SQLiteSupport
 
 /// Samples an item's total stock at evenly spaced times, oldest first and in one page.
 ///
-/// Each point costs one lookup for each location, so many locations reduce the number of points. Points whose history
+/// Each point costs one lookup for each location, so a larger chain gets fewer points. Points whose history
 /// was dropped are left out.
 package struct LevelHistory: ListQuery {
     package struct Row: Equatable, Sendable {
