@@ -66,7 +66,8 @@ def a_node_on_a_full_btrfs_serves_reads_and_sells_again_once_there_is_space(clus
             (node,) = own.nodes
             sku, location = stocked(node, 1_000)
             sold = tried = 0
-            while "log disk full" not in node.log:
+            # Either file may find no space first. If the database does, the node writes no more to its log.
+            while "log disk full" not in node.log and "store.trouble=full" not in node.log:
                 assert tried < 20 and node.process.poll() is None, node.log
                 fill(data / "ballast")
                 sold += is_sold(node, sku, location)
