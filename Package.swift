@@ -5,6 +5,7 @@ import PackageDescription
 
 /// Code that knows nothing of stock or consensus.
 let support: [Target] = [
+    module("Barcodes", in: "Sources/Support"),
     module("Bytes", in: "Sources/Support"),
     module("CSVText", in: "Sources/Support"),
     module("JSON", in: "Sources/Support"),
@@ -370,6 +371,7 @@ let testing: [Target] = [
         imports: ["AgentCore", "AgentTesting", "Doubles", "Ledger", "TestSupport"]
     ),
     tests("ArchitectureTests"),
+    tests("BarcodesTests", imports: ["Barcodes", "TestSupport"]),
     tests(
         "ClusterTests",
         imports: [
