@@ -9,6 +9,7 @@ let support: [Target] = [
     module("Bytes", in: "Sources/Support"),
     module("CSVText", in: "Sources/Support"),
     module("JSON", in: "Sources/Support"),
+    module("NFe", in: "Sources/Support", imports: ["CExpat"]),
     module("Threads", in: "Sources/Support", imports: ["CLinux"]),
     module(
         "SQLiteSupport",
@@ -407,6 +408,7 @@ let testing: [Target] = [
         ]
     ),
     tests("HistoriesTests", imports: ["Histories", "Ledger", "TestSupport"]),
+    tests("InvoicesTests", imports: ["NFe", "TestSupport"]),
     tests("LedgerAPITests", imports: ["Ledger", "LedgerAPI", "TestSupport", .protobuf]),
     tests(
         "LedgerClientTests",
@@ -520,6 +522,11 @@ let cModules: [Target] = [
         cSettings: Context.environment["ESTOQUE_VERSION"].map {
             [.define("ESTOQUE_VERSION", to: "\"\($0)\"")]
         }
+    ),
+    .systemLibrary(
+        name: "CExpat",
+        path: "Sources/Support/CExpat",
+        providers: [.apt(["libexpat1-dev"])]
     ),
     .systemLibrary(
         name: "CSQLite",
