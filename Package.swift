@@ -63,6 +63,7 @@ let ledger: [Target] = [
         in: "Sources/Ledger",
         imports: ["Bytes", "CChecksum", "CLinux", "CZlib", "Ledger", "SQLiteSupport", "Threads"]
     ),
+    module("Reordering", in: "Sources/Ledger"),
     module("LedgerMachine", in: "Sources/Ledger", imports: ["Ledger", "Raft", "Replica", .deque]),
     module(
         "LedgerQueries",
@@ -334,6 +335,7 @@ let connector: [Target] = [
 
 /// The simulator, load generators and the demo, which no product module imports.
 let laboratory: [Target] = [
+    module("Backtest", in: "Sources/Laboratory", imports: ["Reordering"]),
     module("FreePorts", in: "Sources/Laboratory"),
     module("Histories", in: "Sources/Laboratory", imports: ["Ledger"]),
     module(
@@ -353,7 +355,7 @@ let laboratory: [Target] = [
         "Lab",
         in: "Sources/Laboratory",
         imports: [
-            "AgentCore", "Bytes", "CLI", "CLIArguments", "CLIOutput", "FreePorts", "GRPCWire",
+            "AgentCore", "Backtest", "Bytes", "CLI", "CLIArguments", "CLIOutput", "FreePorts", "GRPCWire", "Reordering",
             "ImportExport", "JSON", "Ledger", "LedgerAPI", "LedgerClient", "Node", "ProcessSupport",
             "Raft", "RaftLog", "RaftTransport", "SecureWire", "Server", "Simulation", "StoreAgent",
             "Tabular", .argumentParser, .histogram, .nioCore, .nioHTTP1, .nioPosix, .system,
@@ -447,6 +449,7 @@ let testing: [Target] = [
         ]
     ),
     tests("RaftLogTests", imports: ["Doubles", "Raft", "RaftLog", "TestSupport", "Threads"]),
+    tests("ReorderingTests", imports: ["Backtest", "Reordering", "TestSupport"]),
     tests("RaftTests", imports: ["Bytes", "Raft"]),
     tests(
         "RaftTransportTests",

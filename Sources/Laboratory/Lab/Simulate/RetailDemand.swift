@@ -16,11 +16,20 @@ struct RetailDemand {
     private let sku: Int
     private let quantity: Int
     private let date: Int
+    private let price: Int
 
     /// Reads all demand from a file.
     static func read(_ path: String) throws -> [Demand] {
+        var demands: [Demand] = []
+        try forEach(in: path) { demand, _ in demands.append(demand) }
+        guard !demands.isEmpty else { throw CommandFailure("no orders in \(path)") }
+        return demands
+    }
+
+    /// Calls `body` with each line's demand and the text of its unit price.
+    static func forEach(in path: String, _ body: (Demand, String) -> Void) throws {
         do {
-            return try parse(path)
+            try parse(path, body)
         } catch let error as ByteSourceError {
             throw CommandFailure(error.description)
         } catch let error as FileError {
@@ -28,27 +37,26 @@ struct RetailDemand {
         }
     }
 
-    private static func parse(_ path: String) throws -> [Demand] {
+    private static func parse(_ path: String, _ body: (Demand, String) -> Void) throws {
         var reader = CSVReader(try FileSource(path))
         var record = TableRow()
         var columns: RetailDemand?
-        var demands: [Demand] = []
         while try reader.next(&record) {
             guard !record.isBlank else { continue }
             if let columns {
-                if let demand = columns.demand(of: record) { demands.append(demand) }
+                guard let demand = columns.demand(of: record) else { continue }
+                body(demand, record.count > columns.price ? record.trimmed(columns.price) : "")
             } else {
                 let header = try OnlineRetailRows.header(record)
                 columns = RetailDemand(
                     invoice: header.required("InvoiceNo"),
                     sku: header.required("StockCode"),
                     quantity: header.required("Quantity"),
-                    date: header.required("InvoiceDate")
+                    date: header.required("InvoiceDate"),
+                    price: header.required("UnitPrice")
                 )
             }
         }
-        guard !demands.isEmpty else { throw CommandFailure("no orders in \(path)") }
-        return demands
     }
 
     private func demand(of record: TableRow) -> Demand? {

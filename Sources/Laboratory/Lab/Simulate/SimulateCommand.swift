@@ -25,6 +25,9 @@ struct SimulateCommand: ParsableCommand {
             outages. It reports how often online stock was wrong and how many orders were lost: with recalls, with \
             hidden allotments, and with a sync every 15 minutes.
 
+            With --reordering, the same file is replayed on one shelf for each item, which is refilled by suggested \
+            or by fixed minimums and maximums. It reports the share of demand that was served, and the stock's value.
+
             Exit codes: 0 if everything passed; 1 if an invariant, an expectation or 'converge' failed, or the output \
             differs from the golden file; 2 if the arguments or a script are invalid, and nothing ran.
 
@@ -41,13 +44,13 @@ struct SimulateCommand: ParsableCommand {
     @OptionGroup var study: StudyOptions
 
     func validate() throws {
-        let studies = [study.disconnections != nil, study.shelfAccuracy != nil]
+        let studies = [study.disconnections, study.shelfAccuracy, study.reordering].map { $0 != nil }
         let modeCount = ([scripts.isSelected, seeds.isSelected] + studies).filter { $0 }.count
         guard modeCount == 1 else {
             throw ValidationError(
                 modeCount > 1
-                    ? "Give only one of --script, --seed, --disconnections and --shelf-accuracy."
-                    : "Give --seed N, --script FILE…, --disconnections FILE or --shelf-accuracy FILE."
+                    ? "Give only one of --script, --seed, --disconnections, --shelf-accuracy and --reordering."
+                    : "Give --seed N, --script FILE…, --disconnections FILE, --shelf-accuracy FILE or --reordering FILE."
             )
         }
         if !scripts.isSelected, scripts.golden != nil || scripts.update {
@@ -64,6 +67,8 @@ struct SimulateCommand: ParsableCommand {
             try DisconnectionMode(file).run(as: study.output)
         } else if let file = study.shelfAccuracy {
             try ShelfAccuracyMode(file).run(as: study.output)
+        } else if let file = study.reordering {
+            try ReorderingMode(file).run(as: study.output)
         } else if seeds.agents {
             try AgentSeedRun(seeds, isTraced: scripts.trace).run()
         } else {

@@ -25,7 +25,17 @@ struct StudyOptions: ParsableArguments {
 
     @Option(
         name: .long,
-        help: "The output format of --disconnections and --shelf-accuracy: table or json."
+        help: ArgumentHelp(
+            "Replay this Online Retail file with suggested and with fixed minimums and maximums.",
+            valueName: "file"
+        ),
+        completion: .file(extensions: ["csv", "xz", "gz"])
+    )
+    var reordering: String?
+
+    @Option(
+        name: .long,
+        help: "The output format of the replays of a file: table or json."
     )
     var output: OutputFormat = .table
 }

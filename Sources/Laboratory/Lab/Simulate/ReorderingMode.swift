@@ -1,0 +1,82 @@
+import Backtest
+import CLIOutput
+import JSON
+import Ledger
+import ProcessSupport
+import Reordering
+
+/// Runs the backtest of reordering for each policy, and prints its fill rate and average stock value.
+struct ReorderingMode {
+    /// Each family of policies has one setting, which trades stock for service.
+    private static let policies: [(name: String, setting: Int64, policy: Backtest.Policy)] = {
+        let goals = ReorderGoal.serviceLevels.compactMap {
+            ReorderGoal(serviceLevel: $0, coverDays: ReorderGoal.standard.coverDays)
+        }
+        return goals.map { ("suggested", Int64($0.serviceLevel), .suggested($0)) }
+            + [4, 8, 14, 21, 35, 56].map { ("setOnce", $0, .setOnce(days: $0)) }
+            + [5, 10, 20, 40, 80, 120].map { ("uniform", $0, .uniform(minimum: $0)) }
+    }()
+
+    private let path: String
+
+    init(_ path: String) { self.path = path }
+
+    func run(as format: OutputFormat) throws {
+        let items = try readItems()
+        let backtest = Backtest(items)
+        guard backtest.days > 0 else {
+            throw CommandFailure("\(path) must cover more than \(Backtest.warmUpDays) days")
+        }
+        var results: [JSONValue] = []
+        var table = Table(
+            ("POLICY", .left),
+            ("SETTING", .right),
+            ("FILL RATE", .right),
+            ("STOCK VALUE", .right),
+            ("ORDERS", .right)
+        )
+        for (name, setting, policy) in Self.policies {
+            let result = backtest.run(policy)
+            let value = Int64(result.averageStockValue.rounded())
+            let tenths = Int((result.fillRate * 1_000).rounded())
+            results.append([
+                "policy": .string(name), "setting": .integer(setting),
+                "unitsWanted": .integer(result.unitsWanted),
+                "unitsSold": .integer(result.unitsSold), "averageStockValue": .integer(value),
+                "orders": .integer(Int64(result.orders)),
+            ])
+            table.add(
+                Table.Cell(name),
+                Table.Cell("\(setting)"),
+                Table.Cell("\(tenths / 10).\(tenths % 10) %"),
+                Table.Cell("\(value)"),
+                Table.Cell("\(result.orders)")
+            )
+        }
+        Report(
+            json: [
+                "items": .integer(Int64(items.count)), "days": .integer(backtest.days),
+                "results": .array(results),
+            ],
+            tables: [table],
+            notes: ["\(items.count) items over \(backtest.days) days."]
+        ).print(as: format)
+    }
+
+    /// Returns the goods in the order of their SKUs, each at its median price.
+    private func readItems() throws -> [Backtest.Item] {
+        var found: [SKU: (lines: [Backtest.Line], prices: [Double])] = [:]
+        try RetailDemand.forEach(in: path) { demand, price in
+            // Postage and fees have codes that begin with a letter, and stock corrections have no price.
+            guard demand.sku.text.first?.isNumber == true, let price = Double(price),
+                price > 0, price < 1e9
+            else { return }
+            found[demand.sku, default: ([], [])].lines
+                .append(Backtest.Line(time: demand.time, quantity: demand.quantity))
+            found[demand.sku]?.prices.append(price)
+        }
+        return found.sorted { $0.key.text < $1.key.text }.map { _, item in
+            Backtest.Item(price: item.prices.sorted()[item.prices.count / 2], lines: item.lines)
+        }
+    }
+}
