@@ -355,7 +355,8 @@ let laboratory: [Target] = [
         "Lab",
         in: "Sources/Laboratory",
         imports: [
-            "AgentCore", "Backtest", "Bytes", "CLI", "CLIArguments", "CLIOutput", "FreePorts", "GRPCWire", "Reordering",
+            "AgentCore", "Backtest", "Bytes", "CLI", "CLIArguments", "CLIOutput", "FreePorts",
+            "GRPCWire", "Reordering",
             "ImportExport", "JSON", "Ledger", "LedgerAPI", "LedgerClient", "Node", "ProcessSupport",
             "Raft", "RaftLog", "RaftTransport", "SecureWire", "Server", "Simulation", "StoreAgent",
             "Tabular", .argumentParser, .histogram, .nioCore, .nioHTTP1, .nioPosix, .system,

@@ -4,6 +4,7 @@ import JSON
 import Ledger
 import ProcessSupport
 import Reordering
+import Simulation
 
 /// Runs the backtest of reordering for each policy, and prints its fill rate and average stock value.
 struct ReorderingMode {

@@ -44,7 +44,9 @@ struct SimulateCommand: ParsableCommand {
     @OptionGroup var study: StudyOptions
 
     func validate() throws {
-        let studies = [study.disconnections, study.shelfAccuracy, study.reordering].map { $0 != nil }
+        let studies = [study.disconnections, study.shelfAccuracy, study.reordering].map {
+            $0 != nil
+        }
         let modeCount = ([scripts.isSelected, seeds.isSelected] + studies).filter { $0 }.count
         guard modeCount == 1 else {
             throw ValidationError(
