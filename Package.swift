@@ -57,7 +57,7 @@ let replication: [Target] = [
 
 /// The rules of the stock ledger, and its database.
 let ledger: [Target] = [
-    module("Ledger", in: "Sources/Ledger", imports: ["Bytes"]),
+    module("Ledger", in: "Sources/Ledger", imports: ["Barcodes", "Bytes"]),
     module(
         "LedgerDatabase",
         in: "Sources/Ledger",

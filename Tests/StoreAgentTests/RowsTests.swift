@@ -99,7 +99,7 @@ struct RowsTests {
                 )
             }
         }
-        for code in RowSamples.codes.map(ItemCode.init) {
+        for code in RowSamples.codes.map(ItemCode.init(_:)) {
             #expect(try file.item(withCode: code) == memory.item(withCode: code))
         }
         #expect(try file.facts(after: 0, limit: 500) == memory.facts(after: 0, limit: 500))

@@ -22,6 +22,7 @@ public enum FeatureVersion: UInt8, Comparable, CaseIterable, Sendable {
     /// Tracks which stores are connected, and recalls their allotments on demand.
     ///
     /// It also records the prices, payments and refunds of orders, and stores recipients where they can be erased.
+    /// It adds measured items and variants.
     case storeLinks = 9
 
     /// The newest feature version that this release supports.
@@ -64,6 +65,7 @@ extension Command {
 
 extension Fact {
     package var featureVersion: FeatureVersion {
+        if handlesMeasured { return .storeLinks }
         guard payment != nil else { return command.featureVersion }
         return max(command.kind == .fulfill ? .storeLinks : .shops, command.featureVersion)
     }

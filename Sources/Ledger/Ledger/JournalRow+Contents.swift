@@ -59,7 +59,11 @@ extension JournalRow {
         if case .fact(let trace, actor: _, outcome: _) = cause,
             !trace.prices.isEmpty || trace.payment != nil
         {
-            sale.receipt = SaleReceipt(prices: trace.prices, payment: trace.payment)
+            sale.receipt = SaleReceipt(
+                prices: trace.prices,
+                payment: trace.payment,
+                totals: trace.totals
+            )
         }
         return sale
     }

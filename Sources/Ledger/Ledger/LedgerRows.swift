@@ -13,6 +13,10 @@ public protocol LedgerRows {
     mutating func item(_ key: ItemKey) throws(Failure) -> Item?
     mutating func itemState(_ key: ItemKey) throws(Failure) -> Item.State?
     mutating func setItem(_ item: Item, key: ItemKey)
+    /// Whether any item may be measured, so that a ledger of pieces skips all work for measured items.
+    var hasMeasuredItems: Bool { get }
+    /// Returns the item's measure from memory, which is ``Measure/piece`` for an unknown item.
+    func measure(of sku: SKU) -> Measure
 
     mutating func locationKey(_ id: LocationID) throws(Failure) -> LocationKey?
     mutating func location(_ key: LocationKey) throws(Failure) -> Location?
@@ -26,6 +30,8 @@ public protocol LedgerRows {
     /// Returns the stock level, or nil if it can't supply an online order, even by a backorder or after a recall.
     mutating func levelToPlace(_ key: LevelKey) throws(Failure) -> StockLevel?
     mutating func setLevel(_ level: StockLevel, key: LevelKey)
+    /// Whether any level of the item was ever written.
+    mutating func hasLevels(item: ItemKey) throws(Failure) -> Bool
     /// Whether any of the item's levels outside `ignored` has a non-zero bucket.
     mutating func holdsStock(item: ItemKey, besides ignored: Set<LevelKey>) throws(Failure) -> Bool
     mutating func holdsStock(

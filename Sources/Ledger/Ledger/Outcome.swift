@@ -15,6 +15,8 @@ public struct Answer: Equatable, Sendable {
     /// If there are any, the refusal is provisional: it is neither journaled nor remembered. The node recalls these
     /// allotments and submits the request again.
     package var levelsToRecall: [LevelView] = []
+    /// The measures of the items that the outcome names, which the service adds and the ledger doesn't store.
+    public var measures = Measures()
     public init(
         position: Position,
         logTime: LogTime,
@@ -84,6 +86,8 @@ public struct Shortage: Equatable, Sendable {
     public var available: Quantity
     /// The number of additional units that are allotted to stores that can't be reached.
     public var unreachable: Quantity = 0
+    /// The measure of the quantities, which the answering node adds and the ledger doesn't store.
+    public var measure = Measure.piece
     public init(sku: SKU, location: LocationID?, requested: Quantity, available: Quantity) {
         self.sku = sku
         self.location = location

@@ -70,6 +70,10 @@ public enum Refusal: Equatable, Sendable {
     case exceedsPayment(remaining: Money)
     /// A return with this id has already been booked.
     case returnExists(Reference)
+    /// The item is not sold by the piece, and the sender has not opted in to quantities with decimal places.
+    case measuredItem(SKU)
+    /// The item's unit and decimal places can't change, because it has had stock levels.
+    case unitFixed(SKU)
 }
 
 extension Refusal {
@@ -124,6 +128,8 @@ extension Refusal {
         case notOverdue
         case exceedsPayment
         case returnExists
+        case measuredItem
+        case unitFixed
     }
 
     /// The kind of the refusal, without its details.
@@ -176,6 +182,8 @@ extension Refusal {
         case .notOverdue: .notOverdue
         case .exceedsPayment: .exceedsPayment
         case .returnExists: .returnExists
+        case .measuredItem: .measuredItem
+        case .unitFixed: .unitFixed
         }
     }
 }
@@ -210,6 +218,30 @@ extension Refusal {
             id
         case .batchRefused(index: _, let refusal): refusal.reservation
         default: nil
+        }
+    }
+}
+
+extension Refusal {
+    /// Returns the refusal with each shortage's measure set, so that its message can show decimal places and units.
+    package func measured(by measure: (SKU) -> Measure) -> Refusal {
+        func set(_ lines: [Shortage]) -> [Shortage] {
+            lines.map { line in
+                var line = line
+                line.measure = measure(line.sku)
+                return line
+            }
+        }
+        return switch self {
+        case .insufficientStock(let lines): .insufficientStock(set(lines))
+        case .exceedsOpenQuantity(let lines): .exceedsOpenQuantity(set(lines))
+        case .exceedsUnavailable(let lines): .exceedsUnavailable(set(lines))
+        case .exceedsSoldQuantity(let lines): .exceedsSoldQuantity(set(lines))
+        case .exceedsRequested(let lines): .exceedsRequested(set(lines))
+        case .exceedsInTransit(let lines): .exceedsInTransit(set(lines))
+        case .batchRefused(let index, let refusal):
+            .batchRefused(index: index, refusal.measured(by: measure))
+        default: self
         }
     }
 }

@@ -41,6 +41,7 @@ package final class ReplicaNode: LedgerNode {
     package var access: GrantTable { shared.access }
     package var connectionCapacities: ConnectionCapacities { shared.connectionCapacities }
     package var metrics: NodeMetrics { shared.metrics() }
+    package var measures: MeasureDirectory { shared.measures }
 
     package func submit(
         _ requests: [Request],
@@ -67,8 +68,9 @@ package final class ReplicaNode: LedgerNode {
     ) {
         requestPacedExpiry(for: requests, at: level, deadline: deadline)
         let requests = movingKeptLines(requests, at: level)
+        let sendable = droppingOptIn(requests, at: level)
         if level < FeatureVersion.newest.rawValue,
-            let needed = requests.lazy.map(\.level.rawValue).max(), needed > level
+            let needed = sendable.lazy.map(\.level.rawValue).max(), needed > level
         {
             raise(to: needed, deadline: deadline) { [self] failure in
                 guard let failure else {
@@ -79,7 +81,7 @@ package final class ReplicaNode: LedgerNode {
         } else if level >= FeatureVersion.retention.rawValue,
             requests.contains(where: { !$0.command.returnedTo.isEmpty })
         {
-            attachDocuments(to: requests, at: level, deadline: deadline) { [self] _, result in
+            attachDocuments(to: sendable, at: level, deadline: deadline) { [self] _, result in
                 switch result {
                 case .success(let requests):
                     commit(requests, options, deadline: deadline, completion)
@@ -88,7 +90,7 @@ package final class ReplicaNode: LedgerNode {
                 }
             }
         } else {
-            commit(requests, options, deadline: deadline, completion)
+            commit(sendable, options, deadline: deadline, completion)
         }
     }
 
@@ -99,15 +101,22 @@ package final class ReplicaNode: LedgerNode {
         _ completion: @escaping @Sendable (Int, SubmitResult) -> Void
     ) {
         let call = EncodedCall(requests, options)
+        let measures = shared.measures
+        let finish: @Sendable (Int, SubmitResult) -> Void = { index, result in
+            guard !measures.isEmpty, case .answered(let answer) = result else {
+                return completion(index, result)
+            }
+            completion(index, .answered(measures.labelling(answer)))
+        }
         // Keep the order, so that a session's next message can't overtake a long one that was encoded off the loop.
         onLoop(inOrder: true) { loop in
             loop.writes.submit(call, deadline: deadline) { index, result in
                 if case .answered(let answer) = result, !answer.levelsToRecall.isEmpty {
                     loop.recalls.recall(for: requests[index], after: answer, deadline: deadline) {
-                        completion(index, $0)
+                        finish(index, $0)
                     }
                 } else {
-                    completion(index, SubmitResult(result))
+                    finish(index, SubmitResult(result))
                 }
             }
         }
@@ -126,7 +135,7 @@ package final class ReplicaNode: LedgerNode {
             loop.reads.dryRunBytes += bytes
             dryRun(request, deadline: deadline) { [self] result in
                 self.loop.value.reads.dryRunBytes -= bytes
-                completion(result)
+                completion(result.map(shared.measures.labelling))
             }
         }
     }

@@ -26,6 +26,7 @@ final class SharedNodeState: Sendable {
     let changes: ChangePublisher
     let contacts = StoreContacts()
     let access = GrantTable()
+    let measures = MeasureDirectory()
     let connectionCapacities = ConnectionCapacities()
     /// The committed feature version, which limits what new entries may contain.
     let featureVersion = Atomic<UInt8>(0)

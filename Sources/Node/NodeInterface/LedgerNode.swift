@@ -104,6 +104,8 @@ package protocol LedgerNode: AnyObject, Sendable {
     var isStoreAgent: Bool { get }
     /// The current samples for `/metrics`.
     var metrics: NodeMetrics { get }
+    /// The measures of the items that are not sold by the piece.
+    var measures: MeasureDirectory { get }
 
     /// Commits each request independently, forwarding to the leader if this node is a follower.
     ///
@@ -226,6 +228,8 @@ extension LedgerNode {
     package var noLeaderReason: String? { nil }
 
     package var isStoreAgent: Bool { false }
+
+    package var measures: MeasureDirectory { .empty }
 
     /// The default makes the caller submit every heartbeat to the log.
     package func answerHeartbeat(

@@ -30,6 +30,8 @@ extension FieldOwner {
             .object(
                 self[path].map { JSONValue.Member(name: $0.name, value: .string($0.value)) }
             )
+        case .options(let path):
+            .array(self[path].map { ["name": .string($0.name), "value": .string($0.value)] })
         case .price(let path): price(self[path]).json
         case .ownPrice(let path): price(self[path]).json
         case .number(let path): .integer(Int64(self[path]))
@@ -43,6 +45,7 @@ extension FieldOwner {
         case .codes(let path): self[path].joined(separator: " ")
         case .attributes(let path):
             self[path].map { "\($0.name)=\($0.value)" }.joined(separator: " ")
+        case .options(let path): self[path].optionsText
         case .price(let path): price(self[path]).text
         case .ownPrice(let path): price(self[path]).text
         case .number(let path): "\(self[path])"
@@ -58,7 +61,7 @@ extension FieldOwner {
         case .price(let path): [price(self[path]).number, self[path].currency]
         case .ownPrice(let path): [price(self[path]).number, price(self[path]).currency]
         case .choice: [text(field).lowercased()]
-        case .text, .codes, .number, .flag: [text(field)]
+        case .text, .codes, .options, .number, .flag: [text(field)]
         }
     }
 
@@ -78,7 +81,7 @@ extension Field {
         switch shape {
         case .attributes: []
         case .price, .ownPrice: [column, "currency"]
-        case .text, .codes, .number, .flag, .choice: [column]
+        case .text, .codes, .options, .number, .flag, .choice: [column]
         }
     }
 

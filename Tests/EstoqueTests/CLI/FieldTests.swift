@@ -13,6 +13,8 @@ import Testing
     private static let texts = [
         "coordinates": "-23.5505,-46.6333", "time_zone": "America/Sao_Paulo",
         "opening_hours": "Mo-Fr 09:00-19:00",
+        "scale_labels": "20IIIIIWWWWWC 2IIIII0PPPPPC", "tax_id": "11222333000181", "unit": "kg",
+        "scale_code": "0042",
     ]
 
     /// Returns an entity in which every field has a non-default value.
@@ -35,9 +37,13 @@ import Testing
             case .codes(let path):
                 thing[path] = ["z-\(field.name)=6", "a-\(field.name)=12"]
             case .attributes(let path): thing[path] = [Attribute(name: "a", value: "b")]
+            case .options(let path):
+                thing[path] = [
+                    Attribute(name: "Size", value: "M"), Attribute(name: "Colour", value: "a=b"),
+                ]
             case .price(let path): thing[path] = Money(amount: 250, currency: "EUR")
             case .ownPrice(let path): thing[path] = Money(amount: 220, currency: "EUR")
-            case .number(let path): thing[path] = field.isLater ? 7 : -7
+            case .number(let path): thing[path] = field.isLater ? 3 : -7
             case .flag(let path): thing[path].toggle()
             case .choice(let path, _): thing[path] = 2
             }

@@ -138,6 +138,8 @@ extension ProtoShortage {
         requested = shortage.requested
         available = shortage.available
         unreachable = shortage.unreachable
+        unit = shortage.measure.unit
+        decimals = Int32(shortage.measure.decimals)
     }
 }
 
@@ -155,5 +157,6 @@ extension Shortage {
             available: proto.available
         )
         unreachable = proto.unreachable
+        measure = Measure(unit: proto.unit, decimals: Int(proto.decimals))
     }
 }

@@ -113,6 +113,16 @@ extension Problem {
             )
         case .returnExists(let id):
             describe("return \(id) is already booked", [Name.returnID: id])
+        case .measuredItem(let sku):
+            describe(
+                "item \(sku) is not sold by the piece, so its quantities have a unit; if your program handles that, send measured=true in HTTP or estoque-measured: true in gRPC",
+                [Name.sku: sku]
+            )
+        case .unitFixed(let sku):
+            describe(
+                "item \(sku) has had stock, so its unit and decimal places can't change; create a new item instead",
+                [Name.sku: sku]
+            )
         case .maxTTLReached(let id, let latest):
             describe(
                 "reservation \(id) cannot be held any longer",
@@ -205,7 +215,7 @@ extension Problem {
         guard let first = lines.first else { return }
         let suffix = first.location.map { " at \($0)" } ?? ""
         message +=
-            ": \(first.requested) of \(first.sku)\(suffix) requested, \(first.available) \(left)"
+            ": \(first.measure.label(first.requested)) of \(first.sku)\(suffix) requested, \(first.measure.label(first.available)) \(left)"
         if let note = first.unreachableNote { message += "; \(note)" }
         if lines.count > 1 { message += " (and \(lines.count - 1) more)" }
     }
@@ -214,7 +224,8 @@ extension Problem {
 extension Shortage {
     /// A note about units that are allotted to unreachable stores, or nil if there are none.
     package var unreachableNote: String? {
-        unreachable > 0 ? "\(unreachable) more in a store that can't be reached" : nil
+        unreachable > 0
+            ? "\(measure.label(unreachable)) more in a store that can't be reached" : nil
     }
 }
 
@@ -253,6 +264,8 @@ extension Refusal {
             case .notOverdue: metadata.reservation.map(Self.notOverdue)
             case .exceedsPayment: metadata.remaining.map(Self.exceedsPayment)
             case .returnExists: metadata.identifier(MetadataName.returnID).map(Self.returnExists)
+            case .measuredItem: metadata.sku.map(Self.measuredItem)
+            case .unitFixed: metadata.sku.map(Self.unitFixed)
             case .maxTTLReached:
                 metadata.both(metadata.reservation, metadata.latestExpireTime)
                     .map { .maxTTLReached($0, latest: $1) }

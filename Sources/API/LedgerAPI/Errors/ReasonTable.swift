@@ -39,6 +39,8 @@ extension Reason {
     public static let reasonRequired = refusal("REASON_REQUIRED", .invalidArgument, 400, .change, "The command needs a reason", of: [.adjust], pt: "É preciso informar o motivo")
     public static let quantityOverflow = refusal("QUANTITY_OVERFLOW", .failedPrecondition, 409, .change, "The stock would exceed the largest supported quantity", of: anyCommand, pt: "O estoque excederia a maior quantidade permitida")
     public static let quantityUnusual = refusal("QUANTITY_UNUSUAL", .failedPrecondition, 409, .change, "The change exceeds the location's bound and must be confirmed", of: [.receive, .adjust, .count], pt: "A alteração excede o limite do local e precisa ser confirmada")
+    public static let measuredItem = refusal("MEASURED_ITEM", .failedPrecondition, 409, .change, "The item is not sold by the piece, and the caller has not opted in to such items", of: anyCommand, pt: "O produto não é vendido por peça, e o cliente não declarou aceitar esses produtos")
+    public static let unitFixed = refusal("UNIT_FIXED", .failedPrecondition, 409, .change, "The item has had stock, so its unit and decimal places cannot change", of: [.upsertItem], pt: "O produto já teve estoque, por isso a unidade e as casas decimais não podem mudar")
     public static let stockRemains = refusal("STOCK_REMAINS", .failedPrecondition, 409, .change, "The item or location still has stock", of: [.upsertItem, .upsertLocation], pt: "O produto ou o local ainda tem estoque")
     public static let idempotencyKeyReused = refusal("IDEMPOTENCY_KEY_REUSED", .invalidArgument, 422, .change, "The request id was already used for a different request", of: anyCommand, pt: "O id da requisição já foi usado em outra requisição")
     public static let storeNotRegistered = refusal("STORE_NOT_REGISTERED", .notFound, 404, .change, "No agent has been registered at this location", of: [], pt: "Nenhum agente foi registrado neste local")
@@ -132,7 +134,7 @@ extension Reason {
         .reservationExists, .reservationExpired, .reservationClosed, .reservationNotConfirmed, .alreadyPaid, .maxTTLReached, .holdQuotaExceeded, .exceedsOpenQuantity,
         .priceChanged, .notOverdue, .exceedsPayment, .returnExists, .versionMismatch, .exceedsUnavailable, .saleNotFound, .saleExists, .exceedsSoldQuantity, .countOutdated,
         .transferNotFound, .transferExists, .transferClosed, .exceedsRequested, .exceedsInTransit, .batchRefused, .reasonRequired,
-        .quantityOverflow, .quantityUnusual, .stockRemains, .idempotencyKeyReused, .storeNotRegistered, .storeTaken, .storeFrozen, .epochFenced,
+        .quantityOverflow, .quantityUnusual, .measuredItem, .unitFixed, .stockRemains, .idempotencyKeyReused, .storeNotRegistered, .storeTaken, .storeFrozen, .epochFenced,
         .sequenceGap, .forked, .staleEpoch, .conflictNotFound, .conflictStands, .factNotFound, .changeInProgress,
         .configurationMoved, .termNotOpen, .leadershipMoving, .nodeNotFound, .nodeAlreadySo, .nodeIDRetired, .lastVoter,
         .quorumAtRisk, .badAddress, .tooManyMembers, .memberBehind, .notAnotherVoter, .factUnreadable, .offerNotFound, .storeFailed, .volumeMissing, .notKept, .malformed,

@@ -13,6 +13,8 @@ public enum FactPayload {
     public static let paidVersion: UInt32 = 2
     /// The payload format's version for a hand-over that releases the rest, and for a return with an id or a refund.
     static let ordersVersion: UInt32 = 3
+    /// The payload format's version for facts with measured items.
+    static let measuredVersion: UInt32 = 4
 
     /// Encodes a fact.
     /// - Parameters:
@@ -33,6 +35,8 @@ public enum FactPayload {
         proto.rights = fact.rights
         proto.prices = fact.prices.map(ProtoMoney.init)
         proto.what = member
+        proto.measured = fact.handlesMeasured
+        proto.totals = fact.totals
         if let payment = fact.payment { proto.payment = ProtoPayment(payment) }
         return (UInt32(fact.command.kind.rawValue), proto.version, proto.wireBytes)
     }
@@ -65,13 +69,15 @@ public enum FactPayload {
             let member = proto.what, proto.isWhole, member.isWhole,
             let command = member.command, command.kind.rawValue == kind
         else { return nil }
-        return Fact(
+        var fact = Fact(
             command: command,
             rightsEpoch: proto.rightsEpoch,
             rights: proto.rights,
             prices: proto.prices.map(Money.init),
             payment: Payment(proto.payment)
         )
+        (fact.handlesMeasured, fact.totals) = (proto.measured, proto.totals)
+        return fact
     }
 }
 
@@ -79,6 +85,7 @@ extension ProtoFactPayload {
     /// The oldest version that has all of the payload's fields, so that older nodes can read as many facts as possible.
     fileprivate var version: UInt32 {
         switch what {
+        case _ where measured: FactPayload.measuredVersion
         case .fulfill(let message)? where message.releasesRest: FactPayload.ordersVersion
         case .return(let message)? where !message.returnID.isEmpty || message.hasRefund:
             FactPayload.ordersVersion

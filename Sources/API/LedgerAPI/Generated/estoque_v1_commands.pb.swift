@@ -64,133 +64,266 @@ package nonisolated enum ProtoPlacement: SwiftProtobuf.Enum, Swift.CaseIterable 
 }
 
 /// Creates or updates an item.
-package nonisolated struct ProtoUpsertItemRequest: Sendable {
+package nonisolated struct ProtoUpsertItemRequest: @unchecked Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  package var requestID: String = String()
+  package var requestID: String {
+    get {_storage._requestID}
+    set {_uniqueStorage()._requestID = newValue}
+  }
 
-  package var actor: String = String()
+  package var actor: String {
+    get {_storage._actor}
+    set {_uniqueStorage()._actor = newValue}
+  }
 
-  package var sku: String = String()
+  package var sku: String {
+    get {_storage._sku}
+    set {_uniqueStorage()._sku = newValue}
+  }
 
-  package var title: String = String()
+  package var title: String {
+    get {_storage._title}
+    set {_uniqueStorage()._title = newValue}
+  }
 
-  package var attributes: Dictionary<String,String> = [:]
+  package var attributes: Dictionary<String,String> {
+    get {_storage._attributes}
+    set {_uniqueStorage()._attributes = newValue}
+  }
 
-  package var price: Int64 = 0
+  package var price: Int64 {
+    get {_storage._price}
+    set {_uniqueStorage()._price = newValue}
+  }
 
-  package var currency: String = String()
+  package var currency: String {
+    get {_storage._currency}
+    set {_uniqueStorage()._currency = newValue}
+  }
 
-  package var state: ProtoItem.State = .unspecified
+  package var state: ProtoItem.State {
+    get {_storage._state}
+    set {_uniqueStorage()._state = newValue}
+  }
 
   /// The version that the item must have; 0 means that it must not exist. If absent, any version is accepted.
   package var expectedVersion: UInt64 {
-    get {_expectedVersion ?? 0}
-    set {_expectedVersion = newValue}
+    get {_storage._expectedVersion ?? 0}
+    set {_uniqueStorage()._expectedVersion = newValue}
   }
   /// Returns true if `expectedVersion` has been explicitly set.
-  package var hasExpectedVersion: Bool {self._expectedVersion != nil}
+  package var hasExpectedVersion: Bool {_storage._expectedVersion != nil}
   /// Clears the value of `expectedVersion`. Subsequent reads from it will return its default value.
-  package mutating func clearExpectedVersion() {self._expectedVersion = nil}
+  package mutating func clearExpectedVersion() {_uniqueStorage()._expectedVersion = nil}
 
   /// If set, only these fields are replaced (price includes currency), and the item must exist.
   package var updateMask: SwiftProtobuf.Google_Protobuf_FieldMask {
-    get {_updateMask ?? SwiftProtobuf.Google_Protobuf_FieldMask()}
-    set {_updateMask = newValue}
+    get {_storage._updateMask ?? SwiftProtobuf.Google_Protobuf_FieldMask()}
+    set {_uniqueStorage()._updateMask = newValue}
   }
   /// Returns true if `updateMask` has been explicitly set.
-  package var hasUpdateMask: Bool {self._updateMask != nil}
+  package var hasUpdateMask: Bool {_storage._updateMask != nil}
   /// Clears the value of `updateMask`. Subsequent reads from it will return its default value.
-  package mutating func clearUpdateMask() {self._updateMask = nil}
+  package mutating func clearUpdateMask() {_uniqueStorage()._updateMask = nil}
 
   /// If empty, the barcodes are unchanged, unless update_mask names this field.
-  package var barcodes: [String] = []
+  package var barcodes: [String] {
+    get {_storage._barcodes}
+    set {_uniqueStorage()._barcodes = newValue}
+  }
 
   /// If empty, the image is unchanged, unless update_mask names this field.
-  package var image: String = String()
+  package var image: String {
+    get {_storage._image}
+    set {_uniqueStorage()._image = newValue}
+  }
 
   /// Barcodes that stand for several units, each as CODE=UNITS.
-  package var cases: [String] = []
+  package var cases: [String] {
+    get {_storage._cases}
+    set {_uniqueStorage()._cases = newValue}
+  }
 
   /// Adds the barcodes and cases named in update_mask to the existing ones, instead of replacing them. The store role
   /// may do this.
-  package var addCodes: Bool = false
+  package var addCodes: Bool {
+    get {_storage._addCodes}
+    set {_uniqueStorage()._addCodes = newValue}
+  }
 
-  package var validateOnly: Bool = false
+  package var validateOnly: Bool {
+    get {_storage._validateOnly}
+    set {_uniqueStorage()._validateOnly = newValue}
+  }
+
+  /// The unit of an item that is not sold by the piece, such as kg, l or m. The price is for one whole unit.
+  package var unit: String {
+    get {_storage._unit}
+    set {_uniqueStorage()._unit = newValue}
+  }
+
+  /// The decimal places of the item's quantities, from 0 to 4. With 3, the quantity 1250 means 1.250.
+  package var decimals: Int32 {
+    get {_storage._decimals}
+    set {_uniqueStorage()._decimals = newValue}
+  }
+
+  /// The percentage by which a hand-over of a measured item may differ from the order.
+  package var tolerance: Int32 {
+    get {_storage._tolerance}
+    set {_uniqueStorage()._tolerance = newValue}
+  }
+
+  /// The identifier that all variants of one product share.
+  package var product: String {
+    get {_storage._product}
+    set {_uniqueStorage()._product = newValue}
+  }
+
+  /// The product's display name, without the variant's options.
+  package var productTitle: String {
+    get {_storage._productTitle}
+    set {_uniqueStorage()._productTitle = newValue}
+  }
+
+  /// The options that distinguish this variant, such as size and colour, in display order.
+  package var options: [ProtoItemOption] {
+    get {_storage._options}
+    set {_uniqueStorage()._options = newValue}
+  }
+
+  /// The item's number on the labels of scales. No other item may have the same number.
+  package var scaleCode: String {
+    get {_storage._scaleCode}
+    set {_uniqueStorage()._scaleCode = newValue}
+  }
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
 
-  fileprivate var _expectedVersion: UInt64? = nil
-  fileprivate var _updateMask: SwiftProtobuf.Google_Protobuf_FieldMask? = nil
+  fileprivate var _storage = _StorageClass.defaultInstance
 }
 
 /// Creates or updates a location.
-package nonisolated struct ProtoUpsertLocationRequest: Sendable {
+package nonisolated struct ProtoUpsertLocationRequest: @unchecked Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  package var requestID: String = String()
+  package var requestID: String {
+    get {_storage._requestID}
+    set {_uniqueStorage()._requestID = newValue}
+  }
 
-  package var actor: String = String()
+  package var actor: String {
+    get {_storage._actor}
+    set {_uniqueStorage()._actor = newValue}
+  }
 
-  package var locationID: String = String()
+  package var locationID: String {
+    get {_storage._locationID}
+    set {_uniqueStorage()._locationID = newValue}
+  }
 
-  package var name: String = String()
+  package var name: String {
+    get {_storage._name}
+    set {_uniqueStorage()._name = newValue}
+  }
 
-  package var kind: ProtoLocation.Kind = .unspecified
+  package var kind: ProtoLocation.Kind {
+    get {_storage._kind}
+    set {_uniqueStorage()._kind = newValue}
+  }
 
-  package var priority: Int32 = 0
+  package var priority: Int32 {
+    get {_storage._priority}
+    set {_uniqueStorage()._priority = newValue}
+  }
 
-  package var sellsOnline: Bool = false
+  package var sellsOnline: Bool {
+    get {_storage._sellsOnline}
+    set {_uniqueStorage()._sellsOnline = newValue}
+  }
 
-  package var state: ProtoLocation.State = .unspecified
+  package var state: ProtoLocation.State {
+    get {_storage._state}
+    set {_uniqueStorage()._state = newValue}
+  }
 
   /// The version that the location must have; 0 means that it must not exist. If absent, any version is accepted.
   package var expectedVersion: UInt64 {
-    get {_expectedVersion ?? 0}
-    set {_expectedVersion = newValue}
+    get {_storage._expectedVersion ?? 0}
+    set {_uniqueStorage()._expectedVersion = newValue}
   }
   /// Returns true if `expectedVersion` has been explicitly set.
-  package var hasExpectedVersion: Bool {self._expectedVersion != nil}
+  package var hasExpectedVersion: Bool {_storage._expectedVersion != nil}
   /// Clears the value of `expectedVersion`. Subsequent reads from it will return its default value.
-  package mutating func clearExpectedVersion() {self._expectedVersion = nil}
+  package mutating func clearExpectedVersion() {_uniqueStorage()._expectedVersion = nil}
 
   /// If set, only these fields are replaced (name, kind, priority, sells_online, state, quantity_bound, address,
   /// coordinates, time_zone, opening_hours), and the location must exist.
   package var updateMask: SwiftProtobuf.Google_Protobuf_FieldMask {
-    get {_updateMask ?? SwiftProtobuf.Google_Protobuf_FieldMask()}
-    set {_updateMask = newValue}
+    get {_storage._updateMask ?? SwiftProtobuf.Google_Protobuf_FieldMask()}
+    set {_uniqueStorage()._updateMask = newValue}
   }
   /// Returns true if `updateMask` has been explicitly set.
-  package var hasUpdateMask: Bool {self._updateMask != nil}
+  package var hasUpdateMask: Bool {_storage._updateMask != nil}
   /// Clears the value of `updateMask`. Subsequent reads from it will return its default value.
-  package mutating func clearUpdateMask() {self._updateMask = nil}
+  package mutating func clearUpdateMask() {_uniqueStorage()._updateMask = nil}
 
   /// See Location. 0 removes the bound only if update_mask names this field.
-  package var quantityBound: Int32 = 0
+  package var quantityBound: Int32 {
+    get {_storage._quantityBound}
+    set {_uniqueStorage()._quantityBound = newValue}
+  }
 
   /// See Location. If this field or one of the next three is empty, it is unchanged, unless update_mask names it.
-  package var address: String = String()
+  package var address: String {
+    get {_storage._address}
+    set {_uniqueStorage()._address = newValue}
+  }
 
-  package var coordinates: String = String()
+  package var coordinates: String {
+    get {_storage._coordinates}
+    set {_uniqueStorage()._coordinates = newValue}
+  }
 
-  package var timeZone: String = String()
+  package var timeZone: String {
+    get {_storage._timeZone}
+    set {_uniqueStorage()._timeZone = newValue}
+  }
 
-  package var openingHours: String = String()
+  package var openingHours: String {
+    get {_storage._openingHours}
+    set {_uniqueStorage()._openingHours = newValue}
+  }
 
-  package var validateOnly: Bool = false
+  package var validateOnly: Bool {
+    get {_storage._validateOnly}
+    set {_uniqueStorage()._validateOnly = newValue}
+  }
+
+  /// The layouts of the store's scale labels, such as 20IIIIIWWWWWC, separated by spaces.
+  package var scaleLabels: String {
+    get {_storage._scaleLabels}
+    set {_uniqueStorage()._scaleLabels = newValue}
+  }
+
+  /// The location's tax number, such as a CNPJ, without punctuation.
+  package var taxID: String {
+    get {_storage._taxID}
+    set {_uniqueStorage()._taxID = newValue}
+  }
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
 
-  fileprivate var _expectedVersion: UInt64? = nil
-  fileprivate var _updateMask: SwiftProtobuf.Google_Protobuf_FieldMask? = nil
+  fileprivate var _storage = _StorageClass.defaultInstance
 }
 
 /// Records the arrival of goods, which increases on_hand.
@@ -1499,31 +1632,28 @@ package nonisolated struct ProtoTaggedAnswer: Sendable {
   package init() {}
 }
 
-package nonisolated struct ProtoTaggedCommand: @unchecked Sendable {
+package nonisolated struct ProtoTaggedCommand: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
   /// Chosen by the client, unique among the commands it has in flight on the stream.
-  package var tag: UInt64 {
-    get {_storage._tag}
-    set {_uniqueStorage()._tag = newValue}
-  }
+  package var tag: UInt64 = 0
 
   package var command: ProtoCommand {
-    get {_storage._command ?? ProtoCommand()}
-    set {_uniqueStorage()._command = newValue}
+    get {_command ?? ProtoCommand()}
+    set {_command = newValue}
   }
   /// Returns true if `command` has been explicitly set.
-  package var hasCommand: Bool {_storage._command != nil}
+  package var hasCommand: Bool {self._command != nil}
   /// Clears the value of `command`. Subsequent reads from it will return its default value.
-  package mutating func clearCommand() {_uniqueStorage()._command = nil}
+  package mutating func clearCommand() {self._command = nil}
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
 
-  fileprivate var _storage = _StorageClass.defaultInstance
+  fileprivate var _command: ProtoCommand? = nil
 }
 
 package nonisolated struct ProtoSessionRequest: Sendable {
@@ -1585,103 +1715,216 @@ nonisolated extension ProtoPlacement: SwiftProtobuf._ProtoNameProviding {
 
 nonisolated extension ProtoUpsertItemRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".UpsertItemRequest"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{1}sku\0\u{1}title\0\u{1}attributes\0\u{1}price\0\u{1}currency\0\u{1}state\0\u{3}expected_version\0\u{3}update_mask\0\u{1}barcodes\0\u{1}image\0\u{1}cases\0\u{3}add_codes\0\u{3}validate_only\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{1}sku\0\u{1}title\0\u{1}attributes\0\u{1}price\0\u{1}currency\0\u{1}state\0\u{3}expected_version\0\u{3}update_mask\0\u{1}barcodes\0\u{1}image\0\u{1}cases\0\u{3}add_codes\0\u{3}validate_only\0\u{1}unit\0\u{1}decimals\0\u{1}tolerance\0\u{1}product\0\u{3}product_title\0\u{1}options\0\u{3}scale_code\0")
+
+  fileprivate class _StorageClass {
+    var _requestID: String = String()
+    var _actor: String = String()
+    var _sku: String = String()
+    var _title: String = String()
+    var _attributes: Dictionary<String,String> = [:]
+    var _price: Int64 = 0
+    var _currency: String = String()
+    var _state: ProtoItem.State = .unspecified
+    var _expectedVersion: UInt64? = nil
+    var _updateMask: SwiftProtobuf.Google_Protobuf_FieldMask? = nil
+    var _barcodes: [String] = []
+    var _image: String = String()
+    var _cases: [String] = []
+    var _addCodes: Bool = false
+    var _validateOnly: Bool = false
+    var _unit: String = String()
+    var _decimals: Int32 = 0
+    var _tolerance: Int32 = 0
+    var _product: String = String()
+    var _productTitle: String = String()
+    var _options: [ProtoItemOption] = []
+    var _scaleCode: String = String()
+
+      // This property is used as the initial default value for new instances of the type.
+      // The type itself is protecting the reference to its storage via CoW semantics.
+      // This will force a copy to be made of this reference when the first mutation occurs;
+      // hence, it is safe to mark this as `nonisolated(unsafe)`.
+      static nonisolated(unsafe) let defaultInstance = _StorageClass()
+
+    private init() {}
+
+    init(copying source: _StorageClass) {
+      _requestID = source._requestID
+      _actor = source._actor
+      _sku = source._sku
+      _title = source._title
+      _attributes = source._attributes
+      _price = source._price
+      _currency = source._currency
+      _state = source._state
+      _expectedVersion = source._expectedVersion
+      _updateMask = source._updateMask
+      _barcodes = source._barcodes
+      _image = source._image
+      _cases = source._cases
+      _addCodes = source._addCodes
+      _validateOnly = source._validateOnly
+      _unit = source._unit
+      _decimals = source._decimals
+      _tolerance = source._tolerance
+      _product = source._product
+      _productTitle = source._productTitle
+      _options = source._options
+      _scaleCode = source._scaleCode
+    }
+  }
+
+  fileprivate mutating func _uniqueStorage() -> _StorageClass {
+    if !isKnownUniquelyReferenced(&_storage) {
+      _storage = _StorageClass(copying: _storage)
+    }
+    return _storage
+  }
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
-    while let fieldNumber = try decoder.nextFieldNumber() {
-      // The use of inline closures is to circumvent an issue where the compiler
-      // allocates stack space for every case branch when no optimizations are
-      // enabled. https://github.com/apple/swift-protobuf/issues/1034
-      switch fieldNumber {
-      case 1: try { try decoder.decodeSingularStringField(value: &self.requestID) }()
-      case 2: try { try decoder.decodeSingularStringField(value: &self.actor) }()
-      case 3: try { try decoder.decodeSingularStringField(value: &self.sku) }()
-      case 4: try { try decoder.decodeSingularStringField(value: &self.title) }()
-      case 5: try { try decoder.decodeMapField(fieldType: SwiftProtobuf._ProtobufMap<SwiftProtobuf.ProtobufString,SwiftProtobuf.ProtobufString>.self, value: &self.attributes) }()
-      case 6: try { try decoder.decodeSingularInt64Field(value: &self.price) }()
-      case 7: try { try decoder.decodeSingularStringField(value: &self.currency) }()
-      case 8: try { try decoder.decodeSingularEnumField(value: &self.state) }()
-      case 9: try { try decoder.decodeSingularUInt64Field(value: &self._expectedVersion) }()
-      case 10: try { try decoder.decodeSingularMessageField(value: &self._updateMask) }()
-      case 11: try { try decoder.decodeRepeatedStringField(value: &self.barcodes) }()
-      case 12: try { try decoder.decodeSingularStringField(value: &self.image) }()
-      case 13: try { try decoder.decodeRepeatedStringField(value: &self.cases) }()
-      case 14: try { try decoder.decodeSingularBoolField(value: &self.addCodes) }()
-      case 15: try { try decoder.decodeSingularBoolField(value: &self.validateOnly) }()
-      default: break
+    _ = _uniqueStorage()
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      while let fieldNumber = try decoder.nextFieldNumber() {
+        // The use of inline closures is to circumvent an issue where the compiler
+        // allocates stack space for every case branch when no optimizations are
+        // enabled. https://github.com/apple/swift-protobuf/issues/1034
+        switch fieldNumber {
+        case 1: try { try decoder.decodeSingularStringField(value: &_storage._requestID) }()
+        case 2: try { try decoder.decodeSingularStringField(value: &_storage._actor) }()
+        case 3: try { try decoder.decodeSingularStringField(value: &_storage._sku) }()
+        case 4: try { try decoder.decodeSingularStringField(value: &_storage._title) }()
+        case 5: try { try decoder.decodeMapField(fieldType: SwiftProtobuf._ProtobufMap<SwiftProtobuf.ProtobufString,SwiftProtobuf.ProtobufString>.self, value: &_storage._attributes) }()
+        case 6: try { try decoder.decodeSingularInt64Field(value: &_storage._price) }()
+        case 7: try { try decoder.decodeSingularStringField(value: &_storage._currency) }()
+        case 8: try { try decoder.decodeSingularEnumField(value: &_storage._state) }()
+        case 9: try { try decoder.decodeSingularUInt64Field(value: &_storage._expectedVersion) }()
+        case 10: try { try decoder.decodeSingularMessageField(value: &_storage._updateMask) }()
+        case 11: try { try decoder.decodeRepeatedStringField(value: &_storage._barcodes) }()
+        case 12: try { try decoder.decodeSingularStringField(value: &_storage._image) }()
+        case 13: try { try decoder.decodeRepeatedStringField(value: &_storage._cases) }()
+        case 14: try { try decoder.decodeSingularBoolField(value: &_storage._addCodes) }()
+        case 15: try { try decoder.decodeSingularBoolField(value: &_storage._validateOnly) }()
+        case 16: try { try decoder.decodeSingularStringField(value: &_storage._unit) }()
+        case 17: try { try decoder.decodeSingularInt32Field(value: &_storage._decimals) }()
+        case 18: try { try decoder.decodeSingularInt32Field(value: &_storage._tolerance) }()
+        case 19: try { try decoder.decodeSingularStringField(value: &_storage._product) }()
+        case 20: try { try decoder.decodeSingularStringField(value: &_storage._productTitle) }()
+        case 21: try { try decoder.decodeRepeatedMessageField(value: &_storage._options) }()
+        case 22: try { try decoder.decodeSingularStringField(value: &_storage._scaleCode) }()
+        default: break
+        }
       }
     }
   }
 
   package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
-    // The use of inline closures is to circumvent an issue where the compiler
-    // allocates stack space for every if/case branch local when no optimizations
-    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
-    // https://github.com/apple/swift-protobuf/issues/1182
-    if !self.requestID.isEmpty {
-      try visitor.visitSingularStringField(value: self.requestID, fieldNumber: 1)
-    }
-    if !self.actor.isEmpty {
-      try visitor.visitSingularStringField(value: self.actor, fieldNumber: 2)
-    }
-    if !self.sku.isEmpty {
-      try visitor.visitSingularStringField(value: self.sku, fieldNumber: 3)
-    }
-    if !self.title.isEmpty {
-      try visitor.visitSingularStringField(value: self.title, fieldNumber: 4)
-    }
-    if !self.attributes.isEmpty {
-      try visitor.visitMapField(fieldType: SwiftProtobuf._ProtobufMap<SwiftProtobuf.ProtobufString,SwiftProtobuf.ProtobufString>.self, value: self.attributes, fieldNumber: 5)
-    }
-    if self.price != 0 {
-      try visitor.visitSingularInt64Field(value: self.price, fieldNumber: 6)
-    }
-    if !self.currency.isEmpty {
-      try visitor.visitSingularStringField(value: self.currency, fieldNumber: 7)
-    }
-    if self.state != .unspecified {
-      try visitor.visitSingularEnumField(value: self.state, fieldNumber: 8)
-    }
-    try { if let v = self._expectedVersion {
-      try visitor.visitSingularUInt64Field(value: v, fieldNumber: 9)
-    } }()
-    try { if let v = self._updateMask {
-      try visitor.visitSingularMessageField(value: v, fieldNumber: 10)
-    } }()
-    if !self.barcodes.isEmpty {
-      try visitor.visitRepeatedStringField(value: self.barcodes, fieldNumber: 11)
-    }
-    if !self.image.isEmpty {
-      try visitor.visitSingularStringField(value: self.image, fieldNumber: 12)
-    }
-    if !self.cases.isEmpty {
-      try visitor.visitRepeatedStringField(value: self.cases, fieldNumber: 13)
-    }
-    if self.addCodes != false {
-      try visitor.visitSingularBoolField(value: self.addCodes, fieldNumber: 14)
-    }
-    if self.validateOnly != false {
-      try visitor.visitSingularBoolField(value: self.validateOnly, fieldNumber: 15)
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every if/case branch local when no optimizations
+      // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+      // https://github.com/apple/swift-protobuf/issues/1182
+      if !_storage._requestID.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._requestID, fieldNumber: 1)
+      }
+      if !_storage._actor.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._actor, fieldNumber: 2)
+      }
+      if !_storage._sku.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._sku, fieldNumber: 3)
+      }
+      if !_storage._title.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._title, fieldNumber: 4)
+      }
+      if !_storage._attributes.isEmpty {
+        try visitor.visitMapField(fieldType: SwiftProtobuf._ProtobufMap<SwiftProtobuf.ProtobufString,SwiftProtobuf.ProtobufString>.self, value: _storage._attributes, fieldNumber: 5)
+      }
+      if _storage._price != 0 {
+        try visitor.visitSingularInt64Field(value: _storage._price, fieldNumber: 6)
+      }
+      if !_storage._currency.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._currency, fieldNumber: 7)
+      }
+      if _storage._state != .unspecified {
+        try visitor.visitSingularEnumField(value: _storage._state, fieldNumber: 8)
+      }
+      try { if let v = _storage._expectedVersion {
+        try visitor.visitSingularUInt64Field(value: v, fieldNumber: 9)
+      } }()
+      try { if let v = _storage._updateMask {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 10)
+      } }()
+      if !_storage._barcodes.isEmpty {
+        try visitor.visitRepeatedStringField(value: _storage._barcodes, fieldNumber: 11)
+      }
+      if !_storage._image.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._image, fieldNumber: 12)
+      }
+      if !_storage._cases.isEmpty {
+        try visitor.visitRepeatedStringField(value: _storage._cases, fieldNumber: 13)
+      }
+      if _storage._addCodes != false {
+        try visitor.visitSingularBoolField(value: _storage._addCodes, fieldNumber: 14)
+      }
+      if _storage._validateOnly != false {
+        try visitor.visitSingularBoolField(value: _storage._validateOnly, fieldNumber: 15)
+      }
+      if !_storage._unit.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._unit, fieldNumber: 16)
+      }
+      if _storage._decimals != 0 {
+        try visitor.visitSingularInt32Field(value: _storage._decimals, fieldNumber: 17)
+      }
+      if _storage._tolerance != 0 {
+        try visitor.visitSingularInt32Field(value: _storage._tolerance, fieldNumber: 18)
+      }
+      if !_storage._product.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._product, fieldNumber: 19)
+      }
+      if !_storage._productTitle.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._productTitle, fieldNumber: 20)
+      }
+      if !_storage._options.isEmpty {
+        try visitor.visitRepeatedMessageField(value: _storage._options, fieldNumber: 21)
+      }
+      if !_storage._scaleCode.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._scaleCode, fieldNumber: 22)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
 
   package static func ==(lhs: ProtoUpsertItemRequest, rhs: ProtoUpsertItemRequest) -> Bool {
-    if lhs.requestID != rhs.requestID {return false}
-    if lhs.actor != rhs.actor {return false}
-    if lhs.sku != rhs.sku {return false}
-    if lhs.title != rhs.title {return false}
-    if lhs.attributes != rhs.attributes {return false}
-    if lhs.price != rhs.price {return false}
-    if lhs.currency != rhs.currency {return false}
-    if lhs.state != rhs.state {return false}
-    if lhs._expectedVersion != rhs._expectedVersion {return false}
-    if lhs._updateMask != rhs._updateMask {return false}
-    if lhs.barcodes != rhs.barcodes {return false}
-    if lhs.image != rhs.image {return false}
-    if lhs.cases != rhs.cases {return false}
-    if lhs.addCodes != rhs.addCodes {return false}
-    if lhs.validateOnly != rhs.validateOnly {return false}
+    if lhs._storage !== rhs._storage {
+      let storagesAreEqual: Bool = withExtendedLifetime((lhs._storage, rhs._storage)) { (_args: (_StorageClass, _StorageClass)) in
+        let _storage = _args.0
+        let rhs_storage = _args.1
+        if _storage._requestID != rhs_storage._requestID {return false}
+        if _storage._actor != rhs_storage._actor {return false}
+        if _storage._sku != rhs_storage._sku {return false}
+        if _storage._title != rhs_storage._title {return false}
+        if _storage._attributes != rhs_storage._attributes {return false}
+        if _storage._price != rhs_storage._price {return false}
+        if _storage._currency != rhs_storage._currency {return false}
+        if _storage._state != rhs_storage._state {return false}
+        if _storage._expectedVersion != rhs_storage._expectedVersion {return false}
+        if _storage._updateMask != rhs_storage._updateMask {return false}
+        if _storage._barcodes != rhs_storage._barcodes {return false}
+        if _storage._image != rhs_storage._image {return false}
+        if _storage._cases != rhs_storage._cases {return false}
+        if _storage._addCodes != rhs_storage._addCodes {return false}
+        if _storage._validateOnly != rhs_storage._validateOnly {return false}
+        if _storage._unit != rhs_storage._unit {return false}
+        if _storage._decimals != rhs_storage._decimals {return false}
+        if _storage._tolerance != rhs_storage._tolerance {return false}
+        if _storage._product != rhs_storage._product {return false}
+        if _storage._productTitle != rhs_storage._productTitle {return false}
+        if _storage._options != rhs_storage._options {return false}
+        if _storage._scaleCode != rhs_storage._scaleCode {return false}
+        return true
+      }
+      if !storagesAreEqual {return false}
+    }
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -1689,108 +1932,188 @@ nonisolated extension ProtoUpsertItemRequest: SwiftProtobuf.Message, SwiftProtob
 
 nonisolated extension ProtoUpsertLocationRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".UpsertLocationRequest"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{3}location_id\0\u{1}name\0\u{1}kind\0\u{1}priority\0\u{3}sells_online\0\u{1}state\0\u{3}expected_version\0\u{3}update_mask\0\u{3}quantity_bound\0\u{1}address\0\u{1}coordinates\0\u{3}time_zone\0\u{3}validate_only\0\u{3}opening_hours\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{3}location_id\0\u{1}name\0\u{1}kind\0\u{1}priority\0\u{3}sells_online\0\u{1}state\0\u{3}expected_version\0\u{3}update_mask\0\u{3}quantity_bound\0\u{1}address\0\u{1}coordinates\0\u{3}time_zone\0\u{3}validate_only\0\u{3}opening_hours\0\u{3}scale_labels\0\u{3}tax_id\0")
+
+  fileprivate class _StorageClass {
+    var _requestID: String = String()
+    var _actor: String = String()
+    var _locationID: String = String()
+    var _name: String = String()
+    var _kind: ProtoLocation.Kind = .unspecified
+    var _priority: Int32 = 0
+    var _sellsOnline: Bool = false
+    var _state: ProtoLocation.State = .unspecified
+    var _expectedVersion: UInt64? = nil
+    var _updateMask: SwiftProtobuf.Google_Protobuf_FieldMask? = nil
+    var _quantityBound: Int32 = 0
+    var _address: String = String()
+    var _coordinates: String = String()
+    var _timeZone: String = String()
+    var _openingHours: String = String()
+    var _validateOnly: Bool = false
+    var _scaleLabels: String = String()
+    var _taxID: String = String()
+
+      // This property is used as the initial default value for new instances of the type.
+      // The type itself is protecting the reference to its storage via CoW semantics.
+      // This will force a copy to be made of this reference when the first mutation occurs;
+      // hence, it is safe to mark this as `nonisolated(unsafe)`.
+      static nonisolated(unsafe) let defaultInstance = _StorageClass()
+
+    private init() {}
+
+    init(copying source: _StorageClass) {
+      _requestID = source._requestID
+      _actor = source._actor
+      _locationID = source._locationID
+      _name = source._name
+      _kind = source._kind
+      _priority = source._priority
+      _sellsOnline = source._sellsOnline
+      _state = source._state
+      _expectedVersion = source._expectedVersion
+      _updateMask = source._updateMask
+      _quantityBound = source._quantityBound
+      _address = source._address
+      _coordinates = source._coordinates
+      _timeZone = source._timeZone
+      _openingHours = source._openingHours
+      _validateOnly = source._validateOnly
+      _scaleLabels = source._scaleLabels
+      _taxID = source._taxID
+    }
+  }
+
+  fileprivate mutating func _uniqueStorage() -> _StorageClass {
+    if !isKnownUniquelyReferenced(&_storage) {
+      _storage = _StorageClass(copying: _storage)
+    }
+    return _storage
+  }
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
-    while let fieldNumber = try decoder.nextFieldNumber() {
-      // The use of inline closures is to circumvent an issue where the compiler
-      // allocates stack space for every case branch when no optimizations are
-      // enabled. https://github.com/apple/swift-protobuf/issues/1034
-      switch fieldNumber {
-      case 1: try { try decoder.decodeSingularStringField(value: &self.requestID) }()
-      case 2: try { try decoder.decodeSingularStringField(value: &self.actor) }()
-      case 3: try { try decoder.decodeSingularStringField(value: &self.locationID) }()
-      case 4: try { try decoder.decodeSingularStringField(value: &self.name) }()
-      case 5: try { try decoder.decodeSingularEnumField(value: &self.kind) }()
-      case 6: try { try decoder.decodeSingularInt32Field(value: &self.priority) }()
-      case 7: try { try decoder.decodeSingularBoolField(value: &self.sellsOnline) }()
-      case 8: try { try decoder.decodeSingularEnumField(value: &self.state) }()
-      case 9: try { try decoder.decodeSingularUInt64Field(value: &self._expectedVersion) }()
-      case 10: try { try decoder.decodeSingularMessageField(value: &self._updateMask) }()
-      case 11: try { try decoder.decodeSingularInt32Field(value: &self.quantityBound) }()
-      case 12: try { try decoder.decodeSingularStringField(value: &self.address) }()
-      case 13: try { try decoder.decodeSingularStringField(value: &self.coordinates) }()
-      case 14: try { try decoder.decodeSingularStringField(value: &self.timeZone) }()
-      case 15: try { try decoder.decodeSingularBoolField(value: &self.validateOnly) }()
-      case 16: try { try decoder.decodeSingularStringField(value: &self.openingHours) }()
-      default: break
+    _ = _uniqueStorage()
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      while let fieldNumber = try decoder.nextFieldNumber() {
+        // The use of inline closures is to circumvent an issue where the compiler
+        // allocates stack space for every case branch when no optimizations are
+        // enabled. https://github.com/apple/swift-protobuf/issues/1034
+        switch fieldNumber {
+        case 1: try { try decoder.decodeSingularStringField(value: &_storage._requestID) }()
+        case 2: try { try decoder.decodeSingularStringField(value: &_storage._actor) }()
+        case 3: try { try decoder.decodeSingularStringField(value: &_storage._locationID) }()
+        case 4: try { try decoder.decodeSingularStringField(value: &_storage._name) }()
+        case 5: try { try decoder.decodeSingularEnumField(value: &_storage._kind) }()
+        case 6: try { try decoder.decodeSingularInt32Field(value: &_storage._priority) }()
+        case 7: try { try decoder.decodeSingularBoolField(value: &_storage._sellsOnline) }()
+        case 8: try { try decoder.decodeSingularEnumField(value: &_storage._state) }()
+        case 9: try { try decoder.decodeSingularUInt64Field(value: &_storage._expectedVersion) }()
+        case 10: try { try decoder.decodeSingularMessageField(value: &_storage._updateMask) }()
+        case 11: try { try decoder.decodeSingularInt32Field(value: &_storage._quantityBound) }()
+        case 12: try { try decoder.decodeSingularStringField(value: &_storage._address) }()
+        case 13: try { try decoder.decodeSingularStringField(value: &_storage._coordinates) }()
+        case 14: try { try decoder.decodeSingularStringField(value: &_storage._timeZone) }()
+        case 15: try { try decoder.decodeSingularBoolField(value: &_storage._validateOnly) }()
+        case 16: try { try decoder.decodeSingularStringField(value: &_storage._openingHours) }()
+        case 17: try { try decoder.decodeSingularStringField(value: &_storage._scaleLabels) }()
+        case 18: try { try decoder.decodeSingularStringField(value: &_storage._taxID) }()
+        default: break
+        }
       }
     }
   }
 
   package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
-    // The use of inline closures is to circumvent an issue where the compiler
-    // allocates stack space for every if/case branch local when no optimizations
-    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
-    // https://github.com/apple/swift-protobuf/issues/1182
-    if !self.requestID.isEmpty {
-      try visitor.visitSingularStringField(value: self.requestID, fieldNumber: 1)
-    }
-    if !self.actor.isEmpty {
-      try visitor.visitSingularStringField(value: self.actor, fieldNumber: 2)
-    }
-    if !self.locationID.isEmpty {
-      try visitor.visitSingularStringField(value: self.locationID, fieldNumber: 3)
-    }
-    if !self.name.isEmpty {
-      try visitor.visitSingularStringField(value: self.name, fieldNumber: 4)
-    }
-    if self.kind != .unspecified {
-      try visitor.visitSingularEnumField(value: self.kind, fieldNumber: 5)
-    }
-    if self.priority != 0 {
-      try visitor.visitSingularInt32Field(value: self.priority, fieldNumber: 6)
-    }
-    if self.sellsOnline != false {
-      try visitor.visitSingularBoolField(value: self.sellsOnline, fieldNumber: 7)
-    }
-    if self.state != .unspecified {
-      try visitor.visitSingularEnumField(value: self.state, fieldNumber: 8)
-    }
-    try { if let v = self._expectedVersion {
-      try visitor.visitSingularUInt64Field(value: v, fieldNumber: 9)
-    } }()
-    try { if let v = self._updateMask {
-      try visitor.visitSingularMessageField(value: v, fieldNumber: 10)
-    } }()
-    if self.quantityBound != 0 {
-      try visitor.visitSingularInt32Field(value: self.quantityBound, fieldNumber: 11)
-    }
-    if !self.address.isEmpty {
-      try visitor.visitSingularStringField(value: self.address, fieldNumber: 12)
-    }
-    if !self.coordinates.isEmpty {
-      try visitor.visitSingularStringField(value: self.coordinates, fieldNumber: 13)
-    }
-    if !self.timeZone.isEmpty {
-      try visitor.visitSingularStringField(value: self.timeZone, fieldNumber: 14)
-    }
-    if self.validateOnly != false {
-      try visitor.visitSingularBoolField(value: self.validateOnly, fieldNumber: 15)
-    }
-    if !self.openingHours.isEmpty {
-      try visitor.visitSingularStringField(value: self.openingHours, fieldNumber: 16)
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every if/case branch local when no optimizations
+      // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+      // https://github.com/apple/swift-protobuf/issues/1182
+      if !_storage._requestID.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._requestID, fieldNumber: 1)
+      }
+      if !_storage._actor.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._actor, fieldNumber: 2)
+      }
+      if !_storage._locationID.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._locationID, fieldNumber: 3)
+      }
+      if !_storage._name.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._name, fieldNumber: 4)
+      }
+      if _storage._kind != .unspecified {
+        try visitor.visitSingularEnumField(value: _storage._kind, fieldNumber: 5)
+      }
+      if _storage._priority != 0 {
+        try visitor.visitSingularInt32Field(value: _storage._priority, fieldNumber: 6)
+      }
+      if _storage._sellsOnline != false {
+        try visitor.visitSingularBoolField(value: _storage._sellsOnline, fieldNumber: 7)
+      }
+      if _storage._state != .unspecified {
+        try visitor.visitSingularEnumField(value: _storage._state, fieldNumber: 8)
+      }
+      try { if let v = _storage._expectedVersion {
+        try visitor.visitSingularUInt64Field(value: v, fieldNumber: 9)
+      } }()
+      try { if let v = _storage._updateMask {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 10)
+      } }()
+      if _storage._quantityBound != 0 {
+        try visitor.visitSingularInt32Field(value: _storage._quantityBound, fieldNumber: 11)
+      }
+      if !_storage._address.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._address, fieldNumber: 12)
+      }
+      if !_storage._coordinates.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._coordinates, fieldNumber: 13)
+      }
+      if !_storage._timeZone.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._timeZone, fieldNumber: 14)
+      }
+      if _storage._validateOnly != false {
+        try visitor.visitSingularBoolField(value: _storage._validateOnly, fieldNumber: 15)
+      }
+      if !_storage._openingHours.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._openingHours, fieldNumber: 16)
+      }
+      if !_storage._scaleLabels.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._scaleLabels, fieldNumber: 17)
+      }
+      if !_storage._taxID.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._taxID, fieldNumber: 18)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
 
   package static func ==(lhs: ProtoUpsertLocationRequest, rhs: ProtoUpsertLocationRequest) -> Bool {
-    if lhs.requestID != rhs.requestID {return false}
-    if lhs.actor != rhs.actor {return false}
-    if lhs.locationID != rhs.locationID {return false}
-    if lhs.name != rhs.name {return false}
-    if lhs.kind != rhs.kind {return false}
-    if lhs.priority != rhs.priority {return false}
-    if lhs.sellsOnline != rhs.sellsOnline {return false}
-    if lhs.state != rhs.state {return false}
-    if lhs._expectedVersion != rhs._expectedVersion {return false}
-    if lhs._updateMask != rhs._updateMask {return false}
-    if lhs.quantityBound != rhs.quantityBound {return false}
-    if lhs.address != rhs.address {return false}
-    if lhs.coordinates != rhs.coordinates {return false}
-    if lhs.timeZone != rhs.timeZone {return false}
-    if lhs.openingHours != rhs.openingHours {return false}
-    if lhs.validateOnly != rhs.validateOnly {return false}
+    if lhs._storage !== rhs._storage {
+      let storagesAreEqual: Bool = withExtendedLifetime((lhs._storage, rhs._storage)) { (_args: (_StorageClass, _StorageClass)) in
+        let _storage = _args.0
+        let rhs_storage = _args.1
+        if _storage._requestID != rhs_storage._requestID {return false}
+        if _storage._actor != rhs_storage._actor {return false}
+        if _storage._locationID != rhs_storage._locationID {return false}
+        if _storage._name != rhs_storage._name {return false}
+        if _storage._kind != rhs_storage._kind {return false}
+        if _storage._priority != rhs_storage._priority {return false}
+        if _storage._sellsOnline != rhs_storage._sellsOnline {return false}
+        if _storage._state != rhs_storage._state {return false}
+        if _storage._expectedVersion != rhs_storage._expectedVersion {return false}
+        if _storage._updateMask != rhs_storage._updateMask {return false}
+        if _storage._quantityBound != rhs_storage._quantityBound {return false}
+        if _storage._address != rhs_storage._address {return false}
+        if _storage._coordinates != rhs_storage._coordinates {return false}
+        if _storage._timeZone != rhs_storage._timeZone {return false}
+        if _storage._openingHours != rhs_storage._openingHours {return false}
+        if _storage._validateOnly != rhs_storage._validateOnly {return false}
+        if _storage._scaleLabels != rhs_storage._scaleLabels {return false}
+        if _storage._taxID != rhs_storage._taxID {return false}
+        return true
+      }
+      if !storagesAreEqual {return false}
+    }
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -4153,74 +4476,36 @@ nonisolated extension ProtoTaggedCommand: SwiftProtobuf.Message, SwiftProtobuf._
   package static let protoMessageName: String = _protobuf_package + ".TaggedCommand"
   package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}tag\0\u{1}command\0")
 
-  fileprivate class _StorageClass {
-    var _tag: UInt64 = 0
-    var _command: ProtoCommand? = nil
-
-      // This property is used as the initial default value for new instances of the type.
-      // The type itself is protecting the reference to its storage via CoW semantics.
-      // This will force a copy to be made of this reference when the first mutation occurs;
-      // hence, it is safe to mark this as `nonisolated(unsafe)`.
-      static nonisolated(unsafe) let defaultInstance = _StorageClass()
-
-    private init() {}
-
-    init(copying source: _StorageClass) {
-      _tag = source._tag
-      _command = source._command
-    }
-  }
-
-  fileprivate mutating func _uniqueStorage() -> _StorageClass {
-    if !isKnownUniquelyReferenced(&_storage) {
-      _storage = _StorageClass(copying: _storage)
-    }
-    return _storage
-  }
-
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
-    _ = _uniqueStorage()
-    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
-      while let fieldNumber = try decoder.nextFieldNumber() {
-        // The use of inline closures is to circumvent an issue where the compiler
-        // allocates stack space for every case branch when no optimizations are
-        // enabled. https://github.com/apple/swift-protobuf/issues/1034
-        switch fieldNumber {
-        case 1: try { try decoder.decodeSingularUInt64Field(value: &_storage._tag) }()
-        case 2: try { try decoder.decodeSingularMessageField(value: &_storage._command) }()
-        default: break
-        }
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularUInt64Field(value: &self.tag) }()
+      case 2: try { try decoder.decodeSingularMessageField(value: &self._command) }()
+      default: break
       }
     }
   }
 
   package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
-    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
-      // The use of inline closures is to circumvent an issue where the compiler
-      // allocates stack space for every if/case branch local when no optimizations
-      // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
-      // https://github.com/apple/swift-protobuf/issues/1182
-      if _storage._tag != 0 {
-        try visitor.visitSingularUInt64Field(value: _storage._tag, fieldNumber: 1)
-      }
-      try { if let v = _storage._command {
-        try visitor.visitSingularMessageField(value: v, fieldNumber: 2)
-      } }()
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
+    if self.tag != 0 {
+      try visitor.visitSingularUInt64Field(value: self.tag, fieldNumber: 1)
     }
+    try { if let v = self._command {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 2)
+    } }()
     try unknownFields.traverse(visitor: &visitor)
   }
 
   package static func ==(lhs: ProtoTaggedCommand, rhs: ProtoTaggedCommand) -> Bool {
-    if lhs._storage !== rhs._storage {
-      let storagesAreEqual: Bool = withExtendedLifetime((lhs._storage, rhs._storage)) { (_args: (_StorageClass, _StorageClass)) in
-        let _storage = _args.0
-        let rhs_storage = _args.1
-        if _storage._tag != rhs_storage._tag {return false}
-        if _storage._command != rhs_storage._command {return false}
-        return true
-      }
-      if !storagesAreEqual {return false}
-    }
+    if lhs.tag != rhs.tag {return false}
+    if lhs._command != rhs._command {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

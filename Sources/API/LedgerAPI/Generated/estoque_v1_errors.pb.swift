@@ -38,6 +38,11 @@ package nonisolated struct ProtoShortage: Sendable {
   /// With INSUFFICIENT_STOCK: further units that are allotted to a store that can't be reached.
   package var unreachable: Int64 = 0
 
+  /// The unit of a measured item, and the decimal places of this line's quantities.
+  package var unit: String = String()
+
+  package var decimals: Int32 = 0
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
@@ -386,7 +391,7 @@ fileprivate nonisolated let _protobuf_package = "estoque.v1"
 
 nonisolated extension ProtoShortage: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".Shortage"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}sku\0\u{3}location_id\0\u{1}requested\0\u{1}available\0\u{1}unreachable\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}sku\0\u{3}location_id\0\u{1}requested\0\u{1}available\0\u{1}unreachable\0\u{2}\u{f}unit\0\u{1}decimals\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -399,6 +404,8 @@ nonisolated extension ProtoShortage: SwiftProtobuf.Message, SwiftProtobuf._Messa
       case 3: try { try decoder.decodeSingularInt64Field(value: &self.requested) }()
       case 4: try { try decoder.decodeSingularInt64Field(value: &self.available) }()
       case 5: try { try decoder.decodeSingularInt64Field(value: &self.unreachable) }()
+      case 20: try { try decoder.decodeSingularStringField(value: &self.unit) }()
+      case 21: try { try decoder.decodeSingularInt32Field(value: &self.decimals) }()
       default: break
       }
     }
@@ -420,6 +427,12 @@ nonisolated extension ProtoShortage: SwiftProtobuf.Message, SwiftProtobuf._Messa
     if self.unreachable != 0 {
       try visitor.visitSingularInt64Field(value: self.unreachable, fieldNumber: 5)
     }
+    if !self.unit.isEmpty {
+      try visitor.visitSingularStringField(value: self.unit, fieldNumber: 20)
+    }
+    if self.decimals != 0 {
+      try visitor.visitSingularInt32Field(value: self.decimals, fieldNumber: 21)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -429,6 +442,8 @@ nonisolated extension ProtoShortage: SwiftProtobuf.Message, SwiftProtobuf._Messa
     if lhs.requested != rhs.requested {return false}
     if lhs.available != rhs.available {return false}
     if lhs.unreachable != rhs.unreachable {return false}
+    if lhs.unit != rhs.unit {return false}
+    if lhs.decimals != rhs.decimals {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -521,6 +521,9 @@ package nonisolated struct ProtoFactTrace: Sendable {
   /// Clears the value of `payment`. Subsequent reads from it will return its default value.
   package mutating func clearPayment() {self._payment = nil}
 
+  /// The amount that was charged for each line, in a fact with measured items.
+  package var totals: [Int64] = []
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
@@ -1085,7 +1088,7 @@ nonisolated extension ProtoQuarantinedFact: SwiftProtobuf.Message, SwiftProtobuf
 
 nonisolated extension ProtoFactTrace: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".FactTrace"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}mark\0\u{1}hash\0\u{3}claimed_time_us\0\u{1}prices\0\u{1}fate\0\u{1}payment\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}mark\0\u{1}hash\0\u{3}claimed_time_us\0\u{1}prices\0\u{1}fate\0\u{1}payment\0\u{1}totals\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1099,6 +1102,7 @@ nonisolated extension ProtoFactTrace: SwiftProtobuf.Message, SwiftProtobuf._Mess
       case 4: try { try decoder.decodeRepeatedMessageField(value: &self.prices) }()
       case 5: try { try decoder.decodeSingularMessageField(value: &self._fate) }()
       case 6: try { try decoder.decodeSingularMessageField(value: &self._payment) }()
+      case 7: try { try decoder.decodeRepeatedInt64Field(value: &self.totals) }()
       default: break
       }
     }
@@ -1127,6 +1131,9 @@ nonisolated extension ProtoFactTrace: SwiftProtobuf.Message, SwiftProtobuf._Mess
     try { if let v = self._payment {
       try visitor.visitSingularMessageField(value: v, fieldNumber: 6)
     } }()
+    if !self.totals.isEmpty {
+      try visitor.visitPackedInt64Field(value: self.totals, fieldNumber: 7)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -1137,6 +1144,7 @@ nonisolated extension ProtoFactTrace: SwiftProtobuf.Message, SwiftProtobuf._Mess
     if lhs.prices != rhs.prices {return false}
     if lhs._fate != rhs._fate {return false}
     if lhs._payment != rhs._payment {return false}
+    if lhs.totals != rhs.totals {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -274,6 +274,18 @@ package nonisolated struct ProtoFactPayload: @unchecked Sendable {
     set {_uniqueStorage()._what = .returnAllotment(newValue)}
   }
 
+  /// Whether the agent knew the units of measured items. Without it, a fact about such an item is quarantined.
+  package var measured: Bool {
+    get {_storage._measured}
+    set {_uniqueStorage()._measured = newValue}
+  }
+
+  /// The amount that was charged for each line. It is required with `measured` and prices, and forbidden otherwise.
+  package var totals: [Int64] {
+    get {_storage._totals}
+    set {_uniqueStorage()._totals = newValue}
+  }
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   /// The usual request message, without request_id, actor and validate_only. It has 1 to 200 lines, each for a different
@@ -994,7 +1006,7 @@ nonisolated extension ProtoSubmitFactsRequest: SwiftProtobuf.Message, SwiftProto
 
 nonisolated extension ProtoFactPayload: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".FactPayload"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}occurred_at_us\0\u{3}rights_epoch\0\u{1}receive\0\u{1}adjust\0\u{1}sell\0\u{1}rights\0\u{1}prices\0\u{1}payment\0\u{1}fulfill\0\u{4}\u{3}mark_unavailable\0\u{3}write_off\0\u{2}\u{2}return\0\u{1}count\0\u{4}\u{2}ship_transfer\0\u{3}receive_transfer\0\u{4}\u{b}return_allotment\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}occurred_at_us\0\u{3}rights_epoch\0\u{1}receive\0\u{1}adjust\0\u{1}sell\0\u{1}rights\0\u{1}prices\0\u{1}payment\0\u{1}fulfill\0\u{4}\u{3}mark_unavailable\0\u{3}write_off\0\u{2}\u{2}return\0\u{1}count\0\u{4}\u{2}ship_transfer\0\u{3}receive_transfer\0\u{4}\u{b}return_allotment\0\u{2}F\u{1}measured\0\u{1}totals\0")
 
   fileprivate class _StorageClass {
     var _occurredAtUs: UInt64 = 0
@@ -1003,6 +1015,8 @@ nonisolated extension ProtoFactPayload: SwiftProtobuf.Message, SwiftProtobuf._Me
     var _prices: [ProtoMoney] = []
     var _payment: ProtoPayment? = nil
     var _what: ProtoFactPayload.OneOf_What?
+    var _measured: Bool = false
+    var _totals: [Int64] = []
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -1019,6 +1033,8 @@ nonisolated extension ProtoFactPayload: SwiftProtobuf.Message, SwiftProtobuf._Me
       _prices = source._prices
       _payment = source._payment
       _what = source._what
+      _measured = source._measured
+      _totals = source._totals
     }
   }
 
@@ -1185,6 +1201,8 @@ nonisolated extension ProtoFactPayload: SwiftProtobuf.Message, SwiftProtobuf._Me
             _storage._what = .returnAllotment(v)
           }
         }()
+        case 100: try { try decoder.decodeSingularBoolField(value: &_storage._measured) }()
+        case 101: try { try decoder.decodeRepeatedInt64Field(value: &_storage._totals) }()
         default: break
         }
       }
@@ -1262,6 +1280,12 @@ nonisolated extension ProtoFactPayload: SwiftProtobuf.Message, SwiftProtobuf._Me
       }()
       default: break
       }
+      if _storage._measured != false {
+        try visitor.visitSingularBoolField(value: _storage._measured, fieldNumber: 100)
+      }
+      if !_storage._totals.isEmpty {
+        try visitor.visitPackedInt64Field(value: _storage._totals, fieldNumber: 101)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -1277,6 +1301,8 @@ nonisolated extension ProtoFactPayload: SwiftProtobuf.Message, SwiftProtobuf._Me
         if _storage._prices != rhs_storage._prices {return false}
         if _storage._payment != rhs_storage._payment {return false}
         if _storage._what != rhs_storage._what {return false}
+        if _storage._measured != rhs_storage._measured {return false}
+        if _storage._totals != rhs_storage._totals {return false}
         return true
       }
       if !storagesAreEqual {return false}

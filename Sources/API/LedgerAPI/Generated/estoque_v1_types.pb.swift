@@ -21,36 +21,108 @@ fileprivate nonisolated struct _GeneratedWithProtocGenSwiftVersion: SwiftProtobu
 }
 
 /// A product in the catalogue.
-package nonisolated struct ProtoItem: Sendable {
+package nonisolated struct ProtoItem: @unchecked Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  package var sku: String = String()
+  package var sku: String {
+    get {_storage._sku}
+    set {_uniqueStorage()._sku = newValue}
+  }
 
-  package var title: String = String()
+  package var title: String {
+    get {_storage._title}
+    set {_uniqueStorage()._title = newValue}
+  }
 
-  package var attributes: Dictionary<String,String> = [:]
+  package var attributes: Dictionary<String,String> {
+    get {_storage._attributes}
+    set {_uniqueStorage()._attributes = newValue}
+  }
 
   /// In minor units of the currency, such as cents.
-  package var price: Int64 = 0
+  package var price: Int64 {
+    get {_storage._price}
+    set {_uniqueStorage()._price = newValue}
+  }
 
   /// ISO 4217, three capital letters; empty when the item has no price.
-  package var currency: String = String()
+  package var currency: String {
+    get {_storage._currency}
+    set {_uniqueStorage()._currency = newValue}
+  }
 
-  package var state: ProtoItem.State = .unspecified
+  package var state: ProtoItem.State {
+    get {_storage._state}
+    set {_uniqueStorage()._state = newValue}
+  }
 
   /// Starts at 1, and increases with each change.
-  package var version: UInt64 = 0
+  package var version: UInt64 {
+    get {_storage._version}
+    set {_uniqueStorage()._version = newValue}
+  }
 
   /// Each barcode identifies only this item. EAN and UPC codes match with or without leading zeros.
-  package var barcodes: [String] = []
+  package var barcodes: [String] {
+    get {_storage._barcodes}
+    set {_uniqueStorage()._barcodes = newValue}
+  }
 
   /// The URL of the item's picture; empty if it has none.
-  package var image: String = String()
+  package var image: String {
+    get {_storage._image}
+    set {_uniqueStorage()._image = newValue}
+  }
 
   /// Barcodes that stand for several units, each as CODE=UNITS.
-  package var cases: [String] = []
+  package var cases: [String] {
+    get {_storage._cases}
+    set {_uniqueStorage()._cases = newValue}
+  }
+
+  /// The unit of an item that is not sold by the piece, such as kg, l or m. The price is for one whole unit.
+  package var unit: String {
+    get {_storage._unit}
+    set {_uniqueStorage()._unit = newValue}
+  }
+
+  /// The decimal places of the item's quantities, from 0 to 4. With 3, the quantity 1250 means 1.250.
+  package var decimals: Int32 {
+    get {_storage._decimals}
+    set {_uniqueStorage()._decimals = newValue}
+  }
+
+  /// The percentage by which a hand-over of a measured item may differ from the order.
+  package var tolerance: Int32 {
+    get {_storage._tolerance}
+    set {_uniqueStorage()._tolerance = newValue}
+  }
+
+  /// The identifier that all variants of one product share.
+  package var product: String {
+    get {_storage._product}
+    set {_uniqueStorage()._product = newValue}
+  }
+
+  /// The product's display name, without the variant's options.
+  package var productTitle: String {
+    get {_storage._productTitle}
+    set {_uniqueStorage()._productTitle = newValue}
+  }
+
+  /// The options that distinguish this variant, such as size and colour, in display order.
+  package var options: [ProtoItemOption] {
+    get {_storage._options}
+    set {_uniqueStorage()._options = newValue}
+  }
+
+  /// The item's number on the labels of scales. No other item may have the same number.
+  package var scaleCode: String {
+    get {_storage._scaleCode}
+    set {_uniqueStorage()._scaleCode = newValue}
+  }
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -93,6 +165,8 @@ package nonisolated struct ProtoItem: Sendable {
   }
 
   package init() {}
+
+  fileprivate var _storage = _StorageClass.defaultInstance
 }
 
 /// A store or a warehouse.
@@ -130,6 +204,12 @@ package nonisolated struct ProtoLocation: Sendable {
 
   /// In a subset of OpenStreetMap's notation, such as "Mo-Fr 09:00-19:00; Sa 10:00-14:00".
   package var openingHours: String = String()
+
+  /// The layouts of the store's scale labels, such as 20IIIIIWWWWWC, separated by spaces.
+  package var scaleLabels: String = String()
+
+  /// The location's tax number, such as a CNPJ, without punctuation.
+  package var taxID: String = String()
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -362,6 +442,11 @@ package nonisolated struct ProtoReservationLine: Sendable {
   package var hasPrice: Bool {self._price != nil}
   /// Clears the value of `price`. Subsequent reads from it will return its default value.
   package mutating func clearPrice() {self._price = nil}
+
+  /// The unit of a measured item, and the decimal places of this line's quantities.
+  package var unit: String = String()
+
+  package var decimals: Int32 = 0
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -790,11 +875,27 @@ package nonisolated struct ProtoSaleLine: Sendable {
   /// Clears the value of `price`. Subsequent reads from it will return its default value.
   package mutating func clearPrice() {self._price = nil}
 
+  /// The amount that was charged for the line, in a sale with measured items. It replaces price times quantity.
+  package var total: Int64 {
+    get {_total ?? 0}
+    set {_total = newValue}
+  }
+  /// Returns true if `total` has been explicitly set.
+  package var hasTotal: Bool {self._total != nil}
+  /// Clears the value of `total`. Subsequent reads from it will return its default value.
+  package mutating func clearTotal() {self._total = nil}
+
+  /// The unit of a measured item, and the decimal places of this line's quantities.
+  package var unit: String = String()
+
+  package var decimals: Int32 = 0
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
 
   fileprivate var _price: ProtoMoney? = nil
+  fileprivate var _total: Int64? = nil
 }
 
 /// The record of one Sell command.
@@ -926,80 +1027,198 @@ package nonisolated struct ProtoTransfer: Sendable {
   package init() {}
 }
 
+/// One option of a variant, such as its size.
+package nonisolated struct ProtoItemOption: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  package var name: String = String()
+
+  package var value: String = String()
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+}
+
 // MARK: - Code below here is support for the SwiftProtobuf runtime.
 
 fileprivate nonisolated let _protobuf_package = "estoque.v1"
 
 nonisolated extension ProtoItem: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".Item"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}sku\0\u{1}title\0\u{1}attributes\0\u{1}price\0\u{1}currency\0\u{1}state\0\u{1}version\0\u{1}barcodes\0\u{1}image\0\u{1}cases\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}sku\0\u{1}title\0\u{1}attributes\0\u{1}price\0\u{1}currency\0\u{1}state\0\u{1}version\0\u{1}barcodes\0\u{1}image\0\u{1}cases\0\u{1}unit\0\u{1}decimals\0\u{1}tolerance\0\u{1}product\0\u{3}product_title\0\u{1}options\0\u{3}scale_code\0")
+
+  fileprivate class _StorageClass {
+    var _sku: String = String()
+    var _title: String = String()
+    var _attributes: Dictionary<String,String> = [:]
+    var _price: Int64 = 0
+    var _currency: String = String()
+    var _state: ProtoItem.State = .unspecified
+    var _version: UInt64 = 0
+    var _barcodes: [String] = []
+    var _image: String = String()
+    var _cases: [String] = []
+    var _unit: String = String()
+    var _decimals: Int32 = 0
+    var _tolerance: Int32 = 0
+    var _product: String = String()
+    var _productTitle: String = String()
+    var _options: [ProtoItemOption] = []
+    var _scaleCode: String = String()
+
+      // This property is used as the initial default value for new instances of the type.
+      // The type itself is protecting the reference to its storage via CoW semantics.
+      // This will force a copy to be made of this reference when the first mutation occurs;
+      // hence, it is safe to mark this as `nonisolated(unsafe)`.
+      static nonisolated(unsafe) let defaultInstance = _StorageClass()
+
+    private init() {}
+
+    init(copying source: _StorageClass) {
+      _sku = source._sku
+      _title = source._title
+      _attributes = source._attributes
+      _price = source._price
+      _currency = source._currency
+      _state = source._state
+      _version = source._version
+      _barcodes = source._barcodes
+      _image = source._image
+      _cases = source._cases
+      _unit = source._unit
+      _decimals = source._decimals
+      _tolerance = source._tolerance
+      _product = source._product
+      _productTitle = source._productTitle
+      _options = source._options
+      _scaleCode = source._scaleCode
+    }
+  }
+
+  fileprivate mutating func _uniqueStorage() -> _StorageClass {
+    if !isKnownUniquelyReferenced(&_storage) {
+      _storage = _StorageClass(copying: _storage)
+    }
+    return _storage
+  }
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
-    while let fieldNumber = try decoder.nextFieldNumber() {
-      // The use of inline closures is to circumvent an issue where the compiler
-      // allocates stack space for every case branch when no optimizations are
-      // enabled. https://github.com/apple/swift-protobuf/issues/1034
-      switch fieldNumber {
-      case 1: try { try decoder.decodeSingularStringField(value: &self.sku) }()
-      case 2: try { try decoder.decodeSingularStringField(value: &self.title) }()
-      case 3: try { try decoder.decodeMapField(fieldType: SwiftProtobuf._ProtobufMap<SwiftProtobuf.ProtobufString,SwiftProtobuf.ProtobufString>.self, value: &self.attributes) }()
-      case 4: try { try decoder.decodeSingularInt64Field(value: &self.price) }()
-      case 5: try { try decoder.decodeSingularStringField(value: &self.currency) }()
-      case 6: try { try decoder.decodeSingularEnumField(value: &self.state) }()
-      case 7: try { try decoder.decodeSingularUInt64Field(value: &self.version) }()
-      case 8: try { try decoder.decodeRepeatedStringField(value: &self.barcodes) }()
-      case 9: try { try decoder.decodeSingularStringField(value: &self.image) }()
-      case 10: try { try decoder.decodeRepeatedStringField(value: &self.cases) }()
-      default: break
+    _ = _uniqueStorage()
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      while let fieldNumber = try decoder.nextFieldNumber() {
+        // The use of inline closures is to circumvent an issue where the compiler
+        // allocates stack space for every case branch when no optimizations are
+        // enabled. https://github.com/apple/swift-protobuf/issues/1034
+        switch fieldNumber {
+        case 1: try { try decoder.decodeSingularStringField(value: &_storage._sku) }()
+        case 2: try { try decoder.decodeSingularStringField(value: &_storage._title) }()
+        case 3: try { try decoder.decodeMapField(fieldType: SwiftProtobuf._ProtobufMap<SwiftProtobuf.ProtobufString,SwiftProtobuf.ProtobufString>.self, value: &_storage._attributes) }()
+        case 4: try { try decoder.decodeSingularInt64Field(value: &_storage._price) }()
+        case 5: try { try decoder.decodeSingularStringField(value: &_storage._currency) }()
+        case 6: try { try decoder.decodeSingularEnumField(value: &_storage._state) }()
+        case 7: try { try decoder.decodeSingularUInt64Field(value: &_storage._version) }()
+        case 8: try { try decoder.decodeRepeatedStringField(value: &_storage._barcodes) }()
+        case 9: try { try decoder.decodeSingularStringField(value: &_storage._image) }()
+        case 10: try { try decoder.decodeRepeatedStringField(value: &_storage._cases) }()
+        case 11: try { try decoder.decodeSingularStringField(value: &_storage._unit) }()
+        case 12: try { try decoder.decodeSingularInt32Field(value: &_storage._decimals) }()
+        case 13: try { try decoder.decodeSingularInt32Field(value: &_storage._tolerance) }()
+        case 14: try { try decoder.decodeSingularStringField(value: &_storage._product) }()
+        case 15: try { try decoder.decodeSingularStringField(value: &_storage._productTitle) }()
+        case 16: try { try decoder.decodeRepeatedMessageField(value: &_storage._options) }()
+        case 17: try { try decoder.decodeSingularStringField(value: &_storage._scaleCode) }()
+        default: break
+        }
       }
     }
   }
 
   package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
-    if !self.sku.isEmpty {
-      try visitor.visitSingularStringField(value: self.sku, fieldNumber: 1)
-    }
-    if !self.title.isEmpty {
-      try visitor.visitSingularStringField(value: self.title, fieldNumber: 2)
-    }
-    if !self.attributes.isEmpty {
-      try visitor.visitMapField(fieldType: SwiftProtobuf._ProtobufMap<SwiftProtobuf.ProtobufString,SwiftProtobuf.ProtobufString>.self, value: self.attributes, fieldNumber: 3)
-    }
-    if self.price != 0 {
-      try visitor.visitSingularInt64Field(value: self.price, fieldNumber: 4)
-    }
-    if !self.currency.isEmpty {
-      try visitor.visitSingularStringField(value: self.currency, fieldNumber: 5)
-    }
-    if self.state != .unspecified {
-      try visitor.visitSingularEnumField(value: self.state, fieldNumber: 6)
-    }
-    if self.version != 0 {
-      try visitor.visitSingularUInt64Field(value: self.version, fieldNumber: 7)
-    }
-    if !self.barcodes.isEmpty {
-      try visitor.visitRepeatedStringField(value: self.barcodes, fieldNumber: 8)
-    }
-    if !self.image.isEmpty {
-      try visitor.visitSingularStringField(value: self.image, fieldNumber: 9)
-    }
-    if !self.cases.isEmpty {
-      try visitor.visitRepeatedStringField(value: self.cases, fieldNumber: 10)
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      if !_storage._sku.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._sku, fieldNumber: 1)
+      }
+      if !_storage._title.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._title, fieldNumber: 2)
+      }
+      if !_storage._attributes.isEmpty {
+        try visitor.visitMapField(fieldType: SwiftProtobuf._ProtobufMap<SwiftProtobuf.ProtobufString,SwiftProtobuf.ProtobufString>.self, value: _storage._attributes, fieldNumber: 3)
+      }
+      if _storage._price != 0 {
+        try visitor.visitSingularInt64Field(value: _storage._price, fieldNumber: 4)
+      }
+      if !_storage._currency.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._currency, fieldNumber: 5)
+      }
+      if _storage._state != .unspecified {
+        try visitor.visitSingularEnumField(value: _storage._state, fieldNumber: 6)
+      }
+      if _storage._version != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._version, fieldNumber: 7)
+      }
+      if !_storage._barcodes.isEmpty {
+        try visitor.visitRepeatedStringField(value: _storage._barcodes, fieldNumber: 8)
+      }
+      if !_storage._image.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._image, fieldNumber: 9)
+      }
+      if !_storage._cases.isEmpty {
+        try visitor.visitRepeatedStringField(value: _storage._cases, fieldNumber: 10)
+      }
+      if !_storage._unit.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._unit, fieldNumber: 11)
+      }
+      if _storage._decimals != 0 {
+        try visitor.visitSingularInt32Field(value: _storage._decimals, fieldNumber: 12)
+      }
+      if _storage._tolerance != 0 {
+        try visitor.visitSingularInt32Field(value: _storage._tolerance, fieldNumber: 13)
+      }
+      if !_storage._product.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._product, fieldNumber: 14)
+      }
+      if !_storage._productTitle.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._productTitle, fieldNumber: 15)
+      }
+      if !_storage._options.isEmpty {
+        try visitor.visitRepeatedMessageField(value: _storage._options, fieldNumber: 16)
+      }
+      if !_storage._scaleCode.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._scaleCode, fieldNumber: 17)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
 
   package static func ==(lhs: ProtoItem, rhs: ProtoItem) -> Bool {
-    if lhs.sku != rhs.sku {return false}
-    if lhs.title != rhs.title {return false}
-    if lhs.attributes != rhs.attributes {return false}
-    if lhs.price != rhs.price {return false}
-    if lhs.currency != rhs.currency {return false}
-    if lhs.state != rhs.state {return false}
-    if lhs.version != rhs.version {return false}
-    if lhs.barcodes != rhs.barcodes {return false}
-    if lhs.image != rhs.image {return false}
-    if lhs.cases != rhs.cases {return false}
+    if lhs._storage !== rhs._storage {
+      let storagesAreEqual: Bool = withExtendedLifetime((lhs._storage, rhs._storage)) { (_args: (_StorageClass, _StorageClass)) in
+        let _storage = _args.0
+        let rhs_storage = _args.1
+        if _storage._sku != rhs_storage._sku {return false}
+        if _storage._title != rhs_storage._title {return false}
+        if _storage._attributes != rhs_storage._attributes {return false}
+        if _storage._price != rhs_storage._price {return false}
+        if _storage._currency != rhs_storage._currency {return false}
+        if _storage._state != rhs_storage._state {return false}
+        if _storage._version != rhs_storage._version {return false}
+        if _storage._barcodes != rhs_storage._barcodes {return false}
+        if _storage._image != rhs_storage._image {return false}
+        if _storage._cases != rhs_storage._cases {return false}
+        if _storage._unit != rhs_storage._unit {return false}
+        if _storage._decimals != rhs_storage._decimals {return false}
+        if _storage._tolerance != rhs_storage._tolerance {return false}
+        if _storage._product != rhs_storage._product {return false}
+        if _storage._productTitle != rhs_storage._productTitle {return false}
+        if _storage._options != rhs_storage._options {return false}
+        if _storage._scaleCode != rhs_storage._scaleCode {return false}
+        return true
+      }
+      if !storagesAreEqual {return false}
+    }
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -1011,7 +1230,7 @@ nonisolated extension ProtoItem.State: SwiftProtobuf._ProtoNameProviding {
 
 nonisolated extension ProtoLocation: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".Location"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}location_id\0\u{1}name\0\u{1}kind\0\u{1}priority\0\u{3}sells_online\0\u{1}state\0\u{1}version\0\u{3}quantity_bound\0\u{1}address\0\u{1}coordinates\0\u{3}time_zone\0\u{3}opening_hours\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}location_id\0\u{1}name\0\u{1}kind\0\u{1}priority\0\u{3}sells_online\0\u{1}state\0\u{1}version\0\u{3}quantity_bound\0\u{1}address\0\u{1}coordinates\0\u{3}time_zone\0\u{3}opening_hours\0\u{3}scale_labels\0\u{3}tax_id\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1031,6 +1250,8 @@ nonisolated extension ProtoLocation: SwiftProtobuf.Message, SwiftProtobuf._Messa
       case 10: try { try decoder.decodeSingularStringField(value: &self.coordinates) }()
       case 11: try { try decoder.decodeSingularStringField(value: &self.timeZone) }()
       case 12: try { try decoder.decodeSingularStringField(value: &self.openingHours) }()
+      case 13: try { try decoder.decodeSingularStringField(value: &self.scaleLabels) }()
+      case 14: try { try decoder.decodeSingularStringField(value: &self.taxID) }()
       default: break
       }
     }
@@ -1073,6 +1294,12 @@ nonisolated extension ProtoLocation: SwiftProtobuf.Message, SwiftProtobuf._Messa
     if !self.openingHours.isEmpty {
       try visitor.visitSingularStringField(value: self.openingHours, fieldNumber: 12)
     }
+    if !self.scaleLabels.isEmpty {
+      try visitor.visitSingularStringField(value: self.scaleLabels, fieldNumber: 13)
+    }
+    if !self.taxID.isEmpty {
+      try visitor.visitSingularStringField(value: self.taxID, fieldNumber: 14)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -1089,6 +1316,8 @@ nonisolated extension ProtoLocation: SwiftProtobuf.Message, SwiftProtobuf._Messa
     if lhs.coordinates != rhs.coordinates {return false}
     if lhs.timeZone != rhs.timeZone {return false}
     if lhs.openingHours != rhs.openingHours {return false}
+    if lhs.scaleLabels != rhs.scaleLabels {return false}
+    if lhs.taxID != rhs.taxID {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -1268,7 +1497,7 @@ nonisolated extension ProtoOwner.Kind: SwiftProtobuf._ProtoNameProviding {
 
 nonisolated extension ProtoReservationLine: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".ReservationLine"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}sku\0\u{3}location_id\0\u{1}requested\0\u{1}fulfilled\0\u{1}released\0\u{1}returned\0\u{1}price\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}sku\0\u{3}location_id\0\u{1}requested\0\u{1}fulfilled\0\u{1}released\0\u{1}returned\0\u{1}price\0\u{2}\u{d}unit\0\u{1}decimals\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1283,6 +1512,8 @@ nonisolated extension ProtoReservationLine: SwiftProtobuf.Message, SwiftProtobuf
       case 5: try { try decoder.decodeSingularInt64Field(value: &self.released) }()
       case 6: try { try decoder.decodeSingularInt64Field(value: &self.returned) }()
       case 7: try { try decoder.decodeSingularMessageField(value: &self._price) }()
+      case 20: try { try decoder.decodeSingularStringField(value: &self.unit) }()
+      case 21: try { try decoder.decodeSingularInt32Field(value: &self.decimals) }()
       default: break
       }
     }
@@ -1314,6 +1545,12 @@ nonisolated extension ProtoReservationLine: SwiftProtobuf.Message, SwiftProtobuf
     try { if let v = self._price {
       try visitor.visitSingularMessageField(value: v, fieldNumber: 7)
     } }()
+    if !self.unit.isEmpty {
+      try visitor.visitSingularStringField(value: self.unit, fieldNumber: 20)
+    }
+    if self.decimals != 0 {
+      try visitor.visitSingularInt32Field(value: self.decimals, fieldNumber: 21)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -1325,6 +1562,8 @@ nonisolated extension ProtoReservationLine: SwiftProtobuf.Message, SwiftProtobuf
     if lhs.released != rhs.released {return false}
     if lhs.returned != rhs.returned {return false}
     if lhs._price != rhs._price {return false}
+    if lhs.unit != rhs.unit {return false}
+    if lhs.decimals != rhs.decimals {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -1926,7 +2165,7 @@ nonisolated extension ProtoOffer: SwiftProtobuf.Message, SwiftProtobuf._MessageI
 
 nonisolated extension ProtoSaleLine: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".SaleLine"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}sku\0\u{3}location_id\0\u{1}sold\0\u{1}returned\0\u{1}price\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}sku\0\u{3}location_id\0\u{1}sold\0\u{1}returned\0\u{1}price\0\u{1}total\0\u{2}\u{e}unit\0\u{1}decimals\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1939,6 +2178,9 @@ nonisolated extension ProtoSaleLine: SwiftProtobuf.Message, SwiftProtobuf._Messa
       case 3: try { try decoder.decodeSingularInt64Field(value: &self.sold) }()
       case 4: try { try decoder.decodeSingularInt64Field(value: &self.returned) }()
       case 5: try { try decoder.decodeSingularMessageField(value: &self._price) }()
+      case 6: try { try decoder.decodeSingularInt64Field(value: &self._total) }()
+      case 20: try { try decoder.decodeSingularStringField(value: &self.unit) }()
+      case 21: try { try decoder.decodeSingularInt32Field(value: &self.decimals) }()
       default: break
       }
     }
@@ -1964,6 +2206,15 @@ nonisolated extension ProtoSaleLine: SwiftProtobuf.Message, SwiftProtobuf._Messa
     try { if let v = self._price {
       try visitor.visitSingularMessageField(value: v, fieldNumber: 5)
     } }()
+    try { if let v = self._total {
+      try visitor.visitSingularInt64Field(value: v, fieldNumber: 6)
+    } }()
+    if !self.unit.isEmpty {
+      try visitor.visitSingularStringField(value: self.unit, fieldNumber: 20)
+    }
+    if self.decimals != 0 {
+      try visitor.visitSingularInt32Field(value: self.decimals, fieldNumber: 21)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -1973,6 +2224,9 @@ nonisolated extension ProtoSaleLine: SwiftProtobuf.Message, SwiftProtobuf._Messa
     if lhs.sold != rhs.sold {return false}
     if lhs.returned != rhs.returned {return false}
     if lhs._price != rhs._price {return false}
+    if lhs._total != rhs._total {return false}
+    if lhs.unit != rhs.unit {return false}
+    if lhs.decimals != rhs.decimals {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -2149,4 +2403,39 @@ nonisolated extension ProtoTransfer: SwiftProtobuf.Message, SwiftProtobuf._Messa
 
 nonisolated extension ProtoTransfer.State: SwiftProtobuf._ProtoNameProviding {
   package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0STATE_UNSPECIFIED\0\u{1}STATE_DRAFT\0\u{1}STATE_IN_TRANSIT\0\u{1}STATE_CLOSED\0\u{1}STATE_CANCELLED\0")
+}
+
+nonisolated extension ProtoItemOption: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".ItemOption"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}name\0\u{1}value\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.name) }()
+      case 2: try { try decoder.decodeSingularStringField(value: &self.value) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.name.isEmpty {
+      try visitor.visitSingularStringField(value: self.name, fieldNumber: 1)
+    }
+    if !self.value.isEmpty {
+      try visitor.visitSingularStringField(value: self.value, fieldNumber: 2)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoItemOption, rhs: ProtoItemOption) -> Bool {
+    if lhs.name != rhs.name {return false}
+    if lhs.value != rhs.value {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
 }

@@ -102,7 +102,11 @@ extension Sale {
         self.refunds = refunds
         let prices = proto.lines.mapAll { $0.hasPrice ? Money($0.price) : nil } ?? []
         if payment != nil || !prices.isEmpty {
-            receipt = SaleReceipt(prices: prices, payment: payment)
+            receipt = SaleReceipt(
+                prices: prices,
+                payment: payment,
+                totals: proto.lines.filter(\.hasTotal).map(\.total)
+            )
         }
     }
 }

@@ -105,6 +105,9 @@ extension ProtoSale {
         for (index, price) in zip(lines.indices, sale.receipt?.prices ?? []) {
             lines[index].price = ProtoMoney(price)
         }
+        for (index, total) in zip(lines.indices, sale.receipt?.totals ?? []) {
+            lines[index].total = total
+        }
         version = sale.version
         if let payment = sale.receipt?.payment { receipt = ProtoReceipt(payment) }
         refunds = sale.refunds.map(ProtoRefund.init)

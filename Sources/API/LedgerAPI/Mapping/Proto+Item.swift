@@ -11,6 +11,13 @@ private protocol ItemMessage {
     var barcodes: [String] { get set }
     var image: String { get set }
     var cases: [String] { get set }
+    var unit: String { get set }
+    var decimals: Int32 { get set }
+    var tolerance: Int32 { get set }
+    var product: String { get set }
+    var productTitle: String { get set }
+    var options: [ProtoItemOption] { get set }
+    var scaleCode: String { get set }
     var state: ProtoItem.State { get set }
 }
 
@@ -24,6 +31,15 @@ extension ItemMessage {
         barcodes = item.barcodes
         image = item.image
         cases = item.cases
+        unit = item.unit
+        decimals = item.decimals
+        tolerance = item.tolerance
+        product = item.product
+        productTitle = item.productTitle
+        scaleCode = item.scaleCode
+        options = item.options.map { option in
+            .with { ($0.name, $0.value) = (option.name, option.value) }
+        }
         state = .init(matching: item.state)
     }
 
@@ -40,6 +56,13 @@ extension ItemMessage {
         item.barcodes = barcodes
         item.image = image
         item.cases = cases
+        item.unit = unit.isEmpty ? "" : Measure.unit(named: unit) ?? unit
+        item.decimals = decimals
+        item.tolerance = tolerance
+        item.product = product
+        item.productTitle = productTitle
+        item.scaleCode = scaleCode
+        item.options = options.map { Attribute(name: $0.name, value: $0.value) }
         if fields.contains(.state) {
             item.state = reader.choice(state.rawValue, "state", else: .active)
         }

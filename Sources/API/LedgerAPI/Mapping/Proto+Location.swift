@@ -14,6 +14,8 @@ private protocol LocationMessage {
     var coordinates: String { get set }
     var timeZone: String { get set }
     var openingHours: String { get set }
+    var scaleLabels: String { get set }
+    var taxID: String { get set }
 }
 
 extension LocationMessage {
@@ -29,6 +31,8 @@ extension LocationMessage {
         coordinates = location.coordinates
         timeZone = location.timeZone
         openingHours = location.openingHours
+        scaleLabels = location.scaleLabels
+        taxID = location.taxId
     }
 
     /// Parses the location; its kind and state are required only if `fields` includes them.
@@ -45,6 +49,8 @@ extension LocationMessage {
         location.coordinates = coordinates
         location.timeZone = timeZone
         location.openingHours = openingHours
+        location.scaleLabels = scaleLabels
+        location.taxId = taxID
         if fields.contains(.kind) {
             location.kind = reader.choice(kind.rawValue, "kind", else: .store)
         }

@@ -14,6 +14,9 @@ extension ProtoReservation {
         for (index, price) in zip(lines.indices, agreed.prices) {
             if let price { lines[index].price = ProtoMoney(price) }
         }
+        for (index, places) in zip(lines.indices, agreed.decimals) {
+            lines[index].decimals = Int32(places)
+        }
         terms.total = agreed.total.map(ProtoMoney.init)
         terms.payByUs = agreed.payBy?.microseconds ?? 0
         terms.currentTotal = order.currentTotal.map(ProtoMoney.init)
@@ -38,6 +41,9 @@ extension Reservation {
                 payBy: proto.terms.payByUs == 0 ? nil : LogTime(microseconds: proto.terms.payByUs),
                 isExpired: proto.terms.expired
             )
+            if proto.lines.contains(where: { $0.decimals != 0 }) {
+                order.terms?.decimals = proto.lines.map { Int($0.decimals) }
+            }
         }
         guard let payments = proto.tillPayments.mapAll(TillPayment.init),
             let refunds = proto.refunds.mapAll(Refund.init)

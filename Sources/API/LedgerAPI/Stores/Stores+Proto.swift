@@ -114,6 +114,7 @@ extension ProtoFactTrace {
         hash = Data(trace.hash.bytes)
         claimedTimeUs = trace.claimedTime.microseconds
         prices = trace.prices.map(ProtoMoney.init)
+        totals = trace.totals
         if let paid = trace.payment { payment = ProtoPayment(paid) }
         fate = ProtoFactFate(trace.fate)
     }

@@ -92,7 +92,8 @@ extension FactTrace {
             claimedTime: LogTime(microseconds: proto.claimedTimeUs),
             prices: proto.prices.map(Money.init),
             fate: FactFate(proto.fate),
-            payment: Payment(proto.payment)
+            payment: Payment(proto.payment),
+            totals: proto.totals
         )
     }
 }

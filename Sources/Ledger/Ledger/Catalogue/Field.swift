@@ -11,7 +11,6 @@ extension FieldSet {
     package init(bits: UInt16) { self.init(rawValue: UInt8(bits)) }
 }
 
-extension UpsertItem.Fields: FieldSet {}
 extension SetOffer.Fields: FieldSet {}
 
 /// A record whose fields can be replaced individually: an item, a location or an offer.
@@ -41,6 +40,8 @@ package final class Field<Owner: FieldOwner>: Sendable {
         /// A list of barcodes, each of which identifies one item only.
         case codes(Path<[String]>)
         case attributes(Path<[Attribute]>)
+        /// Names with values whose order matters, unlike that of attributes.
+        case options(Path<[Attribute]>)
         /// A price; an empty currency means that there is no price.
         case price(Path<Money>)
         /// An optional price that overrides the item's price.
@@ -102,9 +103,10 @@ package final class Field<Owner: FieldOwner>: Sendable {
         case .text(let path): !entity[path].isEmpty
         case .codes(let path): !entity[path].isEmpty
         case .number(let path): entity[path] != 0
+        case .options(let path): !entity[path].isEmpty
         default:
             preconditionFailure(
-                "a field added after the first feature version must be a text, a list of codes or a number"
+                "a field added after the first feature version must be a text, a list or a number"
             )
         }
     }
@@ -125,7 +127,7 @@ package final class Field<Owner: FieldOwner>: Sendable {
         switch shape {
         case .text(let path): target[path] = source[path]
         case .codes(let path): target[path] = source[path]
-        case .attributes(let path): target[path] = source[path]
+        case .attributes(let path), .options(let path): target[path] = source[path]
         case .price(let path): target[path] = source[path]
         case .ownPrice(let path): target[path] = source[path]
         case .number(let path): target[path] = source[path]

@@ -24,6 +24,22 @@ public struct Item: Equatable, Sendable {
     public var image: String = ""
     /// Barcodes of packs that contain several units, each written as `CODE=UNITS`.
     public var cases: [String] = []
+    /// One of ``Measure/units``, or an empty string if the item is sold by the piece.
+    ///
+    /// Neither the unit nor ``decimals`` can change once the item has a stock level.
+    public var unit = ""
+    /// The number of decimal places of the item's quantities.
+    public var decimals: Int32 = 0
+    /// The percentage by which a hand-over of a measured item may differ from the ordered quantity.
+    public var tolerance: Int32 = 0
+    /// The identifier that all variants of a product share, or an empty string if the item is no variant.
+    public var product = ""
+    /// The product's title without the variant's options, or an empty string if it is not set.
+    public var productTitle = ""
+    /// The options that distinguish this variant, such as size and colour, in the order in which they were given.
+    public var options: [Attribute] = []
+    /// The item's number on the labels of scales, which no other item may have, or an empty string.
+    public var scaleCode = ""
     /// The version, which starts at 1 and increases with each change.
     public var version: UInt64
 
@@ -100,6 +116,55 @@ extension Item: Entity {
             "Barcodes of packs that contain several units, each written as CODE=UNITS.",
             since: .shops,
             column: "case_codes"
+        ),
+        Field(
+            "unit",
+            .unit,
+            .text(.init(get: { $0.unit }, set: { $0.unit = $1 })),
+            "The unit of an item that is not sold by the piece, such as kg, l or m. The price is for one whole unit.",
+            since: .storeLinks
+        ),
+        Field(
+            "decimals",
+            .decimals,
+            .number(.init(get: { $0.decimals }, set: { $0.decimals = $1 })),
+            "The decimal places of the item's quantities, from 0 to 4. With 3, the quantity 1250 means 1.250.",
+            since: .storeLinks
+        ),
+        Field(
+            "tolerance",
+            .tolerance,
+            .number(.init(get: { $0.tolerance }, set: { $0.tolerance = $1 })),
+            "The percentage by which a hand-over of a measured item may differ from the order.",
+            since: .storeLinks
+        ),
+        Field(
+            "product",
+            .product,
+            .text(.init(get: { $0.product }, set: { $0.product = $1 })),
+            "The identifier that all variants of one product share.",
+            since: .storeLinks
+        ),
+        Field(
+            "product_title",
+            .productTitle,
+            .text(.init(get: { $0.productTitle }, set: { $0.productTitle = $1 })),
+            "The product's display name, without the variant's options.",
+            since: .storeLinks
+        ),
+        Field(
+            "options",
+            .options,
+            .options(.init(get: { $0.options }, set: { $0.options = $1 })),
+            "The options that distinguish this variant, such as size and colour, in display order.",
+            since: .storeLinks
+        ),
+        Field(
+            "scale_code",
+            .scaleCode,
+            .text(.init(get: { $0.scaleCode }, set: { $0.scaleCode = $1 })),
+            "The item's number on the labels of scales. No other item may have the same number.",
+            since: .storeLinks
         ),
     ]
 

@@ -7,6 +7,7 @@ public struct ItemCode: Hashable, Sendable {
     /// A shorter code could be mistaken for a word of a title in a search.
     package static let lengths = 6...64
     package static let perItemMax = 32
+    static let scaleDigitsMax = 6
     /// The characters that may separate two barcodes in an import file.
     package static let separators = " ,;|"
 
@@ -19,6 +20,9 @@ public struct ItemCode: Hashable, Sendable {
         let isGTIN = (8...14).contains(count) && code.utf8.allSatisfy { (0x30...0x39).contains($0) }
         text = isGTIN ? String(repeating: "0", count: 14 - count) + code : code
     }
+
+    /// Normalizes an item's number on scale labels, which equals no barcode because a barcode has no space.
+    public init(scaleCode: String) { text = "scale \(scaleCode.drop { $0 == "0" })" }
 }
 
 /// The barcode of a pack that contains several units, written as `CODE=UNITS`.
@@ -56,7 +60,12 @@ extension Item {
     /// All of the item's barcodes, including those of cases, without normalization.
     package var codes: [String] { Self.codeFields.flatMap { $0.codes(of: self) } }
 
-    package func has(_ code: ItemCode) -> Bool { codes.contains { ItemCode($0) == code } }
+    /// The normalized codes by which the item is found: its barcodes and its scale code.
+    package var lookupCodes: [ItemCode] {
+        codes.map { ItemCode($0) } + (scaleCode.isEmpty ? [] : [ItemCode(scaleCode: scaleCode)])
+    }
+
+    package func has(_ code: ItemCode) -> Bool { lookupCodes.contains(code) }
 
     /// Returns the number of units that one scan of `code` stands for: the size of the case, or else 1.
     package func units(of code: ItemCode) -> Quantity {

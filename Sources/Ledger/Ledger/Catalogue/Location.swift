@@ -33,6 +33,10 @@ public struct Location: Equatable, Sendable {
     public var timeZone = ""
     /// The weekly opening hours, in the form that ``OpeningHours`` parses.
     public var openingHours = ""
+    /// The layouts of the store's scale labels, such as `20IIIIIWWWWWC`, separated by spaces.
+    public var scaleLabels = ""
+    /// The location's tax number, such as a CNPJ, without punctuation.
+    public var taxId = ""
     /// The version, which starts at 1 and increases with each change.
     public var version: UInt64
 
@@ -130,6 +134,20 @@ extension Location: Entity {
             "The weekly opening hours in local time, such as Mo-Fr 09:00-19:00; Sa 10:00-14:00.",
             since: .storeLinks,
             label: "hours"
+        ),
+        Field(
+            "scale_labels",
+            .scaleLabels,
+            .text(.init(get: { $0.scaleLabels }, set: { $0.scaleLabels = $1 })),
+            "The layouts of the store's scale labels, such as 20IIIIIWWWWWC, separated by spaces.",
+            since: .storeLinks
+        ),
+        Field(
+            "tax_id",
+            .taxId,
+            .text(.init(get: { $0.taxId }, set: { $0.taxId = $1 })),
+            "The location's tax number, such as a CNPJ, without punctuation.",
+            since: .storeLinks
         ),
     ]
 

@@ -72,7 +72,7 @@ extension FieldOwner {
         case .codes(let path):
             bytes.append(count: self[path].count)
             for code in self[path] { bytes.append(text: code) }
-        case .attributes(let path): bytes.append(attributes: self[path])
+        case .attributes(let path), .options(let path): bytes.append(attributes: self[path])
         case .price(let path): bytes.append(money: self[path])
         case .ownPrice(let path): bytes.append(priceIfAny: self[path])
         case .number(let path): bytes.append(signed: Int64(self[path]))
@@ -92,7 +92,7 @@ extension FieldOwner {
             self[path] = try cursor.list(ofAtLeast: 1, bytes) { cursor throws(LedgerCodecError) in
                 try cursor.text(bytes)
             }
-        case .attributes(let path): self[path] = try cursor.attributes(bytes)
+        case .attributes(let path), .options(let path): self[path] = try cursor.attributes(bytes)
         case .price(let path): self[path] = try cursor.money(bytes)
         case .ownPrice(let path): self[path] = try cursor.priceIfAny(bytes)
         case .number(let path): self[path] = try cursor.signed32(bytes)

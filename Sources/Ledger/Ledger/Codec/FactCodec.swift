@@ -2,6 +2,10 @@ import Bytes
 
 /// The bit that is set above a fact's 32-bit epoch when a payment follows the fact's prices.
 private let paidFlag: UInt64 = 1 << 32
+/// The bit that is set there for ``Fact/handlesMeasured``, in which case the totals come last.
+private let measuredFlag: UInt64 = 1 << 33
+/// The bit that is set above a trace's 16-bit fate when the totals follow.
+private let totalsFlag: UInt64 = 1 << 16
 
 /// Encodes facts, their chain hashes and their fates.
 extension [UInt8] {
@@ -39,13 +43,22 @@ extension [UInt8] {
         for price in prices { append(money: price) }
     }
 
+    mutating func append(totals: [Int64]) {
+        append(count: totals.count)
+        for total in totals { append(signed: total) }
+    }
+
     mutating func append(fact: Fact) {
         fact.command.write(to: &self)
-        append(varint: UInt64(fact.rightsEpoch) | (fact.payment == nil ? 0 : paidFlag))
+        append(
+            varint: UInt64(fact.rightsEpoch) | (fact.payment == nil ? 0 : paidFlag)
+                | (fact.handlesMeasured ? measuredFlag : 0)
+        )
         append(count: fact.rights.count)
         for right in fact.rights { append(signed: right) }
         append(prices: fact.prices)
         if let payment = fact.payment { append(payment: payment) }
+        if fact.handlesMeasured { append(totals: fact.totals) }
     }
 
     mutating func append(submitted fact: SubmittedFact) {
@@ -69,7 +82,8 @@ extension [UInt8] {
         append(hash: trace.hash)
         append(varint: trace.claimedTime.microseconds)
         append(prices: trace.prices)
-        append(fate: trace.fate)
+        append(varint: UInt64(trace.fate.rawValue) | (trace.totals.isEmpty ? 0 : totalsFlag))
+        if !trace.totals.isEmpty { append(totals: trace.totals) }
     }
 }
 
@@ -102,9 +116,17 @@ extension ByteCursor {
     }
 
     mutating func fate(_ bytes: RawSpan) throws(LedgerCodecError) -> FactFate {
-        let fate = FactFate(rawValue: try narrow(bytes))
-        guard fate.isSubset(of: .all) else { throw .outOfRange }
-        return fate
+        try Self.fate(varint(bytes))
+    }
+
+    private static func fate(_ bits: UInt64) throws(LedgerCodecError) -> FactFate {
+        guard bits & ~UInt64(FactFate.all.rawValue) == 0 else { throw .outOfRange }
+        return FactFate(rawValue: UInt16(bits))
+    }
+
+    mutating func totals(_ bytes: RawSpan) throws(LedgerCodecError) -> [Int64] {
+        try list(ofAtLeast: 1, bytes) { cursor throws(LedgerCodecError) in try cursor.signed(bytes)
+        }
     }
 
     mutating func logTime(_ bytes: RawSpan) throws(LedgerCodecError) -> LogTime {
@@ -130,18 +152,23 @@ extension ByteCursor {
         let command = try Command.read(&self, bytes, isNested: true)
         guard command.isPhysical else { throw .unknownKind(command.kind.rawValue) }
         let flagged = try varint(bytes)
-        guard let rightsEpoch = UInt32(exactly: flagged & ~paidFlag) else { throw .outOfRange }
+        guard let rightsEpoch = UInt32(exactly: flagged & ~(paidFlag | measuredFlag)) else {
+            throw .outOfRange
+        }
         let count = try count(ofAtLeast: 1, bytes)
         var rights: [Quantity] = []
         rights.reserveCapacity(count)
         for _ in 0..<count { rights.append(try signed(bytes)) }
-        return Fact(
+        var fact = Fact(
             command: command,
             rightsEpoch: rightsEpoch,
             rights: rights,
             prices: try prices(bytes),
             payment: flagged & paidFlag == 0 ? nil : try payment(bytes)
         )
+        fact.handlesMeasured = flagged & measuredFlag != 0
+        if fact.handlesMeasured { fact.totals = try totals(bytes) }
+        return fact
     }
 
     mutating func submittedFact(_ bytes: RawSpan) throws(LedgerCodecError) -> SubmittedFact {
@@ -163,12 +190,18 @@ extension ByteCursor {
     }
 
     mutating func trace(_ bytes: RawSpan) throws(LedgerCodecError) -> FactTrace {
-        FactTrace(
+        var trace = FactTrace(
             mark: try mark(bytes),
             hash: try hash(bytes),
             claimedTime: try logTime(bytes),
             prices: try prices(bytes),
-            fate: try fate(bytes)
+            fate: []
         )
+        let flagged = try varint(bytes)
+        trace.fate = try Self.fate(flagged & ~totalsFlag)
+        guard flagged & totalsFlag != 0 else { return trace }
+        trace.totals = try totals(bytes)
+        guard !trace.totals.isEmpty else { throw .notCanonical }
+        return trace
     }
 }

@@ -54,7 +54,7 @@ public struct LedgerEntry: Equatable, Sendable {
 /// 0      version
 /// 1      kind: 1 request, 2 tick, 3 boundary, 4 request with document snapshots;
 ///        5 and 6: like 1 and 4, with `movesUnchangedLines`;
-///        flags: 128 `pacesExpiry`, 64 `usesStoreLinks`, 32 `skipsRecall`
+///        flags: 128 `pacesExpiry`, 64 `usesStoreLinks`, 32 `skipsRecall`, 16 `handlesMeasured`
 /// 2…3    group, always 0
 /// 4…11   timestamp: microseconds, little-endian
 /// 12…    request: id, actor, (snapshots,) command;  boundary: token;  tick: nothing
@@ -73,13 +73,16 @@ extension LedgerEntry {
         static let pacing: UInt8 = 128
         static let linking: UInt8 = 64
         static let skippingRecall: UInt8 = 32
+        static let measuring: UInt8 = 16
         static let group: UInt16 = 0
         static let kindOffset = 1
         static let stampOffset = 4
         static let headBytes = 12
 
         static func kind(of submitted: Request) -> UInt8 {
-            let flags = submitted.skipsRecall ? skippingRecall : 0
+            let flags =
+                (submitted.skipsRecall ? skippingRecall : 0)
+                | (submitted.handlesMeasured ? measuring : 0)
             if submitted.movesUnchangedLines {
                 return flags | (submitted.copies.isEmpty ? moving : movingWithCopies)
             }
@@ -147,10 +150,11 @@ extension LedgerEntry {
         let version = try cursor.byte(bytes)
         guard version == Layout.version else { throw .unknownVersion(version) }
         let marked = try cursor.byte(bytes)
-        let kind = marked & ~(Layout.pacing | Layout.linking | Layout.skippingRecall)
-        let skipsRecall = marked & Layout.skippingRecall != 0
+        let requestFlags = marked & (Layout.skippingRecall | Layout.measuring)
+        let kind = marked & ~(Layout.pacing | Layout.linking | requestFlags)
         let isRequest = kind != Layout.tick && kind != Layout.boundary
-        guard Layout.request...Layout.movingWithCopies ~= kind, isRequest || !skipsRecall else {
+        guard Layout.request...Layout.movingWithCopies ~= kind, isRequest || requestFlags == 0
+        else {
             throw .unknownKind(marked)
         }
         let group = try cursor.fixed16(bytes)
@@ -174,7 +178,8 @@ extension LedgerEntry {
                 copies: copies,
                 movesUnchangedLines: kind >= Layout.moving
             )
-            request.skipsRecall = skipsRecall
+            request.skipsRecall = marked & Layout.skippingRecall != 0
+            request.handlesMeasured = marked & Layout.measuring != 0
             content = .request(request, digest: hash.value)
         case Layout.tick:
             content = .tick

@@ -3,7 +3,7 @@ import Bytes
 /// Encodes the prices, payments and refunds of orders and sales.
 extension [UInt8] {
     mutating func append(details: OrderDetails, at time: LogTime) {
-        append(bool: details.terms != nil)
+        append(details.terms.map { $0.decimals.isEmpty ? 1 : 2 } ?? 0)
         if let terms = details.terms {
             append(count: terms.prices.count)
             for price in terms.prices { append(priceIfAny: price) }
@@ -11,6 +11,10 @@ extension [UInt8] {
             append(bool: terms.payBy != nil)
             if let payBy = terms.payBy { append(distanceFrom: time, to: payBy) }
             append(bool: terms.isExpired)
+            if !terms.decimals.isEmpty {
+                append(count: terms.decimals.count)
+                for places in terms.decimals { append(count: places) }
+            }
         }
         append(identifierIfAny: details.payment?.reference)
         if let payment = details.payment { append(distanceFrom: time, to: payment.time) }
@@ -33,10 +37,11 @@ extension [UInt8] {
     }
 
     mutating func append(receiptIfAny receipt: SaleReceipt?) {
-        append(bool: receipt != nil)
+        append(receipt.map { $0.totals.isEmpty ? 1 : 2 } ?? 0)
         guard let receipt else { return }
         append(prices: receipt.prices)
         append(paymentIfAny: receipt.payment)
+        if !receipt.totals.isEmpty { append(totals: receipt.totals) }
     }
 
     mutating func append(paymentIfAny payment: Payment?) {
@@ -60,7 +65,8 @@ extension ByteCursor {
         at time: LogTime
     ) throws(LedgerCodecError) -> OrderDetails {
         var details = OrderDetails()
-        if try bool(bytes) {
+        let form = try form(bytes)
+        if form > 0 {
             details.terms = OrderTerms(
                 prices: try list(ofAtLeast: 1, bytes) { cursor throws(LedgerCodecError) in
                     try cursor.priceIfAny(bytes)
@@ -70,6 +76,7 @@ extension ByteCursor {
                 isExpired: try bool(bytes)
             )
         }
+        if form == 2 { details.terms?.decimals = try decimals(bytes) }
         if let reference: Reference = try identifierIfAny(bytes) {
             details.payment = OrderPayment(
                 reference: reference,
@@ -88,6 +95,22 @@ extension ByteCursor {
         return details
     }
 
+    /// Reads the byte before terms or a receipt: 0 if they are absent, 1 if present, and 2 with measured lines.
+    private mutating func form(_ bytes: RawSpan) throws(LedgerCodecError) -> UInt8 {
+        let form = try byte(bytes)
+        guard form <= 2 else { throw .outOfRange }
+        return form
+    }
+
+    private mutating func decimals(_ bytes: RawSpan) throws(LedgerCodecError) -> [Int] {
+        let decimals = try list(ofAtLeast: 1, bytes) { cursor throws(LedgerCodecError) in
+            Int(try cursor.byte(bytes))
+        }
+        guard let most = decimals.max() else { throw .notCanonical }
+        guard most <= Measure.decimalsMax else { throw .outOfRange }
+        return decimals
+    }
+
     mutating func refunds(_ bytes: RawSpan) throws(LedgerCodecError) -> [Refund] {
         try list(ofAtLeast: 3, bytes) { cursor throws(LedgerCodecError) in
             Refund(
@@ -99,8 +122,13 @@ extension ByteCursor {
     }
 
     mutating func receiptIfAny(_ bytes: RawSpan) throws(LedgerCodecError) -> SaleReceipt? {
-        guard try bool(bytes) else { return nil }
-        return SaleReceipt(prices: try prices(bytes), payment: try paymentIfAny(bytes))
+        let form = try form(bytes)
+        guard form > 0 else { return nil }
+        var receipt = SaleReceipt(prices: try prices(bytes), payment: try paymentIfAny(bytes))
+        guard form == 2 else { return receipt }
+        receipt.totals = try totals(bytes)
+        guard !receipt.totals.isEmpty else { throw .notCanonical }
+        return receipt
     }
 
     mutating func paymentIfAny(_ bytes: RawSpan) throws(LedgerCodecError) -> Payment? {

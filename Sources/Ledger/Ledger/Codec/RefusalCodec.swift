@@ -51,6 +51,8 @@ private enum RefusalTag: UInt8 {
     case notOverdue = 46
     case exceedsPayment = 47
     case returnExists = 48
+    case measuredItem = 49
+    case unitFixed = 50
 }
 
 extension [UInt8] {
@@ -82,6 +84,8 @@ extension [UInt8] {
             append(.exceedsPayment)
             append(money: remaining)
         case .returnExists(let id): append(.returnExists, id)
+        case .measuredItem(let sku): append(.measuredItem, sku)
+        case .unitFixed(let sku): append(.unitFixed, sku)
         case .maxTTLReached(let id, let latest):
             append(.maxTTLReached, id)
             append(distanceFrom: time, to: latest)
@@ -212,6 +216,8 @@ extension ByteCursor {
         case .notOverdue: return .notOverdue(try identifier(bytes))
         case .exceedsPayment: return .exceedsPayment(remaining: try money(bytes))
         case .returnExists: return .returnExists(try identifier(bytes))
+        case .measuredItem: return .measuredItem(try identifier(bytes))
+        case .unitFixed: return .unitFixed(try identifier(bytes))
         case .maxTTLReached:
             return .maxTTLReached(
                 try identifier(bytes),

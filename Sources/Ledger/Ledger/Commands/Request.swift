@@ -17,6 +17,10 @@ public struct Request: Equatable, Sendable {
     ///
     /// The node that received the request sets this.
     package var skipsRecall = false
+    /// Whether the sender knows that an item's quantities can have decimal places; if not, it can't move such an item.
+    ///
+    /// The service that receives the request sets this for a caller that has opted in.
+    package var handlesMeasured = false
     public init(id: RequestID, actor: Actor, command: Command) {
         self.init(id: id, actor: actor, command: command, copies: [], movesUnchangedLines: false)
     }
@@ -36,7 +40,7 @@ public struct Request: Equatable, Sendable {
 extension Request {
     /// The feature version that a node needs to decode the request.
     public var level: FeatureVersion {
-        if skipsRecall { return .storeLinks }
+        if skipsRecall || handlesMeasured { return .storeLinks }
         let ofCommand = max(command.featureVersion, movesUnchangedLines ? .keptLines : .first)
         return copies.reduce(ofCommand) { max($0, $1.featureVersion) }
     }

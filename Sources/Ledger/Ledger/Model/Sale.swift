@@ -19,10 +19,22 @@ public struct SaleReceipt: Equatable, Sendable {
     /// The unit price of each line of the sale, or an empty list if the till reported none.
     public var prices: [Money]
     public var payment: Payment?
+    /// The amount that was charged for each line, or an empty list if that is its price times its quantity.
+    public var totals: [Int64]
 
-    public init(prices: [Money], payment: Payment?) {
+    public init(prices: [Money], payment: Payment?, totals: [Int64] = []) {
         self.prices = prices
         self.payment = payment
+        self.totals = totals
+    }
+
+    /// Returns the amount that was charged for the whole `quantity` of a line, or nil if the line has no price.
+    public func total(ofLine index: Int, quantity: Quantity) -> Money? {
+        guard index < prices.count else { return nil }
+        guard index < totals.count else {
+            return Measure.piece.total(of: quantity, at: prices[index])
+        }
+        return Money(amount: totals[index], currency: prices[index].currency)
     }
 }
 

@@ -14,12 +14,15 @@ struct MoneySums {
     subscript(currency: String) -> Int128 { sums.first { $0.currency == currency }?.amount ?? 0 }
 
     mutating func add(_ money: Money, times count: Quantity = 1) {
-        let product = Int128(money.amount) * Int128(count)
-        if let index = sums.firstIndex(where: { $0.currency == money.currency }) {
+        add(Int128(money.amount) * Int128(count), in: money.currency)
+    }
+
+    mutating func add(_ amount: Int128, in currency: String) {
+        if let index = sums.firstIndex(where: { $0.currency == currency }) {
             // Only a corrupt record has amounts that could overflow, and it must not crash its reader.
-            sums[index].amount &+= product
+            sums[index].amount &+= amount
         } else {
-            sums.append((money.currency, product))
+            sums.append((currency, amount))
         }
     }
 }

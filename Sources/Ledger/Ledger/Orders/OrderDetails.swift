@@ -8,12 +8,21 @@ public struct OrderTerms: Equatable, Sendable {
     public var payBy: LogTime?
     /// Whether the order was cancelled because it was not paid in time.
     public var isExpired: Bool
+    /// The decimal places of each line's quantities, or an empty list if no line has any.
+    public var decimals: [Int] = []
 
     public init(prices: [Money?], total: [Money], payBy: LogTime? = nil, isExpired: Bool = false) {
         self.prices = prices
         self.total = total
         self.payBy = payBy
         self.isExpired = isExpired
+    }
+
+    /// Returns the value of a quantity of one line at its agreed price, or nil if the line has no price.
+    func value(ofLine index: Int, quantity: Quantity) -> (amount: Int128, currency: String)? {
+        guard index < prices.count, let price = prices[index] else { return nil }
+        let measure = Measure(unit: "", decimals: index < decimals.count ? decimals[index] : 0)
+        return (measure.exactTotal(of: quantity, at: price.amount), price.currency)
     }
 }
 
@@ -111,10 +120,19 @@ extension Reservation {
     /// Returns the value of some units of each line at the agreed prices.
     func value(of units: (ReservationLine) -> Quantity) -> MoneySums {
         var sums = MoneySums()
-        for (line, price) in zip(lines, terms?.prices ?? []) {
-            if let price { sums.add(price, times: units(line)) }
+        guard let terms else { return sums }
+        for (index, line) in lines.enumerated() {
+            guard let value = terms.value(ofLine: index, quantity: units(line)) else { continue }
+            sums.add(value.amount, in: value.currency)
         }
         return sums
+    }
+
+    /// Returns the value of a quantity of one line at its agreed price, or nil if the line has no price.
+    public func total(ofLine index: Int, quantity: Quantity) -> Money? {
+        terms?.value(ofLine: index, quantity: quantity).map {
+            Money(amount: Int64(clamping: $0.amount), currency: $0.currency)
+        }
     }
 
     /// Returns the value of some units of each line, less the value of the units that tills took payment for.
@@ -127,8 +145,9 @@ extension Reservation {
     }
 
     /// Records the unit prices, and the total of the units that are not cancelled.
-    mutating func agree(on prices: [Money?], payBy: LogTime?) {
+    mutating func agree(on prices: [Money?], decimals: [Int] = [], payBy: LogTime?) {
         terms = OrderTerms(prices: prices, total: [], payBy: payBy)
+        if decimals.contains(where: { $0 > 0 }) { terms?.decimals = decimals }
         let total = currentTotal
         terms?.total = total
     }

@@ -29,19 +29,29 @@ public struct Purchase: Equatable, Sendable {
         public var returned: Quantity
         /// The unit price before discounts, or nil if none was recorded.
         public var price: Money?
+        /// The value of all `units` in the price's currency, or nil if that is the price times their number.
+        public var total: Int64?
 
         public init(
             sku: SKU,
             location: LocationID,
             units: Quantity,
             returned: Quantity,
-            price: Money?
+            price: Money?,
+            total: Int64? = nil
         ) {
             self.sku = sku
             self.location = location
             self.units = units
             self.returned = returned
             self.price = price
+            self.total = total
+        }
+
+        /// Returns the value of some of the line's units, which is their share of `total` if the line has one.
+        fileprivate func value(of part: Quantity, at price: Money) -> Int128 {
+            guard let total, units > 0 else { return Int128(price.amount) * Int128(part) }
+            return (Int128(total) * Int128(part)).roundedQuotient(by: units)
         }
     }
 
@@ -79,9 +89,12 @@ public struct Purchase: Equatable, Sendable {
         var (whole, before, now) = (MoneySums(), MoneySums(), MoneySums())
         for (line, units) in zip(lines, requested) {
             guard let weight = line.price ?? equalWeight else { continue }
-            whole.add(weight, times: line.units)
-            before.add(weight, times: line.returned)
-            if units > 0 { now.add(weight, times: min(units, line.units - line.returned)) }
+            let returned = line.value(of: line.returned, at: weight)
+            whole.add(line.value(of: line.units, at: weight), in: weight.currency)
+            before.add(returned, in: weight.currency)
+            guard units > 0 else { continue }
+            let after = line.returned + min(units, line.units - line.returned)
+            now.add(line.value(of: after, at: weight) - returned, in: weight.currency)
         }
         return now.currencies.map { currency in
             let all = whole[currency]
@@ -110,6 +123,7 @@ public struct Purchase: Equatable, Sendable {
 extension Sale {
     public var purchase: Purchase {
         let prices = receipt?.prices ?? []
+        let totals = receipt?.totals ?? []
         return Purchase(
             lines: lines.enumerated().map { index, line in
                 Purchase.Line(
@@ -117,7 +131,8 @@ extension Sale {
                     location: line.location,
                     units: line.sold,
                     returned: line.returned,
-                    price: index < prices.count ? prices[index] : nil
+                    price: index < prices.count ? prices[index] : nil,
+                    total: index < totals.count ? totals[index] : nil
                 )
             },
             paid: receipt?.payment.map { [$0.amount] },
@@ -130,13 +145,15 @@ extension Reservation {
     /// The units that were handed over, and the money that was paid for them.
     public var purchase: Purchase {
         let prices = terms?.prices ?? []
+        let isRounded = terms?.decimals.isEmpty == false
         let taken = lines.enumerated().map { index, line in
             Purchase.Line(
                 sku: line.sku,
                 location: line.location,
                 units: line.fulfilled,
                 returned: line.returned,
-                price: index < prices.count ? prices[index] : nil
+                price: index < prices.count ? prices[index] : nil,
+                total: isRounded ? total(ofLine: index, quantity: line.fulfilled)?.amount : nil
             )
         }
         var paid = MoneySums()

@@ -9,6 +9,7 @@ struct CommandOrigin {
     let id: RequestID
     let actor: Actor
     let movesUnchangedLines: Bool
+    let handlesMeasured: Bool
     /// Whether the rules of ``FeatureVersion/storeLinks`` apply to the command.
     let usesStoreLinks: Bool
     private(set) var role: Role
@@ -17,6 +18,7 @@ struct CommandOrigin {
         id = request.id
         actor = request.actor
         movesUnchangedLines = request.movesUnchangedLines
+        handlesMeasured = request.handlesMeasured
         self.usesStoreLinks = usesStoreLinks
         self.role = role
     }

@@ -25,6 +25,9 @@ extension LedgerRules {
                 return .refused(.malformed(FieldViolation(field: "barcodes", description: text)))
             }
         }
+        if let refusal = try checkMeasure(of: item, replacing: current, key: known, &state) {
+            return .refused(refusal)
+        }
         // The same code can't be both the barcode of a single unit and that of a case.
         var seen = Set<ItemCode>()
         if let twice = item.codes.first(where: { !seen.insert(ItemCode($0)).inserted }) {
@@ -38,6 +41,12 @@ extension LedgerRules {
         for code in item.codes where current?.has(ItemCode(code)) != true {
             guard let other = try holder(of: code, besides: item.sku, &state) else { continue }
             return .refused(.barcodeTaken(Reference(unchecked: code), by: other))
+        }
+        if !item.scaleCode.isEmpty,
+            let other = try holder(of: ItemCode(scaleCode: item.scaleCode), &state),
+            other != item.sku
+        {
+            return .refused(.barcodeTaken(Reference(unchecked: item.scaleCode), by: other))
         }
         guard let key = known ?? newItemKey(&state) else {
             return .refused(.malformed(.catalogueFull(field: "sku")))
@@ -128,9 +137,16 @@ extension LedgerRules {
     ) throws(State.Failure) -> SKU? {
         let sku = SKU(unchecked: code)
         if sku != own, try state.itemKey(sku) != nil { return sku }
-        guard let key = try state.lastHolder(of: ItemCode(code)), let item = try state.item(key)
+        return try holder(of: ItemCode(code), &state)
+    }
+
+    private static func holder<State: LedgerRows>(
+        of code: ItemCode,
+        _ state: inout State
+    ) throws(State.Failure) -> SKU? {
+        guard let key = try state.lastHolder(of: code), let item = try state.item(key)
         else { return nil }
-        return item.has(ItemCode(code)) ? item.sku : nil
+        return item.has(code) ? item.sku : nil
     }
 
     private static func staleness(_ expected: UInt64?, current: UInt64) -> Refusal? {

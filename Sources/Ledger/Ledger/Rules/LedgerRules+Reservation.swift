@@ -101,16 +101,49 @@ extension LedgerRules {
         _ pending: inout PendingLevels,
         _ changes: inout LedgerChanges
     ) throws(State.Failure) -> Outcome {
-        switch try openLines(command.lines, of: command.reservation, &state, &changes) {
+        var allowances: [Quantity?] = []
+        if state.hasMeasuredItems, let order = try current(command.reservation, &state, &changes) {
+            allowances = try Self.allowances(of: order, &state)
+        }
+        // The goods of a fact have left the store, however much they weighed.
+        let extras = allowances.map {
+            $0.map { pending.isFact ? LedgerLimits.quantityMax : $0 } ?? 0
+        }
+        switch try openLines(command.lines, of: command.reservation, plus: extras, &state, &changes)
+        {
         case .refused(let refusal): return .refused(refusal)
         case .taken(let previous, let quantities):
             var order = previous
+            if !allowances.isEmpty,
+                let refusal = try grow(
+                    &order,
+                    toCover: quantities,
+                    within: allowances,
+                    &state,
+                    &pending
+                )
+            {
+                return .refused(refusal)
+            }
             if let refusal = try settle(&order, quantities, as: .handedOver, &state, &pending) {
                 return .refused(refusal)
             }
             if let receipt, let payment = receipt.payment {
                 if order.payment != nil { pending.mismatch = .alreadyPaid }
-                order.record(payment, for: command.lines, at: receipt.prices)
+                order.record(
+                    payment,
+                    for: command.lines,
+                    at: receipt.prices,
+                    decimals: decimals(of: order, state)
+                )
+            }
+            // A line that is short by no more than its allowance is complete.
+            let remainders = allowances.indices.map { index in
+                let open = order.lines[index].open
+                return quantities[index] > 0 && open <= allowances[index] ?? 0 ? open : 0
+            }
+            if let refusal = try settle(&order, remainders, as: .givenBack, &state, &pending) {
+                return .refused(refusal)
             }
             if command.releasesRest {
                 let store = pending.cause?.location

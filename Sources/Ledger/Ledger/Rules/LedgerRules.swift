@@ -185,7 +185,7 @@ public enum LedgerRules {
         return outcome
     }
 
-    /// Checks the quantity bound and executes a command, leaving its stock changes in `pending`.
+    /// Checks the sender's opt-in and the quantity bound, and executes a command, leaving its stock changes in `pending`.
     private static func decide<State: LedgerRows>(
         _ command: Command,
         _ origin: CommandOrigin,
@@ -193,7 +193,11 @@ public enum LedgerRules {
         _ pending: inout PendingLevels,
         _ changes: inout LedgerChanges
     ) throws(State.Failure) -> Outcome {
-        let unusual = try command.unusualQuantity { id throws(State.Failure) in
+        if !origin.handlesMeasured, let sku = try measuredItem(in: command, &state) {
+            return .refused(.measuredItem(sku))
+        }
+        let unusual = try command.unusualQuantity(measure: { state.measure(of: $0) }) {
+            id throws(State.Failure) in
             guard let key = try state.locationKey(id) else { return 0 }
             return try state.location(key)?.quantityBound ?? 0
         }

@@ -15,6 +15,7 @@ public struct InMemoryLedgerState: LedgerState, Sendable {
     public var header = LedgerHeader()
 
     private var itemKeys: [SKU: ItemKey] = [:]
+    private var measures = Measures()
     private var holders: [ItemCode: ItemKey] = [:]
     private var items: [Item] = []
     private var locationKeys: [LocationID: LocationKey] = [:]
@@ -54,7 +55,8 @@ public struct InMemoryLedgerState: LedgerState, Sendable {
 
     /// Creates an item under the next key, or replaces the one with this key.
     public mutating func setItem(_ item: Item, key: ItemKey) {
-        for code in item.codes { holders[ItemCode(code)] = key }
+        for code in item.lookupCodes { holders[code] = key }
+        measures[item.sku] = item.measure
         let index = Int(key.rawValue) - 1
         precondition((0...items.count).contains(index), "item keys are assigned without gaps")
         if index == items.count {
@@ -65,6 +67,12 @@ public struct InMemoryLedgerState: LedgerState, Sendable {
             items[index] = item
         }
     }
+
+    public var hasMeasuredItems: Bool { !measures.isEmpty }
+
+    public func measure(of sku: SKU) -> Measure { measures[sku] }
+
+    public func hasLevels(item: ItemKey) -> Bool { levels.contains { $0.key.item == item } }
 
     public func locationKey(_ id: LocationID) -> LocationKey? { locationKeys[id] }
 

@@ -58,7 +58,7 @@ extension Movement {
     func breaksPromises(in kind: JournalRow.Kind) -> Bool {
         guard onHand - reserved - allotted - unavailable < 0 else { return false }
         switch kind {
-        case .sell, .reserve, .confirm: return !after.canPromise(0)
+        case .sell, .reserve, .confirm, .fulfill: return !after.canPromise(0)
         case .shipTransfer, .markUnavailable: return after.available < 0
         default: return false
         }

@@ -21,6 +21,7 @@ struct StagedState<Base: LedgerState>: LedgerRows {
     private var itemKeys: [SKU: ItemKey] = [:]
     private var holders: [ItemCode: ItemKey] = [:]
     private var items: [ItemKey: Item] = [:]
+    private var measures: [SKU: Measure] = [:]
     private var locationKeys: [LocationID: LocationKey] = [:]
     private var locations: [LocationKey: Location] = [:]
     private var offers: [LevelKey: Offer] = [:]
@@ -107,10 +108,19 @@ extension StagedState {
     }
 
     mutating func setItem(_ item: Item, key: ItemKey) {
-        for code in item.codes { holders[ItemCode(code)] = key }
+        for code in item.lookupCodes { holders[code] = key }
+        if item.measure != measure(of: item.sku) { measures[item.sku] = item.measure }
         itemKeys[item.sku] = key
         items[key] = item
         writes.append(.item(item, key))
+    }
+
+    var hasMeasuredItems: Bool { base.hasMeasuredItems || !measures.isEmpty }
+
+    func measure(of sku: SKU) -> Measure { measures[sku] ?? base.measure(of: sku) }
+
+    mutating func hasLevels(item: ItemKey) throws(Failure) -> Bool {
+        writes.hasLevels(item: item) ? true : try base.hasLevels(item: item)
     }
 
     mutating func locationKey(_ id: LocationID) throws(Failure) -> LocationKey? {

@@ -53,6 +53,8 @@ struct StagedWrites {
         }
     }
 
+    func hasLevels(item: ItemKey) -> Bool { levels.contains { $0.key.item == item } }
+
     private mutating func slot(of key: LevelKey) -> Int? {
         table.slot(of: key, in: levels) { $0.key }
     }

@@ -16,6 +16,12 @@ public struct Fact: Equatable, Sendable {
     public var prices: [Money]
     /// The payment for a sale or an order, or the refund for a return, if the till reported one.
     public var payment: Payment?
+    /// Whether the agent knew that an item's quantities can have decimal places.
+    ///
+    /// Without this flag, a fact about a measured item is quarantined.
+    public var handlesMeasured = false
+    /// The amount that was charged for each line, which a fact has if it has both prices and ``handlesMeasured``.
+    public var totals: [Int64] = []
 
     public init(
         command: Command,
@@ -93,6 +99,8 @@ public struct FactTrace: Equatable, Sendable {
     public var claimedTime: LogTime
     /// The unit price of each line that was sold.
     public var prices: [Money]
+    /// The amount that was charged for each line, or an empty list if that is its price times its quantity.
+    public var totals: [Int64]
     /// The flags that describe how the fact was booked.
     public var fate: FactFate
     /// The payment for a sale or an order, or the refund for a return, if the till reported one.
@@ -104,8 +112,10 @@ public struct FactTrace: Equatable, Sendable {
         claimedTime: LogTime,
         prices: [Money],
         fate: FactFate,
-        payment: Payment? = nil
+        payment: Payment? = nil,
+        totals: [Int64] = []
     ) {
+        self.totals = totals
         self.mark = mark
         self.hash = hash
         self.claimedTime = claimedTime

@@ -62,6 +62,12 @@ extension Validation {
                 "must have a currency of three capital letters (ISO 4217)"
             )
         }
+        require(
+            fact.totals.count == (fact.handlesMeasured ? fact.prices.count : 0),
+            "totals",
+            "must be given for each price of a fact with measured items, and only then"
+        )
+        for total in fact.totals { check(amount: total, "totals") }
         if let payment = fact.payment { check(payment, of: fact) }
     }
 }

@@ -14,8 +14,9 @@ extension Validation {
         )
         check(payment, "payment", prices: fact.prices)
         guard violations.isEmpty, kind != .returnGoods, !fact.prices.isEmpty else { return }
-        var due = -payment.discounts.sum
-        for (line, price) in zip(fact.command.physicalLines, fact.prices) {
+        var due = fact.totals.reduce(-payment.discounts.sum) { $0 + Int128($1) }
+        for (line, price) in zip(fact.command.physicalLines, fact.prices) where fact.totals.isEmpty
+        {
             due -= Int128(line.change) * Int128(price.amount)
         }
         require(

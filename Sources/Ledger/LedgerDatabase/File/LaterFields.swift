@@ -15,8 +15,11 @@ package final class LaterFields {
             PRIMARY KEY (item, name, place)
         ) STRICT, WITHOUT ROWID;
         CREATE INDEX IF NOT EXISTS item_code ON item_field (code) WHERE code IS NOT NULL;
+        CREATE INDEX IF NOT EXISTS item_unit ON item_field (item) WHERE name = 'unit';
+        CREATE INDEX IF NOT EXISTS item_product ON item_field (value) WHERE name = 'product';
         """
 
+    private let connection: Connection
     private let byItem: Statement
     private let byCode: Statement
     private let insert: Statement
@@ -25,6 +28,7 @@ package final class LaterFields {
     /// Returns nil if the table is missing, as in an older release's database that is opened read-only.
     init?(_ connection: Connection) throws(DatabaseError) {
         guard try connection.hasTable("item_field") else { return nil }
+        self.connection = connection
         byItem = try connection.prepare(
             "SELECT name, value FROM item_field WHERE item = ?1 ORDER BY name, place"
         )
@@ -39,6 +43,26 @@ package final class LaterFields {
         return try byCode.step() ? ItemKey(UInt32(truncatingIfNeeded: byCode.integer(0))) : nil
     }
 
+    /// Reads the measures of all items that have a unit.
+    func measures() throws(DatabaseError) -> Measures {
+        let rows = try connection.prepare(
+            """
+            SELECT i.sku, u.value, coalesce(CAST(d.value AS INTEGER), 0) FROM item_field u
+            CROSS JOIN item i ON i.key = u.item
+            LEFT JOIN item_field d ON d.item = u.item AND d.name = 'decimals'
+            WHERE u.name = 'unit'
+            """
+        )
+        var measures = Measures()
+        while try rows.step() {
+            measures[SKU(unchecked: rows.text(0))] = Measure(
+                unit: rows.text(1),
+                decimals: Int(rows.integer(2))
+            )
+        }
+        return measures
+    }
+
     func read(into item: inout Item, _ key: ItemKey) throws(DatabaseError) {
         byItem.bind(1, key.rawValue)
         defer { byItem.reset() }
@@ -47,6 +71,8 @@ package final class LaterFields {
             switch Item.fields.first(where: { $0.name == name })?.shape {
             case .text(let path): item[path] = byItem.text(1)
             case .codes(let path): item[path].append(byItem.text(1))
+            case .number(let path): item[path] = Int32(clamping: byItem.integer(1))
+            case .options(let path): item[path] = [Attribute](optionsText: byItem.text(1)) ?? []
             default:
                 throw DatabaseError(
                     .unknownSchema,
@@ -64,12 +90,16 @@ package final class LaterFields {
         for field in Item.fields where field.isLater && field.isPresent(in: item) {
             let rows: [(value: String, code: ItemCode?)] =
                 switch field.shape {
+                case .text(let path) where field.mask == .scaleCode:
+                    [(item[path], ItemCode(scaleCode: item[path]))]
                 case .text(let path): [(item[path], nil)]
+                case .number(let path): [(String(item[path]), nil)]
+                case .options(let path): [(item[path].optionsText, nil)]
                 case .codes(let path):
                     item[path].map { ($0, ItemCode(field.code(of: $0))) }
                 default:
                     preconditionFailure(
-                        "item_field stores only texts and codes, and \(field.name) is neither"
+                        "item_field has no form for the shape of \(field.name)"
                     )
                 }
             for (index, row) in rows.enumerated() {
@@ -81,5 +111,12 @@ package final class LaterFields {
                 try insert.run()
             }
         }
+    }
+}
+
+extension DatabaseReader {
+    /// Reads the measures of all items that are not sold by the piece.
+    package func measures() throws(DatabaseError) -> Measures {
+        try rows.laterFields?.measures() ?? Measures()
     }
 }

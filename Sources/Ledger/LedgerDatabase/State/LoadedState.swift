@@ -13,6 +13,7 @@ struct LoadedState {
     let lastPendingRow: UInt64
     let holds: OpenHolds
     let online: [OnlineLocation]
+    let measures: Measures
     let forgottenRows: UInt64
     /// The rows of `level_pending`, in order: the level changes that are not in the `level` table yet.
     let changedLevels: [(number: UInt64, row: WriteBatch.LevelRow)]
@@ -34,7 +35,10 @@ struct LoadedState {
                 through: header.ledger.logTime.earlier(by: LedgerLimits.answerRetention),
                 of: header.ledger.journalSequence
             )
-            let catalogue = (try Self.online(connection), forgotten)
+            let catalogue = (
+                try Self.online(connection), forgotten,
+                try rows.laterFields?.measures() ?? Measures()
+            )
             let changed = try Self.changedLevels(connection)
             let bounds = (cut, try rows.oldRows()?.last)
             return (header, bounds, identities, try Self.holds(connection), catalogue, changed)
@@ -45,7 +49,7 @@ struct LoadedState {
         pending = loaded.2.pending
         lastPendingRow = loaded.2.lastPendingRow
         holds = loaded.3
-        (online, forgottenRows) = loaded.4
+        (online, forgottenRows, measures) = loaded.4
         changedLevels = loaded.5
     }
 

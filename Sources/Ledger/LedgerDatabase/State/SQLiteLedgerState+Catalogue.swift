@@ -36,12 +36,17 @@ extension SQLiteLedgerState {
 
     package mutating func setItem(_ item: Item, key: ItemKey) {
         itemStates[key.rawValue] = item.state.rawValue
-        for code in item.codes { holders.write(key, for: ItemCode(code), batch: open.number) }
+        measures[item.sku] = item.measure
+        for code in item.lookupCodes { holders.write(key, for: code, batch: open.number) }
         itemKeys.write(key, for: item.sku, batch: open.number)
         if case .first = items.write(item, for: key, batch: open.number) {
             open.items.append(key)
         }
     }
+
+    package var hasMeasuredItems: Bool { !measures.isEmpty }
+
+    package func measure(of sku: SKU) -> Measure { measures[sku] }
 
     package mutating func locationKey(_ id: LocationID) throws(DatabaseError) -> LocationKey? {
         if let key = locationKeys.find(id) { return key }

@@ -55,6 +55,10 @@ extension SQLiteLedgerState {
         return found
     }
 
+    package func hasLevels(item: ItemKey) throws(DatabaseError) -> Bool {
+        try !levels(ofItem: item).isEmpty
+    }
+
     package mutating func holdsStock(
         item: ItemKey,
         besides ignored: Set<LevelKey>

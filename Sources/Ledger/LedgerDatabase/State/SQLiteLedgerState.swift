@@ -34,6 +34,8 @@ package struct SQLiteLedgerState: LedgerState {
     var holders: RowCache<ItemCode, ItemKey>
     var items: RowCache<ItemKey, Item>
     var itemStates = StateBytes()
+    /// The measures of all items that are not sold by the piece, as of the last applied entry.
+    package internal(set) var measures: Measures
     var locationKeys: RowCache<LocationID, LocationKey>
     var locations: RowCache<LocationKey, Location>
     var locationStates = StateBytes()
@@ -116,6 +118,7 @@ package struct SQLiteLedgerState: LedgerState {
         storeRecords = RowCache(countMax: limits.storeRecordsMax)
         factLinks = RowCache(countMax: limits.factLinksMax)
         online = loaded.online
+        measures = loaded.measures
         stockOuts = RowCache(countMax: limits.itemsMax)
         answers = AnswerRetention(forgottenRows: loaded.forgottenRows)
         holds = loaded.holds

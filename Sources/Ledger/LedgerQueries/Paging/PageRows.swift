@@ -18,6 +18,11 @@ struct PageRows<Row: LongRow> {
         rows.append(row)
         bytesLeft -= row.answerBytes
     }
+
+    /// Counts the size of rows that the response carries in addition to the page's own.
+    mutating func charge(for others: [Row]) {
+        for row in others { bytesLeft -= row.answerBytes }
+    }
 }
 
 /// A row that can be so large that a full page might exceed the maximum size of a response.

@@ -4,8 +4,10 @@ extension CatalogueIndex {
     /// `candidates` are the keys that match the query's text and SKU prefix, in ascending order.
     func find(_ query: ItemSearch, among candidates: [Int], after: Int) -> SearchResult {
         let found = fitting(query, among: candidates)
+        let sort = query.sort ?? .oldest
+        let shown = query.groupsProducts ? onePerProduct(of: found, by: sort) : found
         return SearchResult(
-            keys: first(query.pageSize + 1, of: found, after: after, by: query.sort ?? .oldest),
+            keys: first(query.pageSize + 1, of: shown, after: after, by: sort),
             facets: query.wantsFacets ? facets(of: found) : []
         )
     }
@@ -16,7 +18,19 @@ extension CatalogueIndex {
             guard let number = numbers.number(of: text) else { return [] }
             found = found.filter { attributes.contains(number, at: $0) }
         }
-        return found.filter { query.includes(isActive: rows[$0].isActive) }
+        return found.filter {
+            query.includes(isActive: rows[$0].isActive)
+                && !(query.hidesMeasured && rows[$0].isMeasured)
+        }
+    }
+
+    /// Drops each variant that another variant of the same product precedes.
+    private func onePerProduct(of found: [Int], by sort: ItemSearch.Sort) -> [Int] {
+        let variants = Dictionary(grouping: found.lazy.filter { self.rows[$0].product != 0 }) {
+            rows[$0].product
+        }
+        let leaders = variants.mapValues { first(1, of: $0, after: 0, by: sort)[0] }
+        return found.filter { rows[$0].product == 0 || leaders[rows[$0].product] == $0 }
     }
 
     private func facets(of found: [Int]) -> [UInt32] {

@@ -10,7 +10,10 @@ final class CatalogueIndex {
         var price: Int64 = 0
         /// The currency code packed into a number, or the maximum value if the item has no price.
         var currency = UInt32.max
+        /// The number that the index gave the item's product, or 0 if the item is no variant.
+        var product: UInt32 = 0
         var isActive = false
+        var isMeasured = false
     }
 
     /// The keys of all items in ascending order; the other arrays are indexed by key.
@@ -22,9 +25,12 @@ final class CatalogueIndex {
     private(set) var numbers = AttributeNumbers()
     /// The results of searches since the last edit of any item.
     var cache = SearchResultCache()
+    private var products: [String: UInt32] = [:]
     private var position: Position
     private let itemRows: Statement
     private let attributeRows: Statement
+    /// The units, products and options of items, or nil in an older release's database.
+    private let fieldRows: Statement?
 
     /// Loads all items; `position` is that of the current read transaction.
     init(_ reader: DatabaseReader, at position: Position) throws(DatabaseError) {
@@ -38,6 +44,15 @@ final class CatalogueIndex {
         attributeRows = try reader.prepare(
             "SELECT item, name, value FROM item_attribute WHERE item BETWEEN ?1 AND ?2 ORDER BY item"
         )
+        fieldRows =
+            reader.rows.laterFields == nil
+            ? nil
+            : try reader.prepare(
+                """
+                SELECT item, name, value FROM item_field
+                WHERE item BETWEEN ?1 AND ?2 AND name IN ('unit', 'product', 'options') ORDER BY item
+                """
+            )
         try read(0...Int.max)
     }
 
@@ -54,16 +69,18 @@ final class CatalogueIndex {
     }
 
     private func read(_ range: ClosedRange<Int>) throws(DatabaseError) {
-        for statement in [itemRows, attributeRows] {
+        for case let statement? in [itemRows, attributeRows, fieldRows] {
             statement.bind(1, Int64(range.lowerBound))
             statement.bind(2, Int64(range.upperBound))
         }
         defer {
             itemRows.reset()
             attributeRows.reset()
+            fieldRows?.reset()
         }
         var (text, run) = ([UInt8](), [UInt32]())
         var hasAttribute = try attributeRows.step()
+        var hasField = try fieldRows?.step() ?? false
         while try itemRows.step() {
             let key = Int(itemRows.integer(0))
             try readItem(key, through: &text)
@@ -72,6 +89,10 @@ final class CatalogueIndex {
             while hasAttribute, attributeRows.integer(0) <= key {
                 if attributeRows.integer(0) == key { run.append(try readAttribute(through: &text)) }
                 hasAttribute = try attributeRows.step()
+            }
+            while hasField, let fieldRows, fieldRows.integer(0) <= key {
+                if fieldRows.integer(0) == key { run += readField(fieldRows, of: key) }
+                hasField = try fieldRows.step()
             }
             attributes.set(run, at: key)
         }
@@ -91,6 +112,22 @@ final class CatalogueIndex {
         text.removeAll(keepingCapacity: true)
         try itemRows.withBytes(1) { Spelling.fold($0, into: &text) }
         titles.set(text, at: key)
+    }
+
+    /// Notes an item's unit or product, or returns the numbers of its options, which filters treat as attributes.
+    private func readField(_ row: Statement, of key: Int) -> [UInt32] {
+        let value = row.text(2)
+        switch row.text(1) {
+        case "unit": rows[key].isMeasured = true
+        case "product":
+            if products[value] == nil { products[value] = UInt32(products.count + 1) }
+            rows[key].product = products[value] ?? 0
+        default:
+            return ([Attribute](optionsText: value) ?? []).map {
+                numbers.add(Array("\($0.name):\($0.value)".utf8), nameBytes: $0.name.utf8.count)
+            }
+        }
+        return []
     }
 
     private func readAttribute(through text: inout [UInt8]) throws(DatabaseError) -> UInt32 {

@@ -9,6 +9,8 @@ package struct ItemSearch: Equatable, Sendable {
     /// The maximum number of words in the search text.
     package static let wordsMax = 16
     package static let attributesMax = 16
+    /// The maximum number of variants that a page lists for one product; a search by ``product`` finds them all.
+    package static let variantsMax = 250
 
     /// The order of the results; ties are in creation order, and items without a price come last when sorting by price.
     package enum Sort: String, CaseIterable, Sendable {
@@ -30,11 +32,17 @@ package struct ItemSearch: Equatable, Sendable {
     package var pageToken: String?
     /// Whether the text also matches singular and plural forms and SKU prefixes, and as a last resort one-letter typos.
     package var isForgiving = false
-    /// The attributes that an item must all have, each written as `name:value`.
+    /// The attributes or options that an item must all have, each written as `name:value`.
     package var attributes: [String] = []
     /// The order of the results; the default is by SKU for a search by prefix alone, and otherwise oldest first.
     package var sort: Sort?
     package var wantsFacets = false
+    /// Whether to leave out the items that are not sold by the piece, for a caller that has not opted in to them.
+    package var hidesMeasured = false
+    /// The product whose variants to find, or nil to find any item.
+    package var product: String?
+    /// Whether each product appears once, as its first matching variant, and ``ItemPage/variants`` has the rest.
+    package var groupsProducts = false
 
     package init(
         text: String? = nil,
@@ -56,7 +64,7 @@ package struct ItemSearch: Equatable, Sendable {
     /// Returns the cache key for this search's page after the item `key`.
     func cacheKey(after key: Int) -> QueryFingerprint {
         var cacheKey = selection
-        cacheKey.add("\(key) \(pageSize) \(wantsFacets)")
+        cacheKey.add("\(key) \(pageSize) \(wantsFacets) \(hidesMeasured)")
         return cacheKey
     }
 
@@ -69,12 +77,21 @@ package struct ItemSearch: Equatable, Sendable {
         if isRefined {
             for part in ["\(isForgiving)", sort?.rawValue ?? ""] + attributes { hash.add(part) }
         }
+        if groupsProducts || product != nil { hash.add("group \(groupsProducts) \(product ?? "")") }
         return hash
     }
 
     func includes(isActive: Bool) -> Bool { isActive ? includesActive : includesArchived }
 
-    var isRefined: Bool { isForgiving || sort != nil || !attributes.isEmpty }
+    /// Whether the item's state, measure and product suit the search.
+    func includes(_ item: Item) -> Bool {
+        includes(isActive: item.state == .active) && !(hidesMeasured && item.measure.isMeasured)
+            && (product == nil || product == item.product)
+    }
+
+    var isRefined: Bool {
+        isForgiving || sort != nil || !attributes.isEmpty || product != nil || groupsProducts
+    }
 
     /// Whether the search needs a ``CatalogueIndex``, which its reader then keeps in memory.
     package var needsIndex: Bool { isRefined || wantsFacets }
@@ -112,4 +129,6 @@ package struct ItemPage: Equatable, Sendable {
     package var nextPageToken: String?
     /// The attribute values by which all results can be filtered further, or nil unless facets were requested.
     package var facets: [Attribute]?
+    /// In a grouped search, the variants of each product in `items`, oldest first, whether or not they match the text.
+    package var variants: [String: [Item]] = [:]
 }

@@ -12,19 +12,48 @@ extension ItemSearcher {
         let after = try query.pageToken.map { try PageToken.number($0, query.fingerprint) } ?? 0
         let found = try find(query, words, after: Int(clamping: after), at: position)
         var page = PageRows<Item>(query.pageSize, reader.limits)
+        var byProduct: [String: [Item]] = [:]
         for key in found.keys where !page.isFull {
-            guard let item = try reader.item(ItemKey(UInt32(key))) else {
-                throw DatabaseError(.corrupt, "item \(key) is missing from the database")
-            }
+            let item = try existingItem(key)
             page.append(item)
+            guard query.groupsProducts, !item.product.isEmpty else { continue }
+            let variants = try variants(of: item.product, query)
+            byProduct[item.product] = variants
+            page.charge(for: variants)
         }
-        var result = ItemPage(items: page.rows, nextPageToken: nil)
+        var result = ItemPage(items: page.rows, nextPageToken: nil, variants: byProduct)
         if page.rows.count < found.keys.count {
             let last = UInt64(found.keys[page.rows.count - 1])
             result.nextPageToken = PageToken(fingerprint: query.fingerprint, number: last).text
         }
         if query.wantsFacets { result.facets = found.facets }
         return result
+    }
+
+    /// Returns the first variants of a product whose state and measure suit the search, as many as fit into a page.
+    func variants(of product: String, _ query: ItemSearch) throws(DatabaseError) -> [Item] {
+        var variants = PageRows<Item>(ItemSearch.variantsMax, reader.limits)
+        for key in try keys(ofProduct: product) where !variants.isFull {
+            let item = try existingItem(key)
+            if query.includes(item) { variants.append(item) }
+        }
+        return variants.rows
+    }
+
+    private func keys(ofProduct product: String) throws(DatabaseError) -> [Int] {
+        guard reader.rows.laterFields != nil else { return [] }
+        let statement = try reader.prepare(
+            "SELECT item FROM item_field WHERE name = 'product' AND value = ?1 ORDER BY item"
+        )
+        statement.bind(1, product)
+        return try statement.integers()
+    }
+
+    private func existingItem(_ key: Int) throws(DatabaseError) -> Item {
+        guard let item = try reader.item(ItemKey(UInt32(key))) else {
+            throw DatabaseError(.corrupt, "item \(key) is missing from the database")
+        }
+        return item
     }
 
     /// Returns only the facets of a search, for when SQLite supplies the page of items.
@@ -68,11 +97,15 @@ extension ItemSearcher {
         return index
     }
 
-    /// Returns the sorted keys of the items that match the words and the SKU prefix, or nil if the query has neither.
+    /// Returns the sorted keys of the items that match the words, SKU prefix and product, or nil without any.
     private func candidates(_ query: ItemSearch, _ words: [String]) throws(DatabaseError) -> [Int]?
     {
         var bySKU: [Int]?
         if let prefix = query.skuPrefix, !prefix.isEmpty { bySKU = try keys(fromSKU: prefix) }
+        if let product = query.product {
+            let variants = try keys(ofProduct: product)
+            bySKU = bySKU.map { variants.filter(Set($0).contains) } ?? variants
+        }
         guard !words.isEmpty else { return bySKU.map(Self.ordered) }
         let match = try TextMatch(words, isForgiving: query.isForgiving, in: reader)
         let titles = try reader.prepare(

@@ -26,10 +26,13 @@ package struct ItemSearcher {
         return try reader.runQuery {
             let position = try reader.header().ledger.position
             if let item = try item(withCode: query.text), item.sku.text.hasPrefix(prefix),
-                query.includes(isActive: item.state == .active)
+                query.includes(item)
             {
                 var page = ItemPage(items: [item], nextPageToken: nil)
                 if query.wantsFacets { page.facets = [] }
+                if query.groupsProducts, !item.product.isEmpty {
+                    page.variants[item.product] = try variants(of: item.product, query)
+                }
                 return (page, position)
             }
             if query.isRefined {
@@ -59,7 +62,7 @@ package struct ItemSearcher {
             : ("item_search s JOIN item i ON i.key = s.rowid WHERE item_search MATCH ?3", "s.rowid")
         let statement = try reader.prepare(
             """
-            SELECT \(ItemColumns.names(of: "i")), i.key FROM \(source) \(query.stateClause)
+            SELECT \(ItemColumns.names(of: "i")), i.key FROM \(source) \(query.filterClause)
             \(prefix.isEmpty ? "" : "AND sku >= ?4 AND sku < ?5")
             AND \(key) > ?1 ORDER BY \(key) LIMIT ?2
             """
@@ -89,8 +92,8 @@ package struct ItemSearcher {
         let after = String(decoding: cursor ?? [], as: UTF8.self)
         let statement = try reader.prepare(
             """
-            SELECT \(ItemColumns.names), key FROM item
-            WHERE sku > ?1 AND sku >= ?3 AND sku < ?4 \(query.stateClause)
+            SELECT \(ItemColumns.names), key FROM item i
+            WHERE sku > ?1 AND sku >= ?3 AND sku < ?4 \(query.filterClause)
             ORDER BY sku LIMIT ?2
             """
         )
@@ -117,10 +120,13 @@ package struct ItemSearcher {
 }
 
 extension ItemSearch {
-    fileprivate var stateClause: String {
+    fileprivate var filterClause: String {
         let active = Item.State.active.rawValue
         return (includesArchived ? "" : "AND state = \(active) ")
-            + (includesActive ? "" : "AND state <> \(active)")
+            + (includesActive ? "" : "AND state <> \(active) ")
+            + (hidesMeasured
+                ? "AND NOT EXISTS (SELECT 1 FROM item_field WHERE item = i.key AND name = 'unit')"
+                : "")
     }
 }
 

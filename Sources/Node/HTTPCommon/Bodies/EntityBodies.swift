@@ -26,6 +26,12 @@ extension ByteBuffer {
                 writeText(":", attribute.value)
             }
             writeStaticString("}")
+        case .options(let path):
+            writeList("", entity[path]) { buffer, option in
+                buffer.writeText("{\"name\":", option.name)
+                buffer.writeText(",\"value\":", option.value)
+                buffer.writeStaticString("}")
+            }
         case .price(let path):
             let price = entity[path]
             writePrice(price.currency.isEmpty ? nil : price)

@@ -20,6 +20,7 @@ final class ViewUpdater {
 
     func update() {
         let names = changedNames()
+        publishMeasures(of: names)
         if names.hasErasure { node.purge.noteErasure() }
         bringViewUpToDate()
         publishChanges(names)
@@ -166,8 +167,15 @@ final class ViewUpdater {
         )
     }
 
-    /// Publishes all access records, at startup and after a snapshot has been installed.
-    func loadAccess() {
+    private func publishMeasures(of names: ChangedNames) {
+        for sku in names.skus.values {
+            node.shared.measures.set(node.core.machine.state.measure(of: sku), of: sku)
+        }
+    }
+
+    /// Publishes all measures and access records, at startup and after a snapshot has been installed.
+    func loadDirectories() {
+        node.shared.measures.replace(with: node.core.machine.state.measures)
         for row in 0..<StoreRecordKey.accessRows { publishAccess(.access(row)) }
     }
 

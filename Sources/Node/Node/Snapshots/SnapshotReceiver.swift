@@ -112,7 +112,7 @@ final class SnapshotReceiver {
             "installed a snapshot",
             metadata: ["snapshot.index": "\(last.index)"]
         )
-        node.view.loadAccess()
+        node.view.loadDirectories()
         node.storeLinks.loadStoreLinks()
         node.writeBack.reportBacklog()
         if let ticket = pendingInstall.durableTicket { node.step(.storageDone(ticket)) }

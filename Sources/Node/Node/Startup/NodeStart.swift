@@ -147,7 +147,7 @@ extension ReplicaNode {
         if settings.isArchived { loop.logDriver.archivedThrough = 0 }
         if let damage = found.damage { loop.health.stateFailed(damage) }
         loop.connections.noteLedger()
-        loop.view.loadAccess()
+        loop.view.loadDirectories()
         loop.storeLinks.loadStoreLinks()
         let bound = NIOLoopBound(loop, eventLoop: eventLoop)
         files.reports.connect(bound, on: eventLoop)

@@ -84,6 +84,18 @@ extension ReplicaNode {
         }
     }
 
+    /// Clears ``Request/handlesMeasured`` while older nodes couldn't read it, and so no item is measured.
+    func droppingOptIn(_ requests: [Request], at level: UInt8) -> [Request] {
+        guard level < FeatureVersion.storeLinks.rawValue,
+            requests.contains(where: \.handlesMeasured)
+        else { return requests }
+        return requests.map { request in
+            var request = request
+            request.handlesMeasured = false
+            return request
+        }
+    }
+
     /// Requests ``FeatureVersion/pacedExpiry`` in the background, which holds benefit from but don't need.
     ///
     /// Holds never raise a ledger from the first version, because that would prevent a downgrade to the first release.

@@ -31,6 +31,16 @@ extension OpenAPI {
         return .object([.init(name: Thing.identityNames.http, value: identity)] + members(thing))
     }
 
+    static var optionsSchema: JSONValue {
+        [
+            "type": "array",
+            "items": closed(
+                ["name": ["type": "string"], "value": ["type": "string"]],
+                optional: []
+            ),
+        ]
+    }
+
     static func members<Thing: FieldOwner>(_ thing: Thing.Type) -> [JSONValue.Member] {
         Thing.fields.map { field in
             let schema: JSONValue =
@@ -38,6 +48,7 @@ extension OpenAPI {
                 case .text: ["type": "string"]
                 case .codes: ["type": "array", "items": ["type": "string"]]
                 case .attributes: ref("Attributes")
+                case .options: optionsSchema
                 case .price, .ownPrice: ref("Price")
                 case .number: ["type": "integer", "format": "int32"]
                 case .flag: ["type": "boolean"]

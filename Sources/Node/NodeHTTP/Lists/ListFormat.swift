@@ -99,6 +99,12 @@ extension ListFormat<[Attribute]> {
         json: { .object($0.map { .init(name: $0.name, value: .string($0.value)) }) },
         cells: { cell(joining: $0.map { "\($0.name):\($0.value)" }) }
     )
+
+    static let options = Self(
+        schema: OpenAPI.optionsSchema,
+        json: { .array($0.map { ["name": .string($0.name), "value": .string($0.value)] }) },
+        cells: { [FormulaGuard.cell($0.optionsText)] }
+    )
 }
 
 extension Money {

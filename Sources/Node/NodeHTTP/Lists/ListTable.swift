@@ -32,6 +32,7 @@ struct ListColumn<Row>: Sendable {
             case .text(let path): return Self(name, .text, about) { thing($0)[path] }
             case .codes(let path): return Self(name, .texts, about) { thing($0)[path] }
             case .attributes(let path): return Self(name, .attributes, about) { thing($0)[path] }
+            case .options(let path): return Self(name, .options, about) { thing($0)[path] }
             case .price(let path):
                 return Self(name, .price, about) { row in
                     let price = thing(row)[path]

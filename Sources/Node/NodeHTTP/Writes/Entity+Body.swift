@@ -29,6 +29,9 @@ extension Entity {
     private mutating func read(_ field: Field<Self>, _ members: BodyMembers) throws(HTTPProblem) {
         let name = field.jsonName
         switch field.shape {
+        case .text(let path) where name == "unit":
+            let unit = try members.text(name)
+            self[path] = Measure.unit(named: unit) ?? unit
         case .text(let path): self[path] = try members.text(name)
         case .codes(let path): self[path] = try members.texts(ifAny: name) ?? []
         case .attributes(let path):
@@ -40,6 +43,17 @@ extension Entity {
                     throw members.problem("\(name).\(key)", "must be a string")
                 }
                 self[path].append(Attribute(name: key, value: text))
+            }
+        case .options(let path):
+            let form = "must be a list of objects, each with a name and a value"
+            guard case .list(let options) = members.value(name) else {
+                throw members.problem(name, form)
+            }
+            for option in options {
+                guard case .object(let parts) = option, parts.count == 2,
+                    case .text(let key) = parts["name"], case .text(let value) = parts["value"]
+                else { throw members.problem(name, form) }
+                self[path].append(Attribute(name: key, value: value))
             }
         case .price(let path): if let price = try members.price() { self[path] = price }
         case .ownPrice(let path): self[path] = try members.price()

@@ -361,6 +361,24 @@ export const portuguese = {
   "The IANA name of the time zone, such as Europe/Lisbon.": "O nome IANA do fuso horário, como Europe/Lisbon.",
   "The weekly opening hours in local time, such as Mo-Fr 09:00-19:00; Sa 10:00-14:00.":
     "O horário de funcionamento semanal, na hora local, como Mo-Fr 09:00-19:00; Sa 10:00-14:00.",
+  "The layouts of the store's scale labels, such as 20IIIIIWWWWWC, separated by spaces.":
+    "Os formatos das etiquetas de balança da loja, como 20IIIIIWWWWWC, separados por espaços.",
+  "The location's tax number, such as a CNPJ, without punctuation.":
+    "O número fiscal do local, como o CNPJ, sem pontuação.",
+  "The unit of an item that is not sold by the piece, such as kg, l or m. The price is for one whole unit.":
+    "A unidade de um produto que não é vendido por peça, como kg, l ou m. O preço é o de uma unidade inteira.",
+  "The decimal places of the item's quantities, from 0 to 4. With 3, the quantity 1250 means 1.250.":
+    "As casas decimais das quantidades do produto, de 0 a 4. Com 3, a quantidade 1250 significa 1,250.",
+  "The percentage by which a hand-over of a measured item may differ from the order.":
+    "A porcentagem em que a entrega de um produto vendido por medida pode diferir do pedido.",
+  "The identifier that all variants of one product share.":
+    "O identificador comum a todas as variações de um produto.",
+  "The product's display name, without the variant's options.":
+    "O nome de exibição do produto, sem as opções da variação.",
+  "The options that distinguish this variant, such as size and colour, in display order.":
+    "As opções que distinguem esta variação, como tamanho e cor, na ordem de exibição.",
+  "The item's number on the labels of scales. No other item may have the same number.":
+    "O número do produto nas etiquetas de balança. Nenhum outro produto pode ter o mesmo número.",
 
   // Lists.
   "The units on hand that are neither reserved nor unavailable, including allotted ones.":

@@ -46,7 +46,8 @@ struct FieldColumns<Thing: FieldOwner> {
     func hasValue(_ row: TableRow, _ field: Field<Thing>, _ index: Int) -> Bool {
         switch field.shape {
         case .attributes: clearsEmpty || attributes.contains { !row.isEmpty($0.index) }
-        case .text, .codes, .price: clearsEmpty && !field.isRequired || !row.isEmpty(index)
+        case .text, .codes, .options, .price:
+            clearsEmpty && !field.isRequired || !row.isEmpty(index)
         case .ownPrice: clearsEmpty || !row.isEmpty(index)
         case .number, .flag, .choice: !row.isEmpty(index)
         }
@@ -92,6 +93,11 @@ struct FieldColumns<Thing: FieldOwner> {
             thing[path] = FieldText.codes(text)
         case .attributes(let path):
             thing[path] = row.attributes(attributes, withEmpty: clearsEmpty)
+        case .options(let path):
+            guard let options = [Attribute](optionsText: text) else {
+                throw Rejection(.malformed, "\(field.column) must be like Size=M|Colour=Blue")
+            }
+            thing[path] = options
         case .price where isBare(row, index), .ownPrice where isBare(row, index): break
         case .price(let path):
             guard let price = try FieldText.price(row, index, currency, format) else { return }

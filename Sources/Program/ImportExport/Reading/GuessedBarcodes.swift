@@ -62,7 +62,7 @@ struct GuessedBarcodes: Sendable {
             ItemCode.lengths.contains($0.utf8.count) && NameRule.plain.accepts($0)
                 && $0.contains { "1"..."9" ~= $0 }
         }
-        let isDistinct = Set(codes.map(ItemCode.init)).count == codes.count
+        let isDistinct = Set(codes.map(ItemCode.init(_:))).count == codes.count
         return isValid && isDistinct && codes.count <= ItemCode.perItemMax ? codes : nil
     }
 

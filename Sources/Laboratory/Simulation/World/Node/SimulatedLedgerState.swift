@@ -117,6 +117,12 @@ extension SimulatedLedgerState {
         rows.setLevel(level, key: key)
     }
 
+    var hasMeasuredItems: Bool { rows.hasMeasuredItems }
+
+    func measure(of sku: SKU) -> Measure { rows.measure(of: sku) }
+
+    func hasLevels(item: ItemKey) -> Bool { rows.hasLevels(item: item) }
+
     func holdsStock(item: ItemKey, besides ignored: Set<LevelKey>) -> Bool {
         rows.holdsStock(item: item, besides: ignored)
     }

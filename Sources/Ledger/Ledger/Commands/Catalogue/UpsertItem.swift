@@ -2,9 +2,13 @@
 @dynamicMemberLookup
 public struct UpsertItem: Equatable, Sendable {
     /// The fields of an item that can be replaced individually.
-    public struct Fields: OptionSet, Sendable {
-        public let rawValue: UInt8
-        public init(rawValue: UInt8) { self.rawValue = rawValue }
+    public struct Fields: OptionSet, FieldSet, Sendable {
+        package let bits: UInt16
+        /// The first eight fields; use the set operations to see all of them.
+        public var rawValue: UInt8 { UInt8(truncatingIfNeeded: bits) }
+
+        public init(rawValue: UInt8) { bits = UInt16(rawValue) }
+        package init(bits: UInt16) { self.bits = bits }
         public static let title = Fields(rawValue: 1)
         /// The whole list of attributes.
         public static let attributes = Fields(rawValue: 2)
@@ -16,6 +20,13 @@ public struct UpsertItem: Equatable, Sendable {
         public static let barcodes = Fields(rawValue: 16)
         public static let image = Fields(rawValue: 32)
         public static let cases = Fields(rawValue: 64)
+        public static let unit = Fields(bits: 128)
+        public static let decimals = Fields(bits: 256)
+        public static let tolerance = Fields(bits: 512)
+        public static let product = Fields(bits: 1_024)
+        public static let productTitle = Fields(bits: 2_048)
+        public static let options = Fields(bits: 4_096)
+        public static let scaleCode = Fields(bits: 8_192)
     }
 
     /// The new field values; their `version` is ignored.
@@ -93,6 +104,8 @@ extension UpsertItem: LedgerCommand {
             "image",
             "must be an address that begins with https:// or http://, of at most 2048 bytes"
         )
+        validation.check(measureOf: values)
+        validation.check(variant: values)
         for field in Item.fields {
             validation.check(codes: field.codes(of: values), field.name)
         }
@@ -119,6 +132,28 @@ extension UpsertItem: EntityEdit {
 
     var onlyAddsCodes: Bool {
         addsCodes && !fields.isEmpty && fields.isSubset(of: [.barcodes, .cases])
+    }
+}
+
+/// The set operations, whose default implementations would see only the eight bits of `rawValue`.
+extension UpsertItem.Fields {
+    public static func == (left: Self, right: Self) -> Bool { left.bits == right.bits }
+    public static func != (left: Self, right: Self) -> Bool { left.bits != right.bits }
+
+    @discardableResult
+    public mutating func insert(_ member: Self) -> (inserted: Bool, memberAfterInsert: Self) {
+        defer { formUnion(member) }
+        return (!contains(member), member)
+    }
+
+    public func union(_ other: Self) -> Self { Self(bits: bits | other.bits) }
+    public func intersection(_ other: Self) -> Self { Self(bits: bits & other.bits) }
+    public func symmetricDifference(_ other: Self) -> Self { Self(bits: bits ^ other.bits) }
+
+    public mutating func formUnion(_ other: Self) { self = union(other) }
+    public mutating func formIntersection(_ other: Self) { self = intersection(other) }
+    public mutating func formSymmetricDifference(_ other: Self) {
+        self = symmetricDifference(other)
     }
 }
 

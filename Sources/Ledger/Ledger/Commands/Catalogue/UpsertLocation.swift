@@ -20,6 +20,8 @@ public struct UpsertLocation: Equatable, Sendable {
         public static let coordinates = Fields(bits: 128)
         public static let timeZone = Fields(bits: 256)
         public static let openingHours = Fields(bits: 512)
+        public static let scaleLabels = Fields(bits: 1_024)
+        public static let taxId = Fields(bits: 2_048)
     }
 
     /// The new field values; their `version` is ignored.
@@ -88,6 +90,8 @@ extension UpsertLocation: LedgerCommand {
             "time_zone",
             "must be a name from the IANA time zone database, such as Europe/Lisbon or UTC"
         )
+        validation.check(scaleLabels: values.scaleLabels)
+        validation.check(taxID: values.taxId)
         let hours = values.openingHours
         validation.require(
             hours.isEmpty

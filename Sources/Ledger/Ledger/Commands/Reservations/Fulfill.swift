@@ -26,8 +26,8 @@ extension Fulfill: FactCommand {
     var physicalLines: [PhysicalLine] { lines.map { $0.moving(-1) } }
 
     static func allows(_ move: Movement) -> Bool {
-        // With `releasesRest`, more units stop being promised than leave the shelf.
-        move.isOfPromises && move.onHand <= 0 && move.promised < 0 && move.promised <= move.onHand
+        // With `releasesRest`, more units stop being promised than leave the shelf, and with a weighed line fewer may.
+        move.isOfPromises && move.onHand <= 0 && move.promised < 0
     }
 
     func validate(_ validation: inout Validation) { validation.check(any: lines) }

@@ -50,9 +50,12 @@ struct LineSums {
 
 extension LedgerRules {
     /// Matches a command's lines with a reservation's open units; an empty list selects all open units.
+    ///
+    /// `extras` is empty, or has for each line the most by which the command may exceed its open units.
     static func openLines<State: LedgerRows>(
         _ lines: [StockLine],
         of id: ReservationID,
+        plus extras: [Quantity] = [],
         _ state: inout State,
         _ changes: inout LedgerChanges
     ) throws(State.Failure) -> OpenLines {
@@ -65,13 +68,19 @@ extension LedgerRules {
         case .fulfilled, .released: return .refused(.reservationClosed(id, reservation.state))
         }
         guard !lines.isEmpty else { return .taken(reservation, reservation.lines.map { $0.open }) }
-        return match(lines, with: reservation)
+        return match(lines, with: reservation, plus: extras)
     }
 
     /// Sums the requested lines and checks them against the open units; a line not in the reservation has none.
-    private static func match(_ lines: [StockLine], with reservation: Reservation) -> OpenLines {
+    private static func match(
+        _ lines: [StockLine],
+        with reservation: Reservation,
+        plus extras: [Quantity]
+    ) -> OpenLines {
         let sums = LineSums(lines, known: reservation.lineNames)
-        let excesses = sums.excesses(over: reservation.lines.map { $0.open })
+        var limits = reservation.lines.map { $0.open }
+        for (index, extra) in extras.enumerated() { limits[index] += extra }
+        let excesses = sums.excesses(over: limits)
         guard excesses.isEmpty else { return .refused(.exceedsOpenQuantity(excesses)) }
         return .taken(reservation, sums.quantities)
     }

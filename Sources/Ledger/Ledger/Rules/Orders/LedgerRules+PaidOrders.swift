@@ -31,7 +31,11 @@ extension LedgerRules {
         let prices = Dictionary(
             command.lines.map { (LineName(sku: $0.sku, location: $0.location), $0.price) }
         ) { first, _ in first }
-        order.agree(on: order.lineNames.map { prices[$0] }, payBy: nil)
+        order.agree(
+            on: order.lineNames.map { prices[$0] },
+            decimals: decimals(of: order, state),
+            payBy: nil
+        )
         order.payment = OrderPayment(reference: command.payment, time: now)
         order.recipient = command.recipient
         return store(order, previous: nil, origin, &state, &changes)

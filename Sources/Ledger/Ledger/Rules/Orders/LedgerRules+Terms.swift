@@ -39,8 +39,20 @@ extension LedgerRules {
         }
         // A store that sets stock aside for itself pays nothing, so its reservation has no deadline.
         let policy = order.owner.kind == .store ? OrderPolicy() : try state.orderPolicy()
-        order.agree(on: prices, payBy: policy.payBy(confirmedAt: state.header.logTime))
+        order.agree(
+            on: prices,
+            decimals: decimals(of: order, state),
+            payBy: policy.payBy(confirmedAt: state.header.logTime)
+        )
         return nil
+    }
+
+    /// Returns the decimal places of each line's quantities, or an empty list in a ledger without measured items.
+    static func decimals(of order: Reservation, _ state: borrowing some LedgerRows) -> [Int] {
+        guard state.hasMeasuredItems else { return [] }
+        var decimals: [Int] = []
+        for line in order.lines { decimals.append(state.measure(of: line.sku).decimals) }
+        return decimals
     }
 
     /// Returns the location's own price for the item, or else the item's price if it has one.
@@ -86,21 +98,35 @@ extension LedgerRules {
 extension Reservation {
     var lineNames: [LineName] { lines.map { LineName(sku: $0.sku, location: $0.location) } }
 
-    /// Records a till's payment for the units that it hands over; `prices` has the till's price for each of `handed`.
+    /// Records a till's payment for the units that it has handed over; `prices` has the till's price for each of `handed`.
     ///
     /// A line without an agreed price takes the till's, because refunds are calculated from it.
-    mutating func record(_ payment: Payment, for handed: [StockLine], at prices: [Money]) {
+    mutating func record(
+        _ payment: Payment,
+        for handed: [StockLine],
+        at prices: [Money],
+        decimals: [Int]
+    ) {
         var agreed = terms?.prices ?? lines.map { _ in nil }
-        var listed = MoneySums()
+        var taken: [(index: Int, quantity: Quantity)] = []
         let names = lineNames
         var table = SlotTable<LineName>()
         for (line, price) in zip(handed, prices) {
             let name = LineName(sku: line.sku, location: line.location)
             guard let index = table.slot(of: name, in: names, by: \.self) else { continue }
-            listed.add(agreed[index] ?? price, times: line.quantity)
+            taken.append((index, line.quantity))
             agreed[index] = agreed[index] ?? price
         }
-        if agreed != terms?.prices { agree(on: agreed, payBy: terms?.payBy) }
+        if agreed != terms?.prices { agree(on: agreed, decimals: decimals, payBy: terms?.payBy) }
+        // A line is rounded once, so a part of it is worth the amount by which it raised the line's value.
+        var listed = MoneySums()
+        for (index, quantity) in taken {
+            let fulfilled = lines[index].fulfilled
+            guard let now = terms?.value(ofLine: index, quantity: fulfilled),
+                let before = terms?.value(ofLine: index, quantity: fulfilled - quantity)
+            else { continue }
+            listed.add(now.amount - before.amount, in: now.currency)
+        }
         tillPayments.append(
             TillPayment(
                 receipt: payment.receipt,

@@ -21,7 +21,9 @@ extension LedgerRules {
         _ state: inout State,
         _ changes: inout LedgerChanges
     ) throws(State.Failure) -> FactFate {
-        guard case .known(let fact) = submitted.content else {
+        guard case .known(let fact) = submitted.content,
+            try (fact.handlesMeasured ? nil : measuredItem(in: fact.command, &state)) == nil
+        else {
             try setAside(submitted, mark, [.quarantined], origin, key, &state)
             return [.quarantined]
         }
@@ -32,7 +34,8 @@ extension LedgerRules {
         var booked: Booking?
         let receipt = SaleReceipt(
             prices: fact.prices.isEmpty ? [] : known.map { fact.prices[$0.index] },
-            payment: fact.payment
+            payment: fact.payment,
+            totals: fact.totals.isEmpty ? [] : known.map { fact.totals[$0.index] }
         )
         if !known.isEmpty {
             let command =
@@ -109,7 +112,8 @@ extension LedgerRules {
                     prices: booked.isRepeat ? [] : receipt.prices,
                     fate: fate,
                     // The command's row already shows the refund, which must count only once.
-                    payment: booked.isRepeat ? nil : receipt.payment
+                    payment: booked.isRepeat ? nil : receipt.payment,
+                    totals: booked.isRepeat ? [] : receipt.totals
                 ),
                 actor: origin.actor,
                 outcome: booked.outcome
