@@ -10,4 +10,8 @@ package enum APILimits {
     package static let factBytesPerSubmissionMax = 1 << 20
     /// The gRPC metadata key that exempts a Batch from being slowed down in favour of other writers.
     package static let hurryMetadataName = "estoque-hurry"
+    /// The gRPC metadata key with which a client opts in to measured items, by the value `true`.
+    package static let measuredMetadataName = "estoque-measured"
+    /// The maximum number of SKUs in one query for measures.
+    package static let skusPerMeasuresQueryMax = 10_000
 }

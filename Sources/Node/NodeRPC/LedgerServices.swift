@@ -53,6 +53,7 @@ package struct LedgerServices: Sendable {
         registerSession(in: &router)
         registerReads(in: &router)
         registerDocumentReads(in: &router)
+        registerMeasures(in: &router)
         registerQueries(in: &router)
         registerCluster(in: &router)
         registerAccess(in: &router)

@@ -29,40 +29,6 @@ package enum Arguments {
         )
     }
 
-    /// Parses `SKU@LOCATION=QUANTITY`.
-    ///
-    /// With `isSigned`, the quantity may be negative.
-    package static func line(_ text: String, isSigned: Bool) throws -> StockLine {
-        let example = isSigned ? "TEA-250@store-7=-3" : "TEA-250@store-7=3"
-        guard let equals = text.lastIndex(of: "="), let level = try level(text[..<equals]) else {
-            throw ValidationError(
-                "'\(Printable.text(text))' must be SKU@LOCATION=QUANTITY, such as \(example)"
-            )
-        }
-        let quantityText = text[text.index(after: equals)...]
-        let max = LedgerLimits.quantityMax
-        guard let quantity = Quantity(quantityText),
-            isSigned ? quantity != 0 && quantity.magnitude <= max : 1...max ~= quantity
-        else {
-            throw ValidationError(
-                "'\(Printable.text(text))': the quantity must be "
-                    + (isSigned
-                        ? "between -\(max) and \(max), and not 0" : "1 to \(max)")
-            )
-        }
-        return StockLine(
-            sku: level.sku,
-            location: level.location,
-            quantity: quantity
-        )
-    }
-
-    package static func line(_ text: String) throws -> StockLine { try line(text, isSigned: false) }
-
-    package static func signedLine(_ text: String) throws -> StockLine {
-        try line(text, isSigned: true)
-    }
-
     /// Parses a duration with its unit, such as `250ms`, `5s`, `10m`, `2h` or `7d`.
     package static func duration(_ text: String) throws -> Duration {
         let digits = text.prefix { $0.isASCII && $0.isNumber }

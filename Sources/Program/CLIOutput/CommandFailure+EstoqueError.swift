@@ -61,8 +61,9 @@ extension EstoqueError {
         guard !shortages.isEmpty else { return Printable.text(message) }
         return shortages.map { shortage in
             let suffix = shortage.location.map { " at \($0)" } ?? ""
-            return "\(shortage.sku)\(suffix): asked \(shortage.requested), "
-                + "\(left) \(shortage.available)"
+            let measure = shortage.measure
+            return "\(shortage.sku)\(suffix): asked \(measure.label(shortage.requested)), "
+                + "\(left) \(measure.label(shortage.available))"
                 + (shortage.unreachableNote.map { " (\($0))" } ?? "")
         }.joined(separator: "; ")
     }

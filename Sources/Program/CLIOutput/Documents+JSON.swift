@@ -1,18 +1,17 @@
 package import JSON
-import Ledger
+package import Ledger
 import LedgerAPI
 import LedgerClient
 
 /// JSON output for sales, transfers and journal rows, with the same keys as the HTTP API.
 extension Sale {
-    package var json: JSONValue {
+    package func json(_ measures: Measures) -> JSONValue {
         let lines = lines.enumerated().map { index, line -> JSONValue in
-            let json: JSONValue = [
-                "sku": .string(line.sku.text),
-                "location": .string(line.location.text),
-                "sold": .integer(line.sold),
-                "returned": .integer(line.returned),
+            let names: JSONValue = [
+                "sku": .string(line.sku.text), "location": .string(line.location.text),
             ]
+            let json =
+                names + measures[line.sku].json(["sold": line.sold, "returned": line.returned])
             return price(at: index).map { json + ["price": $0.json] } ?? json
         }
         var json: JSONValue = [
@@ -26,28 +25,30 @@ extension Sale {
 }
 
 extension Transfer {
-    package var json: JSONValue {
+    package func json(_ measures: Measures) -> JSONValue {
         [
             "id": .string(id.text),
             "from": .string(from.text),
             "to": .string(to.text),
             "state": .string(state.word),
             "document": .text(document?.text),
-            "lines": .array(
-                lines.map { line in
-                    [
-                        "sku": .string(line.sku.text),
-                        "requested": .integer(line.requested),
-                        "shipped": .integer(line.shipped),
-                        "received": .integer(line.received),
-                        "rejected": .integer(line.rejected),
-                        "lost": .integer(line.lost),
-                        "inTransit": .integer(line.inTransit),
-                    ]
-                }
-            ),
+            "lines": .array(lines.map { $0.json(measures[$0.sku]) }),
             "version": .number(version),
         ]
+    }
+}
+
+extension TransferLine {
+    fileprivate func json(_ measure: Measure) -> JSONValue {
+        ["sku": .string(sku.text)]
+            + measure.json([
+                "requested": requested,
+                "shipped": shipped,
+                "received": received,
+                "rejected": rejected,
+                "lost": lost,
+                "inTransit": inTransit,
+            ])
     }
 }
 
@@ -65,47 +66,45 @@ extension JournalEntry {
             "document": .text(document?.text),
             "sale": .text(sale?.text),
             "fact": fact?.json ?? .null,
-            "movements": .array(movements.map(\.json)),
-            "result": result.json,
+            "movements": .array(movements.map { $0.json(measures[$0.sku]) }),
+            "result": result.json(measures),
         ]
     }
 }
 
 extension JournalEntry.Movement {
-    fileprivate var json: JSONValue {
-        [
-            "sku": .string(sku.text),
-            "location": .string(location.text),
-            "change": change.json,
-            "balance": balance.json,
+    fileprivate func json(_ measure: Measure) -> JSONValue {
+        let names: JSONValue = ["sku": .string(sku.text), "location": .string(location.text)]
+        return names + measure.members + [
+            "change": change.json(measure), "balance": balance.json(measure),
         ]
     }
 }
 
 extension JournalEntry.Buckets {
-    fileprivate var json: JSONValue {
+    fileprivate func json(_ measure: Measure) -> JSONValue {
         [
-            "onHand": .integer(onHand),
-            "reserved": .integer(reserved),
-            "allotted": .integer(allotted),
-            "unavailable": .integer(unavailable),
-            "incoming": .integer(incoming),
+            "onHand": measure.json(onHand),
+            "reserved": measure.json(reserved),
+            "allotted": measure.json(allotted),
+            "unavailable": measure.json(unavailable),
+            "incoming": measure.json(incoming),
         ]
     }
 }
 
 extension JournalEntry.Result {
-    fileprivate var json: JSONValue {
+    fileprivate func json(_ measures: Measures) -> JSONValue {
         switch self {
-        case .done(let outcome): outcome.json
+        case .done(let outcome): outcome.json(measures)
         case .refused(let problem):
             [
                 "refused": .string(problem.reason.rawValue),
                 "message": .string(problem.message),
             ]
-        case .expired(let reservation): ["reservation": reservation.json]
+        case .expired(let reservation): ["reservation": reservation.json(measures)]
         case .cured(let reservation, let mark):
-            ["reservation": reservation.json, "curedBy": mark.json]
+            ["reservation": reservation.json(measures), "curedBy": mark.json]
         case .unknown: .null
         }
     }

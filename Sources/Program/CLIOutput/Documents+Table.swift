@@ -16,16 +16,23 @@ extension Table {
         )
     }
 
-    package static func lines(_ lines: [TransferLine]) -> Table {
+    /// Returns the tables that show a transfer with its lines.
+    package static func details(_ transfer: Transfer, _ measures: Measures) -> [Table] {
+        [transfers([transfer]), lines(transfer.lines, measures)]
+    }
+
+    private static func lines(_ lines: [TransferLine], _ measures: Measures) -> Table {
         Table(
             of: lines,
             .left("SKU") { Cell($0.sku.text) },
-            .right("REQUESTED") { "\($0.requested)" },
-            .right("SHIPPED") { "\($0.shipped)" },
-            .right("IN TRANSIT") { "\($0.inTransit)" },
-            .right("RECEIVED") { "\($0.received)" },
-            .right("REJECTED") { Cell("\($0.rejected)", $0.rejected > 0 ? .warning : .plain) },
-            .right("LOST") { Cell("\($0.lost)", $0.lost > 0 ? .bad : .plain) }
+            .right("REQUESTED") { measures[$0.sku].cell($0.requested) },
+            .right("SHIPPED") { measures[$0.sku].cell($0.shipped) },
+            .right("IN TRANSIT") { measures[$0.sku].cell($0.inTransit) },
+            .right("RECEIVED") { measures[$0.sku].cell($0.received) },
+            .right("REJECTED") {
+                measures[$0.sku].cell($0.rejected, $0.rejected > 0 ? .warning : .plain)
+            },
+            .right("LOST") { measures[$0.sku].cell($0.lost, $0.lost > 0 ? .bad : .plain) }
         )
     }
 
@@ -63,16 +70,19 @@ extension Table {
                     Cell(entry.logTime.text), Cell("\(entry.position.rawValue)"), entry.whatCell,
                     Cell(movement?.sku.text ?? ""), Cell(movement?.location.text ?? ""),
                 ]
-                row += buckets.map { Cell(signed(movement?.change[keyPath: $0.units] ?? 0)) }
-                if hasMoney { row += [line.price, line.paid].map { Cell($0?.text ?? "") } }
+                let measure = movement.map { entry.measures[$0.sku] } ?? .piece
+                row += buckets.map {
+                    Cell(measure.signedLabel(movement?.change[keyPath: $0.units] ?? 0))
+                }
+                if hasMoney {
+                    row += [
+                        Cell(line.price?.text(per: measure) ?? ""), Cell(line.paid?.text ?? ""),
+                    ]
+                }
                 table.add(row: row + [Cell(entry.actor?.text ?? ""), Cell(entry.why)])
             }
         }
         return table
-    }
-
-    private static func signed(_ change: Quantity) -> String {
-        change == 0 ? "" : (change > 0 ? "+\(change)" : "\(change)")
     }
 }
 

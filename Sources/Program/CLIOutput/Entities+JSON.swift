@@ -1,33 +1,37 @@
 import Foundation
 package import JSON
-import Ledger
+package import Ledger
 import LedgerAPI
 import LedgerClient
 
 /// JSON output for the ledger's entities, with the same keys as the HTTP API.
 extension LevelView {
-    package var json: JSONValue {
-        [
-            "sku": .string(sku.text),
-            "location": .string(location.text),
-            "onHand": .integer(level.onHand),
-            "reserved": .integer(level.reserved),
-            "allotted": .integer(level.allotted),
-            "unavailable": .integer(level.unavailable),
-            "incoming": .integer(level.incoming),
-            "safetyStock": .integer(level.safetyStock),
-            "backorderLimit": .integer(level.backorderLimit),
-            "available": .integer(level.available),
-            "availableOnline": .integer(level.availableOnline),
-            "version": .number(level.version),
-        ]
+    package func json(_ measures: Measures) -> JSONValue {
+        let names: JSONValue = ["sku": .string(sku.text), "location": .string(location.text)]
+        let quantities = measures[sku].json([
+            "onHand": level.onHand,
+            "reserved": level.reserved,
+            "allotted": level.allotted,
+            "unavailable": level.unavailable,
+            "incoming": level.incoming,
+            "safetyStock": level.safetyStock,
+            "backorderLimit": level.backorderLimit,
+            "available": level.available,
+            "availableOnline": level.availableOnline,
+        ])
+        return names + quantities + ["version": .number(level.version)]
     }
 }
 
+extension [LevelView] {
+    package func json(_ measures: Measures) -> JSONValue { .array(map { $0.json(measures) }) }
+}
+
 extension Reservation {
-    package var json: JSONValue {
-        let lines = lines.enumerated().map { index, line in
-            terms == nil ? line.json : line.json + ["price": price(at: index)?.json ?? .null]
+    package func json(_ measures: Measures) -> JSONValue {
+        let lines = lines.enumerated().map { index, line -> JSONValue in
+            let json = line.json(measures[line.sku])
+            return terms == nil ? json : json + ["price": price(at: index)?.json ?? .null]
         }
         let json: JSONValue = [
             "id": .string(id.text),
@@ -44,26 +48,23 @@ extension Reservation {
 }
 
 extension ReservationLine {
-    var json: JSONValue {
-        [
-            "sku": .string(sku.text),
-            "location": .string(location.text),
-            "requested": .integer(requested),
-            "open": .integer(open),
-            "fulfilled": .integer(fulfilled),
-            "released": .integer(released),
-            "returned": .integer(returned),
-        ]
+    fileprivate func json(_ measure: Measure) -> JSONValue {
+        let names: JSONValue = ["sku": .string(sku.text), "location": .string(location.text)]
+        return names
+            + measure.json([
+                "requested": requested,
+                "open": open,
+                "fulfilled": fulfilled,
+                "released": released,
+                "returned": returned,
+            ])
     }
 }
 
 extension ItemAvailability {
-    package var json: JSONValue {
-        [
-            "sku": .string(sku.text),
-            "status": .string(status.word),
-            "available": .integer(available),
-            "guaranteed": .integer(guaranteed),
+    package func json(_ measures: Measures) -> JSONValue {
+        let head: JSONValue = ["sku": .string(sku.text), "status": .string(status.word)]
+        return head + measures[sku].json(["available": available, "guaranteed": guaranteed]) + [
             "connected": .bool(isConnected),
             "knownThrough": .text(knownThrough?.text),
             "price": Price(amount: price, currency: currency).json,

@@ -7,22 +7,24 @@ extension Table {
     /// Returns a table of stock levels, in which AVAILABLE is ON HAND minus the other quantities.
     ///
     /// The columns ALLOTTED and UNAVAILABLE are left out if they are zero in every row.
-    package static func levels(_ levels: [LevelView]) -> Table {
+    package static func levels(_ levels: [LevelView], _ measures: Measures) -> Table {
         var columns: [Column<LevelView>] = [
             .left("SKU") { Cell($0.sku.text) },
             .left("LOCATION") { Cell($0.location.text) },
-            .right("ON HAND") { Cell("\($0.level.onHand)", $0.level.onHand < 0 ? .bad : .plain) },
-            .right("RESERVED") { "\($0.level.reserved)" },
+            .right("ON HAND") {
+                measures[$0.sku].cell($0.level.onHand, $0.level.onHand < 0 ? .bad : .plain)
+            },
+            .right("RESERVED") { measures[$0.sku].cell($0.level.reserved) },
         ]
         if levels.contains(where: { $0.level.allotted != 0 }) {
-            columns.append(.right("ALLOTTED") { "\($0.level.allotted)" })
+            columns.append(.right("ALLOTTED") { measures[$0.sku].cell($0.level.allotted) })
         }
         if levels.contains(where: { $0.level.unavailable != 0 }) {
-            columns.append(.right("UNAVAILABLE") { "\($0.level.unavailable)" })
+            columns.append(.right("UNAVAILABLE") { measures[$0.sku].cell($0.level.unavailable) })
         }
         columns += [
             .right("AVAILABLE") {
-                Cell("\($0.level.available)", $0.level.available < 0 ? .bad : .plain)
+                measures[$0.sku].cell($0.level.available, $0.level.available < 0 ? .bad : .plain)
             },
             .right("VERSION") { "\($0.level.version)" },
         ]
@@ -51,15 +53,20 @@ extension Table {
     /// Returns a table of item availability.
     ///
     /// The columns about stores appear only if a store is offline.
-    package static func availabilities(_ availabilities: [ItemAvailability]) -> Table {
+    package static func availabilities(
+        _ availabilities: [ItemAvailability],
+        _ measures: Measures
+    ) -> Table {
         var columns: [Column<ItemAvailability>] = [
             .left("SKU") { Cell($0.sku.text) },
             .left("STATUS") { Cell($0.status.word, $0.status.tone) },
-            .right("AVAILABLE") { "\($0.available)" },
-            .right("PRICE") { Cell(Price(amount: $0.price, currency: $0.currency).text) },
+            .right("AVAILABLE") { measures[$0.sku].cell($0.available) },
+            .right("PRICE") {
+                Cell(Price(amount: $0.price, currency: $0.currency).text(per: measures[$0.sku]))
+            },
         ]
         if availabilities.contains(where: { !$0.isConnected }) {
-            columns.append(.right("GUARANTEED") { "\($0.guaranteed)" })
+            columns.append(.right("GUARANTEED") { measures[$0.sku].cell($0.guaranteed) })
             columns.append(
                 .left("STORE") { entry in
                     let since = entry.knownThrough.map { ", sales known through \($0.text)" } ?? ""

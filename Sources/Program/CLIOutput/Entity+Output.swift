@@ -91,12 +91,10 @@ extension Field {
 }
 
 extension Table {
-    package static func list<Thing: Entity>(_ things: [Thing]) -> Table { table(things, more: []) }
-
     package static func whole<Thing: Entity>(_ thing: Thing) -> Table {
         let version: Column<Thing> = .right("VERSION") { "\($0.version)" }
         let others = thing.presentFields.filter { !$0.isBrief }.map(column)
-        return table([thing], more: [version] + others)
+        return list([thing], more: [version] + others)
     }
 
     package static func offers(_ offers: [Offer]) -> Table {
@@ -110,7 +108,8 @@ extension Table {
         return Table(of: offers, columns: columns)
     }
 
-    private static func table<Thing: Entity>(_ things: [Thing], more: [Column<Thing>]) -> Table {
+    package static func list<Thing: Entity>(_ things: [Thing], more: [Column<Thing>] = []) -> Table
+    {
         let title = Thing.identityNames.column.uppercased()
         let identity: Column<Thing> = .left(title) { Cell($0.identity.text) }
         return Table(of: things, columns: [identity] + Thing.briefFields.map(column) + more)

@@ -49,7 +49,7 @@ extension Problem {
             .exceedsRequested(let lines)?, .exceedsInTransit(let lines)?:
             ["lines": .array(lines.map(\.json))]
         case .versionMismatch(let current)?: ["currentVersion": .number(current)]
-        case .countOutdated(let levels)?: ["outdated": .array(levels.map(\.json))]
+        case .countOutdated(let levels)?: ["outdated": levels.json(measures)]
         case .batchRefused(let index, let problem)?:
             [
                 "index": .integer(Int64(index)),
@@ -73,11 +73,8 @@ extension Problem {
 
 extension Shortage {
     fileprivate var json: JSONValue {
-        [
-            "sku": .string(sku.text),
-            "location": .text(location?.text),
-            "requested": .integer(requested),
-            "available": .integer(available),
-        ] + (unreachable > 0 ? ["unreachable": .integer(unreachable)] : [:])
+        let names: JSONValue = ["sku": .string(sku.text), "location": .text(location?.text)]
+        return names + measure.json(["requested": requested, "available": available])
+            + (unreachable > 0 ? ["unreachable": measure.json(unreachable)] : [:])
     }
 }

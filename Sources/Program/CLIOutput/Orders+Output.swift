@@ -80,6 +80,10 @@ extension Money {
     /// The amount with its currency, such as `2.50 GBP`.
     var text: String { Price(amount: amount, currency: currency).text }
 
+    func text(per measure: Measure) -> String {
+        Price(amount: amount, currency: currency).text(per: measure)
+    }
+
     /// The amount without its currency, such as `2.50`.
     package var number: String { Price(amount: amount, currency: currency).number }
 }
@@ -91,8 +95,8 @@ extension [Money] {
 /// Table output for orders and sales.
 extension Table {
     /// Returns the tables that show a reservation, with its prices, payments and recipient if it has any.
-    package static func details(_ order: Reservation) -> [Table] {
-        var tables: [Table] = [.reservations([order]), .lines(of: order)]
+    package static func details(_ order: Reservation, _ measures: Measures) -> [Table] {
+        var tables: [Table] = [.reservations([order]), .lines(of: order, measures)]
         if order.terms != nil { tables.append(.totals(order)) }
         let paid = order.tillPayments.map { (what: "PAID", receipt: $0.receipt, amount: $0.amount) }
         tables += money(paid, order.refunds)
@@ -101,16 +105,20 @@ extension Table {
     }
 
     /// Returns the tables that show a sale, with its payment and refunds if it has any.
-    package static func details(_ sale: Sale) -> [Table] {
+    package static func details(_ sale: Sale, _ measures: Measures) -> [Table] {
         var columns: [Column<Int>] = [
             .left("SALE") { _ in Cell(sale.id.text) },
             .left("SKU") { Cell(sale.lines[$0].sku.text) },
             .left("LOCATION") { Cell(sale.lines[$0].location.text) },
-            .right("SOLD") { "\(sale.lines[$0].sold)" },
-            .right("RETURNED") { "\(sale.lines[$0].returned)" },
+            .right("SOLD") { measures[sale.lines[$0].sku].cell(sale.lines[$0].sold) },
+            .right("RETURNED") { measures[sale.lines[$0].sku].cell(sale.lines[$0].returned) },
         ]
         if sale.price(at: 0) != nil {
-            columns.append(.right("PRICE") { Cell(sale.price(at: $0)?.text ?? "") })
+            columns.append(
+                .right("PRICE") {
+                    Cell(sale.price(at: $0)?.text(per: measures[sale.lines[$0].sku]) ?? "")
+                }
+            )
         }
         var paid: [MoneyRow] = []
         if let payment = sale.receipt?.payment {
@@ -152,21 +160,28 @@ extension Table {
         )
     }
 
-    private static func lines(of order: Reservation) -> Table {
+    private static func lines(of order: Reservation, _ measures: Measures) -> Table {
         let lines = order.lines
         var columns: [Column<Int>] = [
             .left("SKU") { Cell(lines[$0].sku.text) },
             .left("LOCATION") { Cell(lines[$0].location.text) },
-            .right("REQUESTED") { "\(lines[$0].requested)" },
-            .right("OPEN") { "\(lines[$0].open)" },
-            .right("FULFILLED") { "\(lines[$0].fulfilled)" },
-            .right("RELEASED") { "\(lines[$0].released)" },
+            .right("REQUESTED") { measures[lines[$0].sku].cell(lines[$0].requested) },
+            .right("OPEN") { measures[lines[$0].sku].cell(lines[$0].open) },
+            .right("FULFILLED") { measures[lines[$0].sku].cell(lines[$0].fulfilled) },
+            .right("RELEASED") { measures[lines[$0].sku].cell(lines[$0].released) },
             .right("RETURNED") {
-                Cell("\(lines[$0].returned)", lines[$0].returned > 0 ? .warning : .plain)
+                measures[lines[$0].sku].cell(
+                    lines[$0].returned,
+                    lines[$0].returned > 0 ? .warning : .plain
+                )
             },
         ]
         if order.terms != nil || order.orderReference != nil {
-            columns.append(.right("PRICE") { Cell(order.price(at: $0)?.text ?? "not recorded") })
+            columns.append(
+                .right("PRICE") {
+                    Cell(order.price(at: $0)?.text(per: measures[lines[$0].sku]) ?? "not recorded")
+                }
+            )
         }
         return Table(of: Array(lines.indices), columns: columns)
     }

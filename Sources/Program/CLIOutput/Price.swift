@@ -71,6 +71,11 @@ package struct Price: Equatable, Sendable {
         currency.isEmpty ? "" : "\(MinorUnits.number(amount, currency: currency)) \(currency)"
     }
 
+    /// Returns the price of one unit, such as `2.50 GBP` for pieces or `24.90 EUR/kg`.
+    func text(per measure: Measure) -> String {
+        measure.isMeasured && !currency.isEmpty ? "\(text)/\(measure.unit)" : text
+    }
+
     /// The price without its currency, such as `2.50`, or empty if there is no price.
     package var number: String { String(text.prefix { $0 != " " }) }
 

@@ -5,7 +5,7 @@ import LedgerAPI
 extension Report {
     /// Builds the report for a successful answer to a write request.
     package init(_ answer: Answer, to request: Request) {
-        tables = Table.outcome(answer.outcome, of: request.command)
+        tables = Table.outcome(answer.outcome, of: request.command, answer.measures)
         json =
             [
                 "requestID": .string(request.id.text),
@@ -13,7 +13,7 @@ extension Report {
                 "logTime": .string(answer.logTime.text),
                 "replayed": .bool(answer.replayed),
                 "validated": .bool(answer.validated),
-            ] + answer.outcome.json
+            ] + answer.outcome.json(answer.measures)
         if answer.validated {
             notes = [
                 "Nothing was done: this would have been the answer at position "
@@ -40,26 +40,29 @@ extension Report {
 
 extension Outcome {
     /// The outcome as a JSON object whose key names the kind of result, such as `levels` or `reservation`.
-    var json: JSONValue {
+    func json(_ measures: Measures) -> JSONValue {
         switch self {
         case .version(let version): ["version": .number(version)]
-        case .levels(let levels): ["levels": .array(levels.map(\.json))]
-        case .reservation(let reservation): ["reservation": reservation.json]
+        case .levels(let levels): ["levels": levels.json(measures)]
+        case .reservation(let reservation): ["reservation": reservation.json(measures)]
         case .counted(let applied, let outdated):
             [
-                "applied": .array(applied.map(\.json)),
-                "outdated": .array(outdated.map(\.json)),
+                "applied": applied.json(measures),
+                "outdated": outdated.json(measures),
             ]
-        case .sale(let sale): ["sale": sale.json]
-        case .transfer(let transfer): ["transfer": transfer.json]
+        case .sale(let sale): ["sale": sale.json(measures)]
+        case .transfer(let transfer): ["transfer": transfer.json(measures)]
         case .offer(let offer): ["offer": offer.json]
         case .store(let agent): ["store": agent.json]
         case .facts(let receipt): ["facts": receipt.json]
         case .allotments(let epoch, let views):
-            ["epoch": .number(UInt64(epoch)), "allotments": .array(views.map(\.json))]
+            [
+                "epoch": .number(UInt64(epoch)),
+                "allotments": .array(views.map { $0.json(measures) }),
+            ]
         case .done: ["done": .bool(true)]
         case .erased(let orders): ["erased": .array(orders.map { .string($0.text) })]
-        case .batch(let outcomes): ["outcomes": .array(outcomes.map(\.json))]
+        case .batch(let outcomes): ["outcomes": .array(outcomes.map { $0.json(measures) })]
         case .refused(let refusal):
             ["refused": .string(Problem(refusal).reason.rawValue)]
         }
@@ -68,23 +71,23 @@ extension Outcome {
 
 extension Table {
     /// Returns the tables that show a command's outcome.
-    static func outcome(_ outcome: Outcome, of command: Command) -> [Table] {
+    static func outcome(_ outcome: Outcome, of command: Command, _ measures: Measures) -> [Table] {
         switch outcome {
         case .version(let version): [.version(version, of: command)]
-        case .levels(let levels): [.levels(levels)]
-        case .reservation(let reservation): details(reservation)
+        case .levels(let levels): [.levels(levels, measures)]
+        case .reservation(let reservation): details(reservation, measures)
         case .counted(let applied, let outdated):
-            [.counted(applied, outdated)]
-        case .sale(let sale): details(sale)
-        case .transfer(let transfer): [.transfers([transfer]), .lines(transfer.lines)]
+            [.counted(applied, outdated, measures)]
+        case .sale(let sale): details(sale, measures)
+        case .transfer(let transfer): details(transfer, measures)
         case .offer(let offer): [.offers([offer])]
         case .store(let agent): [.store(agent)]
         case .facts(let receipt): [.receipt(receipt)]
-        case .allotments(_, let views): [.allotments(views)]
+        case .allotments(_, let views): [.allotments(views, measures)]
         case .done, .erased: []
         case .batch(let outcomes):
             if case .batch(let batch) = command {
-                zip(outcomes, batch.commands).flatMap { Table.outcome($0, of: $1) }
+                zip(outcomes, batch.commands).flatMap { Table.outcome($0, of: $1, measures) }
             } else {
                 []
             }
@@ -105,7 +108,11 @@ extension Table {
         return table
     }
 
-    private static func counted(_ applied: [LevelView], _ outdated: [LevelView]) -> Table {
+    private static func counted(
+        _ applied: [LevelView],
+        _ outdated: [LevelView],
+        _ measures: Measures
+    ) -> Table {
         let rows: [(view: LevelView, verdict: Cell)] =
             applied.map { ($0, Cell("applied", .good)) }
             + outdated.map { ($0, Cell("OUTDATED", .bad)) }
@@ -113,7 +120,7 @@ extension Table {
             of: rows,
             .left("SKU") { Cell($0.view.sku.text) },
             .left("LOCATION") { Cell($0.view.location.text) },
-            .right("ON HAND") { "\($0.view.level.onHand)" },
+            .right("ON HAND") { measures[$0.view.sku].cell($0.view.level.onHand) },
             .right("VERSION") { "\($0.view.level.version)" },
             .left("COUNT") { $0.verdict }
         )

@@ -1,6 +1,6 @@
 import Foundation
 package import JSON
-import Ledger
+package import Ledger
 import LedgerAPI
 import LedgerClient
 
@@ -37,16 +37,16 @@ extension StoreReport {
 }
 
 extension AllotmentView {
-    package var json: JSONValue {
-        [
-            "sku": .string(sku.text),
-            "epoch": .number(UInt64(allotment.epoch)),
-            "granted": .integer(allotment.granted),
-            "used": .integer(allotment.used),
-            "open": .integer(allotment.open),
-            "recalled": .integer(allotment.recalled),
-            "frozen": .integer(allotment.frozen),
-        ]
+    package func json(_ measures: Measures) -> JSONValue {
+        let head: JSONValue = ["sku": .string(sku.text), "epoch": .number(UInt64(allotment.epoch))]
+        return head
+            + measures[sku].json([
+                "granted": allotment.granted,
+                "used": allotment.used,
+                "open": allotment.open,
+                "recalled": allotment.recalled,
+                "frozen": allotment.frozen,
+            ])
     }
 }
 
@@ -111,8 +111,9 @@ extension Money {
 }
 
 extension OpenConflict {
-    package var json: JSONValue {
-        [
+    package func json(_ measures: Measures) -> JSONValue {
+        let measure = conflict.sku.map { measures[$0] } ?? .piece
+        let json: JSONValue = [
             "id": .string(id.description),
             "kind": .string(conflict.kind.word),
             "location": .string(conflict.location.text),
@@ -120,11 +121,12 @@ extension OpenConflict {
             "openedAt": .number(conflict.openedAt.rawValue),
             "openedTime": .string(conflict.openedTime.text),
             "cause": conflict.cause?.json ?? .null,
-            "quantity": .integer(conflict.quantity),
+            "quantity": measure.json(conflict.quantity),
             "promises": .array(conflict.promises.map { .string($0.text) }),
             "mismatch": .text(conflict.mismatch?.word),
             "wanted": conflict.wanted?.json ?? .null,
         ]
+        return json + measure.members
     }
 }
 

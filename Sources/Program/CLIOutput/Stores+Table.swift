@@ -53,29 +53,34 @@ extension Table {
         return table
     }
 
-    package static func allotments(_ views: [AllotmentView]) -> Table {
+    package static func allotments(_ views: [AllotmentView], _ measures: Measures) -> Table {
         Table(
             of: views,
             .left("SKU") { Cell($0.sku.text) },
             .right("EPOCH") { "\($0.allotment.epoch)" },
-            .right("GRANTED") { "\($0.allotment.granted)" },
-            .right("USED") { "\($0.allotment.used)" },
-            .right("OPEN") { "\($0.allotment.open)" },
-            .right("RECALLED") { "\($0.allotment.recalled)" },
+            .right("GRANTED") { measures[$0.sku].cell($0.allotment.granted) },
+            .right("USED") { measures[$0.sku].cell($0.allotment.used) },
+            .right("OPEN") { measures[$0.sku].cell($0.allotment.open) },
+            .right("RECALLED") { measures[$0.sku].cell($0.allotment.recalled) },
             .right("FROZEN") {
-                Cell("\($0.allotment.frozen)", $0.allotment.frozen > 0 ? .warning : .plain)
+                measures[$0.sku].cell(
+                    $0.allotment.frozen,
+                    $0.allotment.frozen > 0 ? .warning : .plain
+                )
             }
         )
     }
 
-    package static func conflicts(_ conflicts: [OpenConflict]) -> Table {
+    package static func conflicts(_ conflicts: [OpenConflict], _ measures: Measures) -> Table {
         Table(
             of: conflicts,
             .left("CONFLICT") { Cell($0.id.description) },
             .left("KIND") { Cell($0.conflict.kind.word, .bad) },
             .left("LOCATION") { Cell($0.conflict.location.text) },
             .left("SKU") { Cell($0.conflict.sku?.text ?? "") },
-            .right("UNITS") { "\($0.conflict.quantity)" },
+            .right("UNITS") {
+                ($0.conflict.sku.map { measures[$0] } ?? .piece).cell($0.conflict.quantity)
+            },
             .left("SINCE") { Cell($0.conflict.openedTime.text) },
             .left("MORE") { Cell($0.conflict.more) }
         )

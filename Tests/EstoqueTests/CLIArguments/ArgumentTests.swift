@@ -18,7 +18,7 @@ import Testing
         location: String,
         quantity: Quantity
     ) throws {
-        let line = try Arguments.line(text)
+        let line = try Arguments.line(text).resolved(Measures())
         #expect(line.sku.text == sku)
         #expect(line.location.text == location)
         #expect(line.quantity == quantity)
@@ -44,7 +44,7 @@ import Testing
         "tea@s1=99999999999999999999",
     ])
     func `a malformed stock line argument is refused`(text: String) {
-        #expect(throws: ValidationError.self) { try Arguments.line(text) }
+        #expect(throws: ValidationError.self) { try Arguments.line(text).resolved(Measures()) }
     }
 
     @Test(arguments: [("tea@s1=-3", -3), ("tea@s1=+3", 3), ("tea@s1=-1000000000", -1_000_000_000)])
@@ -52,7 +52,7 @@ import Testing
         text: String,
         quantity: Quantity
     ) throws {
-        #expect(try Arguments.signedLine(text).quantity == quantity)
+        #expect(try Arguments.signedLine(text).resolved(Measures()).quantity == quantity)
     }
 
     @Test(arguments: [
@@ -60,7 +60,9 @@ import Testing
     ])
     func `a signed stock line with a zero, oversized or malformed quantity is refused`(text: String)
     {
-        #expect(throws: ValidationError.self) { try Arguments.signedLine(text) }
+        #expect(throws: ValidationError.self) {
+            try Arguments.signedLine(text).resolved(Measures())
+        }
     }
 
     @Test(arguments: [

@@ -44,8 +44,15 @@ extension Problem.Detail {
 extension Problem {
     /// The `detail` or the `currentPrices`, of which a problem has at most one.
     var protoDetail: ProtoProblem.OneOf_Detail? {
-        get { currentPrices.isEmpty ? detail?.proto : .priceChanged(.init(currentPrices)) }
+        get {
+            var message = ProtoProblem()
+            message.detail =
+                currentPrices.isEmpty ? detail?.proto : .priceChanged(.init(currentPrices))
+            message.label(with: measures)
+            return message.detail
+        }
         set {
+            measures = ProtoProblem.with { $0.detail = newValue }.statedMeasures
             detail = newValue.flatMap(Detail.init)
             if case .priceChanged(let changed)? = newValue { currentPrices = changed.values }
         }

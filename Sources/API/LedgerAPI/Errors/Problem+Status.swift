@@ -91,7 +91,7 @@ extension Problem {
         ] {
             metadata[name] = nil
         }
-        return Refusal(self).map {
+        var answer = Refusal(self).map {
             Answer(
                 position: Position(position),
                 logTime: LogTime(microseconds: logTime),
@@ -100,6 +100,8 @@ extension Problem {
                 validated: validated
             )
         }
+        answer?.measures = measures
+        return answer
     }
 }
 

@@ -33,6 +33,8 @@ public struct Problem: Error, Equatable, Sendable {
     public var detail: Detail?
     /// For `PRICE_CHANGED`, the lines whose price is not the expected one, with their current prices.
     public var currentPrices: [LinePrice] = []
+    /// The measured items among the outdated levels of a count; a shortage has its own measure.
+    public var measures = Measures()
 
     /// Creates a problem.
     ///

@@ -80,6 +80,11 @@ package nonisolated struct ProtoMovement: Sendable {
   /// The level's safety stock after the change.
   package var safetyStock: Int64 = 0
 
+  /// Set only for a measured item; see measures.proto.
+  package var unit: String = String()
+
+  package var decimals: Int32 = 0
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
@@ -465,6 +470,12 @@ package nonisolated struct ProtoSearchItemsRequest: Sendable {
   package var pageToken: String = String()
 
   package var minPosition: UInt64 = 0
+
+  /// Finds only the variants of this product.
+  package var product: String = String()
+
+  /// Counts each product once towards page_size, and returns all of its variants together, up to 250.
+  package var groupProducts: Bool = false
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -1013,7 +1024,7 @@ nonisolated extension ProtoBuckets: SwiftProtobuf.Message, SwiftProtobuf._Messag
 
 nonisolated extension ProtoMovement: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".Movement"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}sku\0\u{3}location_id\0\u{1}change\0\u{1}balance\0\u{1}version\0\u{3}safety_stock\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}sku\0\u{3}location_id\0\u{1}change\0\u{1}balance\0\u{1}version\0\u{3}safety_stock\0\u{2}\u{e}unit\0\u{1}decimals\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1027,6 +1038,8 @@ nonisolated extension ProtoMovement: SwiftProtobuf.Message, SwiftProtobuf._Messa
       case 4: try { try decoder.decodeSingularMessageField(value: &self._balance) }()
       case 5: try { try decoder.decodeSingularUInt64Field(value: &self.version) }()
       case 6: try { try decoder.decodeSingularInt64Field(value: &self.safetyStock) }()
+      case 20: try { try decoder.decodeSingularStringField(value: &self.unit) }()
+      case 21: try { try decoder.decodeSingularInt32Field(value: &self.decimals) }()
       default: break
       }
     }
@@ -1055,6 +1068,12 @@ nonisolated extension ProtoMovement: SwiftProtobuf.Message, SwiftProtobuf._Messa
     if self.safetyStock != 0 {
       try visitor.visitSingularInt64Field(value: self.safetyStock, fieldNumber: 6)
     }
+    if !self.unit.isEmpty {
+      try visitor.visitSingularStringField(value: self.unit, fieldNumber: 20)
+    }
+    if self.decimals != 0 {
+      try visitor.visitSingularInt32Field(value: self.decimals, fieldNumber: 21)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -1065,6 +1084,8 @@ nonisolated extension ProtoMovement: SwiftProtobuf.Message, SwiftProtobuf._Messa
     if lhs._balance != rhs._balance {return false}
     if lhs.version != rhs.version {return false}
     if lhs.safetyStock != rhs.safetyStock {return false}
+    if lhs.unit != rhs.unit {return false}
+    if lhs.decimals != rhs.decimals {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -1654,7 +1675,7 @@ nonisolated extension ProtoGetStockAsOfResponse: SwiftProtobuf.Message, SwiftPro
 
 nonisolated extension ProtoSearchItemsRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".SearchItemsRequest"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}text\0\u{3}sku_prefix\0\u{3}include_archived\0\u{3}page_size\0\u{3}page_token\0\u{3}min_position\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}text\0\u{3}sku_prefix\0\u{3}include_archived\0\u{3}page_size\0\u{3}page_token\0\u{3}min_position\0\u{1}product\0\u{3}group_products\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1668,6 +1689,8 @@ nonisolated extension ProtoSearchItemsRequest: SwiftProtobuf.Message, SwiftProto
       case 4: try { try decoder.decodeSingularUInt32Field(value: &self.pageSize) }()
       case 5: try { try decoder.decodeSingularStringField(value: &self.pageToken) }()
       case 6: try { try decoder.decodeSingularUInt64Field(value: &self.minPosition) }()
+      case 7: try { try decoder.decodeSingularStringField(value: &self.product) }()
+      case 8: try { try decoder.decodeSingularBoolField(value: &self.groupProducts) }()
       default: break
       }
     }
@@ -1692,6 +1715,12 @@ nonisolated extension ProtoSearchItemsRequest: SwiftProtobuf.Message, SwiftProto
     if self.minPosition != 0 {
       try visitor.visitSingularUInt64Field(value: self.minPosition, fieldNumber: 6)
     }
+    if !self.product.isEmpty {
+      try visitor.visitSingularStringField(value: self.product, fieldNumber: 7)
+    }
+    if self.groupProducts != false {
+      try visitor.visitSingularBoolField(value: self.groupProducts, fieldNumber: 8)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -1702,6 +1731,8 @@ nonisolated extension ProtoSearchItemsRequest: SwiftProtobuf.Message, SwiftProto
     if lhs.pageSize != rhs.pageSize {return false}
     if lhs.pageToken != rhs.pageToken {return false}
     if lhs.minPosition != rhs.minPosition {return false}
+    if lhs.product != rhs.product {return false}
+    if lhs.groupProducts != rhs.groupProducts {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

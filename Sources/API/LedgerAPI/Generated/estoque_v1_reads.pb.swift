@@ -352,35 +352,34 @@ package nonisolated struct ProtoGetStockLevelRequest: Sendable {
   fileprivate var _consistency: ProtoConsistency? = nil
 }
 
-package nonisolated struct ProtoGetStockLevelResponse: Sendable {
+package nonisolated struct ProtoGetStockLevelResponse: @unchecked Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
   package var level: ProtoStockLevel {
-    get {_level ?? ProtoStockLevel()}
-    set {_level = newValue}
+    get {_storage._level ?? ProtoStockLevel()}
+    set {_uniqueStorage()._level = newValue}
   }
   /// Returns true if `level` has been explicitly set.
-  package var hasLevel: Bool {self._level != nil}
+  package var hasLevel: Bool {_storage._level != nil}
   /// Clears the value of `level`. Subsequent reads from it will return its default value.
-  package mutating func clearLevel() {self._level = nil}
+  package mutating func clearLevel() {_uniqueStorage()._level = nil}
 
   package var stamp: ProtoReadStamp {
-    get {_stamp ?? ProtoReadStamp()}
-    set {_stamp = newValue}
+    get {_storage._stamp ?? ProtoReadStamp()}
+    set {_uniqueStorage()._stamp = newValue}
   }
   /// Returns true if `stamp` has been explicitly set.
-  package var hasStamp: Bool {self._stamp != nil}
+  package var hasStamp: Bool {_storage._stamp != nil}
   /// Clears the value of `stamp`. Subsequent reads from it will return its default value.
-  package mutating func clearStamp() {self._stamp = nil}
+  package mutating func clearStamp() {_uniqueStorage()._stamp = nil}
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
 
-  fileprivate var _level: ProtoStockLevel? = nil
-  fileprivate var _stamp: ProtoReadStamp? = nil
+  fileprivate var _storage = _StorageClass.defaultInstance
 }
 
 package nonisolated struct ProtoGetAvailabilityRequest: Sendable {
@@ -446,6 +445,11 @@ package nonisolated struct ProtoAvailability: Sendable {
 
   /// The stores' sales up to this time are included. It is 0 if no store's agent is involved, or one has never reported.
   package var knownThroughUs: UInt64 = 0
+
+  /// Set only for a measured item; see measures.proto.
+  package var unit: String = String()
+
+  package var decimals: Int32 = 0
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -1174,36 +1178,74 @@ nonisolated extension ProtoGetStockLevelResponse: SwiftProtobuf.Message, SwiftPr
   package static let protoMessageName: String = _protobuf_package + ".GetStockLevelResponse"
   package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}level\0\u{1}stamp\0")
 
+  fileprivate class _StorageClass {
+    var _level: ProtoStockLevel? = nil
+    var _stamp: ProtoReadStamp? = nil
+
+      // This property is used as the initial default value for new instances of the type.
+      // The type itself is protecting the reference to its storage via CoW semantics.
+      // This will force a copy to be made of this reference when the first mutation occurs;
+      // hence, it is safe to mark this as `nonisolated(unsafe)`.
+      static nonisolated(unsafe) let defaultInstance = _StorageClass()
+
+    private init() {}
+
+    init(copying source: _StorageClass) {
+      _level = source._level
+      _stamp = source._stamp
+    }
+  }
+
+  fileprivate mutating func _uniqueStorage() -> _StorageClass {
+    if !isKnownUniquelyReferenced(&_storage) {
+      _storage = _StorageClass(copying: _storage)
+    }
+    return _storage
+  }
+
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
-    while let fieldNumber = try decoder.nextFieldNumber() {
-      // The use of inline closures is to circumvent an issue where the compiler
-      // allocates stack space for every case branch when no optimizations are
-      // enabled. https://github.com/apple/swift-protobuf/issues/1034
-      switch fieldNumber {
-      case 1: try { try decoder.decodeSingularMessageField(value: &self._level) }()
-      case 2: try { try decoder.decodeSingularMessageField(value: &self._stamp) }()
-      default: break
+    _ = _uniqueStorage()
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      while let fieldNumber = try decoder.nextFieldNumber() {
+        // The use of inline closures is to circumvent an issue where the compiler
+        // allocates stack space for every case branch when no optimizations are
+        // enabled. https://github.com/apple/swift-protobuf/issues/1034
+        switch fieldNumber {
+        case 1: try { try decoder.decodeSingularMessageField(value: &_storage._level) }()
+        case 2: try { try decoder.decodeSingularMessageField(value: &_storage._stamp) }()
+        default: break
+        }
       }
     }
   }
 
   package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
-    // The use of inline closures is to circumvent an issue where the compiler
-    // allocates stack space for every if/case branch local when no optimizations
-    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
-    // https://github.com/apple/swift-protobuf/issues/1182
-    try { if let v = self._level {
-      try visitor.visitSingularMessageField(value: v, fieldNumber: 1)
-    } }()
-    try { if let v = self._stamp {
-      try visitor.visitSingularMessageField(value: v, fieldNumber: 2)
-    } }()
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every if/case branch local when no optimizations
+      // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+      // https://github.com/apple/swift-protobuf/issues/1182
+      try { if let v = _storage._level {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 1)
+      } }()
+      try { if let v = _storage._stamp {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 2)
+      } }()
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
   package static func ==(lhs: ProtoGetStockLevelResponse, rhs: ProtoGetStockLevelResponse) -> Bool {
-    if lhs._level != rhs._level {return false}
-    if lhs._stamp != rhs._stamp {return false}
+    if lhs._storage !== rhs._storage {
+      let storagesAreEqual: Bool = withExtendedLifetime((lhs._storage, rhs._storage)) { (_args: (_StorageClass, _StorageClass)) in
+        let _storage = _args.0
+        let rhs_storage = _args.1
+        if _storage._level != rhs_storage._level {return false}
+        if _storage._stamp != rhs_storage._stamp {return false}
+        return true
+      }
+      if !storagesAreEqual {return false}
+    }
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -1255,7 +1297,7 @@ nonisolated extension ProtoGetAvailabilityRequest: SwiftProtobuf.Message, SwiftP
 
 nonisolated extension ProtoAvailability: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".Availability"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}sku\0\u{1}status\0\u{1}available\0\u{1}price\0\u{1}currency\0\u{1}version\0\u{1}guaranteed\0\u{1}connected\0\u{3}known_through_us\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}sku\0\u{1}status\0\u{1}available\0\u{1}price\0\u{1}currency\0\u{1}version\0\u{1}guaranteed\0\u{1}connected\0\u{3}known_through_us\0\u{2}\u{b}unit\0\u{1}decimals\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1272,6 +1314,8 @@ nonisolated extension ProtoAvailability: SwiftProtobuf.Message, SwiftProtobuf._M
       case 7: try { try decoder.decodeSingularInt64Field(value: &self.guaranteed) }()
       case 8: try { try decoder.decodeSingularBoolField(value: &self._connected) }()
       case 9: try { try decoder.decodeSingularUInt64Field(value: &self.knownThroughUs) }()
+      case 20: try { try decoder.decodeSingularStringField(value: &self.unit) }()
+      case 21: try { try decoder.decodeSingularInt32Field(value: &self.decimals) }()
       default: break
       }
     }
@@ -1309,6 +1353,12 @@ nonisolated extension ProtoAvailability: SwiftProtobuf.Message, SwiftProtobuf._M
     if self.knownThroughUs != 0 {
       try visitor.visitSingularUInt64Field(value: self.knownThroughUs, fieldNumber: 9)
     }
+    if !self.unit.isEmpty {
+      try visitor.visitSingularStringField(value: self.unit, fieldNumber: 20)
+    }
+    if self.decimals != 0 {
+      try visitor.visitSingularInt32Field(value: self.decimals, fieldNumber: 21)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -1322,6 +1372,8 @@ nonisolated extension ProtoAvailability: SwiftProtobuf.Message, SwiftProtobuf._M
     if lhs.guaranteed != rhs.guaranteed {return false}
     if lhs._connected != rhs._connected {return false}
     if lhs.knownThroughUs != rhs.knownThroughUs {return false}
+    if lhs.unit != rhs.unit {return false}
+    if lhs.decimals != rhs.decimals {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -299,6 +299,11 @@ package nonisolated struct ProtoAllotment: Sendable {
   /// granted − used: what the agent may still use. Set by the server.
   package var `open`: Int64 = 0
 
+  /// Set only for a measured item; see measures.proto.
+  package var unit: String = String()
+
+  package var decimals: Int32 = 0
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
@@ -368,6 +373,11 @@ package nonisolated struct ProtoConflict: Sendable {
   package var hasWanted: Bool {self._wanted != nil}
   /// Clears the value of `wanted`. Subsequent reads from it will return its default value.
   package mutating func clearWanted() {self._wanted = nil}
+
+  /// Set only for a measured item; see measures.proto.
+  package var unit: String = String()
+
+  package var decimals: Int32 = 0
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -841,7 +851,7 @@ nonisolated extension ProtoFactsReceipt: SwiftProtobuf.Message, SwiftProtobuf._M
 
 nonisolated extension ProtoAllotment: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".Allotment"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}sku\0\u{1}epoch\0\u{1}granted\0\u{1}used\0\u{1}recalled\0\u{1}frozen\0\u{1}open\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}sku\0\u{1}epoch\0\u{1}granted\0\u{1}used\0\u{1}recalled\0\u{1}frozen\0\u{1}open\0\u{2}\u{d}unit\0\u{1}decimals\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -856,6 +866,8 @@ nonisolated extension ProtoAllotment: SwiftProtobuf.Message, SwiftProtobuf._Mess
       case 5: try { try decoder.decodeSingularInt64Field(value: &self.recalled) }()
       case 6: try { try decoder.decodeSingularInt64Field(value: &self.frozen) }()
       case 7: try { try decoder.decodeSingularInt64Field(value: &self.`open`) }()
+      case 20: try { try decoder.decodeSingularStringField(value: &self.unit) }()
+      case 21: try { try decoder.decodeSingularInt32Field(value: &self.decimals) }()
       default: break
       }
     }
@@ -883,6 +895,12 @@ nonisolated extension ProtoAllotment: SwiftProtobuf.Message, SwiftProtobuf._Mess
     if self.`open` != 0 {
       try visitor.visitSingularInt64Field(value: self.`open`, fieldNumber: 7)
     }
+    if !self.unit.isEmpty {
+      try visitor.visitSingularStringField(value: self.unit, fieldNumber: 20)
+    }
+    if self.decimals != 0 {
+      try visitor.visitSingularInt32Field(value: self.decimals, fieldNumber: 21)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -894,6 +912,8 @@ nonisolated extension ProtoAllotment: SwiftProtobuf.Message, SwiftProtobuf._Mess
     if lhs.recalled != rhs.recalled {return false}
     if lhs.frozen != rhs.frozen {return false}
     if lhs.`open` != rhs.`open` {return false}
+    if lhs.unit != rhs.unit {return false}
+    if lhs.decimals != rhs.decimals {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -936,7 +956,7 @@ nonisolated extension ProtoAllotments: SwiftProtobuf.Message, SwiftProtobuf._Mes
 
 nonisolated extension ProtoConflict: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".Conflict"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}conflict_id\0\u{1}kind\0\u{3}location_id\0\u{1}sku\0\u{3}opened_position\0\u{3}opened_time_us\0\u{1}cause\0\u{1}quantity\0\u{1}promises\0\u{1}mismatch\0\u{1}wanted\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}conflict_id\0\u{1}kind\0\u{3}location_id\0\u{1}sku\0\u{3}opened_position\0\u{3}opened_time_us\0\u{1}cause\0\u{1}quantity\0\u{1}promises\0\u{1}mismatch\0\u{1}wanted\0\u{2}\u{9}unit\0\u{1}decimals\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -955,6 +975,8 @@ nonisolated extension ProtoConflict: SwiftProtobuf.Message, SwiftProtobuf._Messa
       case 9: try { try decoder.decodeRepeatedStringField(value: &self.promises) }()
       case 10: try { try decoder.decodeSingularStringField(value: &self.mismatch) }()
       case 11: try { try decoder.decodeSingularMessageField(value: &self._wanted) }()
+      case 20: try { try decoder.decodeSingularStringField(value: &self.unit) }()
+      case 21: try { try decoder.decodeSingularInt32Field(value: &self.decimals) }()
       default: break
       }
     }
@@ -998,6 +1020,12 @@ nonisolated extension ProtoConflict: SwiftProtobuf.Message, SwiftProtobuf._Messa
     try { if let v = self._wanted {
       try visitor.visitSingularMessageField(value: v, fieldNumber: 11)
     } }()
+    if !self.unit.isEmpty {
+      try visitor.visitSingularStringField(value: self.unit, fieldNumber: 20)
+    }
+    if self.decimals != 0 {
+      try visitor.visitSingularInt32Field(value: self.decimals, fieldNumber: 21)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -1013,6 +1041,8 @@ nonisolated extension ProtoConflict: SwiftProtobuf.Message, SwiftProtobuf._Messa
     if lhs.promises != rhs.promises {return false}
     if lhs.mismatch != rhs.mismatch {return false}
     if lhs._wanted != rhs._wanted {return false}
+    if lhs.unit != rhs.unit {return false}
+    if lhs.decimals != rhs.decimals {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

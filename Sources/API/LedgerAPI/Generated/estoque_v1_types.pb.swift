@@ -335,6 +335,11 @@ package nonisolated struct ProtoStockLevel: Sendable {
   /// available − safety_stock. Set by the server.
   package var availableOnline: Int64 = 0
 
+  /// Set only for a measured item; see measures.proto.
+  package var unit: String = String()
+
+  package var decimals: Int32 = 0
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
@@ -843,6 +848,11 @@ package nonisolated struct ProtoOffer: Sendable {
 
   package var version: UInt64 = 0
 
+  /// Set only for a measured item; see measures.proto.
+  package var unit: String = String()
+
+  package var decimals: Int32 = 0
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
@@ -948,6 +958,11 @@ package nonisolated struct ProtoTransferLine: Sendable {
   package var rejected: Int64 = 0
 
   package var lost: Int64 = 0
+
+  /// Set only for a measured item; see measures.proto.
+  package var unit: String = String()
+
+  package var decimals: Int32 = 0
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -1333,7 +1348,7 @@ nonisolated extension ProtoLocation.State: SwiftProtobuf._ProtoNameProviding {
 
 nonisolated extension ProtoStockLevel: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".StockLevel"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}sku\0\u{3}location_id\0\u{3}on_hand\0\u{1}reserved\0\u{1}allotted\0\u{1}unavailable\0\u{1}incoming\0\u{3}safety_stock\0\u{3}backorder_limit\0\u{1}version\0\u{1}available\0\u{3}available_online\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}sku\0\u{3}location_id\0\u{3}on_hand\0\u{1}reserved\0\u{1}allotted\0\u{1}unavailable\0\u{1}incoming\0\u{3}safety_stock\0\u{3}backorder_limit\0\u{1}version\0\u{1}available\0\u{3}available_online\0\u{2}\u{8}unit\0\u{1}decimals\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1353,6 +1368,8 @@ nonisolated extension ProtoStockLevel: SwiftProtobuf.Message, SwiftProtobuf._Mes
       case 10: try { try decoder.decodeSingularUInt64Field(value: &self.version) }()
       case 11: try { try decoder.decodeSingularInt64Field(value: &self.available) }()
       case 12: try { try decoder.decodeSingularInt64Field(value: &self.availableOnline) }()
+      case 20: try { try decoder.decodeSingularStringField(value: &self.unit) }()
+      case 21: try { try decoder.decodeSingularInt32Field(value: &self.decimals) }()
       default: break
       }
     }
@@ -1395,6 +1412,12 @@ nonisolated extension ProtoStockLevel: SwiftProtobuf.Message, SwiftProtobuf._Mes
     if self.availableOnline != 0 {
       try visitor.visitSingularInt64Field(value: self.availableOnline, fieldNumber: 12)
     }
+    if !self.unit.isEmpty {
+      try visitor.visitSingularStringField(value: self.unit, fieldNumber: 20)
+    }
+    if self.decimals != 0 {
+      try visitor.visitSingularInt32Field(value: self.decimals, fieldNumber: 21)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -1411,6 +1434,8 @@ nonisolated extension ProtoStockLevel: SwiftProtobuf.Message, SwiftProtobuf._Mes
     if lhs.version != rhs.version {return false}
     if lhs.available != rhs.available {return false}
     if lhs.availableOnline != rhs.availableOnline {return false}
+    if lhs.unit != rhs.unit {return false}
+    if lhs.decimals != rhs.decimals {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -2111,7 +2136,7 @@ nonisolated extension ProtoMoney: SwiftProtobuf.Message, SwiftProtobuf._MessageI
 
 nonisolated extension ProtoOffer: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".Offer"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}sku\0\u{3}location_id\0\u{1}price\0\u{1}attributes\0\u{1}version\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}sku\0\u{3}location_id\0\u{1}price\0\u{1}attributes\0\u{1}version\0\u{2}\u{f}unit\0\u{1}decimals\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -2124,6 +2149,8 @@ nonisolated extension ProtoOffer: SwiftProtobuf.Message, SwiftProtobuf._MessageI
       case 3: try { try decoder.decodeSingularMessageField(value: &self._price) }()
       case 4: try { try decoder.decodeMapField(fieldType: SwiftProtobuf._ProtobufMap<SwiftProtobuf.ProtobufString,SwiftProtobuf.ProtobufString>.self, value: &self.attributes) }()
       case 5: try { try decoder.decodeSingularUInt64Field(value: &self.version) }()
+      case 20: try { try decoder.decodeSingularStringField(value: &self.unit) }()
+      case 21: try { try decoder.decodeSingularInt32Field(value: &self.decimals) }()
       default: break
       }
     }
@@ -2149,6 +2176,12 @@ nonisolated extension ProtoOffer: SwiftProtobuf.Message, SwiftProtobuf._MessageI
     if self.version != 0 {
       try visitor.visitSingularUInt64Field(value: self.version, fieldNumber: 5)
     }
+    if !self.unit.isEmpty {
+      try visitor.visitSingularStringField(value: self.unit, fieldNumber: 20)
+    }
+    if self.decimals != 0 {
+      try visitor.visitSingularInt32Field(value: self.decimals, fieldNumber: 21)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -2158,6 +2191,8 @@ nonisolated extension ProtoOffer: SwiftProtobuf.Message, SwiftProtobuf._MessageI
     if lhs._price != rhs._price {return false}
     if lhs.attributes != rhs.attributes {return false}
     if lhs.version != rhs.version {return false}
+    if lhs.unit != rhs.unit {return false}
+    if lhs.decimals != rhs.decimals {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -2288,7 +2323,7 @@ nonisolated extension ProtoSale: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
 
 nonisolated extension ProtoTransferLine: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".TransferLine"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}sku\0\u{1}requested\0\u{1}shipped\0\u{1}received\0\u{1}rejected\0\u{1}lost\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}sku\0\u{1}requested\0\u{1}shipped\0\u{1}received\0\u{1}rejected\0\u{1}lost\0\u{2}\u{e}unit\0\u{1}decimals\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -2302,6 +2337,8 @@ nonisolated extension ProtoTransferLine: SwiftProtobuf.Message, SwiftProtobuf._M
       case 4: try { try decoder.decodeSingularInt64Field(value: &self.received) }()
       case 5: try { try decoder.decodeSingularInt64Field(value: &self.rejected) }()
       case 6: try { try decoder.decodeSingularInt64Field(value: &self.lost) }()
+      case 20: try { try decoder.decodeSingularStringField(value: &self.unit) }()
+      case 21: try { try decoder.decodeSingularInt32Field(value: &self.decimals) }()
       default: break
       }
     }
@@ -2326,6 +2363,12 @@ nonisolated extension ProtoTransferLine: SwiftProtobuf.Message, SwiftProtobuf._M
     if self.lost != 0 {
       try visitor.visitSingularInt64Field(value: self.lost, fieldNumber: 6)
     }
+    if !self.unit.isEmpty {
+      try visitor.visitSingularStringField(value: self.unit, fieldNumber: 20)
+    }
+    if self.decimals != 0 {
+      try visitor.visitSingularInt32Field(value: self.decimals, fieldNumber: 21)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -2336,6 +2379,8 @@ nonisolated extension ProtoTransferLine: SwiftProtobuf.Message, SwiftProtobuf._M
     if lhs.received != rhs.received {return false}
     if lhs.rejected != rhs.rejected {return false}
     if lhs.lost != rhs.lost {return false}
+    if lhs.unit != rhs.unit {return false}
+    if lhs.decimals != rhs.decimals {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -59,6 +59,7 @@ extension ProtoAnswer {
             batch.answers = outcomes.map { ProtoAnswer(answer.part($0)) }
         case .refused: preconditionFailure("a refusal must be encoded as a ProtoRefusal")
         }
+        label(with: answer.measures)
     }
 }
 
@@ -69,7 +70,7 @@ extension ProtoRefusal {
         logTimeUs = answer.logTime.microseconds
         replayed = answer.replayed
         validated = answer.validated
-        problem = ProtoProblem(Problem(refusal))
+        problem = ProtoProblem(answer.problem(of: refusal))
     }
 }
 
@@ -88,11 +89,13 @@ extension Answer {
             replayed: proto.replayed,
             validated: proto.validated
         )
+        measures = proto.statedMeasures
     }
 
     /// Returns nil if this release doesn't know the refusal's reason.
     init?(_ proto: ProtoRefusal) {
-        guard let refusal = Refusal(Problem(proto.problem)) else { return nil }
+        let problem = Problem(proto.problem)
+        guard let refusal = Refusal(problem) else { return nil }
         self.init(
             position: Position(proto.position),
             logTime: LogTime(microseconds: proto.logTimeUs),
@@ -100,6 +103,7 @@ extension Answer {
             replayed: proto.replayed,
             validated: proto.validated
         )
+        measures = problem.measures
     }
 }
 

@@ -19,7 +19,8 @@ extension Answer {
 
     /// Whether the hand-written encoder handles this answer; it covers only the frequent kinds.
     var isPlain: Bool {
-        switch outcome {
+        guard measures.isEmpty else { return false }
+        return switch outcome {
         case .version, .levels, .facts: !validated
         case .reservation(let reservation): !validated && !reservation.hasAmounts
         case .batch(let outcomes): !validated && outcomes.allSatisfy { part($0).isPlain }

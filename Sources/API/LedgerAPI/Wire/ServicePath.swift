@@ -11,6 +11,7 @@ package enum ServicePath {
     package static let getSale = stock("GetSale")
     package static let getTransfer = stock("GetTransfer")
     package static let getOffer = stock("GetOffer")
+    package static let getMeasures = "/estoque.v1.MeasureService/GetMeasures"
     package static let listHistory = book("ListHistory")
     package static let getStockAsOf = book("GetStockAsOf")
     package static let searchItems = book("SearchItems")

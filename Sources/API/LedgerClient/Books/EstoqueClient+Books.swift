@@ -38,7 +38,7 @@ extension EstoqueClient {
             try await ask(ServicePath.getStockAsOf, query, timeout: timeout)
         let levels = try readable(answer.levels.mapAll(LevelView.init))
         let past = PastLevels(levels: levels, position: Position(answer.position))
-        return ReadResult(past, answer.stamp)
+        return ReadResult(past, answer.stamp, of: answer)
     }
 
     /// Searches items by words in their titles, or by a SKU prefix.
@@ -69,14 +69,29 @@ extension EstoqueClient {
         _ text: String? = nil,
         skuPrefix: String? = nil,
         includeArchived: Bool,
+        product: String? = nil,
+        groupsProducts: Bool = false,
         page: PageRequest
     ) async throws(EstoqueError) -> ReadResult<Page<Item>> {
         var query = ProtoSearchItemsRequest()
         query.text = text ?? ""
         query.skuPrefix = skuPrefix ?? ""
         query.includeArchived = includeArchived
+        query.product = product ?? ""
+        query.groupProducts = groupsProducts
         let rows = \ProtoSearchItemsResponse.items
-        return try await list(ServicePath.searchItems, query, page, rows, Item.init)
+        var found = try await list(ServicePath.searchItems, query, page, rows, Item.init)
+        // Nodes of releases up to 0.2.0 ignore the field, and have no variants.
+        if let product { found.value.rows.removeAll { $0.product != product } }
+        return found
+    }
+
+    /// Returns one page of a product's variants that are not archived.
+    public func variants(
+        of product: String,
+        _ page: PageRequest = PageRequest()
+    ) async throws(EstoqueError) -> ReadResult<Page<Item>> {
+        try await searchItems(includeArchived: false, product: product, page: page)
     }
 
     /// Returns one page of all locations.

@@ -25,7 +25,7 @@ extension EstoqueClient {
             case .order(let order)?: Reservation(order).map(SaleOrOrder.order)
             case nil: nil
             }
-        return ReadResult(try readable(found), answer.stamp)
+        return ReadResult(try readable(found), answer.stamp, of: answer)
     }
 
     /// Books an order that was paid elsewhere, even if the stock is missing.
@@ -74,7 +74,11 @@ extension EstoqueClient {
         query.customer = ProtoCustomer(customer)
         let answer: ProtoExportCustomerResponse =
             try await ask(ServicePath.exportCustomer, query, timeout: timeout)
-        return ReadResult(try readable(answer.orders.mapAll(Reservation.init)), answer.stamp)
+        return ReadResult(
+            try readable(answer.orders.mapAll(Reservation.init)),
+            answer.stamp,
+            of: answer
+        )
     }
 
     /// Erases the recipients of a customer's orders on every node and agent, and keeps the orders.

@@ -48,6 +48,6 @@ extension EstoqueClient {
         let answer: Response = try await ask(path, query, timeout: page.timeout)
         let token = answer.nextPageToken.isEmpty ? nil : answer.nextPageToken
         let rows = try readable(answer[keyPath: rows].mapAll(read))
-        return ReadResult(Page(rows: rows, nextPageToken: token), answer.stamp)
+        return ReadResult(Page(rows: rows, nextPageToken: token), answer.stamp, of: answer)
     }
 }

@@ -69,6 +69,8 @@ public struct JournalEntry: Equatable, Sendable {
     public var movements: [Movement]
     /// The result of the command or event.
     public var result: Result
+    /// The measured items that the movements and the result mention.
+    public var measures = Measures()
 
     /// The orders whose recipients the entry erased.
     public var erasedOrders: [ReservationID] {
@@ -125,7 +127,8 @@ extension JournalEntry {
             sale: SaleID(proto.saleID),
             fact: fact,
             movements: movements,
-            result: result
+            result: result,
+            measures: proto.statedMeasures
         )
     }
 }

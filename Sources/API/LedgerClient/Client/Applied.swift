@@ -10,12 +10,15 @@ public struct Applied<Value: Sendable>: Sendable {
     public var logTime: LogTime
     /// Whether the request had already been applied, in which case this is its original answer.
     public var isReplay: Bool
+    /// The measured items that the value mentions.
+    public var measures: Measures
 
     init(_ value: Value, _ answer: Answer) {
         self.value = value
         position = answer.position
         logTime = answer.logTime
         isReplay = answer.replayed
+        measures = answer.measures
     }
 }
 

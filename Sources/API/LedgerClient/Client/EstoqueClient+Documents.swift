@@ -14,7 +14,7 @@ extension EstoqueClient {
         query.consistency = ProtoConsistency(consistency)
         let answer: ProtoGetSaleResponse =
             try await ask(ServicePath.getSale, query, timeout: timeout)
-        return ReadResult(try readable(Sale(answer.sale)), answer.stamp)
+        return ReadResult(try readable(Sale(answer.sale)), answer.stamp, of: answer)
     }
 
     /// Returns the transfer with this id.
@@ -28,7 +28,7 @@ extension EstoqueClient {
         query.consistency = ProtoConsistency(consistency)
         let answer: ProtoGetTransferResponse =
             try await ask(ServicePath.getTransfer, query, timeout: timeout)
-        return ReadResult(try readable(Transfer(answer.transfer)), answer.stamp)
+        return ReadResult(try readable(Transfer(answer.transfer)), answer.stamp, of: answer)
     }
 
     /// Returns an item's offer at a location: its local price and attributes.
@@ -44,6 +44,6 @@ extension EstoqueClient {
         query.consistency = ProtoConsistency(consistency)
         let answer: ProtoGetOfferResponse =
             try await ask(ServicePath.getOffer, query, timeout: timeout)
-        return ReadResult(try readable(Offer(answer.offer)), answer.stamp)
+        return ReadResult(try readable(Offer(answer.offer)), answer.stamp, of: answer)
     }
 }

@@ -21,7 +21,7 @@ extension EstoqueClient {
             try await ask(ServicePath.getItem, query, timeout: timeout)
         let item = try readable(Item(answer.item))
         let levels = try readable(answer.levels.mapAll(LevelView.init))
-        return ReadResult(StockedItem(item: item, levels: levels), answer.stamp)
+        return ReadResult(StockedItem(item: item, levels: levels), answer.stamp, of: answer)
     }
 
     /// Returns up to 100 items, without their stock, in the order requested; unknown SKUs are omitted.
@@ -65,7 +65,7 @@ extension EstoqueClient {
         query.consistency = ProtoConsistency(consistency)
         let answer: ProtoGetStockLevelResponse =
             try await ask(ServicePath.getStockLevel, query, timeout: timeout)
-        return ReadResult(try readable(LevelView(answer.level)), answer.stamp)
+        return ReadResult(try readable(LevelView(answer.level)), answer.stamp, of: answer)
     }
 
     /// Returns the availability for sale of up to 100 items, at one location or over all of them.
@@ -82,7 +82,7 @@ extension EstoqueClient {
         let answer: ProtoGetAvailabilityResponse =
             try await ask(ServicePath.getAvailability, query, timeout: timeout)
         let availabilities = try readable(answer.availabilities.mapAll(ItemAvailability.init))
-        return ReadResult(availabilities, answer.stamp)
+        return ReadResult(availabilities, answer.stamp, of: answer)
     }
 
     /// Returns the reservation with this id.
@@ -96,7 +96,7 @@ extension EstoqueClient {
         query.consistency = ProtoConsistency(consistency)
         let answer: ProtoGetReservationResponse =
             try await ask(ServicePath.getReservation, query, timeout: timeout)
-        return ReadResult(try readable(Reservation(answer.reservation)), answer.stamp)
+        return ReadResult(try readable(Reservation(answer.reservation)), answer.stamp, of: answer)
     }
 
     func readable<Value>(_ value: Value?) throws(EstoqueError) -> Value {

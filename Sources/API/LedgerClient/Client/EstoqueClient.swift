@@ -75,12 +75,13 @@ public final class EstoqueClient: CommandSender {
         _ method: CommandMethod,
         _ bytes: [UInt8],
         _ id: RequestID,
-        _ timeout: Duration?
+        _ timeout: Duration?,
+        metadata: GRPCMetadata = [:]
     ) async throws(EstoqueError) -> Answer {
         try await failover.send(id, timeout: timeout) { link, time in
             await withCheckedContinuation { continuation in
                 link.connection.onLoop { _ in
-                    link.unary.call(method, bytes, within: time) {
+                    link.unary.call(method, bytes, metadata: metadata, within: time) {
                         continuation.resume(returning: $0)
                     }
                 }
@@ -164,7 +165,7 @@ extension CommandResult {
             )
         case .answered(let answer):
             guard let refusal = answer.refusal else { return answer }
-            throw EstoqueError(Problem(refusal), refused: answer, requestID: id)
+            throw EstoqueError(answer.problem(of: refusal), refused: answer, requestID: id)
         }
     }
 }

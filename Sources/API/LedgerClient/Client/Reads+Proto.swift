@@ -25,6 +25,12 @@ extension ProtoConsistency {
 }
 
 extension ReadResult {
+    /// Creates the result of a read whose response may have lines of measured items.
+    init(_ value: Value, _ stamp: ProtoReadStamp, of response: Any) {
+        self.init(value, stamp)
+        if let message = response as? any MeasuredMessage { measures = message.statedMeasures }
+    }
+
     init(_ value: Value, _ stamp: ProtoReadStamp) {
         self.init(
             value: value,

@@ -24,6 +24,8 @@ public struct ReadResult<Value: Sendable>: Sendable {
     public var node: String
     /// The Raft role of the node that answered.
     public var role: Role
+    /// The measured items whose quantities or offers the value has.
+    public var measures = Measures()
 
     /// A node's Raft role.
     public enum Role: Sendable {
@@ -54,7 +56,8 @@ extension ReadResult {
             position: position,
             staleness: staleness,
             node: node,
-            role: role
+            role: role,
+            measures: measures
         )
     }
 }

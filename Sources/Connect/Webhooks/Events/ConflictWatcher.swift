@@ -50,9 +50,13 @@ actor ConflictWatcher: Component {
     private func openConflicts(from position: Position) async throws -> [ConflictNotice] {
         var notices: [ConflictNotice] = []
         try await forEachPage(from: position) {
-            try await client.conflicts($0)
+            let read = try await client.conflicts($0)
+            return read.map { page in
+                let rows = page.rows.map { ConflictNotice($0, read.measures) }
+                return Page(rows: rows, nextPageToken: page.nextPageToken)
+            }
         } body: {
-            notices += $0.map(ConflictNotice.init)
+            notices += $0
         }
         return notices
     }
@@ -83,12 +87,12 @@ struct ConflictNotice: Equatable, Sendable {
 }
 
 extension ConflictNotice {
-    fileprivate init(_ open: OpenConflict) {
+    fileprivate init(_ open: OpenConflict, _ measures: Measures) {
         self.init(
             id: open.id.description,
             openedTime: open.conflict.openedTime,
             location: open.conflict.location,
-            details: open.json.rendered
+            details: open.json(measures).rendered
         )
     }
 }

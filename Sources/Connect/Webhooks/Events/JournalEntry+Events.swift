@@ -54,13 +54,13 @@ extension JournalEntry {
                 suffix: type.rawValue,
                 about: order.id.text,
                 at: Set(order.lines.map(\.location)),
-                ["order": anonymous.json]
+                ["order": anonymous.json(measures)]
             )
             if order.recipient?.isRedacted == false {
                 event.bodyWithRecipient = WebhookEvent.body(
                     type,
                     logTime,
-                    ["order": order.json] + stamp
+                    ["order": order.json(measures)] + stamp
                 )
             }
             return event

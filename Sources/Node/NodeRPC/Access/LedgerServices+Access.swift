@@ -68,6 +68,7 @@ extension LedgerServices {
         /// The cart secret that the sender presented, not yet validated.
         let cartSecret: String?
         let origin: RequestOrigin
+        let audience: MeasureAudience
         var options: SubmitOptions
     }
 
@@ -80,6 +81,7 @@ extension LedgerServices {
             grant: authorizer.map { caller(call, $0, to: secret == nil ? .commands : .carts) },
             cartSecret: secret,
             origin: origin(of: call),
+            audience: audience(of: call),
             options: SubmitOptions(connection: ObjectIdentifier(call.channel))
         )
     }
@@ -88,6 +90,22 @@ extension LedgerServices {
     ///
     /// Every command passes through here, whether it comes alone or in a Batch or Session. Any thread may call this.
     func submit(
+        _ incoming: [IncomingRequest],
+        by requester: Requester,
+        deadline: NIODeadline,
+        completion: @escaping @Sendable (Int, CommandResult) -> Void
+    ) {
+        let audience = requester.audience
+        var incoming = incoming
+        if audience.isOptedIn {
+            for index in incoming.indices { incoming[index].request.handlesMeasured = true }
+        }
+        submitIfAllowed(incoming, by: requester, deadline: deadline) {
+            completion($0, audience.shown($1))
+        }
+    }
+
+    private func submitIfAllowed(
         _ incoming: [IncomingRequest],
         by requester: Requester,
         deadline: NIODeadline,

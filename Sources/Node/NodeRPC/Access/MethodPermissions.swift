@@ -15,6 +15,7 @@ enum MethodPermissions {
             ServicePath.getStockLevel: .goods,
             ServicePath.getAvailability: .goods,
             ServicePath.getOffer: .goods,
+            ServicePath.getMeasures: .goods,
             ServicePath.searchItems: .goods,
             // Clients need the status to choose a node. A visitor gets only the fields that `/readyz` shows.
             ServicePath.getStatus: .goods,

@@ -30,7 +30,7 @@ extension GRPCServerCall {
         case .failed(let problem): fail(GRPCStatus(problem))
         case .answered(let answer):
             if case .refused(let refusal) = answer.outcome {
-                fail(GRPCStatus(Problem(refusal), of: answer))
+                fail(GRPCStatus(answer.problem(of: refusal), of: answer))
             } else {
                 respond(bytes(answer))
             }

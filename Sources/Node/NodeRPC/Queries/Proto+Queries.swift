@@ -45,6 +45,8 @@ extension ItemSearch {
             pageSize: proto.pageSize == 0 ? HistoryQuery.pageSizeDefault : Int(proto.pageSize),
             pageToken: proto.pageToken.isEmpty ? nil : proto.pageToken
         )
+        product = proto.product.isEmpty ? nil : proto.product
+        groupsProducts = proto.groupProducts
     }
 }
 
@@ -78,7 +80,7 @@ extension ProtoListTableResponse {
 
 /// Conversion of journal rows to protobuf.
 extension ProtoJournalEntry {
-    init(_ entry: HistoryEntry) {
+    init(_ entry: HistoryEntry, measure: (SKU) -> Measure) {
         self.init()
         let row = entry.row
         sequence = row.sequence
@@ -93,27 +95,27 @@ extension ProtoJournalEntry {
         case .request(let id, digest: _, let actor, let outcome):
             requestID = id.text
             self.actor = actor.text
-            set(outcome, of: row)
+            set(outcome, of: row, measure)
         case .part(of: let id, let index, let actor, let outcome):
             requestID = id.text
             batchIndex = UInt32(clamping: index)
             self.actor = actor.text
-            set(outcome, of: row)
+            set(outcome, of: row, measure)
         case .expiry(let reservation):
             expired = ProtoReservation(reservation)
         case .fact(let trace, let actor, let outcome):
             fact = ProtoFactTrace(trace)
             self.actor = actor.text
-            set(outcome, of: row)
+            set(outcome, of: row, measure)
         case .cure(let reservation, let mark):
             cured = ProtoReservation(reservation)
             curedBy = ProtoFactMark(mark)
         }
     }
 
-    private mutating func set(_ outcome: Outcome, of row: JournalRow) {
+    private mutating func set(_ outcome: Outcome, of row: JournalRow, _ measure: (SKU) -> Measure) {
         if case .refused(let refusal) = outcome {
-            refused = ProtoProblem(Problem(refusal))
+            refused = ProtoProblem(Problem(refusal, measure: measure))
         } else {
             answer = ProtoAnswer(
                 Answer(position: row.position, logTime: row.logTime, outcome: outcome)

@@ -25,17 +25,22 @@ extension LedgerServices {
     private func registerHistory(of queries: any LedgerQueryService, in router: inout GRPCRouter) {
         register(ServicePath.listHistory, ProtoListHistoryRequest.self, in: &router) {
             (request, call) throws(InvalidRequest) in
-            let viewer = viewer(of: call)
+            let (viewer, audience) = (viewer(of: call), audience(of: call))
+            let query = try HistoryQuery(request)
             queries.history(
-                try HistoryQuery(request),
+                query,
                 minPosition: Position(optional: request.minPosition),
                 deadline: deadline(of: call),
-                completion: reply(to: call) {
+                completion: reply(
+                    to: call,
+                    naming: [request.sku, request.level.sku].compactMap { SKU($0) }
+                ) {
                     (read: Stamped<HistoryPage>) -> ProtoListHistoryResponse in
                     var response = ProtoListHistoryResponse()
-                    response.entries = read.value.shown(to: viewer).entries.map(
-                        ProtoJournalEntry.init
-                    )
+                    let form = audience.journalForm(isForOneLocation: false)
+                    response.entries = read.value.shown(to: viewer).entries.compactMap {
+                        audience.shown($0, as: form)
+                    }
                     response.nextPageToken = read.value.nextPageToken ?? ""
                     response.stamp = ProtoReadStamp(read.stamp)
                     return response
@@ -50,12 +55,13 @@ extension LedgerServices {
             case .timeUs(let time): moment = .time(LogTime(microseconds: time))
             case nil: throw InvalidRequest(field: "as_of", "is required")
             }
+            let sku: SKU = try identifier(request.sku, "sku")
             queries.levels(
-                try identifier(request.sku, "sku"),
+                sku,
                 at: try optionalLocation(request.locationID),
                 asOf: moment,
                 deadline: deadline(of: call),
-                completion: reply(to: call) {
+                completion: reply(to: call, naming: [sku]) {
                     (read: Stamped<LevelsAsOf>) -> ProtoGetStockAsOfResponse in
                     var response = ProtoGetStockAsOfResponse()
                     response.levels = read.value.levels.map(ProtoStockLevel.init)
@@ -70,14 +76,20 @@ extension LedgerServices {
     private func registerTables(of queries: any LedgerQueryService, in router: inout GRPCRouter) {
         register(ServicePath.searchItems, ProtoSearchItemsRequest.self, in: &router) {
             (request, call) throws(InvalidRequest) in
+            let audience = audience(of: call)
+            let isMirror = request.includeArchived && request.minPosition > 0
+            var search = ItemSearch(request)
+            search.hidesMeasured = !audience.isOptedIn && !isMirror
             queries.searchItems(
-                ItemSearch(request),
+                search,
                 minPosition: Position(optional: request.minPosition),
                 deadline: deadline(of: call),
                 completion: reply(to: call) {
                     (read: Stamped<ItemPage>) -> ProtoSearchItemsResponse in
                     var response = ProtoSearchItemsResponse()
-                    response.items = read.value.items.map(ProtoItem.init)
+                    response.items = read.value.items.flatMap {
+                        read.value.variants[$0.product] ?? [$0]
+                    }.compactMap { audience.shown($0, isMirror: isMirror) }
                     response.nextPageToken = read.value.nextPageToken ?? ""
                     response.stamp = ProtoReadStamp(read.stamp)
                     return response
@@ -137,12 +149,14 @@ extension LedgerServices {
     /// Returns a completion for a query that responds to the call with the encoded result, or fails the call.
     func reply<Value: Sendable, Response: SwiftProtobuf.Message>(
         to call: GRPCServerCall,
+        naming skus: [SKU] = [],
         _ respond: @escaping @Sendable (Value) -> Response
     ) -> @Sendable (Result<Value, QueryFailure>) -> Void {
-        let handle = call.handle
+        let (handle, audience) = (call.handle, audience(of: call))
         return { answer in
             // Encode on the reader thread, so that large pages don't block the connections' event loop.
-            let bytes = answer.mapError(problem).map { respond($0).wireBytes }
+            let bytes = answer.mapError(problem)
+                .flatMap { audience.shown(respond($0), naming: skus) }.map(\.wireBytes)
             handle.run { call in
                 switch bytes {
                 case .success(let bytes): call.respond(bytes)

@@ -79,13 +79,18 @@ extension LedgerServices {
     }
 
     /// Returns a completion for a read that responds to the call with the encoded result, or fails the call.
+    ///
+    /// The result is shown as ``MeasureAudience/shown(_:naming:isDocument:)`` decides.
     func reply<Value: Sendable, Response: SwiftProtobuf.Message>(
         to call: GRPCServerCall,
+        naming skus: [SKU] = [],
+        isDocument: Bool = false,
         _ respond: @escaping @Sendable (Value) -> Result<Response, Problem>
     ) -> @Sendable (Result<Value, ReadFailure>) -> Void {
-        let handle = call.handle
+        let (handle, audience) = (call.handle, audience(of: call))
         return { read in
             let response = read.mapError(problem).flatMap(respond)
+                .flatMap { audience.shown($0, naming: skus, isDocument: isDocument) }
             handle.run { call in
                 switch response {
                 case .success(let message): call.respond(message.wireBytes)
@@ -108,7 +113,7 @@ extension LedgerServices {
             lookup,
             consistency: try Consistency(consistency),
             deadline: deadline(of: call),
-            completion: reply(to: call) { (read) -> Result<Response, Problem> in
+            completion: reply(to: call, isDocument: true) { (read) -> Result<Response, Problem> in
                 guard let row = read.value, isVisible(row) else { return .failure(missing()) }
                 return .success(respond(row, ProtoReadStamp(read.stamp)))
             }
@@ -120,6 +125,7 @@ extension LedgerServices {
         _ consistency: NodeInterface.Consistency,
         for call: GRPCServerCall
     ) {
+        let audience = audience(of: call)
         node.items(
             [sku],
             consistency: consistency,
@@ -128,8 +134,11 @@ extension LedgerServices {
                 guard let item = read.value.first.flatMap({ $0 }) else {
                     return .failure(Problem(.itemNotFound(sku)))
                 }
+                guard let record = audience.shown(item.item, isMirror: consistency.isSession) else {
+                    return .failure(Problem(.measuredItem(sku)))
+                }
                 var response = ProtoGetItemResponse()
-                response.item = ProtoItem(item.item)
+                response.item = record
                 response.levels = item.levels.map {
                     ProtoStockLevel(sku: sku, location: $0.place.location, level: $0.level)
                 }
@@ -143,14 +152,18 @@ extension LedgerServices {
         _ request: ProtoBatchGetItemsRequest,
         for call: GRPCServerCall
     ) throws(InvalidRequest) {
+        let skus = try skus(request.skus)
+        let (consistency, audience) = (try Consistency(request.consistency), audience(of: call))
         node.find(
-            .items(try skus(request.skus)),
-            consistency: try Consistency(request.consistency),
+            .items(skus),
+            consistency: consistency,
             deadline: deadline(of: call),
-            completion: reply(to: call) {
+            completion: reply(to: call, naming: consistency.isSession ? [] : skus) {
                 (read: Stamped<[Item]?>) -> Result<ProtoBatchGetItemsResponse, Problem> in
                 var response = ProtoBatchGetItemsResponse()
-                response.items = (read.value ?? []).map(ProtoItem.init)
+                response.items = (read.value ?? []).compactMap {
+                    audience.shown($0, isMirror: consistency.isSession)
+                }
                 response.stamp = ProtoReadStamp(read.stamp)
                 return .success(response)
             }
@@ -167,7 +180,8 @@ extension LedgerServices {
             .level(sku, at: location),
             consistency: consistency,
             deadline: deadline(of: call),
-            completion: reply(to: call) { (read) -> Result<ProtoGetStockLevelResponse, Problem> in
+            completion: reply(to: call, naming: [sku]) {
+                (read) -> Result<ProtoGetStockLevelResponse, Problem> in
                 switch read.value {
                 case nil: return .failure(Problem(.itemNotFound(sku)))
                 case .noLocation: return .failure(Problem(.locationNotFound(location)))
@@ -191,7 +205,7 @@ extension LedgerServices {
             skus,
             consistency: try Consistency(request.consistency),
             deadline: deadline(of: call),
-            completion: reply(to: call) {
+            completion: reply(to: call, naming: skus) {
                 (read) -> Result<ProtoGetAvailabilityResponse, Problem> in
                 var response = ProtoGetAvailabilityResponse()
                 response.availabilities = zip(skus, read.value).map { sku, view in
@@ -203,9 +217,15 @@ extension LedgerServices {
         )
     }
 
-    private func skus(_ texts: [String]) throws(InvalidRequest) -> [SKU] {
-        guard 1...APILimits.skusPerReadMax ~= texts.count else {
-            throw InvalidRequest(field: "skus", "must be 1 to \(APILimits.skusPerReadMax) SKUs")
+    func skus(
+        _ texts: [String],
+        _ count: ClosedRange<Int> = 1...APILimits.skusPerReadMax
+    ) throws(InvalidRequest) -> [SKU] {
+        guard count ~= texts.count else {
+            throw InvalidRequest(
+                field: "skus",
+                "must be \(count.lowerBound) to \(count.upperBound) SKUs"
+            )
         }
         var skus: [SKU] = []
         for (index, text) in texts.enumerated() {
@@ -216,6 +236,8 @@ extension LedgerServices {
 }
 
 extension Consistency {
+    fileprivate var isSession: Bool { if case .session = self { true } else { false } }
+
     /// Converts from protobuf; an unspecified level means `stale`.
     init(_ proto: ProtoConsistency) throws(InvalidRequest) {
         switch proto.level {

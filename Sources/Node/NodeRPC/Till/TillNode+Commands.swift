@@ -1,5 +1,6 @@
 import AgentCore
 package import Ledger
+import LedgerAPI
 package import NIOCore
 package import NodeInterface
 
@@ -87,11 +88,23 @@ extension TillNode {
         remember(status)
         let left = deadline - .now()
         guard !status.isCutOff, left > .zero else { return .noLeader }
-        return await forward(request, .nanoseconds(left.nanoseconds))
+        let result = await forward(request, .nanoseconds(left.nanoseconds))
+        if case .answered(let answer) = result {
+            for (sku, measure) in answer.measures.bySKU { measures.set(measure, of: sku) }
+        }
+        return result
     }
 
     /// Wraps an outcome in an answer that carries the agent's last known cluster position and time.
     private func answer(_ outcome: Outcome) async throws(AgentStopped) -> Answer {
+        switch outcome {
+        case .reservation(let order): try await learnMeasures(of: order.lines.map(\.sku))
+        case .sale(let sale): try await learnMeasures(of: sale.lines.map(\.sku))
+        case .transfer(let transfer): try await learnMeasures(of: transfer.lines.map(\.sku))
+        case .offer(let offer): try await learnMeasures(of: [offer.sku])
+        case .refused(let refusal): try await learnMeasures(of: refusal.itemsWithQuantities)
+        default: break
+        }
         let status = try await tillService.status()
         remember(status)
         return Answer(
@@ -159,7 +172,7 @@ extension TillNode {
     private func levels(_ receipt: TillReceipt) async throws(AgentStopped) -> [LevelView] {
         var views: [LevelView] = []
         for line in receipt.lines {
-            guard let stock = try await tillService.stock(line.sku) else { continue }
+            guard let stock = try await stock(line.sku) else { continue }
             var level = StockLevel(of: stock)
             level.onHand = line.onHand
             views.append(LevelView(sku: line.sku, location: tillService.location, level: level))

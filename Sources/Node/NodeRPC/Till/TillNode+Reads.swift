@@ -16,7 +16,7 @@ extension TillNode {
         read(consistency, completion) { tillService throws(AgentStopped) in
             var views: [ItemView?] = []
             for sku in skus {
-                guard let stock = try await tillService.stock(sku) else {
+                guard let stock = try await self.stock(sku) else {
                     views.append(nil)
                     continue
                 }
@@ -38,19 +38,26 @@ extension TillNode {
         switch lookup.name {
         case .reservation(let id):
             read(consistency, completion) { tillService throws(AgentStopped) in
-                try await tillService.pickUp(id) as? Row
+                let order = try await tillService.pickUp(id)
+                try await self.learnMeasures(of: order?.lines.map(\.sku))
+                return order as? Row
             }
         case .sale(let id):
             read(consistency, completion) { tillService throws(AgentStopped) in
-                try await tillService.sale(id) as? Row
+                let sale = try await tillService.sale(id)
+                try await self.learnMeasures(of: sale?.lines.map(\.sku))
+                return sale as? Row
             }
         case .transfer(let id):
             read(consistency, completion) { tillService throws(AgentStopped) in
-                try await tillService.transfer(id) as? Row
+                let transfer = try await tillService.transfer(id)
+                try await self.learnMeasures(of: transfer?.lines.map(\.sku))
+                return transfer as? Row
             }
         case .offer(let sku, tillService.location):
             read(consistency, completion) { tillService throws(AgentStopped) in
-                try await tillService.offer(sku) as? Row
+                try await self.learnMeasures(of: [sku])
+                return try await tillService.offer(sku) as? Row
             }
         case .level(let sku, let location):
             let isOwn = location == tillService.location
@@ -60,14 +67,14 @@ extension TillNode {
                     result.flatMap { isOwn || $0.value == nil ? result : .failure(.noQuorum) }
                 )
             } _: { tillService throws(AgentStopped) in
-                try await tillService.stock(sku).map { LevelLookupResult.level(StockLevel(of: $0)) }
+                try await self.stock(sku).map { LevelLookupResult.level(StockLevel(of: $0)) }
                     as? Row
             }
         case .items(let skus):
             read(consistency, completion) { tillService throws(AgentStopped) in
                 var items: [Item] = []
                 for sku in skus {
-                    if let stock = try await tillService.stock(sku) { items.append(stock.item) }
+                    if let stock = try await self.stock(sku) { items.append(stock.item) }
                 }
                 return items as? Row
             }

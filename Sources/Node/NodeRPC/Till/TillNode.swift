@@ -17,6 +17,8 @@ package final class TillNode: LedgerNode, Service {
     typealias Job = @Sendable () async -> Void
 
     package let eventLoop: any EventLoop
+    /// The measured items among those that tills have read or moved; each result's items are added before it is sent.
+    package let measures = MeasureDirectory()
     let tillService: any TillService
     let forward: Forward
     let id: NodeID
@@ -80,6 +82,18 @@ package final class TillNode: LedgerNode, Service {
             return false
         }
         return true
+    }
+
+    /// Updates the directory with these items' measures, from the agent's mirror.
+    func learnMeasures(of skus: [SKU]?) async throws(AgentStopped) {
+        for sku in skus ?? [] { _ = try await stock(sku) }
+    }
+
+    /// Reads an item from the agent's mirror, and updates the directory with its measure.
+    func stock(_ sku: SKU) async throws(AgentStopped) -> AgentStock? {
+        let stock = try await tillService.stock(sku)
+        if let stock { measures.set(stock.item.measure, of: sku) }
+        return stock
     }
 
     /// Caches the agent's status for the synchronous `status` property.

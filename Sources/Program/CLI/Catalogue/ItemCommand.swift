@@ -18,9 +18,10 @@ struct ItemUpsert: AsyncParsableCommand {
         commandName: "upsert",
         abstract: "Create an item, or replace all of its fields.",
         discussion: """
-            Fields that you don't give are cleared, except barcodes and the image, which 'estoque item edit' can \
-            remove. With --expected-version, the edit is refused (VERSION_MISMATCH) if somebody else has changed the \
-            item in the meantime. Version 0 means that the item must not exist yet.
+            Fields that you don't give are cleared, except codes, the image, and the settings of measures and \
+            variants, which 'estoque item edit' can remove. With --expected-version, the edit is refused \
+            (VERSION_MISMATCH) if somebody else has changed the item in the meantime. Version 0 means that the item must \
+            not exist yet.
 
             Example: estoque item upsert TEA-250 --title 'Green tea' --price 2.50 --currency GBP --attribute \
             weight=250g
@@ -84,10 +85,11 @@ struct ItemGet: AsyncParsableCommand {
     func run() async throws {
         try await read.run { client, consistency in
             try await client.item(sku, consistency)
-        } report: { stocked in
+        } report: { stocked, measures in
             (
-                ["item": stocked.item.json, "levels": .array(stocked.levels.map(\.json))],
-                [.whole(stocked.item)] + (stocked.levels.isEmpty ? [] : [.levels(stocked.levels)])
+                ["item": stocked.item.json, "levels": stocked.levels.json(measures)],
+                [.whole(stocked.item)]
+                    + (stocked.levels.isEmpty ? [] : [.levels(stocked.levels, measures)])
             )
         }
     }
@@ -100,16 +102,20 @@ struct ItemList: AsyncParsableCommand {
         discussion: "Example: estoque item list --page-size 50"
     )
 
-    @Flag(help: "Include archived items.")
-    var archived = false
+    @OptionGroup var selection: ItemSelection
 
     @OptionGroup var page: PageOptions
 
     func run() async throws {
         try await page.run { client, request in
-            try await client.searchItems(includeArchived: archived, page: request)
+            try await client.searchItems(
+                includeArchived: selection.archived,
+                product: selection.product,
+                groupsProducts: selection.group,
+                page: request
+            )
         } report: { items in
-            (["items": .array(items.map(\.json))], [.list(items)])
+            selection.report(items)
         }
     }
 }

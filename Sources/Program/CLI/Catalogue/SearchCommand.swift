@@ -1,16 +1,15 @@
 import ArgumentParser
 import CLIOutput
-import JSON
 import Ledger
 import LedgerClient
 
 struct SearchCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "search",
-        abstract: "Find items by words in their title, or by the start of their SKU.",
+        abstract: "Find items by words in their title, by a barcode, or by the start of their SKU.",
         discussion: """
             The title must contain all of the words. The last word may be incomplete. Without any words, all items \
-            are listed, page by page.
+            are listed, page by page. A barcode can be in any form that a scanner sends, such as UPC-E, ISBN or GS1.
 
             Example: estoque search green te --page-size 20
             """
@@ -24,8 +23,7 @@ struct SearchCommand: AsyncParsableCommand {
     )
     var skuPrefix: String?
 
-    @Flag(help: "Include archived items.")
-    var archived = false
+    @OptionGroup var selection: ItemSelection
 
     @OptionGroup var page: PageOptions
 
@@ -34,11 +32,13 @@ struct SearchCommand: AsyncParsableCommand {
             try await client.searchItems(
                 words.isEmpty ? nil : words.joined(separator: " "),
                 skuPrefix: skuPrefix,
-                includeArchived: archived,
+                includeArchived: selection.archived,
+                product: selection.product,
+                groupsProducts: selection.group,
                 page: request
             )
         } report: { items in
-            (["items": .array(items.map(\.json))], [.list(items)])
+            selection.report(items)
         }
     }
 }

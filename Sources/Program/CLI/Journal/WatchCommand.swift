@@ -160,13 +160,11 @@ struct WatchPrinter: Sendable {
         }
         return entry.movements.map { movement in
             let stock = "\(movement.sku)@\(movement.location)"
-            let change = movement.change.onHand != 0 ? movement.change.onHand : 0
+            let measure = entry.measures[movement.sku]
             let balance = movement.balance
             return Self.line(
-                head + [
-                    stock, change == 0 ? "" : (change > 0 ? "+\(change)" : "\(change)"),
-                    "\(balance.onHand)", "\(balance.reserved)", "\(balance.allotted)",
-                ]
+                head + [stock, measure.signedLabel(movement.change.onHand)]
+                    + [balance.onHand, balance.reserved, balance.allotted].map(measure.label)
             )
         }
         .joined(separator: "\n")

@@ -1,6 +1,7 @@
 import ArgumentParser
 import CLIArguments
 import Ledger
+import ProcessSupport
 
 /// The options that `item upsert` and `item edit` share.
 struct ItemDetails: ParsableArguments {
@@ -31,6 +32,72 @@ struct ItemDetails: ParsableArguments {
     )
     var cases: [String] = []
 
+    @Option(
+        help: ArgumentHelp(
+            "The unit of an item that is sold by weight, length or volume; the price is for one unit.",
+            discussion: """
+                One of \(Measure.units.joined(separator: ", ")), or piece in an edit. The unit and the decimals can't \
+                change once the item has had stock.
+                """
+        ),
+        transform: Self.parsedUnit
+    )
+    var unit: String?
+
+    @Option(
+        help:
+            "The decimal places of quantities, 0 to 4 (default: what suits --unit, such as 3 for kg)."
+    )
+    var decimals: Int32?
+
+    @Option(
+        help: ArgumentHelp(
+            "How much a hand-over of a measured item may differ from the order.",
+            valueName: "percent"
+        )
+    )
+    var tolerance: Int32?
+
+    @Option(
+        help: ArgumentHelp(
+            "The item's number on the labels of scales. In an edit, '' removes it, as it does the next three.",
+            valueName: "digits"
+        )
+    )
+    var scaleCode: String?
+
+    @Option(
+        help: ArgumentHelp("The product that this item is a variant of.", valueName: "id")
+    )
+    var product: String?
+
+    @Option(help: ArgumentHelp("The product's name, without the options.", valueName: "title"))
+    var productTitle: String?
+
+    @Option(
+        help: ArgumentHelp(
+            "An option of this variant, such as Size=M; repeat it for several. Replaces all of the item's options.",
+            valueName: "name=value"
+        ),
+        transform: { $0.isEmpty ? [] : [try Arguments.attribute($0)] }
+    )
+    var option: [[Attribute]] = []
+
+    @Sendable private static func parsedUnit(_ text: String) throws -> String {
+        guard let unit = Measure.unit(named: text) else {
+            throw ValidationError(
+                "'\(Printable.text(text))' must be piece, or one of \(Measure.units.joined(separator: ", "))"
+            )
+        }
+        return unit
+    }
+
+    func validate() throws {
+        guard decimals == nil || unit?.isEmpty == false else {
+            throw ValidationError("--decimals needs --unit, such as --unit kg")
+        }
+    }
+
     /// The item fields that were given on the command line.
     var fields: UpsertItem.Fields {
         var fields: UpsertItem.Fields = []
@@ -38,6 +105,12 @@ struct ItemDetails: ParsableArguments {
         if !barcode.isEmpty { fields.insert(.barcodes) }
         if image != nil { fields.insert(.image) }
         if !cases.isEmpty { fields.insert(.cases) }
+        if unit != nil { fields.formUnion([.unit, .decimals]) }
+        if tolerance != nil { fields.insert(.tolerance) }
+        if scaleCode != nil { fields.insert(.scaleCode) }
+        if product != nil { fields.insert(.product) }
+        if productTitle != nil { fields.insert(.productTitle) }
+        if !option.isEmpty { fields.insert(.options) }
         return fields
     }
 
@@ -47,6 +120,13 @@ struct ItemDetails: ParsableArguments {
         edit.barcodes = barcode.filter { !$0.isEmpty }
         edit.image = image ?? ""
         edit.cases = cases.filter { !$0.isEmpty }
+        edit.unit = unit ?? ""
+        edit.decimals = decimals ?? Int32(Measure.defaultDecimals(for: unit ?? ""))
+        edit.tolerance = tolerance ?? 0
+        edit.scaleCode = scaleCode ?? ""
+        edit.product = product ?? ""
+        edit.productTitle = productTitle ?? ""
+        edit.options = option.flatMap(\.self)
         return edit.command
     }
 }

@@ -5,7 +5,7 @@ import Ledger
 struct LocationDetails: ParsableArguments {
     @Option(
         help:
-            "The postal address, on one line. In an edit, '' removes it, as it does the next three."
+            "The postal address, on one line. In an edit, '' removes it, as it does the next five."
     )
     var address: String?
 
@@ -30,6 +30,24 @@ struct LocationDetails: ParsableArguments {
     )
     var openingHours: String?
 
+    @Option(
+        help: ArgumentHelp(
+            "The layouts of the labels that the store's scales print, such as '20IIIIIWWWWWC 21IIIIIPPPPPC'.",
+            discussion:
+                "I is the item's --scale-code, W the weight, P the price, X is ignored, and C is the check digit.",
+            valueName: "masks"
+        )
+    )
+    var scaleLabels: String?
+
+    @Option(
+        help: ArgumentHelp(
+            "The tax number, such as a CNPJ; punctuation is dropped.",
+            valueName: "number"
+        )
+    )
+    var taxId: String?
+
     /// The location fields that were given on the command line.
     var fields: UpsertLocation.Fields {
         var fields: UpsertLocation.Fields = []
@@ -37,6 +55,8 @@ struct LocationDetails: ParsableArguments {
         if coordinates != nil { fields.insert(.coordinates) }
         if timeZone != nil { fields.insert(.timeZone) }
         if openingHours != nil { fields.insert(.openingHours) }
+        if scaleLabels != nil { fields.insert(.scaleLabels) }
+        if taxId != nil { fields.insert(.taxId) }
         return fields
     }
 
@@ -46,6 +66,8 @@ struct LocationDetails: ParsableArguments {
         edit.coordinates = coordinates ?? ""
         edit.timeZone = timeZone ?? ""
         edit.openingHours = openingHours ?? ""
+        edit.scaleLabels = scaleLabels ?? ""
+        edit.taxId = (taxId ?? "").uppercased().filter { !"./- ".contains($0) }
         return edit.command
     }
 }

@@ -38,13 +38,22 @@ struct PageOptions: ParsableArguments {
         report: ([Row]) -> (json: JSONValue, tables: [Table]),
         notes furtherNotes: () -> [String] = { [] }
     ) async throws {
+        try await run(body, report: { rows, _ in report(rows) }, notes: furtherNotes)
+    }
+
+    /// Fetches and prints a page whose rows have quantities.
+    func run<Row>(
+        _ body: (EstoqueClient, PageRequest) async throws -> ReadResult<Page<Row>>,
+        report: ([Row], Measures) -> (json: JSONValue, tables: [Table]),
+        notes furtherNotes: () -> [String] = { [] }
+    ) async throws {
         let result = try await connection.withClient { client in
             try await body(
                 client,
                 PageRequest(size: pageSize, token: pageToken, minPosition: minPosition)
             )
         }
-        let (json, tables) = report(result.value.rows)
+        let (json, tables) = report(result.value.rows, result.measures)
         let further = furtherNotes()
         var notes = further + [result.stampText]
         if let token = result.value.nextPageToken {

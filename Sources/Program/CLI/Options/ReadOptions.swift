@@ -83,11 +83,19 @@ struct ReadOptions: ParsableArguments {
         _ body: (EstoqueClient, ReadConsistency) async throws -> ReadResult<Value>,
         report: (Value) -> (json: JSONValue, tables: [Table])
     ) async throws {
+        try await run(body) { value, _ in report(value) }
+    }
+
+    /// Runs a read whose result has quantities.
+    func run<Value>(
+        _ body: (EstoqueClient, ReadConsistency) async throws -> ReadResult<Value>,
+        report: (Value, Measures) -> (json: JSONValue, tables: [Table])
+    ) async throws {
         let consistency = try readConsistency()
         let result = try await connection.withClient { client in
             try await body(client, consistency)
         }
-        let (json, tables) = report(result.value)
+        let (json, tables) = report(result.value, result.measures)
         Report(json: json + result.stampJSON, tables: tables, notes: [result.stampText])
             .print(as: connection.output)
     }

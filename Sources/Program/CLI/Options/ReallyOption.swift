@@ -17,24 +17,18 @@ struct ReallyOption: ParsableArguments {
     /// Asks the user to confirm a huge quantity, and throws if they decline.
     ///
     /// Asks nothing if input or output is redirected.
-    func confirm(_ command: Command) throws -> Command {
-        let request = Request(
-            id: RequestID(unchecked: "-"),
-            actor: Ledger.Actor(unchecked: "-"),
-            command: command
-        )
+    func confirm(_ command: Command, _ measures: Measures) throws {
         guard isatty(STDIN_FILENO) == 1, isatty(STDOUT_FILENO) == 1, isatty(STDERR_FILENO) == 1,
-            request.validate().isEmpty,
-            case .quantityUnusual(let sku, let location, _)? = command.unusualQuantity({ _ in
-                Self.absurd
-            })
-        else { return command }
+            case .quantityUnusual(let sku, let location, _)? = command.unusualQuantity(
+                measure: { measures[$0] },
+                { _ in Self.absurd }
+            )
+        else { return }
         let prompt =
             "The stock of \(sku) at \(location) would change by more than \(Self.absurd). Really? [y/N] "
         FileHandle.standardError.write(Data(prompt.utf8))
         guard ["y", "yes"].contains(readLine()?.lowercased()) else {
             throw CommandFailure("nothing was changed; use --really to skip the question")
         }
-        return command
     }
 }

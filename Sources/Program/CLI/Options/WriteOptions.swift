@@ -34,13 +34,32 @@ struct WriteOptions: ParsableArguments {
         try await run(alsoPrinting: secret) { _ in command }
     }
 
+    /// Sends a command with quantities, which `command` converts once the measures of the items are known.
+    ///
+    /// `check` can stop the command before it is sent.
+    func run(
+        naming skus: [SKU],
+        _ command: (Measures, RequestID) throws -> Command,
+        check: (Request, Measures, EstoqueClient) async throws -> Void = { _, _, _ in }
+    ) async throws {
+        // Report wrong usage without a node, as far as that is possible without the measures.
+        if let ofPieces = try? command(Measures(), .mint()) { _ = try request { _ in ofPieces } }
+        let report = try await connection.withClient(actor: author.resolved) { client in
+            let measures = try await client.measures(of: skus)
+            let request = try request { try command(measures, $0) }
+            try await check(request, measures, client)
+            return Report(try await send(request, to: client), to: request)
+        }
+        report.print(as: connection.output)
+    }
+
     /// Makes the request for a command, and checks its fields.
-    func request(_ command: (RequestID) -> Command) throws -> Request {
+    func request(_ command: (RequestID) throws -> Command) throws -> Request {
         let id = requestID ?? .mint()
         let request = Request(
             id: id,
             actor: author.resolved,
-            command: command(id)
+            command: try command(id)
         )
         let violations = request.validate()
         guard violations.isEmpty else {

@@ -54,8 +54,8 @@ struct CustomerExport: AsyncParsableCommand {
         let read = try await connection.withClient { try await $0.orders(of: customer) }
         let orders = read.value
         Report(
-            json: ["orders": .array(orders.map(\.json))] + read.stampJSON,
-            tables: orders.flatMap { Table.details($0) },
+            json: ["orders": .array(orders.map { $0.json(read.measures) })] + read.stampJSON,
+            tables: orders.flatMap { Table.details($0, read.measures) },
             notes: ["Found \(orderCount(orders.count)).", read.stampText]
         ).print(as: connection.output)
     }

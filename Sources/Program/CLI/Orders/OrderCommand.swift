@@ -35,7 +35,7 @@ struct OrderGet: AsyncParsableCommand {
             guard case .sale = found.value else { return found }
             return try await orderBehindSale(client, consistency)
         } report: {
-            $0.report
+            $0.report($1)
         }
     }
 
@@ -56,10 +56,11 @@ struct OrderGet: AsyncParsableCommand {
 }
 
 extension SaleOrOrder {
-    var report: (json: JSONValue, tables: [Table]) {
+    func report(_ measures: Measures) -> (json: JSONValue, tables: [Table]) {
         switch self {
-        case .sale(let sale): (["sale": sale.json], Table.details(sale))
-        case .order(let order): (["reservation": order.json], Table.details(order))
+        case .sale(let sale): (["sale": sale.json(measures)], Table.details(sale, measures))
+        case .order(let order):
+            (["reservation": order.json(measures)], Table.details(order, measures))
         }
     }
 }
@@ -99,19 +100,21 @@ struct OrderBook: AsyncParsableCommand {
 
     func validate() throws { _ = try orderLines() }
 
-    private func orderLines() throws -> [OrderLine] {
+    private func orderLines() throws -> [TypedLine<OrderLine>] {
         try lines.map { try Arguments.orderLine($0, currency: currency) }
     }
 
     func run() async throws {
-        let order = BookPaidOrder(
-            source: source,
-            number: number,
-            lines: try orderLines(),
-            payment: payment,
-            recipient: recipient.value
-        )
-        try await write.run(.bookPaidOrder(order))
+        let lines = try orderLines()
+        try await write.run(naming: lines.skus) { measures, _ in
+            BookPaidOrder(
+                source: source,
+                number: number,
+                lines: try lines.resolved(measures),
+                payment: payment,
+                recipient: recipient.value
+            ).command
+        }
     }
 }
 

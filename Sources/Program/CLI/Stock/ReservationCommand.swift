@@ -35,7 +35,7 @@ struct ReservationReserve: AsyncParsableCommand {
     )
 
     @Argument(help: "SKU@LOCATION=QUANTITY.", transform: Arguments.line)
-    var lines: [StockLine] = []
+    var lines: [TypedLine<StockLine>] = []
 
     @Option(
         help: ArgumentHelp(
@@ -44,7 +44,7 @@ struct ReservationReserve: AsyncParsableCommand {
         ),
         transform: Arguments.itemLine
     )
-    var place: [ItemLine] = []
+    var place: [TypedLine<ItemLine>] = []
 
     @Flag(help: "Allow the units of --place to come from several locations.")
     var split = false
@@ -93,16 +93,16 @@ struct ReservationReserve: AsyncParsableCommand {
     }
 
     func run() async throws {
-        try await write.run { requestID in
+        try await write.run(naming: lines.skus + place.skus) { measures, requestID in
             .reserve(
                 Reserve(
                     // Default to the request id, so that a retry of the request names the same reservation.
                     reservation: id ?? ReservationID(unchecked: requestID.text),
                     owner: owner,
-                    lines: lines,
+                    lines: try lines.resolved(measures),
                     ttl: ttl,
                     replaces: replaces,
-                    unplaced: place,
+                    unplaced: try place.resolved(measures),
                     placement: split ? .split : .whole,
                     online: online
                 )
@@ -124,8 +124,8 @@ struct ReservationGet: AsyncParsableCommand {
     func run() async throws {
         try await read.run { client, consistency in
             try await client.reservation(target.id, consistency)
-        } report: { reservation in
-            (["reservation": reservation.json], Table.details(reservation))
+        } report: { reservation, measures in
+            (["reservation": reservation.json(measures)], Table.details(reservation, measures))
         }
     }
 }
@@ -203,13 +203,17 @@ struct ReservationFulfill: AsyncParsableCommand {
         commandName: "fulfill",
         abstract:
             "Record that reserved goods were handed over: all open units, or the given lines.",
-        discussion: "Example: estoque reservation fulfill cart-17 TEA-250@store-7=1"
+        discussion: """
+            A measured item can be handed over at another quantity than was ordered, within the item's --tolerance.
+
+            Example: estoque reservation fulfill cart-17 TEA-250@store-7=1 CHEESE@store-7=0.520
+            """
     )
 
     @OptionGroup var target: ReservationTarget
 
     @Argument(help: "SKU@LOCATION=QUANTITY (default: all open units).", transform: Arguments.line)
-    var lines: [StockLine] = []
+    var lines: [TypedLine<StockLine>] = []
 
     @Flag(help: "Release the units that are still open afterwards.")
     var releaseRest = false
@@ -217,8 +221,13 @@ struct ReservationFulfill: AsyncParsableCommand {
     @OptionGroup var write: WriteOptions
 
     func run() async throws {
-        let payload = Fulfill(reservation: target.id, lines: lines, releasesRest: releaseRest)
-        try await write.run(payload.command)
+        try await write.run(naming: lines.skus) { measures, _ in
+            Fulfill(
+                reservation: target.id,
+                lines: try lines.resolved(measures),
+                releasesRest: releaseRest
+            ).command
+        }
     }
 }
 
@@ -232,7 +241,7 @@ struct ReservationRelease: AsyncParsableCommand {
     @OptionGroup var target: ReservationTarget
 
     @Argument(help: "SKU@LOCATION=QUANTITY (default: all open units).", transform: Arguments.line)
-    var lines: [StockLine] = []
+    var lines: [TypedLine<StockLine>] = []
 
     @Option(help: "A reason code, such as abandoned.")
     var reason: Reference?
@@ -240,8 +249,10 @@ struct ReservationRelease: AsyncParsableCommand {
     @OptionGroup var write: WriteOptions
 
     func run() async throws {
-        let payload = Release(reservation: target.id, lines: lines, reason: reason)
-        try await write.run(payload.command)
+        try await write.run(naming: lines.skus) { measures, _ in
+            Release(reservation: target.id, lines: try lines.resolved(measures), reason: reason)
+                .command
+        }
     }
 }
 
@@ -264,9 +275,9 @@ struct ReservationList: AsyncParsableCommand {
     func run() async throws {
         try await page.run { client, request in
             try await client.reservations(request)
-        } report: { reservations in
+        } report: { reservations, measures in
             (
-                ["reservations": .array(reservations.map(\.json))],
+                ["reservations": .array(reservations.map { $0.json(measures) })],
                 [.reservations(reservations)]
             )
         }

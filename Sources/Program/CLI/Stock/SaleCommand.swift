@@ -32,7 +32,7 @@ struct SaleGet: AsyncParsableCommand {
         try await read.run { client, consistency in
             try await find(client, consistency)
         } report: {
-            $0.report
+            $0.report($1)
         }
     }
 
@@ -70,14 +70,14 @@ struct SaleReturn: AsyncParsableCommand {
     @OptionGroup var write: WriteOptions
 
     func run() async throws {
-        try await write.run(.returnGoods(goods.command(of: .sale(id))))
+        try await goods.run(.sale(id), write)
     }
 }
 
 /// The options that describe returned goods, shared by `sale return` and `reservation return`.
 struct ReturnOptions: ParsableArguments {
-    @Argument(help: "SKU@SOLD-AT=QUANTITY.", transform: Arguments.returnLine)
-    var lines: [ReturnLine]
+    @Argument(help: "SKU@SOLD-AT=QUANTITY.", transform: Arguments.line)
+    var lines: [TypedLine<StockLine>]
 
     @Option(
         help: ArgumentHelp(
@@ -128,20 +128,27 @@ struct ReturnOptions: ParsableArguments {
         return Payment(receipt: refundID, currency: currency, tenders: tenders)
     }
 
-    func command(of origin: ReturnGoods.Origin) throws -> ReturnGoods {
-        ReturnGoods(
-            origin: origin,
-            lines: lines.map { line in
-                var line = line
-                line.location = to
-                return line
-            },
-            disposition: damaged ? .damaged : .restock,
-            reason: reason,
-            document: document.document,
-            returnID: refundID,
-            refund: try payment()
-        )
+    func run(_ origin: ReturnGoods.Origin, _ write: WriteOptions) async throws {
+        let refund = try payment()
+        try await write.run(naming: lines.skus) { measures, _ in
+            ReturnGoods(
+                origin: origin,
+                lines: try lines.resolved(measures).map { sold in
+                    var line = ReturnLine(
+                        sku: sold.sku,
+                        soldAt: sold.location,
+                        quantity: sold.quantity
+                    )
+                    line.location = to
+                    return line
+                },
+                disposition: damaged ? .damaged : .restock,
+                reason: reason,
+                document: document.document,
+                returnID: refundID,
+                refund: refund
+            ).command
+        }
     }
 }
 
@@ -159,6 +166,6 @@ struct ReservationReturn: AsyncParsableCommand {
     @OptionGroup var write: WriteOptions
 
     func run() async throws {
-        try await write.run(.returnGoods(goods.command(of: .reservation(target.id))))
+        try await goods.run(.reservation(target.id), write)
     }
 }

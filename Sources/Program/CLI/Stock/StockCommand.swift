@@ -11,8 +11,8 @@ struct StockCommand: AsyncParsableCommand {
         commandName: "stock",
         abstract: "Show stock levels, and receive, sell, adjust or count stock.",
         discussion: """
-            Write a line of stock as SKU@LOCATION=QUANTITY, such as TEA-250@store-7=3. The lines of one command are \
-            applied together or not at all.
+            Write a line of stock as SKU@LOCATION=QUANTITY, such as TEA-250@store-7=3. A measured item's quantity is \
+            in its unit, such as CHEESE@store-7=1.250. The lines of one command are applied together or not at all.
             """,
         subcommands: [
             StockGet.self, StockList.self, StockAvailability.self, StockReceive.self,
@@ -37,8 +37,8 @@ struct StockGet: AsyncParsableCommand {
         let (sku, location) = try target.level()
         try await read.run { client, consistency in
             try await client.stockLevel(sku, at: location, consistency)
-        } report: { view in
-            (["level": view.json], [.levels([view])])
+        } report: { view, measures in
+            (["level": view.json(measures)], [.levels([view], measures)])
         }
     }
 }
@@ -64,8 +64,8 @@ struct StockList: AsyncParsableCommand {
             // Look up the location first, so that an unknown one gives an error instead of an empty list.
             _ = try await client.location(location)
             return try await client.levels(at: location, request)
-        } report: { levels in
-            (["levels": .array(levels.map(\.json))], [.levels(levels)])
+        } report: { levels, measures in
+            (["levels": levels.json(measures)], [.levels(levels, measures)])
         }
     }
 }
@@ -98,8 +98,11 @@ struct StockAvailability: AsyncParsableCommand {
     func run() async throws {
         try await read.run { client, consistency in
             try await client.availability(skus, at: location, consistency)
-        } report: { entries in
-            (["items": .array(entries.map(\.json))], [.availabilities(entries)])
+        } report: { entries, measures in
+            (
+                ["items": .array(entries.map { $0.json(measures) })],
+                [.availabilities(entries, measures)]
+            )
         }
     }
 }
@@ -114,19 +117,22 @@ struct StockReceive: AsyncParsableCommand {
     )
 
     @Argument(help: "SKU@LOCATION=QUANTITY.", transform: Arguments.line)
-    var lines: [StockLine]
+    var lines: [TypedLine<StockLine>]
 
     @OptionGroup var document: DocumentOption
     @OptionGroup var confirmation: ReallyOption
     @OptionGroup var write: WriteOptions
 
     func run() async throws {
-        let receive = Receive(
-            lines: lines,
-            document: document.document,
-            really: confirmation.really
-        )
-        try await write.run(confirmation.confirm(.receive(receive)))
+        try await write.run(naming: lines.skus) { measures, _ in
+            Receive(
+                lines: try lines.resolved(measures),
+                document: document.document,
+                really: confirmation.really
+            ).command
+        } check: { request, measures, _ in
+            try confirmation.confirm(request.command, measures)
+        }
     }
 }
 
@@ -142,7 +148,7 @@ struct StockAdjust: AsyncParsableCommand {
     )
 
     @Argument(help: "SKU@LOCATION=DIFFERENCE.", transform: Arguments.signedLine)
-    var lines: [StockLine]
+    var lines: [TypedLine<StockLine>]
 
     @Option(help: "A reason code, such as damaged, found or stolen.")
     var reason: Reference
@@ -152,13 +158,16 @@ struct StockAdjust: AsyncParsableCommand {
     @OptionGroup var write: WriteOptions
 
     func run() async throws {
-        let adjust = Adjust(
-            lines: lines,
-            reason: reason,
-            document: document.document,
-            really: confirmation.really
-        )
-        try await write.run(confirmation.confirm(.adjust(adjust)))
+        try await write.run(naming: lines.skus) { measures, _ in
+            Adjust(
+                lines: try lines.resolved(measures),
+                reason: reason,
+                document: document.document,
+                really: confirmation.really
+            ).command
+        } check: { request, measures, _ in
+            try confirmation.confirm(request.command, measures)
+        }
     }
 }
 
@@ -171,7 +180,7 @@ struct StockSell: AsyncParsableCommand {
     )
 
     @Argument(help: "SKU@LOCATION=QUANTITY.", transform: Arguments.line)
-    var lines: [StockLine]
+    var lines: [TypedLine<StockLine>]
 
     @Option(help: "The sale's id, which a later return refers to (default: the request id).")
     var sale: SaleID?
@@ -180,8 +189,10 @@ struct StockSell: AsyncParsableCommand {
     @OptionGroup var write: WriteOptions
 
     func run() async throws {
-        let payload = Sell(lines: lines, document: document.document, sale: sale)
-        try await write.run(payload.command)
+        try await write.run(naming: lines.skus) { measures, _ in
+            Sell(lines: try lines.resolved(measures), document: document.document, sale: sale)
+                .command
+        }
     }
 }
 

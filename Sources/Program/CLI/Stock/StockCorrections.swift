@@ -22,7 +22,7 @@ struct StockCount: AsyncParsableCommand {
     )
 
     @Argument(help: "SKU@LOCATION=COUNTED:BOOK[:VERSION].", transform: Arguments.countLine)
-    var lines: [CountLine]
+    var lines: [TypedLine<CountLine>]
 
     @Flag(help: "Apply the count even if it makes the stock on hand negative.")
     var belowZero = false
@@ -32,27 +32,32 @@ struct StockCount: AsyncParsableCommand {
     @OptionGroup var write: WriteOptions
 
     func run() async throws {
-        let count = Command.count(
-            Count(lines: lines, document: document.document, really: confirmation.really)
-        )
-        if !belowZero, lines.contains(where: { $0.counted < $0.book }) { try await check(count) }
-        try await write.run(confirmation.confirm(count))
+        try await write.run(naming: lines.skus) { measures, _ in
+            Count(
+                lines: try lines.resolved(measures),
+                document: document.document,
+                really: confirmation.really
+            ).command
+        } check: { request, measures, client in
+            if !belowZero, try lines.resolved(measures).contains(where: { $0.counted < $0.book }) {
+                try await check(request.command, client)
+            }
+            try confirmation.confirm(request.command, measures)
+        }
     }
 
     /// Throws if the count would make the stock on hand negative, which suggests that a `BOOK` value is wrong.
-    private func check(_ count: Command) async throws {
-        try await write.connection.withClient { client in
-            let present = try await CurrentState(
-                of: [count],
-                client,
-                from: try await client.position(),
-                exactly: false
-            )
-            do throws(Rejection) {
-                _ = try present.remaining(of: count)
-            } catch {
-                throw CommandFailure("\(error.message); use --below-zero to apply the count anyway")
-            }
+    private func check(_ count: Command, _ client: EstoqueClient) async throws {
+        let present = try await CurrentState(
+            of: [count],
+            client,
+            from: try await client.position(),
+            exactly: false
+        )
+        do throws(Rejection) {
+            _ = try present.remaining(of: count)
+        } catch {
+            throw CommandFailure("\(error.message); use --below-zero to apply the count anyway")
         }
     }
 }
@@ -74,19 +79,20 @@ struct StockMark: AsyncParsableCommand {
     )
 
     @Argument(help: "SKU@LOCATION=DIFFERENCE.", transform: Arguments.signedLine)
-    var lines: [StockLine]
+    var lines: [TypedLine<StockLine>]
 
     @OptionGroup var reason: ReasonOption
     @OptionGroup var document: DocumentOption
     @OptionGroup var write: WriteOptions
 
     func run() async throws {
-        let payload = MarkUnavailable(
-            lines: lines,
-            reason: reason.reason,
-            document: document.document
-        )
-        try await write.run(payload.command)
+        try await write.run(naming: lines.skus) { measures, _ in
+            MarkUnavailable(
+                lines: try lines.resolved(measures),
+                reason: reason.reason,
+                document: document.document
+            ).command
+        }
     }
 }
 
@@ -99,15 +105,20 @@ struct StockWriteOff: AsyncParsableCommand {
     )
 
     @Argument(help: "SKU@LOCATION=QUANTITY.", transform: Arguments.line)
-    var lines: [StockLine]
+    var lines: [TypedLine<StockLine>]
 
     @OptionGroup var reason: ReasonOption
     @OptionGroup var document: DocumentOption
     @OptionGroup var write: WriteOptions
 
     func run() async throws {
-        let payload = WriteOff(lines: lines, reason: reason.reason, document: document.document)
-        try await write.run(payload.command)
+        try await write.run(naming: lines.skus) { measures, _ in
+            WriteOff(
+                lines: try lines.resolved(measures),
+                reason: reason.reason,
+                document: document.document
+            ).command
+        }
     }
 }
 
@@ -124,10 +135,10 @@ struct StockPolicy: AsyncParsableCommand {
     @OptionGroup var target: LevelTarget
 
     @Option(help: "The number of units that the digital channel may not sell.")
-    var safetyStock: Quantity?
+    var safetyStock: TypedQuantity?
 
     @Option(help: "The number of units by which reservations may exceed the available stock.")
-    var backorderLimit: Quantity?
+    var backorderLimit: TypedQuantity?
 
     @Option(help: "Refuse the change unless the level has this version.")
     var expectedVersion: UInt64?
@@ -138,25 +149,38 @@ struct StockPolicy: AsyncParsableCommand {
         guard safetyStock != nil || backorderLimit != nil else {
             throw ValidationError("give --safety-stock or --backorder-limit")
         }
-        for (flag, quantity) in [
-            ("--safety-stock", safetyStock), ("--backorder-limit", backorderLimit),
-        ] {
-            guard 0...LedgerLimits.quantityMax ~= quantity ?? 0 else {
-                throw ValidationError("\(flag) must be 0 to \(LedgerLimits.quantityMax)")
-            }
+        _ = try policy()
+    }
+
+    private func policy() throws -> TypedLine<SetStockPolicy> {
+        let (sku, location) = try target.level()
+        let range = 0...LedgerLimits.quantityMax
+        return try TypedLine(sku) { [safetyStock, backorderLimit, expectedVersion] in
+            SetStockPolicy(
+                sku: sku,
+                location: location,
+                safetyStock: try safetyStock?.steps(
+                    of: sku,
+                    $0,
+                    in: range,
+                    named: "--safety-stock"
+                ),
+                backorderLimit: try backorderLimit?.steps(
+                    of: sku,
+                    $0,
+                    in: range,
+                    named: "--backorder-limit"
+                ),
+                expectedVersion: expectedVersion
+            )
         }
     }
 
     func run() async throws {
-        let (sku, location) = try target.level()
-        let payload = SetStockPolicy(
-            sku: sku,
-            location: location,
-            safetyStock: safetyStock,
-            backorderLimit: backorderLimit,
-            expectedVersion: expectedVersion
-        )
-        try await write.run(payload.command)
+        let policy = try policy()
+        try await write.run(naming: [policy.sku]) { measures, _ in
+            try policy.resolved(measures).command
+        }
     }
 }
 
@@ -208,10 +232,10 @@ struct StockAsOf: AsyncParsableCommand {
         let notes = [time?.note].compactMap(\.self)
         Report(
             json: [
-                "levels": .array(past.levels.map(\.json)),
+                "levels": past.levels.json(result.measures),
                 "asOfPosition": .number(past.position.rawValue),
             ] + result.stampJSON + .notes(notes),
-            tables: [.levels(past.levels)],
+            tables: [.levels(past.levels, result.measures)],
             notes: notes + [
                 "As of position \(past.position.rawValue); the node was at \(result.stampText)."
             ]

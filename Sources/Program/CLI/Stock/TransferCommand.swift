@@ -36,7 +36,7 @@ struct TransferCreate: AsyncParsableCommand {
     )
 
     @Argument(help: "SKU=QUANTITY.", transform: Arguments.itemLine)
-    var lines: [ItemLine]
+    var lines: [TypedLine<ItemLine>]
 
     @Option(help: ArgumentHelp("The source location.", valueName: "location"))
     var from: LocationID
@@ -51,14 +51,14 @@ struct TransferCreate: AsyncParsableCommand {
     @OptionGroup var write: WriteOptions
 
     func run() async throws {
-        try await write.run { requestID in
+        try await write.run(naming: lines.skus) { measures, requestID in
             .createTransfer(
                 CreateTransfer(
                     // Default to the request id, so that a retry of the request names the same transfer.
                     transfer: id ?? TransferID(unchecked: requestID.text),
                     from: from,
                     to: to,
-                    lines: lines,
+                    lines: try lines.resolved(measures),
                     document: document.document
                 )
             )
@@ -79,8 +79,8 @@ struct TransferGet: AsyncParsableCommand {
     func run() async throws {
         try await read.run { client, consistency in
             try await client.transfer(target.id, consistency)
-        } report: { transfer in
-            (["transfer": transfer.json], [.transfers([transfer]), .lines(transfer.lines)])
+        } report: { transfer, measures in
+            (["transfer": transfer.json(measures)], Table.details(transfer, measures))
         }
     }
 }
@@ -98,8 +98,8 @@ struct TransferList: AsyncParsableCommand {
     func run() async throws {
         try await page.run { client, request in
             try await client.transfers(request)
-        } report: { transfers in
-            (["transfers": .array(transfers.map(\.json))], [.transfers(transfers)])
+        } report: { transfers, measures in
+            (["transfers": .array(transfers.map { $0.json(measures) })], [.transfers(transfers)])
         }
     }
 }
@@ -117,14 +117,19 @@ struct TransferShip: AsyncParsableCommand {
         help: "SKU=QUANTITY (default: all units that have not been shipped).",
         transform: Arguments.itemLine
     )
-    var lines: [ItemLine] = []
+    var lines: [TypedLine<ItemLine>] = []
 
     @OptionGroup var document: DocumentOption
     @OptionGroup var write: WriteOptions
 
     func run() async throws {
-        let payload = ShipTransfer(transfer: target.id, lines: lines, document: document.document)
-        try await write.run(payload.command)
+        try await write.run(naming: lines.skus) { measures, _ in
+            ShipTransfer(
+                transfer: target.id,
+                lines: try lines.resolved(measures),
+                document: document.document
+            ).command
+        }
     }
 }
 
@@ -146,18 +151,19 @@ struct TransferReceive: AsyncParsableCommand {
         help: "SKU=OK:REJECTED:LOST (default: all units in transit arrived in good condition).",
         transform: Arguments.arrivalLine
     )
-    var lines: [ArrivalLine] = []
+    var lines: [TypedLine<ArrivalLine>] = []
 
     @OptionGroup var document: DocumentOption
     @OptionGroup var write: WriteOptions
 
     func run() async throws {
-        let payload = ReceiveTransfer(
-            transfer: target.id,
-            lines: lines,
-            document: document.document
-        )
-        try await write.run(payload.command)
+        try await write.run(naming: lines.skus) { measures, _ in
+            ReceiveTransfer(
+                transfer: target.id,
+                lines: try lines.resolved(measures),
+                document: document.document
+            ).command
+        }
     }
 }
 

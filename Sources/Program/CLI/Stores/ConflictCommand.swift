@@ -32,8 +32,11 @@ struct ConflictList: AsyncParsableCommand {
     func run() async throws {
         try await page.run { client, request in
             try await client.conflicts(at: filter.location, request)
-        } report: { conflicts in
-            (["conflicts": .array(conflicts.map(\.json))], [.conflicts(conflicts)])
+        } report: { conflicts, measures in
+            (
+                ["conflicts": .array(conflicts.map { $0.json(measures) })],
+                [.conflicts(conflicts, measures)]
+            )
         }
     }
 }

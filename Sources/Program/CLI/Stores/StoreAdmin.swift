@@ -95,13 +95,14 @@ struct StoreRecall: AsyncParsableCommand {
     @OptionGroup var target: StoreTarget
 
     @Argument(help: "SKU=QUANTITY.", transform: Arguments.itemLine)
-    var lines: [ItemLine]
+    var lines: [TypedLine<ItemLine>]
 
     @OptionGroup var write: WriteOptions
 
     func run() async throws {
-        let payload = RecallAllotment(location: target.location, lines: lines)
-        try await write.run(payload.command)
+        try await write.run(naming: lines.skus) { measures, _ in
+            RecallAllotment(location: target.location, lines: try lines.resolved(measures)).command
+        }
     }
 }
 

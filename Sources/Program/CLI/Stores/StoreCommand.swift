@@ -47,15 +47,17 @@ struct StoreTarget: ParsableArguments {
     func allotments(
         _ client: EstoqueClient,
         since position: Position
-    ) async throws -> [AllotmentView] {
+    ) async throws -> (views: [AllotmentView], measures: Measures) {
         var views: [AllotmentView] = []
+        var measures = Measures()
         var page = PageRequest(size: 1_000, minPosition: position)
         repeat {
-            let found = try await client.allotments(at: location, page).value
-            views += found.rows
-            page.token = found.nextPageToken
+            let found = try await client.allotments(at: location, page)
+            views += found.value.rows
+            for (sku, measure) in found.measures.bySKU { measures[sku] = measure }
+            page.token = found.value.nextPageToken
         } while page.token != nil && views.count < Self.allotmentsMax
-        return views
+        return (views, measures)
     }
 
     /// The maximum number of allotments to fetch, which is more than any store has items.
@@ -91,10 +93,11 @@ struct StoreShow: AsyncParsableCommand {
     @OptionGroup var connection: ConnectionOptions
 
     func run() async throws {
-        let (found, conflicts) = try await connection.withClient { client in
+        let (found, read) = try await connection.withClient { client in
             let found = try await target.report(client)
-            return (found, try await client.conflicts(at: target.location).value)
+            return (found, try await client.conflicts(at: target.location))
         }
+        let conflicts = read.value
         var notes = [found.stamp.stampText]
         if conflicts.nextPageToken != nil {
             notes.insert(
@@ -105,10 +108,10 @@ struct StoreShow: AsyncParsableCommand {
         Report(
             json: [
                 "store": found.report.json,
-                "conflicts": .array(conflicts.rows.map(\.json)),
+                "conflicts": .array(conflicts.rows.map { $0.json(read.measures) }),
             ] + found.stamp.stampJSON,
             tables: [.store(found.report)]
-                + (conflicts.rows.isEmpty ? [] : [.conflicts(conflicts.rows)]),
+                + (conflicts.rows.isEmpty ? [] : [.conflicts(conflicts.rows, read.measures)]),
             notes: notes
         ).print(as: connection.output)
     }
@@ -135,10 +138,13 @@ struct StoreAllotmentList: AsyncParsableCommand {
         }
         try await page.run { client, request in
             try await client.allotments(at: target.location, request)
-        } report: { listed in
+        } report: { listed, measures in
             // The ledger freezes an old epoch's allotments lazily, so do the same here for display.
             let allotments = listed.map { $0.rolled(to: agent.epoch) }
-            return (["allotments": .array(allotments.map(\.json))], [.allotments(allotments)])
+            return (
+                ["allotments": .array(allotments.map { $0.json(measures) })],
+                [.allotments(allotments, measures)]
+            )
         }
     }
 }

@@ -66,7 +66,13 @@ struct StoreRevoke: AsyncParsableCommand {
             let since = found.stamp.position
             return (found.report.agent, try await target.allotments(client, since: since))
         }
-        let exposure = Exposure(agent, allotments, freed: all ? nil : Set(skus), epoch)
+        let exposure = Exposure(
+            agent,
+            allotments.views,
+            allotments.measures,
+            freed: all ? nil : Set(skus),
+            epoch
+        )
         guard yes || write.validateOnly else {
             exposure.report(nil).print(as: write.connection.output)
             throw CommandFailure("nothing was done: add --yes to revoke")
@@ -95,17 +101,30 @@ struct Exposure {
     /// The allotments that the revocation would free.
     var lines: [AllotmentView]
     /// The number of units that the revocation frees, and that the agent may have sold without reporting it.
+    ///
+    /// A measured item counts in whole units, rounded up.
     var units: Quantity
     private var agent: StoreAgent
+    private var measures: Measures
 
-    init(_ agent: StoreAgent, _ all: [AllotmentView], freed: Set<SKU>?, _ epoch: UInt32?) {
+    init(
+        _ agent: StoreAgent,
+        _ all: [AllotmentView],
+        _ measures: Measures,
+        freed: Set<SKU>?,
+        _ epoch: UInt32?
+    ) {
         self.agent = agent
+        self.measures = measures
         let isCurrentToo = (epoch ?? agent.epoch) == agent.epoch
         lines = all.filter { view in
             guard freed?.contains(view.sku) ?? true else { return false }
             return view.exposed(isCurrentToo: isCurrentToo, agent.epoch) > 0
         }
-        units = lines.reduce(0) { $0 + $1.exposed(isCurrentToo: isCurrentToo, agent.epoch) }
+        units = lines.reduce(0) { sum, view in
+            let one = measures[view.sku].one
+            return sum + (view.exposed(isCurrentToo: isCurrentToo, agent.epoch) + one - 1) / one
+        }
     }
 
     var text: String {
@@ -127,8 +146,8 @@ struct Exposure {
         ]
         guard let answer else {
             return Report(
-                json: exposed + ["allotments": .array(lines.map(\.json))],
-                tables: [.allotments(lines)],
+                json: exposed + ["allotments": .array(lines.map { $0.json(measures) })],
+                tables: [.allotments(lines, measures)],
                 notes: [text]
             )
         }
