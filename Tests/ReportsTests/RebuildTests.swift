@@ -171,6 +171,16 @@ import Testing
         #expect(!FileManager.default.fileExists(atPath: chain.path))
     }
 
+    @Test func `an eager node reads its journal before any report is requested`() async throws {
+        let chain = try tradedChain()
+        try chain.store()
+        let service = ReportService(path: chain.path, readers: chain.readers, isEager: true)
+        service.catchUp()
+        _ = try await service.labels(of: [])
+        let file = try Connection(path: chain.path, mode: .write, busyMilliseconds: 1_000)
+        #expect(try file.integer("SELECT count(*) FROM sale") != 0)
+    }
+
     @Test func `a rebuild reads the rows that have moved into volumes`() async throws {
         let chain = try tradedChain()
         try chain.send(.setRetention(SetRetention(days: 8)))

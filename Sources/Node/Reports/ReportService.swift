@@ -8,7 +8,7 @@ import Synchronization
 
 /// Answers reports on one low-priority thread, from a file that it fills from the journal.
 ///
-/// The first report creates the file, so a node that nobody asks for reports does no work for them.
+/// Unless `isEager` is set, the first report creates the file, so a node that nobody asks does no work for reports.
 ///
 /// Proof for `@unchecked Sendable`: `database` is used only in jobs of `readers`, which has a single thread.
 package final class ReportService: @unchecked Sendable {
@@ -16,13 +16,15 @@ package final class ReportService: @unchecked Sendable {
     private let readers: ReaderPool
     /// How long one job reads the journal, which bounds the wait for a report while the file is being built.
     private let slice: Duration
+    private let isEager: Bool
     private let isCatchingUp = Atomic(false)
     private var database: ReportDatabase?
 
     /// Creates the service for the file at `path`; `readers` must have exactly one thread.
-    package init(path: String, readers: ReaderPool, slice: Duration = .seconds(1)) {
+    package init(path: String, readers: ReaderPool, isEager: Bool = false, slice: Duration = .seconds(1)) {
         self.path = path
         self.readers = readers
+        self.isEager = isEager
         self.slice = slice
     }
 
@@ -81,9 +83,9 @@ package final class ReportService: @unchecked Sendable {
         }
     }
 
-    /// Reads the journal's new rows in the background, if a report has ever been requested from this node.
+    /// Reads the journal's new rows in the background, if the file exists or the service is eager.
     package func catchUp() {
-        guard access(path, F_OK) == 0,
+        guard isEager || access(path, F_OK) == 0,
             !isCatchingUp.exchange(true, ordering: .sequentiallyConsistent)
         else { return }
         let isQueued = readers.run { [self] reader in

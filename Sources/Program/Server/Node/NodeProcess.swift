@@ -108,7 +108,11 @@ package struct NodeProcess {
         http.staff.imports = imports
         http.staff.grants = node.access
         let data = DataDirectory(path: configuration.node.dataDirectory)
-        let reports = ReportService(path: data.reports, readers: node.reportReaders)
+        let reports = ReportService(
+            path: data.reports,
+            readers: node.reportReaders,
+            isEager: configuration.staff != nil
+        )
         http.staff.reports = reports
         http.carts = carts
         http.requestLog = requestLog
