@@ -21,7 +21,12 @@ package final class ReportService: @unchecked Sendable {
     private var database: ReportDatabase?
 
     /// Creates the service for the file at `path`; `readers` must have exactly one thread.
-    package init(path: String, readers: ReaderPool, isEager: Bool = false, slice: Duration = .seconds(1)) {
+    package init(
+        path: String,
+        readers: ReaderPool,
+        isEager: Bool = false,
+        slice: Duration = .seconds(1)
+    ) {
         self.path = path
         self.readers = readers
         self.isEager = isEager

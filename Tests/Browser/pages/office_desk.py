@@ -287,9 +287,13 @@ def office_files_are_matched_by_column_explained_by_line_and_exported(shop):
 @check
 def office_files_take_one_stores_list_without_a_column_of_locations(shop):
     with office(shop) as o, o.visit("/files?kind=stock") as page:
+        # The first answer is lost, and the page's retry must not create a second import.
+        intercept(page, "**/v1/imports?*", lambda route: (route.fetch(), route.abort()), times=1)
         upload(page, "stock", "porto.csv", "sku,receive,document\nmug,3,N2\n")
         expect(page.locator(".notice")).to_contain_text("Say where these goods are")
         page.get_by_label("Location of all lines").select_option("porto")
         check_again(page, {})
+        intercept(page, "**/run", lambda route: (route.fetch(), route.abort()), times=1)
         run_import(page)
         assert o.level("porto", "mug")["onHand"] == 3
+        assert len(o.get("/v1/imports")["imports"]) == 1

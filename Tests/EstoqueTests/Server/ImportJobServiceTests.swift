@@ -57,9 +57,10 @@ import Testing
     private func take(
         _ text: String,
         _ service: ImportJobService,
+        key: String? = nil,
         by caller: ImportCaller? = nil
     ) async throws -> Answer {
-        let upload = try await service.take("Lager 1.CSV", kind: "stock", by: caller)
+        let upload = try await service.take("Lager 1.CSV", kind: "stock", key: key, by: caller)
         try await upload.write(ByteBuffer(string: text))
         return try answer(try await upload.finish())
     }
@@ -89,6 +90,35 @@ import Testing
 
     private func caller(_ name: String, isAdmin: Bool = false) -> ImportCaller {
         ImportCaller(name: name, isAdmin: isAdmin, token: BearerToken())
+    }
+
+    @Test func `a repeated idempotency key starts nothing, also after a restart`() async throws {
+        try await withService { service, directory, again in
+            let id = try await take("a", service, key: "upload").id
+            #expect(try await take("a", service, key: "upload").id == id)
+            await #expect(throws: ImportRefusal.keyReused) {
+                try await take("b", service, key: "upload")
+            }
+            _ = try await wait(for: .checked, id, service)
+            for _ in 0..<2 {
+                _ = try await service.check(id, ["sheet": "1"], key: "check", by: nil)
+            }
+            _ = try await wait(for: .checked, id, service)
+            await #expect(throws: ImportRefusal.keyReused) {
+                try await service.check(id, ["sheet": "2"], key: "check", by: nil)
+            }
+            _ = try await service.run(id, key: "run", by: nil)
+            _ = try await wait(for: .imported, id, service)
+
+            let restarted = again()
+            await restarted.open()
+            #expect(try answer(try await restarted.run(id, key: "run", by: nil)).phase == .imported)
+            #expect(try await take("a", restarted, key: "upload").id == id)
+            let imports = directory.path + "/imports"
+            #expect(try FileManager.default.contentsOfDirectory(atPath: imports) == [id])
+            let runs = try String(contentsOfFile: "\(imports)/\(id)/asked", encoding: .utf8)
+            #expect(runs.split(separator: "\n").count == 3)
+        }
     }
 
     @Test func `an import job saved by an earlier release can still be read`() throws {

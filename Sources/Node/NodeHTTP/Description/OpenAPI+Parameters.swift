@@ -14,7 +14,8 @@ extension OpenAPI {
             "name": .text(name), "in": .text(place),
             "description": .text(own?.meaning ?? meaning(of: name, route)),
         ]
-        if place != "query" || own?.isRequired == true || name == "number"
+        if place == "path" || place == "header" && route.declaration?.acceptsKey != true
+            || own?.isRequired == true || name == "number"
             || name == "sku" && route == .availability
         {
             result += ["required": true]

@@ -58,7 +58,7 @@ enum OpenAPI {
         let parameters =
             operation.pathParameters.map { parameter($0, in: "path", of: operation) }
             + operation.route.parameters.map { parameter($0, in: "query", of: operation) }
-            + (operation.route.declaration?.takesKey == true
+            + (operation.route.declaration.map { $0.takesKey || $0.acceptsKey } == true
                 ? [parameter("Idempotency-Key", in: "header", of: operation)] : [])
         if !parameters.isEmpty { result += ["parameters": .array(parameters)] }
         if let body = operation.body {

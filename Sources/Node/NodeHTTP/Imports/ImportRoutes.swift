@@ -1,6 +1,7 @@
 import HTTPCommon
 import HTTPSupport
 import JSON
+import Ledger
 import LedgerAPI
 import NIOCore
 import NIOHTTP1
@@ -8,7 +9,7 @@ import NIOHTTP1
 /// The routes with which staff upload, check and import files.
 extension StaffRoute {
     private static let importProblems: [Reason] = [
-        .malformed, .staffOnly, .crossOrigin, .overloaded, .storeFailed,
+        .malformed, .staffOnly, .crossOrigin, .overloaded, .storeFailed, .idempotencyKeyReused,
     ]
 
     static let imports: [StaffRoute] = [
@@ -35,6 +36,7 @@ extension StaffRoute {
             ],
             ignoresUnknownParameters: true,
             takesFile: true,
+            acceptsKey: true,
             status: 201,
             content: .json("Import"),
             problems: importProblems + [.bodyTooLarge],
@@ -59,12 +61,18 @@ extension StaffRoute {
             summary: "Checks a file again, with other options",
             example: "/v1/imports/1/check",
             parameters: importOptions,
+            acceptsKey: true,
             content: .json("Import"),
             problems: importProblems
         ) { call throws(HTTPProblem) in
             try await call.importing { service, caller in
                 .json(
-                    try await service.check(call.pathText("import"), call.query.others, by: caller)
+                    try await service.check(
+                        call.pathText("import"),
+                        call.query.others,
+                        key: call.key(),
+                        by: caller
+                    )
                 )
             }
         },
@@ -76,11 +84,12 @@ extension StaffRoute {
             description: "Each line is applied only once, however often the import is resumed.",
             example: "/v1/imports/1/run",
             ignoresUnknownParameters: true,
+            acceptsKey: true,
             content: .json("Import"),
             problems: importProblems
         ) { call throws(HTTPProblem) in
             try await call.importing { service, caller in
-                .json(try await service.run(call.pathText("import"), by: caller))
+                .json(try await service.run(call.pathText("import"), key: call.key(), by: caller))
             }
         },
         StaffRoute(
@@ -193,12 +202,17 @@ extension StaffCall {
         }
     }
 
+    /// Returns the idempotency key, which is optional because released programs send none.
+    fileprivate func key() throws(HTTPProblem) -> String? {
+        request[header: "idempotency-key"] == nil ? nil : try request.idempotencyKey().text
+    }
+
     fileprivate func upload() async throws(HTTPProblem) -> HTTPResponse {
         try await importing { service, caller in
             guard let name = query.others["name"], let kind = query.others["kind"] else {
                 throw HTTPProblem.invalidQuery("the query parameters name and kind are required")
             }
-            let upload = try await service.take(name, kind: kind, by: caller)
+            let upload = try await service.take(name, kind: kind, key: key(), by: caller)
             do {
                 while let chunk = try await request.nextBodyChunk() {
                     try await upload.write(chunk)

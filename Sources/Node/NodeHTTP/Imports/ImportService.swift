@@ -5,12 +5,14 @@ package import NIOCore
 /// Receives, checks and imports the files that staff upload with a browser.
 ///
 /// The state of an import is returned as JSON text. The caller is nil if access control is off. Otherwise a caller
-/// sees only their own imports, unless they are an admin.
+/// sees only their own imports, unless they are an admin. A request that repeats an idempotency key starts nothing, and
+/// gets the import's current state.
 package protocol ImportService: Sendable {
     /// Starts the upload of a new file, whose content then arrives in chunks.
     func take(
         _ name: String,
         kind: String,
+        key: String?,
         by caller: ImportCaller?
     ) async throws(ImportRefusal) -> any ImportUpload
     /// Returns the caller's imports, the newest first.
@@ -21,10 +23,15 @@ package protocol ImportService: Sendable {
     func check(
         _ id: String,
         _ options: [String: String],
+        key: String?,
         by caller: ImportCaller?
     ) async throws(ImportRefusal) -> String
     /// Starts or resumes the import of a validated file, and returns its state.
-    func run(_ id: String, by caller: ImportCaller?) async throws(ImportRefusal) -> String
+    func run(
+        _ id: String,
+        key: String?,
+        by caller: ImportCaller?
+    ) async throws(ImportRefusal) -> String
     /// Returns the file's first rows, and how the last check matched its columns.
     func preview(of id: String, for caller: ImportCaller?) async throws(ImportRefusal) -> String
     /// Returns the first refused lines, each with its reason.
@@ -52,6 +59,8 @@ package enum ImportRefusal: Error, Equatable, Sendable {
     case malformed(String)
     /// Another operation must finish first; the text says which.
     case busy(String)
+    /// The idempotency key belongs to a different request.
+    case keyReused
     /// The file exceeds the size limit.
     case tooLong(max: Int)
     /// A disk or system error occurred.
@@ -64,6 +73,7 @@ extension HTTPProblem {
         case .unknown: self = .notFound
         case .malformed(let what): self.init(.malformed, detail: what)
         case .busy(let what): self.init(.overloaded, detail: what)
+        case .keyReused: self.init(.idempotencyKeyReused)
         case .tooLong(let max):
             self.init(.bodyTooLarge, detail: "the file must be at most \(max >> 20) MiB")
         case .failed(let what): self.init(.storeFailed, detail: what)

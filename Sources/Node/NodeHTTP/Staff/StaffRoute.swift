@@ -32,6 +32,8 @@ struct StaffRoute: Sendable {
     var takesFile = false
     /// Whether the route requires an `Idempotency-Key`.
     var takesKey = false
+    /// Whether the route honours an `Idempotency-Key` without requiring one.
+    var acceptsKey = false
     /// The HTTP status of a successful response.
     var status = 200
     let content: APIOperation.Content

@@ -4692,7 +4692,7 @@ export function readingForm(job, preview, check) {
 name: "office-files-import.js",
 text: ##"""
 // One uploaded file on the screen "Files": its progress, its refused lines, what it would change, and the button that imports it.
-import { ask, segment } from "./api.js";
+import { segment } from "./api.js";
 import { announce, h } from "./dom.js";
 import { changeName, changeText, question } from "./importnotes.js";
 import { rejection } from "./importstate.js";
@@ -4700,13 +4700,13 @@ import { loadLocations, locationName, read, url } from "./office-data.js";
 import { columnProblem, readingForm } from "./office-files-columns.js";
 import { form, Invalid } from "./office-forms.js";
 import { badge, card, failureText, figures, link, notice, table } from "./office-parts.js";
+import { writeImport } from "./office-write.js";
 import { presentable } from "./reasons.js";
 import { hasText, named, t } from "./text.js";
 
 /** @typedef {import("./office-parts.js").Tone} Tone */
 
 const POLL_INTERVAL = 400;
-const TIMEOUT = 8000;
 const CHANGES_SHOWN = 100;
 /** @type {Record<string, Tone>} */
 const TONES = { checking: "info", importing: "info", checked: "warn", asks: "bad", stopped: "bad", imported: "good" };
@@ -4843,12 +4843,12 @@ export function showImport(view, id) {
   };
 
   /**
-   * Starts a check or the import. A job runs only once, so after a lost answer its state says what happened.
+   * Starts a check or the import. If no answer arrives, the job's state says what happened.
    * @param {string} address
    */
   const start = async (address) => {
     try {
-      await ask(address, { method: "POST" }, TIMEOUT);
+      await writeImport(address);
     } catch (failure) {
       throw new Invalid(failure.isUncertain ? t("filesUnknown") : importFailure(failure));
     } finally {
@@ -5012,13 +5012,14 @@ name: "office-files.js",
 text: ##"""
 // The back office's screen "Files": uploads, templates, recent imports and the exports of all lists.
 import "./office-files-words.js";
-import { ask, segment } from "./api.js";
+import { segment } from "./api.js";
 import { h } from "./dom.js";
 import { may, read, url } from "./office-data.js";
 import { importFailure, phaseBadge, showImport } from "./office-files-import.js";
 import { field, locationFilter, select, toolbar } from "./office-forms.js";
 import { card, link, notice, table, when } from "./office-parts.js";
 import { go } from "./office-view.js";
+import { writeImport } from "./office-write.js";
 import { named, t } from "./text.js";
 
 /** @typedef {import("./office-view.js").View} View */
@@ -5054,9 +5055,8 @@ function upload(view) {
     chooser.disabled = true;
     status.replaceChildren(notice("info", t("importSending", { name: file.name })));
     try {
-      const request = { method: "POST", body: file, headers: { "content-type": "application/octet-stream" } };
-      const { data } = await ask(url("/v1/imports", { kind: kind.value, name: file.name }), request, UPLOAD_TIMEOUT);
-      if (!view.isClosed) go(`/office/files/${segment(data.id)}`);
+      const job = await writeImport(url("/v1/imports", { kind: kind.value, name: file.name }), file, UPLOAD_TIMEOUT);
+      if (!view.isClosed) go(`/office/files/${segment(job.id)}`);
     } catch (failure) {
       status.replaceChildren(notice("bad", importFailure(failure)));
     }
@@ -9333,13 +9333,15 @@ addWords({
 name: "office-write.js",
 text: ##"""
 // Sends the back office's writes. A write keeps its idempotency key until its outcome is known, so it is applied at most once.
-import { Failure, post, uuid } from "./api.js";
+import { ask, Failure, post, uuid } from "./api.js";
 import { reloadAt } from "./office-data.js";
 import { button, failureText, notice, toast } from "./office-parts.js";
 import { t } from "./text.js";
 
 const ATTEMPTS = 4;
 const TIMEOUT = 12_000;
+/** @param {number} attempt */
+const pause = (attempt) => new Promise((resume) => setTimeout(resume, 250 * 2 ** attempt));
 /** With these reasons the node says that it didn't pass the write on to the log. */
 const NOT_SENT = new Set(["NO_LEADER", "TERM_NOT_OPEN", "LEADERSHIP_MOVING", "NOT_READY", "OVERLOADED", "TOO_MANY_CONNECTIONS", "WRITES_REFUSED"]);
 
@@ -9383,11 +9385,30 @@ export async function write(path, body, label = (document.querySelector("dialog[
           unknown.set(request, { key, path, body, label });
           throw new UnknownOutcome();
         }
-        await new Promise((resume) => setTimeout(resume, 250 * 2 ** attempt));
+        await pause(attempt);
       }
     }
   } finally {
     showUnknownWrites();
+  }
+}
+
+/**
+ * Sends a request about an import, and repeats it with the same key while its outcome is unknown.
+ * @param {string} address
+ * @param {File | null} [file]
+ * @param {number} [timeout]
+ * @returns {Promise<any>} The import's state.
+ */
+export async function writeImport(address, file = null, timeout = TIMEOUT) {
+  const headers = { "idempotency-key": uuid(), ...(file && { "content-type": "application/octet-stream" }) };
+  for (let attempt = 1; ; attempt += 1) {
+    try {
+      return (await ask(address, { method: "POST", body: file, headers }, timeout)).data;
+    } catch (failure) {
+      if (!failure.isUncertain || NOT_SENT.has(failure.reason) || attempt === ATTEMPTS) throw failure;
+      await pause(attempt);
+    }
   }
 }
 

@@ -1,5 +1,5 @@
 // One uploaded file on the screen "Files": its progress, its refused lines, what it would change, and the button that imports it.
-import { ask, segment } from "./api.js";
+import { segment } from "./api.js";
 import { announce, h } from "./dom.js";
 import { changeName, changeText, question } from "./importnotes.js";
 import { rejection } from "./importstate.js";
@@ -7,13 +7,13 @@ import { loadLocations, locationName, read, url } from "./office-data.js";
 import { columnProblem, readingForm } from "./office-files-columns.js";
 import { form, Invalid } from "./office-forms.js";
 import { badge, card, failureText, figures, link, notice, table } from "./office-parts.js";
+import { writeImport } from "./office-write.js";
 import { presentable } from "./reasons.js";
 import { hasText, named, t } from "./text.js";
 
 /** @typedef {import("./office-parts.js").Tone} Tone */
 
 const POLL_INTERVAL = 400;
-const TIMEOUT = 8000;
 const CHANGES_SHOWN = 100;
 /** @type {Record<string, Tone>} */
 const TONES = { checking: "info", importing: "info", checked: "warn", asks: "bad", stopped: "bad", imported: "good" };
@@ -150,12 +150,12 @@ export function showImport(view, id) {
   };
 
   /**
-   * Starts a check or the import. A job runs only once, so after a lost answer its state says what happened.
+   * Starts a check or the import. If no answer arrives, the job's state says what happened.
    * @param {string} address
    */
   const start = async (address) => {
     try {
-      await ask(address, { method: "POST" }, TIMEOUT);
+      await writeImport(address);
     } catch (failure) {
       throw new Invalid(failure.isUncertain ? t("filesUnknown") : importFailure(failure));
     } finally {

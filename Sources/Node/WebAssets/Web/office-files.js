@@ -1,12 +1,13 @@
 // The back office's screen "Files": uploads, templates, recent imports and the exports of all lists.
 import "./office-files-words.js";
-import { ask, segment } from "./api.js";
+import { segment } from "./api.js";
 import { h } from "./dom.js";
 import { may, read, url } from "./office-data.js";
 import { importFailure, phaseBadge, showImport } from "./office-files-import.js";
 import { field, locationFilter, select, toolbar } from "./office-forms.js";
 import { card, link, notice, table, when } from "./office-parts.js";
 import { go } from "./office-view.js";
+import { writeImport } from "./office-write.js";
 import { named, t } from "./text.js";
 
 /** @typedef {import("./office-view.js").View} View */
@@ -42,9 +43,8 @@ function upload(view) {
     chooser.disabled = true;
     status.replaceChildren(notice("info", t("importSending", { name: file.name })));
     try {
-      const request = { method: "POST", body: file, headers: { "content-type": "application/octet-stream" } };
-      const { data } = await ask(url("/v1/imports", { kind: kind.value, name: file.name }), request, UPLOAD_TIMEOUT);
-      if (!view.isClosed) go(`/office/files/${segment(data.id)}`);
+      const job = await writeImport(url("/v1/imports", { kind: kind.value, name: file.name }), file, UPLOAD_TIMEOUT);
+      if (!view.isClosed) go(`/office/files/${segment(job.id)}`);
     } catch (failure) {
       status.replaceChildren(notice("bad", importFailure(failure)));
     }

@@ -1,11 +1,13 @@
 // Sends the back office's writes. A write keeps its idempotency key until its outcome is known, so it is applied at most once.
-import { Failure, post, uuid } from "./api.js";
+import { ask, Failure, post, uuid } from "./api.js";
 import { reloadAt } from "./office-data.js";
 import { button, failureText, notice, toast } from "./office-parts.js";
 import { t } from "./text.js";
 
 const ATTEMPTS = 4;
 const TIMEOUT = 12_000;
+/** @param {number} attempt */
+const pause = (attempt) => new Promise((resume) => setTimeout(resume, 250 * 2 ** attempt));
 /** With these reasons the node says that it didn't pass the write on to the log. */
 const NOT_SENT = new Set(["NO_LEADER", "TERM_NOT_OPEN", "LEADERSHIP_MOVING", "NOT_READY", "OVERLOADED", "TOO_MANY_CONNECTIONS", "WRITES_REFUSED"]);
 
@@ -49,11 +51,30 @@ export async function write(path, body, label = (document.querySelector("dialog[
           unknown.set(request, { key, path, body, label });
           throw new UnknownOutcome();
         }
-        await new Promise((resume) => setTimeout(resume, 250 * 2 ** attempt));
+        await pause(attempt);
       }
     }
   } finally {
     showUnknownWrites();
+  }
+}
+
+/**
+ * Sends a request about an import, and repeats it with the same key while its outcome is unknown.
+ * @param {string} address
+ * @param {File | null} [file]
+ * @param {number} [timeout]
+ * @returns {Promise<any>} The import's state.
+ */
+export async function writeImport(address, file = null, timeout = TIMEOUT) {
+  const headers = { "idempotency-key": uuid(), ...(file && { "content-type": "application/octet-stream" }) };
+  for (let attempt = 1; ; attempt += 1) {
+    try {
+      return (await ask(address, { method: "POST", body: file, headers }, timeout)).data;
+    } catch (failure) {
+      if (!failure.isUncertain || NOT_SENT.has(failure.reason) || attempt === ATTEMPTS) throw failure;
+      await pause(attempt);
+    }
   }
 }
 

@@ -98,6 +98,7 @@ actor ImportJobService: ImportService {
     func take(
         _ name: String,
         kind: String,
+        key: String? = nil,
         by caller: ImportCaller?
     ) async throws(ImportRefusal) -> any ImportUpload {
         guard StaffImportJob.kinds.contains(kind) else {
@@ -106,14 +107,15 @@ actor ImportJobService: ImportService {
         guard !name.isEmpty, name.utf8.count <= 255 else {
             throw .malformed("name must be 1 to 255 bytes long")
         }
-        try checkCapacity()
         let order = StaffImportJob(
             id: UUID().uuidString.lowercased(),
             name: name,
             kind: kind,
             owner: caller?.name,
-            takenAt: Int64(Date().timeIntervalSince1970)
+            takenAt: Int64(Date().timeIntervalSince1970),
+            requests: key.map { [.init(key: $0, action: .upload)] }
         )
+        if try earlierUpload(of: order) == nil { try checkCapacity() }
         do {
             let path = path(order.id)
             try FileManager.default.createDirectory(atPath: path, withIntermediateDirectories: true)
@@ -172,10 +174,29 @@ actor ImportJobService: ImportService {
         }
     }
 
+    /// Returns the import that an earlier attempt at this upload created.
+    private func earlierUpload(of order: StaffImportJob) throws(ImportRefusal) -> StaffImportJob? {
+        for earlier in orders.values where earlier.owner == order.owner {
+            guard try earlier.hasSeen(order.requests?.first) else { continue }
+            guard (earlier.name, earlier.kind) == (order.name, order.kind) else { throw .keyReused }
+            return earlier
+        }
+        return nil
+    }
+
     private func add(
         _ order: StaffImportJob,
         by caller: ImportCaller?
     ) throws(ImportRefusal) -> String {
+        if let earlier = try earlierUpload(of: order) {
+            let isSameFile = FileManager.default.contentsEqual(
+                atPath: "\(path(earlier.id))/\(earlier.file)",
+                andPath: "\(path(order.id))/\(order.file)"
+            )
+            forget(order.id)
+            guard isSameFile else { throw .keyReused }
+            return try state(of: earlier.id, for: caller)
+        }
         try save(order)
         let old = orders.values.filter { running[$0.id] == nil }
             .sorted { $0.takenAt < $1.takenAt }
@@ -206,18 +227,31 @@ actor ImportJobService: ImportService {
     func check(
         _ id: String,
         _ options: [String: String],
+        key: String? = nil,
         by caller: ImportCaller?
     ) throws(ImportRefusal) -> String {
         if let problem = StaffImportJob.problem(about: options) { throw .malformed(problem) }
+        let request = key.map {
+            StaffImportJob.KeyedRequest(key: $0, action: .check, options: options)
+        }
+        if try order(id, for: caller).hasSeen(request) { return try state(of: id, for: caller) }
         var order = try idle(id, for: caller)
+        order.remember(request)
         guard order.phase != .imported else { throw .busy("the file has already been imported") }
         order.phase = .checking
         order.options = options
         return try start(order, isResumed: false, by: caller)
     }
 
-    func run(_ id: String, by caller: ImportCaller?) throws(ImportRefusal) -> String {
+    func run(
+        _ id: String,
+        key: String? = nil,
+        by caller: ImportCaller?
+    ) throws(ImportRefusal) -> String {
+        let request = key.map { StaffImportJob.KeyedRequest(key: $0, action: .run) }
+        if try order(id, for: caller).hasSeen(request) { return try state(of: id, for: caller) }
         var order = try idle(id, for: caller)
+        order.remember(request)
         guard order.phase == .checked || order.phase == .stopped else {
             throw .busy("the file has to be checked first")
         }

@@ -1,4 +1,5 @@
 import Foundation
+import NodeHTTP
 
 /// An import that staff have uploaded, as saved in its `order.json`.
 struct StaffImportJob: Codable, Equatable, Sendable {
@@ -15,6 +16,22 @@ struct StaffImportJob: Codable, Equatable, Sendable {
         /// The import was interrupted, and can be resumed.
         case stopped
     }
+
+    /// A request about this import, with the idempotency key that identifies its retries.
+    struct KeyedRequest: Codable, Equatable, Sendable {
+        enum Action: String, Codable, Sendable {
+            case upload
+            case check
+            case run
+        }
+
+        var key: String
+        var action: Action
+        var options: [String: String] = [:]
+    }
+
+    /// The maximum number of keyed requests that an import remembers.
+    private static let requestsMax = 100
 
     /// The kinds of file that staff can import, named like the subcommands of `estoque import`.
     static let kinds = ["items", "locations", "offers", "stock", "reservations"]
@@ -40,12 +57,14 @@ struct StaffImportJob: Codable, Equatable, Sendable {
     var options: [String: String] = [:]
     /// The time of the upload in seconds since 1970, by the node's clock.
     var takenAt: Int64
+    /// The latest requests that had an idempotency key, oldest first.
+    var requests: [KeyedRequest]?
 
     /// The keys of `order.json`.
     ///
     /// They must not change, because earlier releases wrote the same file.
     private enum CodingKeys: String, CodingKey {
-        case id, name, kind, owner, phase, takenAt
+        case id, name, kind, owner, phase, takenAt, requests
         case options = "wishes"
     }
 
@@ -56,6 +75,18 @@ struct StaffImportJob: Codable, Equatable, Sendable {
         let ending = name.split(separator: ".").last.map { $0.lowercased() } ?? ""
         let isPlain = ending.allSatisfy { $0.isASCII && $0.isLetter }
         return isPlain && ending.count < 6 && name.contains(".") ? "file.\(ending)" : "file"
+    }
+
+    mutating func remember(_ request: KeyedRequest?) {
+        guard let request else { return }
+        requests = ((requests ?? []) + [request]).suffix(Self.requestsMax)
+    }
+
+    /// Whether the request has been carried out before; it throws if the request's key was used for another one.
+    func hasSeen(_ request: KeyedRequest?) throws(ImportRefusal) -> Bool {
+        guard let earlier = requests?.first(where: { $0.key == request?.key }) else { return false }
+        guard earlier == request else { throw .keyReused }
+        return true
     }
 
     /// Returns the arguments of the `estoque import` command that runs this job.

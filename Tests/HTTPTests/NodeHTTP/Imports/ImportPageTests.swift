@@ -27,17 +27,27 @@ import Testing
             return "\(caller.name) \(caller.isAdmin) \(caller.token.text)"
         }
 
-        func take(_ name: String, kind: String, by caller: ImportCaller?) -> any ImportUpload {
+        func take(
+            _ name: String,
+            kind: String,
+            key: String?,
+            by caller: ImportCaller?
+        ) -> any ImportUpload {
             Upload(told: told(caller))
         }
         func list(for caller: ImportCaller?) -> String { told(caller) }
         func state(of id: String, for caller: ImportCaller?) -> String { told(caller) }
-        func check(_ id: String, _ options: [String: String], by caller: ImportCaller?) -> String {
+        func check(
+            _ id: String,
+            _ options: [String: String],
+            key: String?,
+            by caller: ImportCaller?
+        ) -> String {
             told(caller)
         }
         func preview(of id: String, for caller: ImportCaller?) -> String { told(caller) }
         func refusals(of id: String, for caller: ImportCaller?) -> String { told(caller) }
-        func run(_ id: String, by caller: ImportCaller?) -> String { told(caller) }
+        func run(_ id: String, key: String?, by caller: ImportCaller?) -> String { told(caller) }
         func refusedRows(of id: String, for caller: ImportCaller?) -> ByteBuffer {
             ByteBuffer(string: told(caller))
         }
