@@ -1,6 +1,7 @@
 // Stores that sell while they are cut off: how much of each is known, and what waits for a person.
 import { get, list } from "./api.js";
 import { h } from "./dom.js";
+import { formatQuantity } from "./measure.js";
 import { table } from "./nodes.js";
 import { age, named, number, t, time } from "./text.js";
 
@@ -59,7 +60,7 @@ function conflictRow(conflict) {
     h("th", { scope: "row" }, h("span", { class: "kind" }, named(NAMED_MISMATCHES.includes(conflict.mismatch) ? conflict.mismatch : conflict.kind, "otherKind"))),
     h("td", {}, conflict.location),
     h("td", {}, conflict.sku ?? muted("–")),
-    right(conflict.quantity === 0 ? muted("–") : number(conflict.quantity)),
+    right(conflict.quantity === 0 ? muted("–") : formatQuantity(conflict.quantity, conflict)),
     h("td", { class: "number" }, h("time", { datetime: conflict.time }, time(when))),
     h("td", {}, fact ?? muted("–")),
     h("td", {}, h("code", {}, conflict.conflict)));

@@ -19,7 +19,28 @@ export const moment = () => ({ steady: performance.now(), wall: Date.now() });
 /** How long ago that was, by the clock that says longer. */
 export const since = (then) => Math.max(performance.now() - then.steady, Date.now() - then.wall, 0);
 
+/** Returns a path with one more query parameter, such as `page_size=10`. */
+const withParameter = (path, parameter) => `${path}${path.includes("?") ? "&" : "?"}${parameter}`;
+
+let isMeasuredIncluded = false;
+/** Makes all further requests include goods that are sold by measure; a page calls it once it can show their quantities. */
+export function includeMeasured() { isMeasuredIncluded = true; }
+
+/** Returns the path with the parameter that includes measured goods, if the page has asked for them. */
+export const measuredPath = (path) => (isMeasuredIncluded && /^\/v1\/(?!cluster|session|locations(\/|\?|$))/.test(path) ? withParameter(path, "measured=true") : path);
+
 export async function ask(path, options, patience) {
+  try {
+    return await request(measuredPath(path), options, patience);
+  } catch (failure) {
+    // During an upgrade a proxy may choose an older node, which refuses the parameter. No measured goods exist then.
+    const isOlder = failure.status === 400 && (failure.problem.parameter === "measured" || failure.message === "no parameters are known here");
+    if (!isOlder || measuredPath(path) === path) throw failure;
+    return request(path, options, patience);
+  }
+}
+
+async function request(path, options, patience) {
   const asked = moment();
   let response;
   try {
@@ -75,7 +96,7 @@ function stamp(headers, asked) {
 }
 
 /** The path of a read that must include a position of the log, if there is one; no cache answers it. */
-export const including = (position, path) => (position ? `${path}${path.includes("?") ? "&" : "?"}consistency=session&min_position=${position}` : path);
+export const including = (position, path) => (position ? withParameter(path, `consistency=session&min_position=${position}`) : path);
 
 export const get = (path, patience = 4000) => ask(path, {}, patience);
 
@@ -87,7 +108,7 @@ export async function list(path, member, position) {
   const answers = [];
   let token = null;
   do {
-    answers.push(await get(including(position, `${path}?page_size=${PAGE_SIZE}${token ? `&page_token=${segment(token)}` : ""}`)));
+    answers.push(await get(including(position, withParameter(path, `page_size=${PAGE_SIZE}${token ? `&page_token=${segment(token)}` : ""}`))));
     token = answers.at(-1).data.nextPageToken;
   } while (token && answers.length < PAGES_MAX);
   return { answers, rows: answers.flatMap(({ data }) => data[member]) };
@@ -101,10 +122,10 @@ const pause = (milliseconds) => new Promise((done) => setTimeout(done, milliseco
 
 /** Sends a command until its outcome is known, with the same `requestId` each time, so that it is done once at most. */
 export async function command(path, body, tries = 4) {
-  const request = { requestId: uuid(), ...body };
+  const sent = { requestId: uuid(), ...body };
   for (let attempt = 1; ; attempt += 1) {
     try {
-      return await post(path, request);
+      return await post(path, sent);
     } catch (failure) {
       if (!failure.isUncertain || attempt === tries) throw failure;
       await pause(200 * 2 ** attempt);

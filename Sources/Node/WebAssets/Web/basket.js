@@ -1,12 +1,12 @@
 // The cart's page: what is held and for how long, and every end that a hold can have.
+import { stepper } from "./amounts.js";
 import { TTL, cart } from "./cart.js";
 import { checkout } from "./checkout.js";
 import { announce, h, say } from "./dom.js";
 import { showFreshness } from "./freshness.js";
-import { lineList, sum, titleOf } from "./lines.js";
+import { lineList, sum, titleOf, toleranceNote } from "./lines.js";
 import { OfflineNotice } from "./offline.js";
 import { problem } from "./problem.js";
-import { stepper } from "./product.js";
 import { Quote } from "./quote.js";
 import { clock, t } from "./text.js";
 
@@ -51,7 +51,7 @@ export function basket(root, navigate) {
   function controls({ held: line }) {
     const title = titleOf(line.sku);
     return [
-      stepper(line.quantity, 99, (quantity) => { if (quantity !== line.quantity) run(() => cart.change(line, quantity))(); }, `${t("quantity")}: ${title}`).node,
+      stepper(line.quantity, line, (quantity) => { if (quantity !== line.quantity) run(() => cart.change(line, quantity))(); }, `${t("quantity")}: ${title}`).node,
       h("button", { type: "button", class: "button quiet", "aria-label": t("removeItem", { title }), onclick: run(() => cart.change(line, 0)) }, t("remove")),
     ];
   }
@@ -59,7 +59,7 @@ export function basket(root, navigate) {
   /** Shows the lines at the prices of the stores that the order would come from. */
   function drawGoods() {
     const lines = form.orderLines().map((line) => ({ ...line, price: quote.priceOf(line) }));
-    goods.replaceChildren(...[lineList(lines, controls), sum(lines)].filter(Boolean));
+    goods.replaceChildren(...[lineList(lines, controls), sum(lines), toleranceNote(lines)].filter(Boolean));
   }
 
   const views = {

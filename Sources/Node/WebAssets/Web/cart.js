@@ -2,6 +2,7 @@
 //
 // The browser keeps identities only. The secret is random and makes the cart the reader's: there are no accounts.
 import { Failure, command, get, moment, segment, since, uuid } from "./api.js";
+import { isMeasured } from "./measure.js";
 
 const KEY = "estoque.cart";
 /** How long a hold lasts, and is extended by. */
@@ -72,7 +73,10 @@ class Cart extends EventTarget {
 
   get orders() { return this.#kept.orders; }
 
-  get count() { return this.phase === "held" ? this.lines.reduce((sum, line) => sum + line.quantity, 0) : 0; }
+  #sum(quantityOf) { return this.phase === "held" ? this.lines.reduce((sum, line) => sum + quantityOf(line), 0) : 0; }
+
+  /** The number of items; a line that is sold by measure is one item, whatever it weighs. */
+  get count() { return this.#sum((line) => (isMeasured(line) ? 1 : line.quantity)); }
 
   #loadAfter(milliseconds) {
     this.#turn += 1;
@@ -190,8 +194,9 @@ class Cart extends EventTarget {
     if (!isRepeated) this.#aim = null;
     // A new hold would take the place of one that nobody has seen.
     if (!this.#isKnown) await this.#find();
-    if (this.count === this.#aim) return;
-    this.#aim = this.count + quantity;
+    const held = this.#sum((line) => line.quantity);
+    if (held === this.#aim) return;
+    this.#aim = held + quantity;
     const lines = this.phase === "held" ? this.#wanted() : [];
     const same = lines.find((line) => line.sku === sku && line.location === location);
     if (same) same.quantity += quantity;

@@ -1,4 +1,5 @@
 // The shelves: a search, and a card for each product.
+import { unitPrice } from "./amounts.js";
 import { get, segment } from "./api.js";
 import { announce, glow, h, say } from "./dom.js";
 import { signIn } from "./signin.js";
@@ -7,20 +8,21 @@ import { certify, showFreshness } from "./freshness.js";
 import { filters, itemsPath } from "./filters.js";
 import { hasPicture, picture } from "./picture.js";
 import { locationsOf } from "./places.js";
-import { money, t } from "./text.js";
+import { t } from "./text.js";
+import { isOnOffer, productTitle } from "./variants.js";
 
 const PAGE = 24;
 const PAGE_MAX = 500;
 
 /** The line of a product's availability; keeps itself when nothing has changed. */
-export function stockLine(className = "stock") {
+export function stockLine(className = "stock", describe = shelf) {
   const words = h("span");
   const node = h("p", { class: className, "data-kind": "unknown" }, h("span", { class: "stock-mark", "aria-hidden": "true" }), words);
   let last;
   return {
     node,
     show(entry, isLive) {
-      const { kind, key, values } = shelf(entry);
+      const { kind, key, values } = describe(entry);
       const text = t(key, values);
       node.dataset.kind = kind;
       say(words, text);
@@ -32,23 +34,43 @@ export function stockLine(className = "stock") {
   };
 }
 
+/** Returns the words and the kind for the stock of a product's variants, given the availability of each. */
+function variantsShelf(entries) {
+  if (entries.includes(undefined)) return shelf(undefined);
+  const count = entries.filter(isOnOffer).length;
+  return count ? { kind: "in", key: "variantsInStock", values: { count, all: entries.length } } : { kind: "out", key: "outOfStock", values: {} };
+}
+
+/** Returns the lowest price among items or availabilities, with "From" if another is higher. */
+function lowestPrice(entries) {
+  const priced = entries.filter(({ price }) => price).sort((one, other) => one.price.amount - other.price.amount);
+  const [low, high] = [priced[0], priced.at(-1)].map((entry) => unitPrice(entry?.price, entry));
+  return low === high ? low || t("noPrice") : t("priceFrom", { price: low });
+}
+
+/** Returns the card of an item, or of a whole product if the item comes with several `variants`. */
 function card(item) {
-  const stock = stockLine();
-  const price = h("p", { class: "price number" }, money(item.price) || t("noPrice"));
-  const title = h("h2", { class: "card-title" }, item.title || item.sku);
-  const node = h("li", { class: "card" },
-    h("a", { href: `/item/${segment(item.sku)}`, class: "card-link", "data-key": `item ${item.sku}` },
-      picture(item),
-      title,
-      price,
-      stock.node));
+  const variants = item.variants?.length > 1 ? item.variants : [item];
+  const isProduct = variants.length > 1;
+  const titleOf = (one) => (isProduct ? productTitle(one) : one.title || one.sku);
+  const entries = new Map();
+  const stock = stockLine("stock", isProduct ? variantsShelf : shelf);
+  const price = h("p", { class: "price number" }, lowestPrice(variants));
+  const title = h("h2", { class: "card-title" }, titleOf(item));
+  const link = h("a", { href: `/item/${segment(item.sku)}`, class: "card-link", "data-key": `item ${item.sku}` }, picture(item), title, price, stock.node);
   return {
-    node,
-    get name() { return title.textContent; },
-    rename(text) { say(title, text || item.sku); },
+    node: h("li", { class: "card" }, link),
+    skus: variants.map(({ sku }) => sku),
+    get news() { return t("changedTo", { title: title.textContent, stock: stock.node.textContent }); },
+    rename(edited) { if (edited.sku === item.sku) say(title, titleOf(edited)); },
     show(entry, isLive) {
-      if (entry?.price) say(price, money(entry.price));
-      return stock.show(entry, isLive);
+      entries.set(entry.sku, entry);
+      if (entry.price) say(price, lowestPrice(variants.map((one) => entries.get(one.sku) ?? one)));
+      if (!isProduct) return stock.show(entry, isLive);
+      // The link leads to a variant that can be ordered, if there is one.
+      const offered = [item, ...variants].find(({ sku }) => isOnOffer(entries.get(sku))) ?? item;
+      link.setAttribute("href", `/item/${segment(offered.sku)}`);
+      return stock.show(variants.map(({ sku }) => entries.get(sku)), isLive);
     },
   };
 }
@@ -57,10 +79,12 @@ function card(item) {
 export function catalogue(root, wish, navigate) {
   const { text } = wish;
   const left = history.state ?? {};
+  /** The card of each SKU; the variants of a product share one. */
   const cards = new Map();
   let stop = () => {};
   let retry = null;
   let token = null;
+  let isGrouped = true;
   let isGone = false;
   /** Of the last event: an answer from before it would bring back what was sold. */
   let position = 0;
@@ -78,19 +102,18 @@ export function catalogue(root, wish, navigate) {
   root.querySelector(".shelf")?.setAttribute("aria-busy", "true");
   const controls = filters(wish, (path, key) => navigate(path, { replaces: true, state: { key } }));
 
-  const path = (size = PAGE) => `${itemsPath(wish)}&page_size=${size}${token ? `&page_token=${segment(token)}` : ""}`;
+  const path = (size = PAGE) => `${itemsPath(wish)}${isGrouped ? "&group=product" : ""}&page_size=${size}${token ? `&page_token=${segment(token)}` : ""}`;
 
   let news = null;
   /** One sentence for a rush: a screen reader must not read a whole sale out. */
-  function tell(card, entry) {
-    const { key, values } = shelf(entry);
+  function tell(card) {
     if (news === null) setTimeout(() => { if (!isGone) announce(news); news = null; }, 1500);
-    news = t("changedTo", { title: card.name, stock: t(key, values) });
+    news = card.news;
   }
 
   function draw(entry, isLive) {
     const card = cards.get(entry.sku);
-    if (card?.show(entry, isLive) && isLive) tell(card, entry);
+    if (card?.show(entry, isLive) && isLive) tell(card);
   }
 
   /** By SKU, the latest totals that include an offline store. Only the list of shops says how much of each can be reserved. */
@@ -112,7 +135,7 @@ export function catalogue(root, wish, navigate) {
 
   function told(kind, data) {
     position = data.position;
-    if (kind === "item") cards.get(data.sku)?.rename(data.title);
+    if (kind === "item") cards.get(data.sku)?.rename(data);
     if (kind === "availability") show(data, true);
   }
 
@@ -133,27 +156,32 @@ export function catalogue(root, wish, navigate) {
       const above = await controls;
       if (isGone) return;
       token = data.nextPageToken;
-      const added = data.items.filter((item) => !cards.has(item.sku)).map((item) => cards.set(item.sku, card(item)).get(item.sku).node);
-      grid.append(...added);
+      const added = data.items.filter((item) => !cards.has(item.sku)).map(card);
+      for (const one of added) for (const sku of one.skus) cards.set(sku, one);
+      grid.append(...added.map(({ node }) => node));
       if (isFirst) {
         grid.classList.toggle("compact", 2 * data.items.filter(hasPicture).length < data.items.length);
         while (head.nextSibling) head.nextSibling.remove();
         head.after(above, grid, below);
       }
       grid.setAttribute("aria-busy", "false");
-      more.hidden = !token || !canWatch([...cards.keys(), ...Array(PAGE).fill("x".repeat(64))]);
+      more.hidden = !token || !canWatch([...[...new Set(cards.values())].map(({ skus }) => skus[0]), ...Array(PAGE).fill("x".repeat(64))]);
       more.disabled = false;
-      say(count, token ? t("resultsMore", { count: cards.size }) : t("results", { count: cards.size }));
+      say(count, t(token ? "resultsMore" : "results", { count: grid.childElementCount }));
       if (isFirst) goOn();
-      else added[0]?.firstChild.focus({ preventScroll: true });
+      else added[0]?.node.firstChild.focus({ preventScroll: true });
       if (cards.size === 0) return nothing();
       showFreshness(true);
-      await refresh(data.items.map((item) => item.sku), false).catch(() => {});
+      await refresh(added.flatMap(({ skus }) => skus), false).catch(() => {});
       if (text || wish.attributes.length) announce(count.textContent);
       stop();
       if (!isGone) stop = watch([...cards.keys()], { told, ask });
     } catch (failure) {
-      if (!isGone) failed(failure);
+      if (isGone) return;
+      // During an upgrade a proxy may choose an older node, which knows no variants.
+      if (failure.problem?.parameter !== "group" || !isGrouped) return failed(failure);
+      isGrouped = false;
+      await load();
     }
   }
 
@@ -205,6 +233,6 @@ export function catalogue(root, wish, navigate) {
   }
 
   load();
-  const place = () => cards.size > 0 && { count: cards.size, scroll: scrollY };
+  const place = () => cards.size > 0 && { count: grid.childElementCount, scroll: scrollY };
   return { title: text || null, heading, place, end() { isGone = true; clearTimeout(retry); stop(); } };
 }

@@ -1,6 +1,7 @@
 // The newest rows of the journal, as they are written; filtered, and further back on request.
 import { get } from "./api.js";
 import { h, say } from "./dom.js";
+import { formatQuantity } from "./measure.js";
 import { table } from "./nodes.js";
 import { presentable, reasonLabel } from "./reasons.js";
 import { hasText, named, number, onLanguage, t, timeOfDay } from "./text.js";
@@ -15,9 +16,11 @@ let asked = 0;
 let shown = "";
 let last = 0;
 
+const quantitiesOf = (line) => Object.fromEntries(["requested", "available", "unreachable"].map((name) => [name, formatQuantity(line[name] ?? 0, line)]));
+
 function refusal({ reason, detail, lines, sku, location }, documentId) {
   const short = lines?.slice(0, 3).map((line) => h("span", { class: "move" },
-    `${line.sku}${line.location ? ` @ ${line.location}` : ""}: ${t(line.unreachable ? "shortLineUnreachable" : "shortLine", line)}`));
+    `${line.sku}${line.location ? ` @ ${line.location}` : ""}: ${t(line.unreachable ? "shortLineUnreachable" : "shortLine", quantitiesOf(line))}`));
   const subject = presentable(detail) ?? ([sku, location].filter(Boolean).join(" @ ") || documentId);
   return [h("strong", { class: "move", "data-reason": reason }, reasonLabel(reason)), " ", short ?? subject];
 }
@@ -30,7 +33,7 @@ function effect(entry) {
   const buckets = ["onHand", "reserved", "allotted", "unavailable", "incoming"];
   const moves = entry.movements.slice(0, 3).map((movement) => {
     const changes = buckets.filter((bucket) => movement[bucket] !== 0)
-      .map((bucket) => `${t({ incoming: "onItsWay", allotted: "allottedUnits" }[bucket] ?? bucket)} ${number(movement[bucket], { signDisplay: "always" })}`);
+      .map((bucket) => `${t({ incoming: "onItsWay", allotted: "allottedUnits" }[bucket] ?? bucket)} ${formatQuantity(movement[bucket], movement, { signDisplay: "always" })}`);
     return h("span", { class: "move" }, `${movement.sku} @ ${movement.location} `, h("span", { class: "number" }, changes.join(", ")));
   });
   if (entry.movements.length > 3) moves.push(h("span", { class: "muted" }, `+ ${number(entry.movements.length - 3)}`));

@@ -1,9 +1,12 @@
 // The lines of a cart or an order, and what they come to.
+import { amount, unitPrice } from "./amounts.js";
 import { get, segment } from "./api.js";
 import { h } from "./dom.js";
 import { openingHours } from "./hours.js";
+import { isMeasured, linePrice } from "./measure.js";
 import { picture } from "./picture.js";
 import { money, t, total } from "./text.js";
+import { optionsText } from "./variants.js";
 
 /** Items and places by their ids; asked for once. */
 const items = new Map();
@@ -16,7 +19,10 @@ export async function learn(lines) {
   await Promise.all([...ask(items, "/v1/items", lines.map((line) => line.sku)), ...ask(places, "/v1/locations", lines.map((line) => line.location))]);
 }
 
-export const titleOf = (sku) => items.get(sku)?.title || sku;
+export const itemOf = (sku) => items.get(sku) ?? { sku };
+export const titleOf = (sku) => itemOf(sku).title || sku;
+/** The percentage by which the quantity that is handed over may differ from the line's. */
+export const toleranceOf = (line) => (isMeasured(line) && itemOf(line.sku).tolerance) || 0;
 export const placesOf = (lines) => [...new Set(lines.map((line) => places.get(line.location)?.name || line.location))].join(" + ");
 
 /** Returns a store's address and opening hours, or null if it has neither. */
@@ -28,19 +34,25 @@ export function storeCard(id) {
 }
 
 /** Lists lines at their own `price`. `controls(line)` gives what stands before and behind it, where it can be changed. */
-export function lineList(lines, controls = (line) => [h("span", { class: "number line-amount" }, `× ${line.quantity}`)]) {
+export function lineList(lines, controls = (line) => [h("span", { class: "number line-amount" }, isMeasured(line) ? amount(line.quantity, line) : `× ${line.quantity}`)]) {
   return h("ul", { class: "lines" }, lines.map((line) => {
-    const item = items.get(line.sku) ?? { sku: line.sku };
+    const item = itemOf(line.sku);
     const [before, behind] = controls(line);
+    const each = line.price && (isMeasured(line) ? unitPrice(line.price, line) : line.quantity > 1 && t("each", { price: money(line.price) }));
     return h("li", { class: "line" }, picture(item),
       h("div", { class: "line-text" }, h("a", { href: `/item/${segment(line.sku)}`, class: "line-title" }, titleOf(line.sku)),
-        h("p", { class: "muted small" }, t("fromPlace", { place: placesOf([line]) }),
-          line.price && line.quantity > 1 ? ` · ${t("each", { price: money(line.price) })}` : null)),
-      h("div", { class: "line-amounts" }, before, h("p", { class: "number line-price" }, money(line.price, line.quantity)), behind));
+        h("p", { class: "muted small" }, [optionsText(item), t("fromPlace", { place: placesOf([line]) }), each].filter(Boolean).join(" · "))),
+      h("div", { class: "line-amounts" }, before, h("p", { class: "number line-price" }, money(linePrice(line.price, line.quantity, line))), behind));
   }));
 }
 
+/** Returns a note that the total may still change with the weight, or null if no line has a tolerance. */
+export function toleranceNote(lines) {
+  const percent = Math.max(0, ...lines.map(toleranceOf));
+  return percent > 0 ? h("p", { class: "muted small tolerance-note" }, t("toleranceNote", { percent })) : null;
+}
+
 export function sum(lines, label = t("total"), className = "total") {
-  const text = total(lines.map((line) => [line.price, line.quantity]));
+  const text = total(lines.map((line) => [linePrice(line.price, line.quantity, line), 1]));
   return text ? h("p", { class: className }, h("span", {}, label), h("strong", { class: "number" }, text)) : null;
 }

@@ -3,7 +3,7 @@ import { get, segment } from "./api.js";
 import { cart } from "./cart.js";
 import { announce, h, say } from "./dom.js";
 import { showFreshness } from "./freshness.js";
-import { learn, lineList, placesOf, storeCard, sum } from "./lines.js";
+import { learn, lineList, placesOf, storeCard, sum, toleranceNote, toleranceOf } from "./lines.js";
 import { OfflineNotice } from "./offline.js";
 import { settings } from "./settings.js";
 import { calendarDay, t, time, total } from "./text.js";
@@ -22,11 +22,14 @@ function recipientOf(id) {
 
 const openLines = (hold) => hold.lines.filter((line) => line.requested > line.fulfilled + line.released);
 
+/** Returns a line's cancelled units. A weight that was handed over a little short, within the tolerance, is no cancellation. */
+const cancelledOf = (line) => (line.fulfilled > 0 && 100 * line.released <= toleranceOf(line) * line.requested ? 0 : line.released);
+
 /** The keys of its title and of what that means. */
 function standing(hold) {
   const isSent = hold.handover === "DELIVERY";
   const hasLeft = hold.lines.some((line) => line.fulfilled > 0);
-  const isCut = hold.lines.some((line) => line.released > 0);
+  const isCut = hold.lines.some((line) => cancelledOf(line) > 0);
   if (openLines(hold).length) return [hasLeft ? "partlyTitle" : isCut ? "partlyCancelledTitle" : "confirmedTitle", isSent ? "toBeSent" : "toBePickedUp"];
   if (hasLeft && isCut) return [isSent ? "partlySentTitle" : "partlyPickedUpTitle", "restCancelled"];
   if (hasLeft) return [isSent ? "sentTitle" : "pickedUpTitle", "thanks"];
@@ -52,16 +55,17 @@ function totals(hold, kept) {
   if (kept.length === 0) return null;
   const row = (key, prices) => prices.length > 0 && h("p", { class: "subtotal" }, h("span", {}, t(key)), h("span", { class: "number" }, amounts(prices)));
   const amountsOf = (entries = []) => entries.map(({ amount }) => amount).filter(Boolean);
-  const isCut = hold.lines.every(({ price }) => price) && amounts(hold.agreedTotal) !== amounts(hold.currentTotal);
+  const isChanged = hold.lines.every(({ price }) => price) && amounts(hold.agreedTotal) !== amounts(hold.currentTotal);
   return [
     sum(kept) ?? h("p", { class: "unpriced muted" }, t(hold.agreedTotal ? "somePricesOnRequest" : "noRecordedPrice")),
-    isCut && row("totalAsOrdered", hold.agreedTotal), row("paidAtTill", amountsOf(hold.tillPayments)), row("refundedTotal", amountsOf(hold.refunds)),
+    toleranceNote(openLines(hold)), isChanged && row(hold.lines.some(cancelledOf) ? "totalAsOrdered" : "totalBeforeWeighing", hold.agreedTotal),
+    row("paidAtTill", amountsOf(hold.tillPayments)), row("refundedTotal", amountsOf(hold.refunds)),
   ];
 }
 
 function details(hold, hint) {
   const lines = (count) => hold.lines.map((line) => ({ ...line, quantity: count(line) })).filter((line) => line.quantity > 0);
-  const [kept, cancelled, returned] = [lines((line) => line.requested - line.released), lines((line) => line.released), lines((line) => line.returned)];
+  const [kept, cancelled, returned] = [lines((line) => line.requested - line.released), lines(cancelledOf), lines((line) => line.returned)];
   const section = (key, some) => some.length > 0 && [h("h2", { class: "other-lines" }, t(key)), lineList(some)];
   const recipient = recipientOf(hold.reservation);
   const isUnpaid = hold.state === "CONFIRMED" && !hold.payment && !hold.tillPayments;

@@ -1,4 +1,5 @@
 // Where a product is: the picker of shops, and what is said when the chosen one has none.
+import { unitPrice } from "./amounts.js";
 import { list, segment } from "./api.js";
 import { stockLine } from "./catalogue.js";
 import { h, say } from "./dom.js";
@@ -51,7 +52,7 @@ export function picker(choose) {
   row("", t("anywhere"), t("anywhereHint"));
   return {
     node,
-    select(id) { rows.get(id).radio.click(); },
+    select(id) { rows.get(id)?.radio.click(); },
     /** One place, as an event tells it. */
     told(place) { rows.get(place.location)?.stock.show(place, true); },
     show(total, locations, isLive) {
@@ -61,7 +62,7 @@ export function picker(choose) {
       for (const place of locations) {
         const one = rows.get(place.location) ?? row(place.location, nameOf(place), t(place.kind === "WAREHOUSE" ? "warehouse" : "store"));
         one.stock.show(place, isLive);
-        say(one.price, hasOwnPrices ? money(place.price) : "");
+        say(one.price, hasOwnPrices ? unitPrice(place.price, place) : "");
       }
       if (rows.size > count) arrange();
     },
@@ -75,11 +76,11 @@ export function priceText(item, locations, chosen) {
   const stocked = locations.filter((place) => (chosen ? place.location === chosen : reservable(place) > 0 || place.status === "BACKORDER"));
   const prices = (stocked.length ? stocked : [item]).map(({ price }) => price).filter(Boolean)
     .sort((one, other) => one.currency.localeCompare(other.currency) || one.amount - other.amount);
-  const [low, high] = [money(prices[0]), money(prices.at(-1))];
+  const [low, high] = [unitPrice(prices[0], item), unitPrice(prices.at(-1), item)];
   return low === high ? low || t("noPrice") : t("priceRange", { low, high });
 }
 
-/** The day that a `restock` attribute names; one that has passed promises nothing. */
+/** Formats a day such as 2027-03-04; one that has passed promises nothing. */
 function comingDay(text) {
   // Clocks may skip the first or the last hour of a day, but never noon.
   const noon = new Date(`${text}T12:00:00`);
@@ -88,8 +89,11 @@ function comingDay(text) {
 
 /** Where there is some, and where and when there will be. `isOffline`: the chosen shelf is in a store that is offline. */
 export function prospects(item, locations, isOffline, select) {
-  const coming = locations.filter((place) => place.incoming).slice(0, NAMED).map((place) => t("onItsWayTo", { place: nameOf(place) }));
-  const day = comingDay(item.attributes?.restock);
+  const dated = locations.filter((place) => comingDay(place.expected)).sort((one, other) => one.expected.localeCompare(other.expected));
+  const coming = [...new Set([...dated, ...locations.filter((place) => place.incoming)])].slice(0, NAMED)
+    .map((place) => t(dated.includes(place) ? "expectedAt" : "onItsWayTo", { place: nameOf(place), day: comingDay(place.expected) }));
+  // A purchase order's date is more current than one that was written into the item.
+  const day = dated.length === 0 && comingDay(item.attributes?.restock);
   if (day) coming.push(t("expected", { day }));
   return h("div", { class: "prospects" },
     (isOffline ? [t("offlineHint")] : coming.length ? coming : [t("notExpected")]).map((text) => h("p", {}, text)),

@@ -1,4 +1,5 @@
 // What went wrong, in the reader's words, and what can be done about it.
+import { amount } from "./amounts.js";
 import { h } from "./dom.js";
 import { t } from "./text.js";
 
@@ -17,12 +18,13 @@ export function problem(failure, { titleOf, retry = null, takeLeft = null, added
   const short = failure.reason === "INSUFFICIENT_STOCK" ? failure.problem.lines ?? [] : [];
   const lines = short.map((line) => {
     const title = titleOf(line.sku);
+    const counts = { count: amount(line.available, line), asked: amount(line.requested, line) };
     if (line.unreachable) {
-      return h("li", {}, t("unreachableUnits", { title, count: line.unreachable }),
-        line.available > 0 && ` ${t("unreachableRest", { count: line.available, asked: line.requested })}`);
+      return h("li", {}, t("unreachableUnits", { title, count: amount(line.unreachable, line) }),
+        line.available > 0 && ` ${t("unreachableRest", counts)}`);
     }
     return h("li", {}, line.available > 0
-      ? t("insufficientSome", { title, count: line.available, asked: line.requested })
+      ? t("insufficientSome", { title, ...counts })
       : t("insufficientNone", { title }));
   });
   const title = short.some((line) => line.unreachable) ? t("storeUnreachable")
@@ -35,6 +37,6 @@ export function problem(failure, { titleOf, retry = null, takeLeft = null, added
   return h("div", { class: "problem", role: "alert", "data-reason": failure.reason },
     h("p", { class: "problem-title" }, title),
     lines.length ? h("ul", {}, lines) : null,
-    left > 0 && takeLeft ? h("button", { type: "button", class: "button", onclick: () => takeLeft(left) }, t(short[0].unreachable ? "takeReachable" : "takeLeft", { count: left })) : null,
+    left > 0 && takeLeft ? h("button", { type: "button", class: "button", onclick: () => takeLeft(left) }, t(short[0].unreachable ? "takeReachable" : "takeLeft", { count: amount(left, short[0]) })) : null,
     retry ? h("button", { type: "button", class: "button", onclick: retry }, t("tryAgain")) : null);
 }

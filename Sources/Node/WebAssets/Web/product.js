@@ -1,39 +1,29 @@
 // One product: its picture, price and details, where it is, and a hold on it.
+import { amount, firstQuantity, stepper, unitPrice } from "./amounts.js";
 import { get, including, segment } from "./api.js";
 import { cart } from "./cart.js";
 import { stockLine } from "./catalogue.js";
 import { announce, glow, h, say } from "./dom.js";
 import { certify, earliest, showFreshness } from "./freshness.js";
+import { isMeasured, linePrice } from "./measure.js";
 import { hasPicture, picture } from "./picture.js";
 import { locationsOf, picker, priceText, prospects } from "./places.js";
 import { problem } from "./problem.js";
 import { entitle } from "./settings.js";
-import { availability, gathered, reservable, shelf, watch, withReservable } from "./stock.js";
-import { t } from "./text.js";
+import { availability, canWatch, gathered, reservable, shelf, watch, withReservable } from "./stock.js";
+import { money, t } from "./text.js";
+import { productTitle, variantPicker, variantsOf } from "./variants.js";
 
-const QUANTITY_MAX = 99;
 /** How often the shops are listed again. The stream doesn't cover a shop that gets the product for the first time. */
 const RELIST_EVERY = 15_000;
 
-/** A number with a step down and a step up beside it. */
-export function stepper(value, most, changed, label = t("quantity")) {
-  const input = h("input", {
-    type: "number", class: "stepper-value number", inputmode: "numeric", min: 1, max: most, value, "aria-label": label,
-    onchange: () => set(Number(input.value)),
-  });
-  function set(next) {
-    const quantity = Math.min(Math.max(Math.round(next) || 1, 1), most);
-    input.value = quantity;
-    changed(quantity);
-  }
-  const step = (by, sign, name) => h("button", {
-    type: "button", class: "stepper-step", "aria-label": name, onclick: () => set(Number(input.value) + by),
-  }, sign);
-  return { node: h("div", { class: "stepper" }, step(-1, "−", t("less")), input, step(1, "+", t("moreOne"))), set, get value() { return Number(input.value); } };
-}
+/** The focused control, the chosen store and the table's state, while one variant's page replaces another's. */
+let carried = null;
 
 /** Shows a product in `root`; returns what ends it. */
-export function product(root, sku) {
+export function product(root, sku, navigate) {
+  const before = carried;
+  carried = null;
   let stop = () => {};
   let isGone = false;
   let retry = null;
@@ -44,7 +34,9 @@ export function product(root, sku) {
   const events = new Map();
   const heading = h("h1", { class: "product-title" }, t("loading"));
   const body = h("div", { class: "product" }, heading);
-  root.replaceChildren(h("p", { class: "trail" }, h("a", { href: "/" }, "← ", t("back"))), body);
+  const attach = () => { if (!body.isConnected) root.replaceChildren(h("p", { class: "trail" }, h("a", { href: "/" }, "← ", t("back"))), body); };
+  // Another variant's page stays until this one has loaded, so that nothing blinks.
+  if (!before) attach();
   const view = { title: sku, heading, end() { isGone = true; clearTimeout(retry); clearInterval(listener); stop(); } };
 
   /** All at once, so that nothing jumps when a part comes later. Places that the stream keeps up to date may be given. */
@@ -64,10 +56,12 @@ export function product(root, sku) {
   async function load() {
     try {
       const found = await look();
-      if (!isGone) show(found);
+      const variants = await variantsOf(found.item);
+      if (!isGone) show(found, variants);
     } catch (failure) {
       if (isGone) return;
       if (failure.status === 404 || failure.status === 400) return missing();
+      attach();
       // Whoever signs in begins the page anew.
       const isStranger = failure.status === 401;
       say(heading, t(isStranger ? "signIn" : "failed"));
@@ -84,25 +78,36 @@ export function product(root, sku) {
       h("a", { class: "button", href: "/" }, t("back"))));
   }
 
-  function show(first) {
+  function show(first, variants) {
     const { item } = first;
     showFreshness(true);
     const price = h("p", { class: "product-price number" });
-    const order = orderForm(item, price);
+    const options = variants.length > 0 && variantPicker(item, variants, chooseVariant, before?.isTableOpen);
+    const order = orderForm(item, price, (place) => options && options.showAt(place));
     const facts = [[t("skuLabel"), item.sku], ...Object.entries(item.attributes ?? {}).filter(([name]) => name !== "restock")];
     // The heading stays where it is: taken out it would lose the focus.
     heading.nextSibling?.remove();
-    heading.after(h("div", { class: "product-body" }, price, order.node), h("section", { class: "facts", "aria-label": t("details") },
+    heading.after(h("div", { class: "product-body" }, price, options.node, order.node, options.table), h("section", { class: "facts", "aria-label": t("details") },
       h("dl", {}, facts.map(([name, value]) => [h("dt", {}, name), h("dd", {}, value)]))));
     if (hasPicture(item)) heading.after(picture(item));
 
+    function chooseVariant(next, key) {
+      carried = { key, place: order.place, isTableOpen: options.table.open };
+      // Until the next page has loaded, the form would add this variant.
+      order.node.inert = true;
+      navigate(`/item/${segment(next)}`, { replaces: true, state: history.state });
+    }
+
     function draw(found, isLive) {
       if (isGone) return;
-      say(heading, found.item.title || sku);
+      say(heading, options ? productTitle(found.item) : found.item.title || sku);
       entitle(heading.textContent);
       order.show(found, isLive);
     }
     draw(first, false);
+    attach();
+    if (before?.place) order.select(before.place);
+    if (before) body.querySelector(`[data-key="${CSS.escape(before.key)}"]`)?.focus({ preventScroll: true });
     // What is nowhere in an event, such as the sum over all places, is asked for; a rush makes few questions.
     // The places are kept unless they are wished for: else each sale costs a chain's whole list for everybody who looks.
     let { places } = first;
@@ -113,8 +118,10 @@ export function product(root, sku) {
       [places, granted] = [found.places, wish];
       draw(found, true);
     }, 300);
-    const ask = () => { wishes += 1; refresh(); };
+    const ask = () => { wishes += 1; refresh(); options.refresh?.(); };
     const told = (kind, data) => {
+      options.refresh?.();
+      if (data.sku !== sku) return;
       position = Math.max(position, data.position);
       if (kind !== "availability" || !data.location) return ask();
       events.set(data.location, data);
@@ -124,23 +131,26 @@ export function product(root, sku) {
     };
     listener = setInterval(() => { if (!document.hidden) ask(); }, RELIST_EVERY);
     // By places, since a sum that is capped doesn't move with each of them.
-    stop = watch([sku], { told, ask }, first.locations.map((place) => place.location));
+    const ids = first.locations.map((place) => place.location);
+    const skus = options ? options.skus : [sku];
+    stop = watch(canWatch(skus, ids) ? skus : [sku], { told, ask }, ids);
   }
 
   load();
   return view;
 }
 
-/** The form that adds to the cart; it keeps `price` at the chosen store's price. */
-function orderForm(item, price) {
+/** The form that adds to the cart; it keeps `price` at the chosen store's price, and reports each choice of a store to `onPlace`. */
+function orderForm(item, price, onPlace) {
   let place = "";
   let known = null;
   let isHolding = false;
   /** Held by the reader since the stock was last told: that is nobody who was faster. */
   let taken = 0;
-  const where = picker((id) => { place = id; draw(); });
+  const where = picker((id) => { place = id; draw(); onPlace(id); });
   const stock = stockLine("stock product-stock");
-  const quantity = stepper(1, QUANTITY_MAX, () => {});
+  const quantity = stepper(firstQuantity(item), item, () => draw());
+  const estimate = isMeasured(item) && h("p", { class: "estimate number", role: "status" });
   const result = h("div", { class: "result", role: "status" });
   const button = h("button", { type: "submit", class: "button primary wide" });
   let note = h("p");
@@ -153,6 +163,11 @@ function orderForm(item, price) {
     const text = priceText(known.item, known.locations, place);
     if (isLive && text !== price.textContent) glow(price);
     say(price, text);
+    if (estimate) {
+      // While the price depends on the store, there is no single total.
+      const one = [chosen(), ...known.locations].find((entry) => entry?.price && unitPrice(entry.price, item) === text)?.price;
+      say(estimate, one ? t("estimate", { amount: amount(quantity.value, item), total: money(linePrice(one, quantity.value, item)) }) : "");
+    }
     // Not `disabled`, which would drop the focus of whoever has just taken the last one.
     button.setAttribute("aria-disabled", String(isHolding || isOffline || kind === "out"));
     say(button, t(isHolding ? "holding" : isOffline ? "cannotReserve" : kind !== "out" ? "hold" : place ? "outOfStockHere" : key));
@@ -162,20 +177,20 @@ function orderForm(item, price) {
     if (next.textContent !== note.textContent) { note.replaceWith(next); note = next; }
   }
 
-  async function hold(amount, isRepeated = false) {
-    const seemedThere = chosen() && reservable(chosen()) - taken >= amount;
+  async function hold(added, isRepeated = false) {
+    const seemedThere = chosen() && reservable(chosen()) - taken >= added;
     isHolding = true;
     draw();
     result.replaceChildren();
     try {
-      await cart.add(item.sku, amount, place || undefined, isRepeated);
-      taken += amount;
-      result.replaceChildren(h("p", { class: "held-note" }, h("span", {}, t("held", { count: amount })), " ",
+      await cart.add(item.sku, added, place || undefined, isRepeated);
+      taken += added;
+      result.replaceChildren(h("p", { class: "held-note" }, h("span", {}, t(isMeasured(item) ? "heldAmount" : "held", { count: amount(added, item) })), " ",
         h("a", { href: "/cart" }, t("toCart"))));
     } catch (failure) {
       result.replaceChildren(problem(failure, {
-        titleOf: (sku) => (sku === item.sku && item.title) || sku, added: amount, seemedThere,
-        retry: failure.isUncertain ? () => hold(amount, true) : null,
+        titleOf: (sku) => (sku === item.sku && item.title) || sku, added, seemedThere,
+        retry: failure.isUncertain ? () => hold(added, true) : null,
         takeLeft: (left) => { quantity.set(left); hold(left); },
       }));
     } finally {
@@ -188,9 +203,9 @@ function orderForm(item, price) {
   const node = h("form", { class: "order", onsubmit: (event) => {
     event.preventDefault();
     if (button.getAttribute("aria-disabled") !== "true") hold(quantity.value);
-  } }, h("div", { class: "order-row" }, quantity.node, button), result, stock.node, note, where.node);
+  } }, h("div", { class: "order-row" }, quantity.node, button), estimate, result, stock.node, note, where.node);
 
-  return { node, told: where.told, show(found, isLive) {
+  return { node, told: where.told, select: where.select, get place() { return place; }, show(found, isLive) {
     where.show(found.entry, found.locations, isLive);
     const { key, values } = shelf(found.entry);
     if (isLive && JSON.stringify(shelf(found.entry)) !== JSON.stringify(shelf(known.entry))) {

@@ -1,8 +1,9 @@
 // The prices that a cart shows, which are the prices that the customer agrees to.
+import { unitPrice } from "./amounts.js";
 import { get, segment } from "./api.js";
 import { h } from "./dom.js";
-import { titleOf } from "./lines.js";
-import { money, t } from "./text.js";
+import { itemOf, titleOf } from "./lines.js";
+import { t } from "./text.js";
 
 /** @typedef {{ amount: number, currency: string } | null} Price Null if the item has no price. */
 /** @typedef {{ sku: string, location: string }} Line */
@@ -106,7 +107,8 @@ export class Quote {
       if (!this.#first.has(key)) this.#first.set(key, price);
       const first = this.#first.get(key);
       if (isSamePrice(first, price)) continue;
-      texts.push(t("priceChangedFrom", { title: titleOf(sku), before: money(first) || t("noPrice"), now: money(price) || t("noPrice") }));
+      const text = (/** @type {Price | undefined} */ one) => unitPrice(one, itemOf(sku)) || t("noPrice");
+      texts.push(t("priceChangedFrom", { title: titleOf(sku), before: text(first), now: text(price) }));
     }
     if (texts.length) texts.push(t("priceChangedHint"));
     // A screen reader would announce the same text again if it were replaced.

@@ -1,7 +1,8 @@
 // What is available of some SKUs, and how that changes: by the stream of events, or by asking while there is none.
-import { get, including, moment, segment } from "./api.js";
+import { amount } from "./amounts.js";
+import { get, including, measuredPath, moment, segment } from "./api.js";
 import { OLD, certify, earliest } from "./freshness.js";
-import { number, shortDay, t, time } from "./text.js";
+import { shortDay, t, time } from "./text.js";
 
 /** SKUs in one question; the node takes no more. */
 const BATCH = 100;
@@ -12,12 +13,13 @@ const PATIENCE_MAX = 60_000;
 
 const query = (skus) => skus.map((sku) => `sku=${segment(sku)}`).join("&");
 
-/** The availability of SKUs, by SKU, and its stamp. */
-export async function availability(skus, position) {
+/** The availability of SKUs, by SKU, and its stamp; at one location if one is given. */
+export async function availability(skus, position, location = "") {
+  const where = location && `&location=${segment(location)}`;
   const found = new Map();
   const stamps = [];
   for (let start = 0; start < skus.length; start += BATCH) {
-    const { data, stamp } = await get(including(position, `/v1/availability?${query(skus.slice(start, start + BATCH))}`));
+    const { data, stamp } = await get(including(position, `/v1/availability?${query(skus.slice(start, start + BATCH))}${where}`));
     for (const entry of data.items) found.set(entry.sku, entry);
     stamps.push(stamp);
   }
@@ -27,8 +29,13 @@ export async function availability(skus, position) {
 /** Bytes of a question that a node reads; SKUs are short, so it is some hundred of them. */
 const QUERY_MAX = 14000;
 
-/** Whether so many SKUs can be watched at once. */
-export const canWatch = (skus) => query(skus).length <= QUERY_MAX;
+/** A stream follows at most this many pairs of a SKU and a location. */
+const PAIRS_MAX = 1000;
+
+const streamPath = (skus, locations) => measuredPath(`/v1/changes?mode=latest&${query(skus)}${locations.map((id) => `&location=${segment(id)}`).join("")}`);
+
+/** Whether one stream can follow these SKUs, at these locations or over all of them. */
+export const canWatch = (skus, locations = []) => skus.length * Math.max(locations.length, 1) <= PAIRS_MAX && streamPath(skus, locations).length <= QUERY_MAX;
 
 /**
  * Watches SKUs, at some places or over all of them, until the function that it returns is called.
@@ -37,7 +44,6 @@ export const canWatch = (skus) => query(skus).length <= QUERY_MAX;
  * called when events may be missing, and again and again while there is no stream.
  */
 export function watch(skus, { told, ask }, locations = []) {
-  const path = `/v1/changes?mode=latest&${query(skus)}${locations.map((id) => `&location=${segment(id)}`).join("")}`;
   let stream = null;
   let poll = null;
   let retry = null;
@@ -61,9 +67,9 @@ export function watch(skus, { told, ask }, locations = []) {
     // Until the stream's first word it isn't known whether there is one.
     startPolling();
     // No question has room for all shops of a large chain.
-    if (path.length > QUERY_MAX) return;
+    if (!canWatch(skus, locations)) return;
     replaceAfter(patience);
-    stream = new EventSource(path);
+    stream = new EventSource(streamPath(skus, locations));
     stream.addEventListener("bookmark", (event) => {
       const { stalenessMs, node, position } = JSON.parse(event.data);
       // The stream flows: asking on would only be a load.
@@ -144,9 +150,9 @@ export function knownAt({ knownThrough }) {
 /** The words and the kind for an offline store's shelf. The kind is "offline" if none of it can be reserved. */
 function offlineShelf(entry) {
   const count = reservable(entry);
-  const units = entry.availableCapped ? t("orMore", { count: entry.available }) : number(entry.available);
+  const units = t(entry.availableCapped ? "orMore" : "exactCount", { count: amount(entry.available, entry) });
   // A shop's own texts for the `notReporting` keys may use `{time}`.
-  const values = { units, count, when: knownAt(entry), time: entry.knownThrough && time(new Date(entry.knownThrough)) };
+  const values = { units, count: amount(count, entry), when: knownAt(entry), time: entry.knownThrough && time(new Date(entry.knownThrough)) };
   if (count === 0) return { kind: "offline", key: entry.available > 0 ? "offlineNone" : "offlineEmpty", values };
   return { kind: "partly", key: entry.availableCapped && count === entry.available ? "notReportingMany" : "notReporting", values };
 }
@@ -157,7 +163,7 @@ export function shelf(entry) {
   // An offline store changes nothing about a total whose units can all be reserved.
   const isOffline = entry.connected === false && (entry.location || reservable(entry) < entry.available);
   if (isOffline && ["IN_STOCK", "LOW_STOCK", "OUT_OF_STOCK"].includes(entry.status)) return offlineShelf(entry);
-  const values = { count: entry.available };
+  const values = { count: amount(entry.available, entry) };
   switch (entry.status) {
     case "IN_STOCK": return { kind: "in", key: entry.availableCapped ? "inStockMany" : "inStock", values };
     case "LOW_STOCK": return { kind: "low", key: "lowStock", values };

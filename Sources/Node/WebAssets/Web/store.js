@@ -1,4 +1,5 @@
 // The storefront: which page is shown, the search, and the way from one to the other.
+import { includeMeasured } from "./api.js";
 import { basket } from "./basket.js";
 import { cart } from "./cart.js";
 import { catalogue } from "./catalogue.js";
@@ -23,7 +24,7 @@ function show({ focuses = false } = {}) {
   view?.end();
   shown = address();
   const [, kind, name] = location.pathname.match(/^\/(item|order)\/([^/]+)$/) ?? [];
-  if (kind) view = (kind === "item" ? product : order)(main, decoded(name));
+  if (kind) view = (kind === "item" ? product : order)(main, decoded(name), navigate);
   else if (location.pathname === "/cart") view = basket(main, navigate);
   else view = catalogue(main, wanted(), navigate);
   entitle(view.title);
@@ -126,6 +127,7 @@ cart.addEventListener("change", drawCart);
 setInterval(drawCart, 1000);
 
 onLanguage(() => { drawCart(); show(); });
+includeMeasured();
 startLanguage();
 startFreshness();
 offerSignOut();
