@@ -17,18 +17,12 @@ enum DemoCatalogue {
             self.origin = origin
         }
 
-        var command: Command {
+        var edit: UpsertItem {
             let attributes = [Attribute(name: "made in", value: origin)]
-            return .upsertItem(
-                UpsertItem(
-                    sku: sku,
-                    title: title,
-                    attributes: attributes,
-                    price: price,
-                    currency: "EUR"
-                )
-            )
+            return UpsertItem(sku: sku, title: title, attributes: attributes, price: price, currency: "EUR")
         }
+
+        var command: Command { .upsertItem(edit) }
     }
 
     /// A store or a warehouse.
@@ -57,6 +51,7 @@ enum DemoCatalogue {
             var edit = UpsertLocation(id: id, name: name, kind: kind, sellsOnline: true)
             edit.address = address
             edit.coordinates = coordinates
+            if kind == .store { edit.scaleLabels = "20IIIIIWWWWWC 21IIIIIPPPPPC" }
             edit.timeZone = "Europe/Lisbon"
             edit.openingHours =
                 kind == .store ? "Mo-Fr 09:00-19:00; Sa 10:00-14:00" : "Mo-Fr 08:00-17:00"

@@ -50,6 +50,7 @@ struct DemoHistory {
             )
             if age != Self.days, day % 7 == 0 || day % 7 == 4 { deliver() }
             if age == 5 { transfer() }
+            if age == 3 { sellGoods() }
             trade(percent: Self.weekdays[Int(day % 7)])
         }
         leaveOrdersOpen()
@@ -73,6 +74,26 @@ struct DemoHistory {
         for (shop, orders) in zip(DemoCatalogue.shops, Self.ordersPerDay) {
             let units = [(Self.fondue, orders + 4), (Self.apron, 90), (Self.sardines, 70 * orders)]
             receive(units.map { StockLine(sku: $0.sku, location: shop.id, quantity: Quantity($1)) })
+        }
+        for goods in DemoGoods.all {
+            add(.upsertItem(goods.item))
+            // Each shop gets one portion more than it keeps, which ``sellGoods()`` sells.
+            receive(
+                zip(DemoCatalogue.shops, goods.stock).map {
+                    StockLine(sku: goods.item.sku, location: $0.id, quantity: $1 + goods.portion)
+                }
+            )
+        }
+    }
+
+    /// Sells one portion of each of the ``DemoGoods`` in each shop.
+    private mutating func sellGoods() {
+        for shop in DemoCatalogue.shops {
+            let lines = DemoGoods.all.map { goods in
+                let price = Money(amount: goods.item.price, currency: "EUR")
+                return OrderLine(sku: goods.item.sku, location: shop.id, quantity: goods.portion, price: price)
+            }
+            add(.fulfill(Fulfill(reservation: book(lines))))
         }
     }
 

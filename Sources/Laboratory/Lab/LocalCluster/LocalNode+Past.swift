@@ -38,7 +38,9 @@ extension [LocalNode] {
         for event in past {
             let id = RequestID(unchecked: "past-\(entries.count)")
             bytes = []
-            LedgerEntry.encode(Request(id: id, actor: actor, command: event.command), into: &bytes)
+            var request = Request(id: id, actor: actor, command: event.command)
+            request.handlesMeasured = true
+            LedgerEntry.encode(request, into: &bytes)
             LedgerEntry.restamp(&bytes, with: event.time, pacingExpiry: true, usingStoreLinks: true)
             let index = LogIndex(UInt64(entries.count + 1))
             entries.append(Entry(term: 1, index: index, kind: .command, payload: bytes))
