@@ -20,7 +20,7 @@ package enum CartRefusal: Error, Equatable, Sendable {
 package enum CartRules {
     /// The maximum number of lines in a hold.
     package static let linesMax = 50
-    /// The maximum number of units in one line.
+    /// The maximum number of whole units in one line.
     package static let quantityMax: Quantity = 1_000
     /// The longest lifetime that a cart may request for a hold.
     package static let ttlMax = Milliseconds(1_800_000)
@@ -28,7 +28,8 @@ package enum CartRules {
     /// Validates a cart's request and binds it to `owner`; also returns the existing hold that it changes, if any.
     static func restrict(
         _ request: Request,
-        to owner: Owner
+        to owner: Owner,
+        _ measures: MeasureDirectory
     ) throws(CartRefusal) -> (request: Request, changes: ReservationID?) {
         try checkUUID(request.id.text, field: "request_id")
         var request = request
@@ -36,7 +37,7 @@ package enum CartRules {
         switch request.command {
         case .reserve(let reserve):
             // The ledger itself checks the owner of a hold that is replaced.
-            request.command = .reserve(try restrict(reserve, to: owner))
+            request.command = .reserve(try restrict(reserve, to: owner, measures))
             return (request, nil)
         case .extend(let extend):
             try checkTTL(extend.ttl)
@@ -72,13 +73,18 @@ package enum CartRules {
 
     private static func restrict(
         _ reserve: Reserve,
-        to owner: Owner
+        to owner: Owner,
+        _ measures: MeasureDirectory
     ) throws(CartRefusal) -> Reserve {
-        let quantities = reserve.lines.map(\.quantity) + reserve.unplaced.map(\.quantity)
+        let lines =
+            reserve.lines.map { ($0.sku, $0.quantity) }
+            + reserve.unplaced.map { ($0.sku, $0.quantity) }
         try checkTTL(reserve.ttl)
-        try checkLineCount(quantities.count)
+        try checkLineCount(lines.count)
         try checkUUID(reserve.reservation.text, field: "reservation_id")
-        for quantity in quantities { try checkQuantity(quantity, field: "lines.quantity") }
+        for (sku, quantity) in lines {
+            try checkQuantity(quantity, in: measures[sku], field: "lines.quantity")
+        }
         guard reserve.owner.kind == .customer else {
             throw .invalid(field: "owner.kind", "of a cart must be CUSTOMER")
         }
@@ -108,9 +114,15 @@ package enum CartRules {
         }
     }
 
-    package static func checkQuantity(_ quantity: Quantity, field: String) throws(CartRefusal) {
-        guard quantity <= quantityMax else {
-            throw .invalid(field: field, "must be at most \(quantityMax)")
+    package static func checkQuantity(
+        _ quantity: Quantity,
+        in measure: Measure,
+        field: String
+    ) throws(CartRefusal) {
+        let most = measure.steps(wholeUnits: quantityMax)
+        guard quantity <= most else {
+            let units = measure.isMeasured ? ", which is \(quantityMax) \(measure.unit)" : ""
+            throw .invalid(field: field, "must be at most \(most)\(units)")
         }
     }
 }

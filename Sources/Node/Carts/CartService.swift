@@ -46,7 +46,7 @@ package final class CartService: Sendable {
         validateOnly: Bool = false,
         deadline: NIODeadline
     ) async throws(CartRefusal) -> SubmitResult {
-        let (request, changed) = try CartRules.restrict(original, to: cart.owner)
+        let (request, changed) = try CartRules.restrict(original, to: cart.owner, node.measures)
         let count = inFlight.add(1, ordering: .relaxed).newValue
         defer { inFlight.subtract(1, ordering: .relaxed) }
         guard count <= inFlightMax else { return .overloaded }

@@ -35,7 +35,7 @@ final class VisitorHoldLimiter: Sendable {
         of client: String,
         by deadline: NIODeadline
     ) async throws(CartRefusal) {
-        let request = VisitorHolds.HoldRequest(reserve, client)
+        let request = VisitorHolds.HoldRequest(reserve, client, node.measures)
         let skus = readsStock ? Array(request.units.keys) : []
         let loaded = try await load(skus, deadline)
         // The hold's lifetime starts when the ledger accepts it, which is at the deadline at the latest.
@@ -58,7 +58,7 @@ final class VisitorHoldLimiter: Sendable {
             violation = still
         }
         recordRefusal(violation, client)
-        throw CartRefusal(violation)
+        throw CartRefusal(violation, request.measures)
     }
 
     /// Updates the tracked holds with the result of a command, whoever sent it.
@@ -169,7 +169,7 @@ final class VisitorHoldLimiter: Sendable {
 
 extension VisitorHolds.HoldRequest {
     /// Sums a `Reserve` command's units by item, across all locations.
-    fileprivate init(_ reserve: Reserve, _ client: String) {
+    fileprivate init(_ reserve: Reserve, _ client: String, _ directory: MeasureDirectory) {
         var units: [SKU: Quantity] = [:]
         for line in reserve.lines { units[line.sku, default: 0] += line.quantity }
         for line in reserve.unplaced { units[line.sku, default: 0] += line.quantity }
@@ -179,6 +179,7 @@ extension VisitorHolds.HoldRequest {
             units: units,
             replaces: reserve.replaces
         )
+        for sku in units.keys { measures[sku] = directory[sku] }
     }
 }
 
@@ -195,7 +196,7 @@ extension VisitorHolds.LimitViolation {
 }
 
 extension CartRefusal {
-    fileprivate init(_ violation: VisitorHolds.LimitViolation) {
+    fileprivate init(_ violation: VisitorHolds.LimitViolation, _ measures: Measures) {
         switch violation {
         case .client(let open):
             self = .tooManyHolds(
@@ -205,8 +206,8 @@ extension CartRefusal {
         case .item(let sku, let left):
             self = .tooManyHolds(
                 """
-                too much of \(sku.text) is in carts, so only \(left) more may be held; request fewer, or wait until a \
-                hold ends
+                too much of \(sku.text) is in carts, so only \(measures[sku].label(left)) more may be held; request \
+                fewer, or wait until a hold ends
                 """,
                 of: sku
             )

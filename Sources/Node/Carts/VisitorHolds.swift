@@ -14,6 +14,7 @@ struct VisitorHolds: Sendable {
         var units: [SKU: Quantity]
         /// The hold that this one replaces, if any.
         var replaces: ReservationID?
+        var measures = Measures()
     }
 
     /// The reason why a visitor may not take a hold.
@@ -179,8 +180,11 @@ struct VisitorHolds: Sendable {
             guard let promisable = promisable[sku] else { continue }
             let held = items[sku]?.units ?? 0
             let whole = promisable + (items[sku]?.seenUnits ?? 0)
-            // Allow at least one unit, so that the last one can be bought. Divide first, to avoid an overflow.
-            let most = max(1, whole / 100 * share + whole % 100 * share / 100)
+            // Allow at least one whole unit, so that the last one can be bought. Divide first, to avoid an overflow.
+            let most = max(
+                request.measures[sku].one,
+                whole / 100 * share + whole % 100 * share / 100
+            )
             if held + units > most { return .item(sku, left: max(0, most - held)) }
         }
         return nil

@@ -13,7 +13,7 @@ package struct Availability: Equatable, Sendable {
     }
 
     package var status: Status
-    /// The last known units on the shelf, including allotted units, limited to the range from 0 to ``shownMax``.
+    /// The last known units on the shelf, including allotted units, limited to the range from 0 to ``shownMax`` whole units.
     package var available: Quantity
     /// The part of ``available`` that the cluster can promise without contacting any store.
     package var guaranteed: Quantity = 0
@@ -26,9 +26,15 @@ package struct Availability: Equatable, Sendable {
     /// The price at the location; nil if the item has no price or is unknown.
     package var price: Money?
 
-    /// The largest quantity that is revealed to the digital channel.
+    /// The unit in which the quantities are counted.
+    package var measure = Measure.piece
+
+    /// Whether there may be more than ``available``.
+    package var isCapped: Bool { available >= measure.shownMax }
+
+    /// The most whole units that are revealed to the digital channel.
     package static let shownMax: Quantity = 100
-    /// The largest quantity that is reported as `LOW_STOCK`.
+    /// The most whole units that are reported as `LOW_STOCK`.
     package static let lowMax: Quantity = 5
 
     /// Computes the availability at one location or, if `location` is nil, across all locations that sell online.
@@ -44,9 +50,10 @@ package struct Availability: Equatable, Sendable {
             available = 0
             return
         }
+        measure = view.item.measure
         var totals = location == nil ? view.totals : LevelTotals()
         if let level = location.flatMap(view.level) {
-            totals.count(level)
+            totals.count(level, in: measure)
             isConnected = level.place.agent?.isConnected ?? true
             knownThrough = level.place.agent?.knownThrough(given: watermark)
         } else if totals.offlineStores == 0, let watermark,
@@ -60,12 +67,12 @@ package struct Availability: Equatable, Sendable {
             }.min()
         }
         if knownThrough?.microseconds == 0 { knownThrough = nil }
-        guaranteed = min(totals.guaranteed, Self.shownMax)
+        guaranteed = min(totals.guaranteed, measure.shownMax)
         let units = totals.units
-        available = min(units, Self.shownMax)
+        available = min(units, measure.shownMax)
         price = view.price(at: location)
         status =
-            if units > Self.lowMax { .inStock } else if units > 0 {
+            if units > measure.steps(wholeUnits: Self.lowMax) { .inStock } else if units > 0 {
                 .lowStock
             } else if totals.takingBackorders > 0 { .backorder } else { .outOfStock }
     }
@@ -82,12 +89,12 @@ struct LevelTotals: Equatable {
     private(set) var connectedStores: Int64 = 0
     private(set) var offlineStores: Int64 = 0
 
-    mutating func count(_ located: LocatedLevel, times: Int64 = 1) {
+    mutating func count(_ located: LocatedLevel, in measure: Measure, times: Int64 = 1) {
         versions &+= UInt64(bitPattern: times) &* (located.level.version &+ located.place.version)
         guard located.place.sellsOnline else { return }
         let shelf = located.shelf
-        units += times * shelf.shownOnline
-        guaranteed += times * located.level.shownOnline
+        units += times * shelf.shownOnline(in: measure)
+        guaranteed += times * located.level.shownOnline(in: measure)
         if shelf.takesBackorders { takingBackorders += times }
         guard let agent = located.contributingAgent else { return }
         if agent.isConnected { connectedStores += times } else { offlineStores += times }
@@ -109,9 +116,15 @@ extension LocationInfo.Agent {
     }
 }
 
+extension Measure {
+    fileprivate var shownMax: Quantity { steps(wholeUnits: Availability.shownMax) }
+}
+
 extension StockLevel {
     /// The units available online, clamped so that one location's deficit doesn't reduce another location's stock.
-    fileprivate var shownOnline: Quantity { min(max(availableOnline, 0), Availability.shownMax) }
+    fileprivate func shownOnline(in measure: Measure) -> Quantity {
+        min(max(availableOnline, 0), measure.shownMax)
+    }
 
     /// Whether a backorder would still be accepted at this level.
     fileprivate var takesBackorders: Bool {

@@ -2,7 +2,14 @@ package import Ledger
 
 /// One item with its stock levels and offers at all locations, as of one position.
 package struct ItemView: Equatable, Sendable {
-    package var item: Item
+    package var item: Item {
+        didSet {
+            // The totals are capped in whole units, so they depend on the measure.
+            guard item.measure != oldValue.measure else { return }
+            totals = LevelTotals()
+            for level in levels { count(level) }
+        }
+    }
     /// The stock levels, sorted by location id, omitting locations where the item never had stock.
     package private(set) var levels: [LocatedLevel]
     private(set) var totals = LevelTotals()
@@ -21,7 +28,7 @@ package struct ItemView: Equatable, Sendable {
     }
 
     private mutating func count(_ level: LocatedLevel) {
-        totals.count(level)
+        totals.count(level, in: item.measure)
         if let agent = level.place.agent { lastLinkChange = max(lastLinkChange, agent.since) }
     }
 
@@ -69,7 +76,7 @@ extension ItemView {
         count(level)
         let index = levels.insertionIndex(of: level.place.location) { $0.place.location }
         if index < levels.count, levels[index].place.location == level.place.location {
-            totals.count(levels[index], times: -1)
+            totals.count(levels[index], in: item.measure, times: -1)
             levels[index] = level
         } else {
             // Grow by one slot; the default doubling would double every item's memory when a store opens.

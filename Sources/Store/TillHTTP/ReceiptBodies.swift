@@ -77,7 +77,7 @@ extension ByteBuffer {
 
     /// Writes an order as a node does, with one more member that says whether it is paid.
     mutating func writePickUp(_ order: Reservation) {
-        writeReservation(order, namesRecipient: true)
+        writeReservation(order, namesRecipient: true, measures: .pieces)
         moveWriterIndex(to: writerIndex - 1)
         writeStaticString(order.payment == nil ? ",\"paid\":false}" : ",\"paid\":true}")
     }

@@ -58,7 +58,7 @@ extension TillResponder {
             body.writeStaticString("}\n")
         case .transfers:
             let found = try await agent.transfers(after: listQuery.after, limit: listQuery.limit)
-            body.writeList("{\"transfers\":", found) { $0.writeTransfer($1) }
+            body.writeList("{\"transfers\":", found) { $0.writeTransfer($1, measures: .pieces) }
             body.writeText(",\"nextAfter\":", listQuery.next(found.last?.id.text, found.count))
             body.writeStaticString("}\n")
         case .status:

@@ -59,7 +59,7 @@ def other_languages_get_english_and_their_words_are_complete(shop):
           const found = new Set();
           for (const name of ["basket", "cart", "catalogue", "freshness", "journal", "nodes", "ops", "problem",
                               "product", "stock", "store", "agents", "offline", "filters", "places", "lines", "checkout", "order",
-                              "chart", "vitals"]) {
+                              "chart", "vitals", "amounts", "variants"]) {
             const text = await (await fetch(`/assets/${name}.js`)).text();
             for (const [, key] of text.matchAll(/\\bt\\("(\\w+)"/g)) if (!words.en[key]) found.add(key);
           }

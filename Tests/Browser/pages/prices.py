@@ -79,7 +79,7 @@ def a_price_change_is_shown_before_the_order_is_placed(shop):
         assert not again.evaluate("(button) => button.dispatchEvent(new MouseEvent('click', { detail: 2, cancelable: true }))")
 
         # This change comes after the page's own check, so only the ledger can notice it.
-        intercept(page, "**/v1/holds/*:confirm", lambda route: (set_price(shop, sku, place, 4840), route.continue_()), times=1)
+        intercept(page, "**/v1/holds/*:confirm?*", lambda route: (set_price(shop, sku, place, 4840), route.continue_()), times=1)
         again.click()
         expect(notice).to_contain_text("from €43.40 to €48.40.")
         assert not reservation(shop, page).order_reference
@@ -92,12 +92,12 @@ def a_price_change_is_shown_before_the_order_is_placed(shop):
 def an_order_is_not_placed_at_a_price_that_the_cart_could_not_show(shop):
     sku, _ = shop.item("Oak board", price=3900, Lisboa=9)
     with shop.visitor() as visitor:
-        visitor.page.route("**/v1/availability?*linearizable", lambda route: route.abort())
+        visitor.page.route("**/v1/availability?*linearizable*", lambda route: route.abort())
         page = to_cart(visitor, sku)
         with page.expect_event("requestfailed"):
             fill_in(page)
         expect(page.locator(".total")).to_have_count(0)
-        page.unroute("**/v1/availability?*linearizable")
+        page.unroute("**/v1/availability?*linearizable*")
         page.get_by_role("button", name="Place order").click()
         expect(page.locator(".order-total strong")).to_have_text("€39.00")
         assert not reservation(shop, page).order_reference
@@ -129,7 +129,7 @@ def an_order_is_placed_while_the_cluster_cannot_compare_prices_yet(shop):
         route.fulfill(status=400, json={"reason": "INVALID_ARGUMENT", **refusals.pop()})
 
     with shop.visitor() as visitor:
-        visitor.page.route("**/v1/holds/*:confirm", like_an_older_node)
+        visitor.page.route("**/v1/holds/*:confirm?*", like_an_older_node)
         for _ in range(2):
             page = to_cart(visitor, sku)
             assert check_out(page) == reservation(shop, page).order_reference
@@ -181,8 +181,8 @@ def an_orders_page_says_when_it_has_expired_or_has_no_recorded_price(shop):
     old = {"reservation": "r", "order": "W5", "state": "CONFIRMED", "handover": "PICKUP", "lines": [line], "version": 2}
     expired = {**old, "state": "RELEASED", "expired": True, "lines": [{**line, "released": 2}]}
     with shop.visitor() as visitor:
-        visitor.page.route("**/v1/reservations/old", lambda route: route.fulfill(json=old))
-        visitor.page.route("**/v1/reservations/expired", lambda route: route.fulfill(json=expired))
+        visitor.page.route("**/v1/reservations/old?*", lambda route: route.fulfill(json=old))
+        visitor.page.route("**/v1/reservations/expired?*", lambda route: route.fulfill(json=expired))
         page = visitor.go("/order/old")
         expect(page.locator(".unpriced")).to_have_text("This order has no recorded price.")
         expect(page.locator("main")).not_to_contain_text("€")

@@ -79,7 +79,7 @@ def the_storefront_explains_refusals_in_portuguese(shop):
         page = ready(visitor.go(f"/item/{sku}"))
         for reason, text in (("LOCATION_CLOSED", "Esta loja não está aceitando pedidos. Escolha outra."),
                              ("ADDED_LATER", "Algo deu errado. Tente de novo em instantes e, se o problema continuar, fale conosco.")):
-            refuse_next(page, "**/v1/holds", reason)
+            refuse_next(page, "**/v1/holds?*", reason)
             page.get_by_role("button", name="Adicionar ao carrinho").click()
             expect(page.locator(".problem")).to_have_text(text)
 

@@ -61,6 +61,7 @@ extension FakeNode {
             let item = state.items["tea"]?.item
             state.books.items[nil] = ItemPage(items: item.map { [$0] } ?? [], nextPageToken: "t")
             state.books.items[nil]?.facets = [color]
+            state.books.items[nil]?.variants = ["teas": item.map { [$0] } ?? []]
             state.books.locations[nil] = LedgerTablePage(
                 rows: .locations([place("s1")]),
                 nextPageToken: nil

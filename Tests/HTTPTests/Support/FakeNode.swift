@@ -56,6 +56,7 @@ final class FakeNode: LedgerNode {
     }
 
     let eventLoop: any EventLoop = MultiThreadedEventLoopGroup.singleton.next()
+    let measures = MeasureDirectory()
     private let state = Mutex(State())
 
     func with<T: Sendable>(_ body: (inout State) -> T) -> T { state.withLock { body(&$0) } }
@@ -260,6 +261,15 @@ extension FakeNode {
         )
         let view = ItemView(item: item, levels: levels, offers: offers.map { LocatedOffer($0) })
         with { $0.items[item.sku] = view }
+    }
+}
+
+extension FakeNode {
+    /// Makes an item one that is sold by the kilogram, with three decimals.
+    func weigh(_ sku: SKU) {
+        let measure = Measure(unit: "kg", decimals: 3)
+        measures.set(measure, of: sku)
+        with { $0.items[sku]?.item.measure = measure }
     }
 }
 

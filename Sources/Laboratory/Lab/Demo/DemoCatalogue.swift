@@ -19,7 +19,13 @@ enum DemoCatalogue {
 
         var edit: UpsertItem {
             let attributes = [Attribute(name: "made in", value: origin)]
-            return UpsertItem(sku: sku, title: title, attributes: attributes, price: price, currency: "EUR")
+            return UpsertItem(
+                sku: sku,
+                title: title,
+                attributes: attributes,
+                price: price,
+                currency: "EUR"
+            )
         }
 
         var command: Command { .upsertItem(edit) }

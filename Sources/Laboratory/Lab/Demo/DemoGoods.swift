@@ -11,7 +11,14 @@ struct DemoGoods: Sendable {
     static let all = measured + shirts
 
     private static let measured = [
-        DemoGoods("sheep-cheese", "Sheep's cheese, cured", 2_490, for: "kg", from: "Serpa", code: "1"),
+        DemoGoods(
+            "sheep-cheese",
+            "Sheep's cheese, cured",
+            2_490,
+            for: "kg",
+            from: "Serpa",
+            code: "1"
+        ),
         DemoGoods("green-olives", "Green olives", 890, for: "kg", from: "Elvas", code: "2"),
         DemoGoods("linen-cloth", "Linen cloth, 150 cm wide", 1_850, for: "m", from: "Guimarães"),
     ]

@@ -91,7 +91,12 @@ struct DemoHistory {
         for shop in DemoCatalogue.shops {
             let lines = DemoGoods.all.map { goods in
                 let price = Money(amount: goods.item.price, currency: "EUR")
-                return OrderLine(sku: goods.item.sku, location: shop.id, quantity: goods.portion, price: price)
+                return OrderLine(
+                    sku: goods.item.sku,
+                    location: shop.id,
+                    quantity: goods.portion,
+                    price: price
+                )
             }
             add(.fulfill(Fulfill(reservation: book(lines))))
         }

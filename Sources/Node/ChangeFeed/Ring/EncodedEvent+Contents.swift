@@ -57,12 +57,13 @@ extension ByteBuffer {
     ) {
         switch content {
         case .stock(let stock): writeStock(stock, scope)
-        case .price(let sku, let price, let version):
+        case .price(let sku, let price, let measure, let version):
             writeText("{\"sku\":", sku.text)
+            writeMeasure(measure)
             writeStaticString(",\"price\":")
             writePrice(price)
             writeVersion(version)
-        case .offer(let offer): writeOffer(offer)
+        case .offer(let offer, let measure): writeOffer(offer, measure: measure)
         case .item(let item): writeEntry(item)
         case .location(let location): writeLocation(location)
         }

@@ -10,8 +10,8 @@ import Synchronization
 final class FeedRecord: Sendable {
     enum Content: Equatable, Sendable {
         case stock(StockChange)
-        case price(SKU, Money?, version: UInt64)
-        case offer(Offer)
+        case price(SKU, Money?, Measure, version: UInt64)
+        case offer(Offer, Measure)
         case item(Item)
         case location(Location)
     }
@@ -46,11 +46,11 @@ final class FeedRecord: Sendable {
         case (.stock(let stock), .atLocation):
             guard let atLocation = stock.atLocation else { return nil }
             return .availabilityAt(stock.sku, atLocation.location)
-        case (.price(let sku, _, version: _), .overall): return .price(sku)
+        case (.price(let sku, _, _, version: _), .overall): return .price(sku)
         case (.item(let item), .overall): return .item(item.sku)
         case (.location(let location), .overall): return .location(location.id)
         // An offer belongs to one location, so it has only that scope.
-        case (.offer(let offer), .atLocation): return .offer(offer.sku, offer.location)
+        case (.offer(let offer, _), .atLocation): return .offer(offer.sku, offer.location)
         case (.offer, .overall), (.price, .atLocation), (.item, .atLocation),
             (.location, .atLocation):
             return nil
@@ -61,10 +61,20 @@ final class FeedRecord: Sendable {
     var sku: SKU? {
         switch content {
         case .stock(let stock): stock.sku
-        case .price(let sku, _, version: _): sku
-        case .offer(let offer): offer.sku
+        case .price(let sku, _, _, version: _): sku
+        case .offer(let offer, _): offer.sku
         case .item(let item): item.sku
         case .location: nil
+        }
+    }
+
+    /// The measure of the item that the record concerns.
+    var measure: Measure {
+        switch content {
+        case .stock(let stock): stock.measure
+        case .price(_, _, let measure, version: _), .offer(_, let measure): measure
+        case .item(let item): item.measure
+        case .location: .piece
         }
     }
 
@@ -72,7 +82,7 @@ final class FeedRecord: Sendable {
     var location: LocationID? {
         switch content {
         case .stock(let stock): stock.atLocation?.location
-        case .offer(let offer): offer.location
+        case .offer(let offer, _): offer.location
         case .location(let location): location.id
         case .price, .item: nil
         }
@@ -105,6 +115,7 @@ struct StockChange: Equatable, Sendable {
     }
 
     var sku: SKU
+    var measure: Measure
     var version: UInt64
     /// The availability over all locations that sell online.
     var overall: Availability?
@@ -120,6 +131,7 @@ struct StockChange: Equatable, Sendable {
         watermark: SalesWatermark? = nil
     ) {
         self.sku = sku
+        measure = view?.item.measure ?? .piece
         version = view?.version ?? 0
         self.overall = overall ? Availability(view, watermark: watermark) : nil
         atLocation = location.map {

@@ -123,7 +123,13 @@ extension FeedSource {
         records.append(FeedRecord(.item(item), at: position))
         // Skips the price event only if the old price is known and unchanged; a redundant event is harmless.
         if before?.sku != sku || before?.price != item.money {
-            records.append(FeedRecord(.price(sku, item.money, version: item.version), at: position))
+            let price = FeedRecord.Content.price(
+                sku,
+                item.money,
+                item.measure,
+                version: item.version
+            )
+            records.append(FeedRecord(price, at: position))
         }
         append(stockOf: sku, overall: true, at: view.levels.first?.place.location, position)
         for level in view.levels.dropFirst() {
@@ -136,7 +142,8 @@ extension FeedSource {
         guard let cached = items[offer.sku], cached.asOf >= position else {
             return fetch([offer.sku])
         }
-        records.append(FeedRecord(.offer(offer), at: position))
+        let measure = cached.view?.item.measure ?? .piece
+        records.append(FeedRecord(.offer(offer, measure), at: position))
         append(stockOf: offer.sku, overall: true, at: offer.location, position)
         return .done
     }

@@ -18,9 +18,12 @@ struct FeedFilter: Equatable, Sendable {
     /// The SKUs without duplicates, in the order requested.
     let skus: [SKU]
     let locations: [LocationID]
+    /// Whether the watcher gets the events of measured items.
+    let includesMeasured: Bool
     private let locationSet: Set<LocationID>
 
-    init(skus: [SKU], locations: [LocationID]) {
+    init(skus: [SKU], locations: [LocationID], includesMeasured: Bool = false) {
+        self.includesMeasured = includesMeasured
         self.skus = skus
         self.locations = locations
         locationSet = Set(locations)
@@ -48,6 +51,7 @@ struct FeedFilter: Equatable, Sendable {
     ///
     /// It doesn't check the record's SKU, because ``keys`` or the hub's index has already done that.
     func scope(of record: FeedRecord) -> FeedRecord.Scope? {
+        guard includesMeasured || !record.measure.isMeasured else { return nil }
         switch record.content {
         case .price, .item: return skus.isEmpty && !locationSet.isEmpty ? nil : .overall
         case .location(let location):
@@ -58,7 +62,7 @@ struct FeedFilter: Equatable, Sendable {
             guard let atLocation = stock.atLocation, locationSet.contains(atLocation.location)
             else { return nil }
             return .atLocation
-        case .offer(let offer):
+        case .offer(let offer, _):
             return isEverything || locationSet.contains(offer.location) ? .atLocation : nil
         }
     }

@@ -7,13 +7,13 @@ import NIOCore
 
 /// Writes documents as JSON objects, without a final newline because history entries embed them.
 extension ByteBuffer {
-    package mutating func writeTransfer(_ transfer: Transfer) {
+    package mutating func writeTransfer(_ transfer: Transfer, measures: MeasureView) {
         writeText("{\"transfer\":", transfer.id.text)
         writeText(",\"from\":", transfer.from.text)
         writeText(",\"to\":", transfer.to.text)
         writeText(",\"state\":", transfer.state.word)
-        writeList(",\"lines\":", transfer.lines) { body, line in
-            body.writeText("{\"sku\":", line.sku.text)
+        writeList(",\"lines\":", transfer.lines.filter { measures.shows($0.sku) }) { body, line in
+            body.writeSKU("{\"sku\":", line.sku, measures)
             body.writeNumber("requested", line.requested)
             body.writeNumber("shipped", line.shipped)
             body.writeNumber("received", line.received)
@@ -26,8 +26,9 @@ extension ByteBuffer {
         writeVersion(transfer.version)
     }
 
-    package mutating func writeOffer(_ offer: Offer) {
+    package mutating func writeOffer(_ offer: Offer, measure: Measure) {
         writeText("{\"sku\":", offer.sku.text)
+        writeMeasure(measure)
         writeText(",\"location\":", offer.location.text)
         for field in Offer.fields { write(field, of: offer) }
         writeVersion(offer.version)
@@ -36,6 +37,14 @@ extension ByteBuffer {
     /// Writes `{"items":[…],"nextPageToken":…}`, where the token is null on the last page.
     package mutating func writeItems(_ page: ItemPage) {
         writeList("{\"items\":", page.items) { $0.writeEntry($1) }
+        if !page.variants.isEmpty {
+            writeStaticString(",\"variants\":{")
+            for (index, product) in page.variants.keys.sorted().enumerated() {
+                writeText(index > 0 ? "," : "", product)
+                writeList(":", page.variants[product] ?? []) { $0.writeEntry($1) }
+            }
+            writeStaticString("}")
+        }
         if let facets = page.facets {
             let members = Dictionary(grouping: facets, by: \.name).map { name, found in
                 JSONValue.Member(name: name, value: .array(found.map { .text($0.value) }))

@@ -4,23 +4,34 @@ import LedgerAPI
 import NIOCore
 
 /// Writes reservations and sales, with their prices, payments and refunds, as JSON objects without a final newline.
+///
+/// Lines that the caller's ``MeasureView`` hides are left out. Totals and payments always cover the whole document.
 extension ByteBuffer {
     /// Writes a reservation; set `namesRecipient` only for a caller who may see personal data.
-    package mutating func writeReservation(_ reservation: Reservation, namesRecipient: Bool = false)
-    {
+    package mutating func writeReservation(
+        _ reservation: Reservation,
+        namesRecipient: Bool = false,
+        measures: MeasureView
+    ) {
         writeText("{\"reservation\":", reservation.id.text)
         writeText(",\"owner\":{\"kind\":", reservation.owner.kind.word)
         writeText(",\"reference\":", reservation.owner.reference.text)
         writeText("},\"state\":", reservation.state.word)
-        var prices = (reservation.terms?.prices ?? [])[...]
-        writeList(",\"lines\":", reservation.lines) { body, line in
-            body.writeText("{\"sku\":", line.sku.text)
+        let prices = reservation.terms?.prices ?? []
+        let shown = reservation.lines.indices.filter { measures.shows(reservation.lines[$0].sku) }
+        writeList(",\"lines\":", shown) { body, index in
+            let line = reservation.lines[index]
+            body.writeSKU("{\"sku\":", line.sku, measures)
             body.writeText(",\"location\":", line.location.text)
             body.writeNumber("requested", line.requested)
             body.writeNumber("fulfilled", line.fulfilled)
             body.writeNumber("released", line.released)
             body.writeNumber("returned", line.returned)
-            if let price = prices.popFirst() { body.writeLinePrice(price) }
+            if index < prices.count { body.writeLinePrice(prices[index]) }
+            if measures[line.sku].isMeasured {
+                let kept = line.requested - line.released
+                body.writeLineTotal(reservation.total(ofLine: index, quantity: kept))
+            }
             body.writeStaticString("}")
         }
         writeText(",\"expireTime\":", reservation.expireTime.rfc3339)
@@ -41,15 +52,20 @@ extension ByteBuffer {
         writeVersion(reservation.version)
     }
 
-    package mutating func writeSale(_ sale: Sale) {
+    package mutating func writeSale(_ sale: Sale, measures: MeasureView) {
         writeText("{\"sale\":", sale.id.text)
-        var prices = (sale.receipt?.prices ?? [])[...]
-        writeList(",\"lines\":", sale.lines) { body, line in
-            body.writeText("{\"sku\":", line.sku.text)
+        let prices = sale.receipt?.prices ?? []
+        let shown = sale.lines.indices.filter { measures.shows(sale.lines[$0].sku) }
+        writeList(",\"lines\":", shown) { body, index in
+            let line = sale.lines[index]
+            body.writeSKU("{\"sku\":", line.sku, measures)
             body.writeText(",\"location\":", line.location.text)
             body.writeNumber("sold", line.sold)
             body.writeNumber("returned", line.returned)
-            if let price = prices.popFirst() { body.writeLinePrice(price) }
+            if index < prices.count { body.writeLinePrice(prices[index]) }
+            if measures[line.sku].isMeasured {
+                body.writeLineTotal(sale.receipt?.total(ofLine: index, quantity: line.sold))
+            }
             body.writeStaticString("}")
         }
         writePayment(ifAny: sale.receipt?.payment)
@@ -68,6 +84,13 @@ extension ByteBuffer {
     private mutating func writeLinePrice(_ price: Money?) {
         writeStaticString(",\"price\":")
         writePrice(price)
+    }
+
+    /// Writes what a measured line comes to, which a scale's label may have set apart from price and quantity.
+    private mutating func writeLineTotal(_ total: Money?) {
+        guard let total else { return }
+        writeStaticString(",\"total\":")
+        writePrice(total)
     }
 
     private mutating func writeTerms(of order: Reservation) {

@@ -43,12 +43,13 @@ extension ByteBuffer {
 
     /// Appends the availability members to an open object; `availableCapped` means that there may be more units.
     package mutating func writeAvailability(_ availability: Availability, version: UInt64) {
+        writeMeasure(availability.measure)
         writeStaticString(",\"status\":\"")
         writeString(availability.status.rawValue)
         writeStaticString("\",\"available\":")
         writeDecimal(availability.available)
         writeStaticString(",\"availableCapped\":")
-        writeJSONBool(availability.available >= Availability.shownMax)
+        writeJSONBool(availability.isCapped)
         writeNumber("guaranteed", availability.guaranteed)
         writeStaticString(",\"connected\":")
         writeJSONBool(availability.isConnected)
@@ -101,9 +102,13 @@ extension ByteBuffer {
     }
 
     /// Writes an item's exact stock quantities at one location as a JSON object, without a final newline.
-    package mutating func writeStock(_ level: StockLevel, sku: SKU, at location: LocationID) {
-        writeStaticString("{\"sku\":")
-        writeJSONString(sku.text)
+    package mutating func writeStock(
+        _ level: StockLevel,
+        sku: SKU,
+        at location: LocationID,
+        measures: MeasureView
+    ) {
+        writeSKU("{\"sku\":", sku, measures)
         writeStaticString(",\"location\":")
         writeJSONString(location.text)
         writeNumber("onHand", level.onHand)

@@ -7,12 +7,13 @@ import NIOCore
 /// Writes stores' agents, conflicts and facts as JSON.
 extension ByteBuffer {
     /// Writes `{"stores":[…],"nextPageToken":…}` or `{"conflicts":[…],"nextPageToken":…}`.
-    package mutating func writeStoreTable(_ list: StoreList) {
+    package mutating func writeStoreTable(_ list: StoreList, measures: MeasureView) {
         switch list.rows {
         case .stores(let reports):
             writeList("{\"stores\":", reports) { $0.writeStore($1, now: list.logTime) }
         case .conflicts(let rows):
-            writeList("{\"conflicts\":", rows) { $0.writeConflict($1) }
+            let shown = rows.filter { $0.conflict.sku.map(measures.shows) ?? true }
+            writeList("{\"conflicts\":", shown) { $0.writeConflict($1, measures) }
         case .quarantined, .allotments, .levels, .offers, .reservations, .transfers:
             preconditionFailure("the page must be a list of stores or conflicts")
         }
@@ -46,12 +47,13 @@ extension ByteBuffer {
         writeVersion(agent.version)
     }
 
-    private mutating func writeConflict(_ row: ConflictRow) {
+    private mutating func writeConflict(_ row: ConflictRow, _ measures: MeasureView) {
         let conflict = row.conflict
         writeText("{\"conflict\":", row.key.description)
         writeText(",\"kind\":", conflict.kind.word)
         writeText(",\"location\":", conflict.location.text)
         writeText(",\"sku\":", conflict.sku?.text)
+        if let sku = conflict.sku { writeMeasure(measures[sku]) }
         writeNumber("position", Int64(clamping: conflict.openedAt.rawValue))
         writeText(",\"time\":", conflict.openedTime.rfc3339)
         writeStaticString(",\"fact\":")
@@ -75,6 +77,7 @@ extension ByteBuffer {
         writeMarkOpen(trace.mark)
         writeText(",\"claimedTime\":", trace.claimedTime.rfc3339)
         writeList(",\"prices\":", trace.prices) { $0.writePrice($1) }
+        if !trace.totals.isEmpty { writeList(",\"totals\":", trace.totals) { $0.writeDecimal($1) } }
         writeList(",\"notes\":", trace.fate.words) { $0.writeJSONString($1) }
         writePayment(ifAny: trace.payment)
         writeStaticString("}")

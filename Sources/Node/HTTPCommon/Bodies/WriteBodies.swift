@@ -5,27 +5,28 @@ import NIOCore
 /// Writes the answers to commands as JSON.
 extension ByteBuffer {
     /// Writes `{"time":…,"position":…,"replayed":…}` plus the outcome, with stock under `lines` as in the till's API.
-    package mutating func writeAnswer(_ answer: Answer, to command: Command) {
+    package mutating func writeAnswer(_ answer: Answer, to command: Command, measures: MeasureView)
+    {
         writeStaticString("{")
         writeCommitFields(of: answer)
         switch answer.outcome {
         case .levels(let levels):
             if case .sell(let sell) = command { writeText(",\"sale\":", sell.sale?.text) }
-            writeLevels(levels)
+            writeLevels(levels, measures)
         // No level can be outdated, because HTTP counts don't send a book version.
-        case .counted(let levels, _): writeLevels(levels)
+        case .counted(let levels, _): writeLevels(levels, measures)
         case .sale(let sale):
             writeStaticString(",\"returnedOf\":")
-            writeSale(sale)
+            writeSale(sale, measures: measures)
         case .reservation(let reservation):
             writeStaticString(",\"reservation\":")
-            writeReservation(reservation)
+            writeReservation(reservation, measures: measures)
         case .transfer(let transfer):
             writeStaticString(",\"transfer\":")
-            writeTransfer(transfer)
+            writeTransfer(transfer, measures: measures)
         case .offer(let offer):
             writeStaticString(",\"offer\":")
-            writeOffer(offer)
+            writeOffer(offer, measure: measures[offer.sku])
         case .version(let version): writeNumber("version", Int64(clamping: version))
         case .done, .batch: break
         case .store, .facts, .allotments, .erased, .refused:
@@ -43,7 +44,9 @@ extension ByteBuffer {
         writeJSONBool(answer.replayed)
     }
 
-    private mutating func writeLevels(_ levels: [LevelView]) {
-        writeList(",\"lines\":", levels) { $0.writeStock($1.level, sku: $1.sku, at: $1.location) }
+    private mutating func writeLevels(_ levels: [LevelView], _ measures: MeasureView) {
+        writeList(",\"lines\":", levels.filter { measures.shows($0.sku) }) {
+            $0.writeStock($1.level, sku: $1.sku, at: $1.location, measures: measures)
+        }
     }
 }

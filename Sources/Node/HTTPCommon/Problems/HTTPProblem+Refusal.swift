@@ -44,7 +44,8 @@ extension HTTPProblem {
             members.append(Member(name: "violations", value: .list(violations)))
         }
         if let shortages = problem.detail.flatMap(Self.shortages) {
-            members.append(Member(name: "lines", value: .list(shortages.map(Self.line))))
+            let lines = shortages.map { Self.line($0) + Self.members(of: $0.measure) }
+            members.append(Member(name: "lines", value: .list(lines)))
         }
         for (name, shown) in Self.facts {
             if let value = problem.metadata[name] {
@@ -75,6 +76,14 @@ extension HTTPProblem {
         ]
             + (shortage.unreachable > 0
                 ? [Member(name: "unreachable", value: .number(UInt64(shortage.unreachable)))] : [])
+    }
+
+    private static func members(of measure: Measure) -> [Member] {
+        guard measure.isMeasured else { return [] }
+        return [
+            Member(name: "unit", value: .text(measure.unit)),
+            Member(name: "decimals", value: .number(UInt64(measure.decimals))),
+        ]
     }
 
     private static func price(_ line: LinePrice) -> [Member] {

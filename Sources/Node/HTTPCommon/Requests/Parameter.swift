@@ -16,6 +16,11 @@ package enum Parameter {
         return id
     }
 
+    package static func flag(_ text: String, _ name: String) throws(HTTPProblem) -> Bool {
+        guard let flag = Bool(text) else { throw .invalid(name, "must be true or false") }
+        return flag
+    }
+
     package static func staleness(_ text: String, _ name: String) throws(HTTPProblem) -> TimeAmount
     {
         let digits = text.prefix { ("0"..."9").contains($0) }

@@ -5,6 +5,7 @@ import HTTPSupport
 import LedgerAPI
 import NIOCore
 import NIOHTTP1
+import NodeInterface
 
 /// Serves the change feed on a connection, as an event stream or as the delayed reply to a long poll.
 extension ConnectionHandler: FeedClient {
@@ -22,6 +23,7 @@ extension ConnectionHandler: FeedClient {
                 lastEventID: current.head.headers.first(name: "last-event-id"),
                 limits: feed.limits
             )
+            try request.checkItems(in: service.node.measures)
         } catch {
             return answer(error.reply, current)
         }

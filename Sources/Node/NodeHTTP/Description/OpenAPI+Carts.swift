@@ -14,7 +14,10 @@ extension OpenAPI {
                     "items": closed(
                         [
                             "sku": ref("SKU"),
-                            "quantity": ["type": "integer", "minimum": 1, "maximum": 1_000],
+                            "quantity": [
+                                "type": "integer", "minimum": 1,
+                                "description": "At most 1,000 whole units.",
+                            ],
                             "location": ref("Identifier"),
                         ],
                         optional: ["location"]

@@ -8,11 +8,8 @@ extension OpenAPI {
             ["location": ref("Identifier"), "items": list(of: "Availability")],
             optional: ["location"]
         ),
-        "Availability": closed(
-            [
-                "sku": ref("SKU"),
-                "status": oneOf(stockWords + ["UNKNOWN_ITEM"]),
-            ] + available
+        "Availability": measured(
+            closed(["sku": ref("SKU"), "status": oneOf(stockWords + ["UNKNOWN_ITEM"])] + available)
         ),
         "BatchGet": closed([
             "skus": [
@@ -23,6 +20,11 @@ extension OpenAPI {
         "ItemList": closed(
             [
                 "items": list(of: "Item"),
+                "variants": [
+                    "type": "object", "additionalProperties": list(of: "Item"),
+                    "description":
+                        "With `group=product`: up to 250 variants of each product in `items`, by its id.",
+                ],
                 "facets": [
                     "type": "object",
                     "additionalProperties": ["type": "array", "items": ["type": "string"]],
@@ -30,22 +32,27 @@ extension OpenAPI {
                 ],
                 "nextPageToken": ref("PageToken"),
             ],
-            optional: ["facets"]
+            optional: ["variants", "facets"]
         ),
         "ItemLocations": closed([
             "sku": ref("SKU"),
             "locations": list(of: "ItemLocation"),
             "nextPageToken": ref("PageToken"),
         ]),
-        "ItemLocation": closed(
-            [
-                "location": ref("Identifier"),
-                "name": ["type": "string"],
-                "kind": oneOf(kinds),
-                "status": oneOf(stockWords),
-                "incoming": typed("boolean", "Whether more units are in transit to the location."),
-            ] + available,
-            optional: ["incoming"]
+        "ItemLocation": measured(
+            closed(
+                [
+                    "location": ref("Identifier"),
+                    "name": ["type": "string"],
+                    "kind": oneOf(kinds),
+                    "status": oneOf(stockWords),
+                    "incoming": typed(
+                        "boolean",
+                        "Whether more units are in transit to the location."
+                    ),
+                ] + available,
+                optional: ["incoming"]
+            )
         ),
         "Location": shown(Location.self, more: ["agent": ref("Heard")]),
         "Heard": closed([
@@ -74,15 +81,16 @@ extension OpenAPI {
     /// The properties that every availability object has.
     private static let available: JSONValue = [
         "available": [
-            "type": "integer", "minimum": 0, "maximum": 100,
-            "description": "Units on the shelf as the ledger last knew it, up to 100.",
+            "type": "integer", "minimum": 0,
+            "description":
+                "The quantity on the shelf as the ledger last knew it, up to 100 whole units.",
         ],
         "availableCapped": typed(
             "boolean",
             "Whether there may be more units than `available` shows."
         ),
         "guaranteed": [
-            "type": "integer", "minimum": 0, "maximum": 100,
+            "type": "integer", "minimum": 0,
             "description":
                 "The part of `available` that can be reserved without contacting any store.",
         ],

@@ -10,7 +10,7 @@ extension OpenAPI {
             buckets + ["safetyStock", "backorderLimit", "available", "availableOnline"],
             versionField
         ),
-        "Offer": closed(locationFields.adding(members(Offer.self)) + versionField),
+        "Offer": measured(closed(locationFields.adding(members(Offer.self)) + versionField)),
         "Reservation": closed(
             [
                 "reservation": ref("Identifier"),
@@ -130,11 +130,16 @@ extension OpenAPI {
     }
 
     /// Returns the schema of a line with these quantities, and with its unit price if that was recorded.
+    ///
+    /// A measured line with a price also has its total.
     private static func pricedLine(_ names: [String]) -> JSONValue {
         let quantities = locationFields.adding(
             names.map { .init(name: $0, value: ref("Quantity")) }
         )
-        return closed(quantities + ["price": ref("Price")], optional: ["price"])
+        return closed(
+            quantities + ["price": ref("Price"), "total": ref("Price")],
+            optional: ["price", "total"]
+        )
     }
 
     private static func totals(_ description: String) -> JSONValue {

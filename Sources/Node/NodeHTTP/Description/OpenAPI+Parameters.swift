@@ -66,6 +66,14 @@ extension OpenAPI {
         case "sort": "The sort order. Prices are compared within each currency."
         case "facets":
             "Whether the response also lists the attribute values of all matching items."
+        case "product": "A product's id, to list only its variants."
+        case "group":
+            "With `product`, a product's variants count as one result, and `variants` lists them all."
+        case "measured":
+            """
+            With `true`, the request may name items that are sold by weight, length or volume, and the response \
+            includes them. Otherwise naming one fails with MEASURED_ITEM, and responses leave them out.
+            """
         case "sku_prefix": "A prefix that the SKU must have."
         case "as_of": "A past log position, or a time (RFC 3339)."
         case "from": "Only entries at or after this time (RFC 3339)."
@@ -109,10 +117,12 @@ extension OpenAPI {
         case "after": ["type": "integer", "format": "int64", "minimum": 0]
         case "wait": ["type": "string", "pattern": "^[0-9]{1,5}(ms)?$|^([0-9]|[1-5][0-9]|60)s$"]
         case "q": ["type": "string", "maxLength": 256]
+        case "product": ["type": "string"]
+        case "group": oneOf(["product"])
         case "match": oneOf(["exact", "forgiving"])
         case "attribute": ["type": "string", "pattern": ":"]
         case "sort": oneOf(ItemSearch.Sort.allCases.map(\.rawValue))
-        case "facets": ["type": "boolean"]
+        case "facets", "measured": ["type": "boolean"]
         case "sku_prefix": ["type": "string", "pattern": "^[!-~]{0,64}$"]
         case "as_of": ["type": "string", "pattern": .text("^([0-9]{1,19}|\(timePattern))$")]
         case "from", "until": ["type": "string", "format": "date-time"]

@@ -24,7 +24,10 @@ extension OpenAPI {
         "Quantity": [
             "type": "integer", "format": "int64",
             "description":
-                "A number of units. It can be negative, such as after a store's late sale.",
+                """
+            A number of pieces, or of a measured item's smallest steps: 1250 with 3 `decimals` is 1.250. It can be \
+            negative, such as after a store's late sale.
+            """,
         ],
         "Version": count(
             "Increases with each change of the record; 0 if the record doesn't exist."
@@ -131,14 +134,42 @@ extension OpenAPI {
     }
 
     /// Returns an object schema that allows these properties and no others.
+    ///
+    /// An object with a SKU and a quantity also gets the properties of a measure.
     static func closed(_ properties: JSONValue, optional: [String] = []) -> JSONValue {
         let required = properties.members.map(\.name).filter { !optional.contains($0) }
-        return [
+        let schema: JSONValue = [
             "type": "object",
             "properties": properties,
             "required": .array(required.map { .text($0) }),
             "additionalProperties": false,
         ]
+        let hasQuantity = properties.members.contains {
+            $0.value["$ref"] == ref("Quantity")["$ref"]
+        }
+        return properties["sku"] != nil && hasQuantity ? measured(schema) : schema
+    }
+
+    /// Adds the optional properties `unit` and `decimals` to an object schema that lacks them.
+    static func measured(_ schema: JSONValue) -> JSONValue {
+        guard let properties = schema["properties"], properties["unit"] == nil else {
+            return schema
+        }
+        let measure: JSONValue = [
+            "unit": typed(
+                "string",
+                "The unit of a measured item, such as `kg`. A price is for one whole unit."
+            ),
+            "decimals": typed(
+                "integer",
+                "The number of decimal places of a measured item's quantities."
+            ),
+        ]
+        return .object(
+            schema.members.map {
+                $0.name == "properties" ? .init(name: $0.name, value: properties + measure) : $0
+            }
+        )
     }
 
     static func list(of schema: String) -> JSONValue { ["type": "array", "items": ref(schema)] }

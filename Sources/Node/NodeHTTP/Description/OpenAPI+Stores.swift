@@ -62,10 +62,15 @@ extension OpenAPI {
             mark + [
                 "claimedTime": ref("Time"),
                 "prices": list(of: "Price"),
+                "totals": [
+                    "type": "array", "items": ["type": "integer", "format": "int64"],
+                    "description":
+                        "What each line came to, in minor units. Present if a line is measured.",
+                ],
                 "notes": ["type": "array", "items": oneOf(FactFate.all.words)],
                 "payment": ref("Payment"),
             ],
-            optional: ["payment"]
+            optional: ["totals", "payment"]
         ),
     ]
 

@@ -14,11 +14,12 @@ enum HoldCommand {
         _ reservation: ReservationID?,
         _ body: HoldBody,
         of caller: String?,
+        _ measures: MeasureView,
         _ limits: HTTPLimits
     ) throws(HTTPProblem) -> Ledger.Request {
         let ttl = body.ttlMs ?? limits.holdTTL.rawValue
         do throws(CartRefusal) {
-            try checkRanges(action, body, ttl)
+            try checkRanges(action, body, ttl, measures)
         } catch {
             throw HTTPProblem(error)
         }
@@ -45,6 +46,7 @@ enum HoldCommand {
         do throws(InvalidRequest) {
             var request = try IncomingRequest(command).request
             if let actor = caller.flatMap({ Ledger.Actor($0) }) { request.actor = actor }
+            request.handlesMeasured = measures.isOptedIn
             return request
         } catch {
             throw HTTPProblem(error)
@@ -55,7 +57,8 @@ enum HoldCommand {
     private static func checkRanges(
         _ action: HoldAction,
         _ body: HoldBody,
-        _ ttl: UInt64
+        _ ttl: UInt64,
+        _ measures: MeasureView
     ) throws(CartRefusal) {
         try CartRules.checkUUID(body.requestId, field: "request_id")
         try CartRules.checkTTL(Milliseconds(ttl))
@@ -63,7 +66,12 @@ enum HoldCommand {
         try CartRules.checkLineCount(body.lines.count)
         if let id = body.reservation { try CartRules.checkUUID(id, field: "reservation_id") }
         for (index, line) in body.lines.enumerated() {
-            try CartRules.checkQuantity(line.quantity, field: "lines[\(index)].quantity")
+            let measure = SKU(line.sku).map { measures[$0] } ?? .piece
+            try CartRules.checkQuantity(
+                line.quantity,
+                in: measure,
+                field: "lines[\(index)].quantity"
+            )
         }
     }
 

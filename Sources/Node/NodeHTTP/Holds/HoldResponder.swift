@@ -15,11 +15,13 @@ import Synchronization
 /// anyone without that secret. Cross-origin requests are rejected.
 final class HoldResponder: Sendable {
     private let carts: CartService
+    private let directory: MeasureDirectory
     private let limits: HTTPLimits
     /// The number of requests in flight, counted from before their bodies are read.
     private let inFlight = Atomic<Int>(0)
 
-    init(carts: CartService, limits: HTTPLimits) {
+    init(carts: CartService, directory: MeasureDirectory, limits: HTTPLimits) {
+        self.directory = directory
         self.carts = carts
         self.limits = limits
     }
@@ -32,15 +34,14 @@ final class HoldResponder: Sendable {
         do throws(HTTPProblem) {
             guard request.method == .POST else { throw .methodNotAllowed(target.route) }
             try request.checkSendsJSON()
-            guard target.query.isEmpty else {
-                throw .invalidQuery("this route accepts no query parameters")
-            }
+            let query = try ReadQuery(target, limits)
             let count = inFlight.add(1, ordering: .relaxed).newValue
             defer { inFlight.subtract(1, ordering: .relaxed) }
             guard count <= limits.writesInFlightMax else { throw HTTPProblem(.overloaded) }
             return try await answer(
                 try await request.body(upTo: limits.bodyBytesMax),
                 target,
+                MeasureView(directory, isOptedIn: query.includesMeasured),
                 caller: request[header: HTTPCaller.nameField],
                 address: RequestOrigin(request).address
             )
@@ -52,6 +53,7 @@ final class HoldResponder: Sendable {
     private func answer(
         _ bytes: ByteBuffer,
         _ target: RequestTarget,
+        _ measures: MeasureView,
         caller: String?,
         address: IPAddress?
     ) async throws(HTTPProblem) -> Reply {
@@ -59,7 +61,7 @@ final class HoldResponder: Sendable {
         var id: ReservationID?
         if target.route == .hold { (action, id) = try HoldAction.parse(target.segments.first) }
         let body = try HoldBody(bytes, action)
-        let command = try HoldCommand.request(action, id, body, of: caller, limits)
+        let command = try HoldCommand.request(action, id, body, of: caller, measures, limits)
         let deadline = NIODeadline.now() + limits.writeTimeout
         let cart = Cart(owner: body.cart.owner, isVisitor: caller == nil, address: address)
         let result: SubmitResult
@@ -72,17 +74,18 @@ final class HoldResponder: Sendable {
         guard case .reservation(let reservation) = answer.outcome else {
             preconditionFailure("a reservation command's outcome is a reservation")
         }
-        return Self.reply(reservation, answer, action)
+        return Self.reply(reservation, answer, action, measures)
     }
 
     /// Builds `{"hold":{…},"time":…,"position":…,"replayed":…}`; clients compare `expireTime` with `time`.
     private static func reply(
         _ reservation: Reservation,
         _ answer: Answer,
-        _ action: HoldAction
+        _ action: HoldAction,
+        _ measures: MeasureView
     ) -> Reply {
         var body = ByteBuffer(staticString: "{\"hold\":")
-        body.writeReservation(reservation)
+        body.writeReservation(reservation, measures: measures)
         body.writeStaticString(",")
         body.writeCommitFields(of: answer)
         body.writeStaticString("}\n")

@@ -17,7 +17,7 @@ extension StaffCall {
             throw HTTPProblem(.reservationNotFound, detail: "no order has this number")
         }
         var body = ByteBuffer()
-        body.writeReservation(order, namesRecipient: true)
+        body.writeReservation(order, namesRecipient: true, measures: measures)
         return body
     }
 
@@ -27,10 +27,10 @@ extension StaffCall {
         switch try await find(try Parameter.identifier(text, "number")) {
         case .sale(let sale)?:
             body.writeStaticString("{\"sale\":")
-            body.writeSale(sale)
+            body.writeSale(sale, measures: measures)
         case .order(let order)?:
             body.writeStaticString("{\"order\":")
-            body.writeReservation(order, namesRecipient: true)
+            body.writeReservation(order, namesRecipient: true, measures: measures)
         case nil: throw HTTPProblem(LedgerAPI.Problem.unknownNumber(text))
         }
         body.writeStaticString("}")
@@ -107,7 +107,7 @@ extension StaffCall {
         )
         var body = ByteBuffer()
         body.writeList("{\"orders\":", orders) {
-            $0.writeReservation($1.shown(to: grant), namesRecipient: true)
+            $0.writeReservation($1.shown(to: grant), namesRecipient: true, measures: measures)
         }
         body.writeStaticString("}")
         return body

@@ -8,13 +8,14 @@ import NIOCore
 /// Writes journal entries as JSON.
 extension ByteBuffer {
     /// Writes `{"entries":[…],"nextPageToken":…}`, where the token is null on the last page.
-    mutating func writeHistory(_ page: HistoryPage) {
-        writeList("{\"entries\":", page.entries) { $0.writeEntry($1) }
+    mutating func writeHistory(_ page: HistoryPage, measures: MeasureView) {
+        let shown = page.entries.filter { $0.isShown(in: measures) }
+        writeList("{\"entries\":", shown) { $0.writeEntry($1, measures) }
         writeText(",\"nextPageToken\":", page.nextPageToken)
         writeStaticString("}\n")
     }
 
-    private mutating func writeEntry(_ entry: HistoryEntry) {
+    private mutating func writeEntry(_ entry: HistoryEntry, _ measures: MeasureView) {
         let row = entry.row
         writeStaticString("{\"sequence\":")
         writeDecimal(row.sequence)
@@ -40,21 +41,23 @@ extension ByteBuffer {
         writeJSONBool(row.outcome?.isRefusal ?? false)
         if case .refused(let refusal)? = row.outcome {
             writeStaticString(",\"refusal\":")
-            HTTPProblem(refusal).encode(into: &self)
+            HTTPProblem(refusal.measured { measures[$0] }).encode(into: &self)
         }
         writeText(",\"reason\":", row.reason?.text)
         writeText(",\"document\":", row.document?.text)
-        writeList(",\"movements\":", entry.movements) { $0.writeMovement($1) }
-        writeSubjects(row)
+        let shown = entry.movements.filter { measures.shows($0.sku) }
+        writeList(",\"movements\":", shown) { $0.writeMovement($1, measures) }
+        writeSubjects(entry, measures)
         writeStaticString("}")
     }
 
     /// Writes the fact and the documents that a journal row concerns, in their state after that row.
-    private mutating func writeSubjects(_ row: JournalRow) {
+    private mutating func writeSubjects(_ entry: HistoryEntry, _ measures: MeasureView) {
+        let row = entry.row
         switch row.cause {
         case .fact(let trace, actor: _, outcome: _):
             writeStaticString(",\"fact\":")
-            writeTrace(trace)
+            writeTrace(trace.shown(in: measures, for: entry.movements))
         case .cure(_, let mark):
             writeStaticString(",\"curedBy\":")
             writeMark(mark)
@@ -62,11 +65,11 @@ extension ByteBuffer {
         }
         if let reservation = row.reservation {
             writeStaticString(",\"reservation\":")
-            writeReservation(reservation)
+            writeReservation(reservation, measures: measures)
         }
         if let sale = row.changedSale ?? row.madeSale {
             writeStaticString(",\"sale\":")
-            writeSale(sale)
+            writeSale(sale, measures: measures)
         }
         if let refund = row.refund {
             writeStaticString(",\"refund\":")
@@ -77,17 +80,17 @@ extension ByteBuffer {
         }
         if let transfer = row.transfer {
             writeStaticString(",\"transfer\":")
-            writeTransfer(transfer)
+            writeTransfer(transfer, measures: measures)
         }
         if let offer = row.offer {
             writeStaticString(",\"offer\":")
-            writeOffer(offer)
+            writeOffer(offer, measure: measures[offer.sku])
         }
     }
 
-    private mutating func writeMovement(_ named: NamedMovement) {
+    private mutating func writeMovement(_ named: NamedMovement, _ measures: MeasureView) {
         let movement = named.movement
-        writeText("{\"sku\":", named.sku.text)
+        writeSKU("{\"sku\":", named.sku, measures)
         writeText(",\"location\":", named.location.text)
         writeNumber("onHand", movement.onHand)
         writeNumber("reserved", movement.reserved)

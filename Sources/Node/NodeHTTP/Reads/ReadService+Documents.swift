@@ -16,9 +16,12 @@ extension ReadService {
         _ finish: @escaping Finish
     ) {
         let consistency = request.consistency
+        let measures = measures(for: request)
         switch request.resource {
         case .reservation(let id):
-            let done = Self.document(finish, .reservationNotFound) { $0.writeReservation($1) }
+            let done = Self.document(finish, .reservationNotFound) {
+                $0.writeReservation($1, measures: measures)
+            }
             node.find(.reservation(id), consistency: consistency, deadline: deadline) { result in
                 done(
                     result.map { read in
@@ -28,13 +31,17 @@ extension ReadService {
                 )
             }
         case .transfer(let id):
-            let done = Self.document(finish, .transferNotFound) { $0.writeTransfer($1) }
+            let done = Self.document(finish, .transferNotFound) {
+                $0.writeTransfer($1, measures: measures)
+            }
             node.find(.transfer(id), consistency: consistency, deadline: deadline, completion: done)
         case .sale(let id):
-            let done = Self.document(finish, .saleNotFound) { $0.writeSale($1) }
+            let done = Self.document(finish, .saleNotFound) { $0.writeSale($1, measures: measures) }
             node.find(.sale(id), consistency: consistency, deadline: deadline, completion: done)
         case .offer(let location, let sku):
-            let done = Self.document(finish, .offerNotFound) { $0.writeOffer($1) }
+            let done = Self.document(finish, .offerNotFound) {
+                $0.writeOffer($1, measure: measures[sku])
+            }
             node.find(
                 .offer(sku, at: location),
                 consistency: consistency,
@@ -83,6 +90,7 @@ extension ReadService {
         _ deadline: NIODeadline,
         _ finish: @escaping Finish
     ) {
+        let measures = measures(for: request)
         switch request.resource {
         case .search(let query):
             let done = Self.page(finish) { (body, page: ItemPage) in body.writeItems(page) }
@@ -100,12 +108,19 @@ extension ReadService {
                 completion: done
             )
         case .history(let query):
-            let done = Self.page(finish) { (body, page: HistoryPage) in body.writeHistory(page) }
+            let done = Self.page(finish) { (body, page: HistoryPage) in
+                body.writeHistory(page, measures: measures)
+            }
             queries.history(query, minPosition: position, deadline: deadline, completion: done)
         case .stockAsOf(let location, let sku, let moment):
             let done = Self.page(finish) { (body, past: LevelsAsOf) in
                 // If the location had no stock of the item by then, every quantity is zero.
-                body.writeStock(past.levels.first?.level ?? StockLevel(), sku: sku, at: location)
+                body.writeStock(
+                    past.levels.first?.level ?? StockLevel(),
+                    sku: sku,
+                    at: location,
+                    measures: measures
+                )
                 body.writeStaticString("\n")
             }
             queries.levels(sku, at: location, asOf: moment, deadline: deadline, completion: done)

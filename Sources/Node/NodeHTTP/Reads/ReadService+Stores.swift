@@ -16,7 +16,10 @@ extension ReadService {
     ) {
         switch request.resource {
         case .storeTable(let table, let size, let token):
-            let done = Self.page(finish) { (body, list: StoreList) in body.writeStoreTable(list) }
+            let measures = measures(for: request)
+            let done = Self.page(finish) { (body, list: StoreList) in
+                body.writeStoreTable(list, measures: measures)
+            }
             queries.list(
                 table,
                 pageSize: size,

@@ -16,6 +16,9 @@ extension ReadRequest {
         search.attributes = try query.searchAttributes()
         search.isForgiving = try query.choice("match", of: ["exact", "forgiving"]) == "forgiving"
         search.wantsFacets = try query.choice("facets", of: ["true", "false"]) == "true"
+        search.hidesMeasured = !query.includesMeasured
+        search.product = query.others["product"]
+        search.groupsProducts = try query.choice("group", of: ["product"]) != nil
         search.sort = try query.choice("sort")
         return try databaseQuery(.search(search), query)
     }
@@ -78,7 +81,12 @@ extension ReadRequest {
         _ resource: Resource,
         _ query: ReadQuery
     ) throws(HTTPProblem) -> Self {
-        ReadRequest(resource: resource, consistency: try query.consistency(), isCacheable: true)
+        ReadRequest(
+            resource: resource,
+            consistency: try query.consistency(),
+            isCacheable: true,
+            includesMeasured: query.includesMeasured
+        )
     }
 
     private static func subject(_ query: ReadQuery) throws(HTTPProblem) -> HistoryQuery.Subject {

@@ -1,7 +1,14 @@
+import HTTPCommon
+
 /// The query parameters of each route, which both the parser and the OpenAPI document use.
 extension Route {
     /// The names of the query parameters that the route accepts.
     var parameters: [String] {
+        measuredItems == .onRequest ? ownParameters + [MeasureView.parameter] : ownParameters
+    }
+
+    /// The names of the route's query parameters, apart from the opt-in to measured items.
+    var ownParameters: [String] {
         switch self {
         case .availability: Self.availabilityParameters
         case .availabilityBatch: Self.batchParameters
@@ -27,7 +34,8 @@ extension Route {
     private static let batchParameters = ["location"] + consistencyParameters
     private static let pageParameters = ["page_size", "page_token"] + consistencyParameters
     private static let searchParameters =
-        ["q", "sku_prefix", "match", "attribute", "sort", "facets"] + pageParameters
+        ["q", "sku_prefix", "match", "attribute", "sort", "facets", "product", "group"]
+        + pageParameters
     private static let stockParameters = ["as_of"] + consistencyParameters
     private static let feedParameters = ["sku", "location", "mode", "after"]
     private static let movementsParameters =

@@ -61,7 +61,7 @@ package struct NodeHTTPServer: Service {
                 isSecure: configuration.prepareChannel != nil
             ),
             pages: PageResponder(configuration.storefront),
-            holds: HoldResponder(carts: carts, limits: limits),
+            holds: HoldResponder(carts: carts, directory: node.measures, limits: limits),
             staff: StaffResponder(
                 node: node,
                 access: configuration.authorizer.map(StaffAccess.admitted) ?? .nobody,

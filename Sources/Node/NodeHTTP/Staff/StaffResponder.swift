@@ -40,9 +40,6 @@ final class StaffResponder: Sendable {
             guard route.supports(request.method) else { throw .methodNotAllowed(target.route) }
             let grant = try access.grant(for: request, needing: route.need, target.route.label)
             if route.method == .POST { try SameOrigin.check(request) }
-            if route.takesKey, !target.query.isEmpty {
-                throw .invalidQuery("this route accepts no query parameters")
-            }
             let call = StaffCall(
                 request: request,
                 target: target,

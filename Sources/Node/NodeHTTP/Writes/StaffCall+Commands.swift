@@ -15,7 +15,8 @@ extension StaffCall {
         try request.checkSendsJSON()
         let id = try request.idempotencyKey()
         let command = try read(try await body())
-        let ledgerRequest = Ledger.Request(id: id, actor: actor, command: command)
+        var ledgerRequest = Ledger.Request(id: id, actor: actor, command: command)
+        ledgerRequest.handlesMeasured = measures.isOptedIn
         try ledgerRequest.check()
         let deadline = NIODeadline.now() + limits.writeTimeout
         if let grant, let authorizer {
@@ -30,7 +31,7 @@ extension StaffCall {
         }
         let answer = try result.acceptedAnswer()
         var body = ByteBuffer()
-        body.writeAnswer(answer, to: command)
+        body.writeAnswer(answer, to: command, measures: measures)
         var reply = Reply(status: 200, contentType: "application/json", body: body)
         reply.fields.append(("estoque-position", "\(answer.position.rawValue)"))
         return reply.response(isShared: false)

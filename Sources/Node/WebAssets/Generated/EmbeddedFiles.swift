@@ -10,6 +10,7 @@ text: ##"""
 // Stores that sell while they are cut off: how much of each is known, and what waits for a person.
 import { get, list } from "./api.js";
 import { h } from "./dom.js";
+import { formatQuantity } from "./measure.js";
 import { table } from "./nodes.js";
 import { age, named, number, t, time } from "./text.js";
 
@@ -68,7 +69,7 @@ function conflictRow(conflict) {
     h("th", { scope: "row" }, h("span", { class: "kind" }, named(NAMED_MISMATCHES.includes(conflict.mismatch) ? conflict.mismatch : conflict.kind, "otherKind"))),
     h("td", {}, conflict.location),
     h("td", {}, conflict.sku ?? muted("–")),
-    right(conflict.quantity === 0 ? muted("–") : number(conflict.quantity)),
+    right(conflict.quantity === 0 ? muted("–") : formatQuantity(conflict.quantity, conflict)),
     h("td", { class: "number" }, h("time", { datetime: conflict.time }, time(when))),
     h("td", {}, fact ?? muted("–")),
     h("td", {}, h("code", {}, conflict.conflict)));
@@ -135,6 +136,103 @@ export async function refreshStores(panel) {
 """##
         ),
         EmbeddedFile(
+name: "amounts.js",
+text: ##"""
+// Quantities and unit prices as customers read and enter them: "3", "500 g", "€24.90/kg".
+import { h } from "./dom.js";
+import { formatQuantity, isMeasured, parseQuantity, quantityText, unitSymbol, wholeUnit } from "./measure.js";
+import { money, t } from "./text.js";
+
+/** @typedef {import("./measure.js").Measured} Measured */
+
+const PIECES_MAX = 99;
+/** A cart's line holds at most this many whole units. */
+const UNITS_MAX = 1000;
+/** @type {Map<unknown, string>} */
+const THOUSANDTHS = new Map([["kg", "g"], ["l", "ml"]]);
+
+/**
+ * Returns a quantity for a text's `{count}`: a number for pieces, so that the plural fits, and otherwise text such as "500 g".
+ * @param {number} quantity
+ * @param {Measured} measure
+ */
+export function amount(quantity, measure) {
+  if (!isMeasured(measure)) return quantity;
+  const small = THOUSANDTHS.get(measure?.unit);
+  const one = wholeUnit(measure);
+  if (!small || quantity <= 0 || quantity >= one || one > 1000) return formatQuantity(quantity, measure, { minimumFractionDigits: 0 });
+  return formatQuantity(quantity * (1000 / one), { unit: small });
+}
+
+/**
+ * Returns the price of one piece or one whole unit, or "" if there is none.
+ * @param {{ amount: number, currency: string } | null | undefined} price
+ * @param {Measured} measure
+ */
+export const unitPrice = (price, measure) => (price && isMeasured(measure) ? `${money(price)}/${unitSymbol(measure)}` : money(price));
+
+/**
+ * Returns the quantity that a product's page offers first: one piece, or half a unit.
+ * @param {Measured} measure
+ */
+export const firstQuantity = (measure) => Math.ceil(wholeUnit(measure) / 2);
+
+/**
+ * Returns a field for a quantity, with a step down and a step up beside it.
+ *
+ * A wrong number of pieces is corrected. A wrong weight is reported instead, because no guess at it is safe.
+ * @param {number} initial
+ * @param {Measured} measure
+ * @param {(quantity: number) => void} changed
+ * @param {string} label
+ */
+export function stepper(initial, measure, changed, label = t("quantity")) {
+  const isPieces = !isMeasured(measure);
+  const most = isPieces ? PIECES_MAX : UNITS_MAX * wholeUnit(measure);
+  const stride = Math.ceil(wholeUnit(measure) / 10);
+  const kind = isPieces ? { type: "number", inputmode: "numeric", min: 1, max: most } : { type: "text", inputmode: "decimal", autocomplete: "off" };
+  const input = h("input", {
+    ...kind, class: "stepper-value number", value: quantityText(initial, measure), onchange: typed,
+    "aria-label": isPieces ? label : `${label} (${unitSymbol(measure)})`,
+  });
+  let value = initial;
+
+  /** @param {number} next */
+  function set(next) {
+    value = Math.min(Math.max(next, 1), most);
+    input.value = quantityText(value, measure);
+    input.setCustomValidity("");
+    changed(value);
+  }
+
+  function typed() {
+    if (isPieces) return set(Math.round(Number(input.value)) || 1);
+    const next = parseQuantity(input.value, measure);
+    if (next >= 1 && next <= most) return set(next);
+    const example = quantityText(firstQuantity(measure), measure);
+    input.setCustomValidity(t("quantityWrong", { unit: unitSymbol(measure), example, most: amount(most, measure) }));
+    input.reportValidity();
+  }
+
+  /**
+   * @param {number} by
+   * @param {string} sign
+   * @param {string} name
+   */
+  const step = (by, sign, name) => h("button", {
+    type: "button", class: "stepper-step", "aria-label": name, onclick: () => set(value + by > 0 ? value + by : value),
+  }, sign);
+  const unit = !isPieces && h("span", { class: "stepper-unit", "aria-hidden": "true" }, unitSymbol(measure));
+  return {
+    node: h("div", { class: "stepper" }, step(-stride, "−", t("less")), input, unit, step(stride, "+", t("moreOne"))),
+    set,
+    get value() { return value; },
+  };
+}
+
+"""##
+        ),
+        EmbeddedFile(
 name: "api.js",
 text: ##"""
 // Questions to the node that served the page, and what it says about its answers.
@@ -158,7 +256,28 @@ export const moment = () => ({ steady: performance.now(), wall: Date.now() });
 /** How long ago that was, by the clock that says longer. */
 export const since = (then) => Math.max(performance.now() - then.steady, Date.now() - then.wall, 0);
 
+/** Returns a path with one more query parameter, such as `page_size=10`. */
+const withParameter = (path, parameter) => `${path}${path.includes("?") ? "&" : "?"}${parameter}`;
+
+let isMeasuredIncluded = false;
+/** Makes all further requests include goods that are sold by measure; a page calls it once it can show their quantities. */
+export function includeMeasured() { isMeasuredIncluded = true; }
+
+/** Returns the path with the parameter that includes measured goods, if the page has asked for them. */
+export const measuredPath = (path) => (isMeasuredIncluded && /^\/v1\/(?!cluster|session|locations(\/|\?|$))/.test(path) ? withParameter(path, "measured=true") : path);
+
 export async function ask(path, options, patience) {
+  try {
+    return await request(measuredPath(path), options, patience);
+  } catch (failure) {
+    // During an upgrade a proxy may choose an older node, which refuses the parameter. No measured goods exist then.
+    const isOlder = failure.status === 400 && (failure.problem.parameter === "measured" || failure.message === "no parameters are known here");
+    if (!isOlder || measuredPath(path) === path) throw failure;
+    return request(path, options, patience);
+  }
+}
+
+async function request(path, options, patience) {
   const asked = moment();
   let response;
   try {
@@ -214,7 +333,7 @@ function stamp(headers, asked) {
 }
 
 /** The path of a read that must include a position of the log, if there is one; no cache answers it. */
-export const including = (position, path) => (position ? `${path}${path.includes("?") ? "&" : "?"}consistency=session&min_position=${position}` : path);
+export const including = (position, path) => (position ? withParameter(path, `consistency=session&min_position=${position}`) : path);
 
 export const get = (path, patience = 4000) => ask(path, {}, patience);
 
@@ -226,7 +345,7 @@ export async function list(path, member, position) {
   const answers = [];
   let token = null;
   do {
-    answers.push(await get(including(position, `${path}?page_size=${PAGE_SIZE}${token ? `&page_token=${segment(token)}` : ""}`)));
+    answers.push(await get(including(position, withParameter(path, `page_size=${PAGE_SIZE}${token ? `&page_token=${segment(token)}` : ""}`))));
     token = answers.at(-1).data.nextPageToken;
   } while (token && answers.length < PAGES_MAX);
   return { answers, rows: answers.flatMap(({ data }) => data[member]) };
@@ -240,10 +359,10 @@ const pause = (milliseconds) => new Promise((done) => setTimeout(done, milliseco
 
 /** Sends a command until its outcome is known, with the same `requestId` each time, so that it is done once at most. */
 export async function command(path, body, tries = 4) {
-  const request = { requestId: uuid(), ...body };
+  const sent = { requestId: uuid(), ...body };
   for (let attempt = 1; ; attempt += 1) {
     try {
-      return await post(path, request);
+      return await post(path, sent);
     } catch (failure) {
       if (!failure.isUncertain || attempt === tries) throw failure;
       await pause(200 * 2 ** attempt);
@@ -382,14 +501,14 @@ button, input, select { font: inherit; color: inherit; }
 name: "basket.js",
 text: ##"""
 // The cart's page: what is held and for how long, and every end that a hold can have.
+import { stepper } from "./amounts.js";
 import { TTL, cart } from "./cart.js";
 import { checkout } from "./checkout.js";
 import { announce, h, say } from "./dom.js";
 import { showFreshness } from "./freshness.js";
-import { lineList, sum, titleOf } from "./lines.js";
+import { lineList, sum, titleOf, toleranceNote } from "./lines.js";
 import { OfflineNotice } from "./offline.js";
 import { problem } from "./problem.js";
-import { stepper } from "./product.js";
 import { Quote } from "./quote.js";
 import { clock, t } from "./text.js";
 
@@ -434,7 +553,7 @@ export function basket(root, navigate) {
   function controls({ held: line }) {
     const title = titleOf(line.sku);
     return [
-      stepper(line.quantity, 99, (quantity) => { if (quantity !== line.quantity) run(() => cart.change(line, quantity))(); }, `${t("quantity")}: ${title}`).node,
+      stepper(line.quantity, line, (quantity) => { if (quantity !== line.quantity) run(() => cart.change(line, quantity))(); }, `${t("quantity")}: ${title}`).node,
       h("button", { type: "button", class: "button quiet", "aria-label": t("removeItem", { title }), onclick: run(() => cart.change(line, 0)) }, t("remove")),
     ];
   }
@@ -442,7 +561,7 @@ export function basket(root, navigate) {
   /** Shows the lines at the prices of the stores that the order would come from. */
   function drawGoods() {
     const lines = form.orderLines().map((line) => ({ ...line, price: quote.priceOf(line) }));
-    goods.replaceChildren(...[lineList(lines, controls), sum(lines)].filter(Boolean));
+    goods.replaceChildren(...[lineList(lines, controls), sum(lines), toleranceNote(lines)].filter(Boolean));
   }
 
   const views = {
@@ -525,6 +644,7 @@ text: ##"""
 //
 // The browser keeps identities only. The secret is random and makes the cart the reader's: there are no accounts.
 import { Failure, command, get, moment, segment, since, uuid } from "./api.js";
+import { isMeasured } from "./measure.js";
 
 const KEY = "estoque.cart";
 /** How long a hold lasts, and is extended by. */
@@ -595,7 +715,10 @@ class Cart extends EventTarget {
 
   get orders() { return this.#kept.orders; }
 
-  get count() { return this.phase === "held" ? this.lines.reduce((sum, line) => sum + line.quantity, 0) : 0; }
+  #sum(quantityOf) { return this.phase === "held" ? this.lines.reduce((sum, line) => sum + quantityOf(line), 0) : 0; }
+
+  /** The number of items; a line that is sold by measure is one item, whatever it weighs. */
+  get count() { return this.#sum((line) => (isMeasured(line) ? 1 : line.quantity)); }
 
   #loadAfter(milliseconds) {
     this.#turn += 1;
@@ -713,8 +836,9 @@ class Cart extends EventTarget {
     if (!isRepeated) this.#aim = null;
     // A new hold would take the place of one that nobody has seen.
     if (!this.#isKnown) await this.#find();
-    if (this.count === this.#aim) return;
-    this.#aim = this.count + quantity;
+    const held = this.#sum((line) => line.quantity);
+    if (held === this.#aim) return;
+    this.#aim = held + quantity;
     const lines = this.phase === "held" ? this.#wanted() : [];
     const same = lines.find((line) => line.sku === sku && line.location === location);
     if (same) same.quantity += quantity;
@@ -761,6 +885,7 @@ export const cart = new Cart();
 name: "catalogue.js",
 text: ##"""
 // The shelves: a search, and a card for each product.
+import { unitPrice } from "./amounts.js";
 import { get, segment } from "./api.js";
 import { announce, glow, h, say } from "./dom.js";
 import { signIn } from "./signin.js";
@@ -769,20 +894,21 @@ import { certify, showFreshness } from "./freshness.js";
 import { filters, itemsPath } from "./filters.js";
 import { hasPicture, picture } from "./picture.js";
 import { locationsOf } from "./places.js";
-import { money, t } from "./text.js";
+import { t } from "./text.js";
+import { isOnOffer, productTitle } from "./variants.js";
 
 const PAGE = 24;
 const PAGE_MAX = 500;
 
 /** The line of a product's availability; keeps itself when nothing has changed. */
-export function stockLine(className = "stock") {
+export function stockLine(className = "stock", describe = shelf) {
   const words = h("span");
   const node = h("p", { class: className, "data-kind": "unknown" }, h("span", { class: "stock-mark", "aria-hidden": "true" }), words);
   let last;
   return {
     node,
     show(entry, isLive) {
-      const { kind, key, values } = shelf(entry);
+      const { kind, key, values } = describe(entry);
       const text = t(key, values);
       node.dataset.kind = kind;
       say(words, text);
@@ -794,23 +920,43 @@ export function stockLine(className = "stock") {
   };
 }
 
-function card(item) {
-  const stock = stockLine();
-  const price = h("p", { class: "price number" }, money(item.price) || t("noPrice"));
-  const title = h("h2", { class: "card-title" }, item.title || item.sku);
-  const node = h("li", { class: "card" },
-    h("a", { href: `/item/${segment(item.sku)}`, class: "card-link", "data-key": `item ${item.sku}` },
-      picture(item),
-      title,
-      price,
-      stock.node));
+/** Returns the words and the kind for the stock of a product's variants, given the availability of each. */
+function variantsShelf(entries) {
+  if (entries.includes(undefined)) return shelf(undefined);
+  const count = entries.filter(isOnOffer).length;
+  return count ? { kind: "in", key: "variantsInStock", values: { count, all: entries.length } } : { kind: "out", key: "outOfStock", values: {} };
+}
+
+/** Returns the lowest price among items or availabilities, with "From" if another is higher. */
+function lowestPrice(entries) {
+  const priced = entries.filter(({ price }) => price).sort((one, other) => one.price.amount - other.price.amount);
+  const [low, high] = [priced[0], priced.at(-1)].map((entry) => unitPrice(entry?.price, entry));
+  return low === high ? low || t("noPrice") : t("priceFrom", { price: low });
+}
+
+/** Returns the card of an item, or of a whole product if it has several variants. */
+function card(item, all = []) {
+  const isProduct = all.length > 1;
+  const variants = isProduct ? [item, ...all.filter(({ sku }) => sku !== item.sku)] : [item];
+  const titleOf = (one) => (isProduct ? productTitle(one) : one.title || one.sku);
+  const entries = new Map();
+  const stock = stockLine("stock", isProduct ? variantsShelf : shelf);
+  const price = h("p", { class: "price number" }, lowestPrice(variants));
+  const title = h("h2", { class: "card-title" }, titleOf(item));
+  const link = h("a", { href: `/item/${segment(item.sku)}`, class: "card-link", "data-key": `item ${item.sku}` }, picture(item), title, price, stock.node);
   return {
-    node,
-    get name() { return title.textContent; },
-    rename(text) { say(title, text || item.sku); },
+    node: h("li", { class: "card" }, link),
+    skus: variants.map(({ sku }) => sku),
+    get news() { return t("changedTo", { title: title.textContent, stock: stock.node.textContent }); },
+    rename(edited) { if (edited.sku === item.sku) say(title, titleOf(edited)); },
     show(entry, isLive) {
-      if (entry?.price) say(price, money(entry.price));
-      return stock.show(entry, isLive);
+      entries.set(entry.sku, entry);
+      if (entry.price) say(price, lowestPrice(variants.map((one) => entries.get(one.sku) ?? one)));
+      if (!isProduct) return stock.show(entry, isLive);
+      // The link leads to a variant that can be ordered, if there is one.
+      const offered = variants.find(({ sku }) => isOnOffer(entries.get(sku))) ?? item;
+      link.setAttribute("href", `/item/${segment(offered.sku)}`);
+      return stock.show(variants.map(({ sku }) => entries.get(sku)), isLive);
     },
   };
 }
@@ -819,10 +965,12 @@ function card(item) {
 export function catalogue(root, wish, navigate) {
   const { text } = wish;
   const left = history.state ?? {};
+  /** The card of each SKU; the variants of a product share one. */
   const cards = new Map();
   let stop = () => {};
   let retry = null;
   let token = null;
+  let isGrouped = true;
   let isGone = false;
   /** Of the last event: an answer from before it would bring back what was sold. */
   let position = 0;
@@ -840,19 +988,18 @@ export function catalogue(root, wish, navigate) {
   root.querySelector(".shelf")?.setAttribute("aria-busy", "true");
   const controls = filters(wish, (path, key) => navigate(path, { replaces: true, state: { key } }));
 
-  const path = (size = PAGE) => `${itemsPath(wish)}&page_size=${size}${token ? `&page_token=${segment(token)}` : ""}`;
+  const path = (size = PAGE) => `${itemsPath(wish)}${isGrouped ? "&group=product" : ""}&page_size=${size}${token ? `&page_token=${segment(token)}` : ""}`;
 
   let news = null;
   /** One sentence for a rush: a screen reader must not read a whole sale out. */
-  function tell(card, entry) {
-    const { key, values } = shelf(entry);
+  function tell(card) {
     if (news === null) setTimeout(() => { if (!isGone) announce(news); news = null; }, 1500);
-    news = t("changedTo", { title: card.name, stock: t(key, values) });
+    news = card.news;
   }
 
   function draw(entry, isLive) {
     const card = cards.get(entry.sku);
-    if (card?.show(entry, isLive) && isLive) tell(card, entry);
+    if (card?.show(entry, isLive) && isLive) tell(card);
   }
 
   /** By SKU, the latest totals that include an offline store. Only the list of shops says how much of each can be reserved. */
@@ -874,7 +1021,7 @@ export function catalogue(root, wish, navigate) {
 
   function told(kind, data) {
     position = data.position;
-    if (kind === "item") cards.get(data.sku)?.rename(data.title);
+    if (kind === "item") cards.get(data.sku)?.rename(data);
     if (kind === "availability") show(data, true);
   }
 
@@ -895,27 +1042,33 @@ export function catalogue(root, wish, navigate) {
       const above = await controls;
       if (isGone) return;
       token = data.nextPageToken;
-      const added = data.items.filter((item) => !cards.has(item.sku)).map((item) => cards.set(item.sku, card(item)).get(item.sku).node);
-      grid.append(...added);
+      const variants = new Map(Object.entries(data.variants ?? {}));
+      const added = data.items.filter((item) => !cards.has(item.sku)).map((item) => card(item, variants.get(item.product)));
+      for (const one of added) for (const sku of one.skus) cards.set(sku, one);
+      grid.append(...added.map(({ node }) => node));
       if (isFirst) {
         grid.classList.toggle("compact", 2 * data.items.filter(hasPicture).length < data.items.length);
         while (head.nextSibling) head.nextSibling.remove();
         head.after(above, grid, below);
       }
       grid.setAttribute("aria-busy", "false");
-      more.hidden = !token || !canWatch([...cards.keys(), ...Array(PAGE).fill("x".repeat(64))]);
+      more.hidden = !token || !canWatch([...[...new Set(cards.values())].map(({ skus }) => skus[0]), ...Array(PAGE).fill("x".repeat(64))]);
       more.disabled = false;
-      say(count, token ? t("resultsMore", { count: cards.size }) : t("results", { count: cards.size }));
+      say(count, t(token ? "resultsMore" : "results", { count: grid.childElementCount }));
       if (isFirst) goOn();
-      else added[0]?.firstChild.focus({ preventScroll: true });
+      else added[0]?.node.firstChild.focus({ preventScroll: true });
       if (cards.size === 0) return nothing();
       showFreshness(true);
-      await refresh(data.items.map((item) => item.sku), false).catch(() => {});
+      await refresh(added.flatMap(({ skus }) => skus), false).catch(() => {});
       if (text || wish.attributes.length) announce(count.textContent);
       stop();
       if (!isGone) stop = watch([...cards.keys()], { told, ask });
     } catch (failure) {
-      if (!isGone) failed(failure);
+      if (isGone) return;
+      // During an upgrade a proxy may choose an older node, which knows no variants.
+      if (failure.problem?.parameter !== "group" || !isGrouped) return failed(failure);
+      isGrouped = false;
+      await load();
     }
   }
 
@@ -967,7 +1120,7 @@ export function catalogue(root, wish, navigate) {
   }
 
   load();
-  const place = () => cards.size > 0 && { count: cards.size, scroll: scrollY };
+  const place = () => cards.size > 0 && { count: grid.childElementCount, scroll: scrollY };
   return { title: text || null, heading, place, end() { isGone = true; clearTimeout(retry); stop(); } };
 }
 
@@ -1672,8 +1825,24 @@ export const portuguese = {
   "1 to 64 printable ASCII characters without spaces.": "De 1 a 64 caracteres ASCII imprimíveis, sem espaços.",
   "1 to 64 bytes of letters, digits and symbols, with single spaces inside.":
     "De 1 a 64 bytes de letras, dígitos e símbolos, com espaços simples no meio.",
-  "A number of units. It can be negative, such as after a store's late sale.":
-    "Um número de unidades. Pode ser negativo, por exemplo após uma venda informada com atraso.",
+  "A number of pieces, or of a measured item's smallest steps: 1250 with 3 `decimals` is 1.250. It can be negative, such as after a store's late sale.":
+    "Um número de peças, ou das menores frações de um item vendido por medida: 1250 com 3 `decimals` é 1,250. Pode ser negativo, por exemplo após uma venda informada com atraso.",
+  "The quantity on the shelf as the ledger last knew it, up to 100 whole units.":
+    "A quantidade na prateleira segundo o último registro, até 100 unidades inteiras.",
+  "With `true`, the request may name items that are sold by weight, length or volume, and the response includes them. Otherwise naming one fails with MEASURED_ITEM, and responses leave them out.":
+    "Com `true`, a requisição pode citar itens vendidos por peso, comprimento ou volume, e a resposta os inclui. Caso contrário, citar um deles falha com MEASURED_ITEM, e as respostas os omitem.",
+  "A product's id, to list only its variants.":
+    "O id de um produto, para listar só as suas variantes.",
+  "With `product`, a product's variants count as one result, and `variants` lists them all.":
+    "Com `product`, as variantes de um produto contam como um só resultado, e `variants` lista todas.",
+  "With `group=product`: up to 250 variants of each product in `items`, by its id.":
+    "Com `group=product`: até 250 variantes de cada produto de `items`, pelo id dele.",
+  "The unit of a measured item, such as `kg`. A price is for one whole unit.":
+    "A unidade de um item vendido por medida, como `kg`. O preço é de uma unidade inteira.",
+  "The number of decimal places of a measured item's quantities.":
+    "O número de casas decimais das quantidades de um item vendido por medida.",
+  "What each line came to, in minor units. Present if a line is measured.":
+    "O total de cada linha, na menor unidade da moeda. Presente se alguma linha é vendida por medida.",
   "Increases with each change of the record; 0 if the record doesn't exist.":
     "Aumenta a cada mudança do registro; 0 se o registro não existe.",
   "A time by the ledger's clock, in UTC, with microseconds.": "Um instante pelo relógio do sistema, em UTC, com microssegundos.",
@@ -1689,7 +1858,6 @@ export const portuguese = {
   "With INSUFFICIENT_STOCK: the lines that lack stock.": "Com INSUFFICIENT_STOCK: as linhas sem estoque suficiente.",
   "With RESERVATION_CLOSED: the reservation's state.": "Com RESERVATION_CLOSED: o estado da reserva.",
   "With HOLD_QUOTA_EXCEEDED: the maximum number of open holds.": "Com HOLD_QUOTA_EXCEEDED: o número máximo de reservas abertas.",
-  "Units on the shelf as the ledger last knew it, up to 100.": "Unidades na prateleira segundo o último registro, até 100.",
   "The part of `available` that can be reserved without contacting any store.":
     "A parte de `available` que pode ser reservada sem consultar nenhuma loja.",
   "False if a store is offline. Then only `guaranteed` units are sure to be reservable.":
@@ -3097,6 +3265,7 @@ text: ##"""
 // The newest rows of the journal, as they are written; filtered, and further back on request.
 import { get } from "./api.js";
 import { h, say } from "./dom.js";
+import { formatQuantity } from "./measure.js";
 import { table } from "./nodes.js";
 import { presentable, reasonLabel } from "./reasons.js";
 import { hasText, named, number, onLanguage, t, timeOfDay } from "./text.js";
@@ -3111,9 +3280,11 @@ let asked = 0;
 let shown = "";
 let last = 0;
 
+const quantitiesOf = (line) => Object.fromEntries(["requested", "available", "unreachable"].map((name) => [name, formatQuantity(line[name] ?? 0, line)]));
+
 function refusal({ reason, detail, lines, sku, location }, documentId) {
   const short = lines?.slice(0, 3).map((line) => h("span", { class: "move" },
-    `${line.sku}${line.location ? ` @ ${line.location}` : ""}: ${t(line.unreachable ? "shortLineUnreachable" : "shortLine", line)}`));
+    `${line.sku}${line.location ? ` @ ${line.location}` : ""}: ${t(line.unreachable ? "shortLineUnreachable" : "shortLine", quantitiesOf(line))}`));
   const subject = presentable(detail) ?? ([sku, location].filter(Boolean).join(" @ ") || documentId);
   return [h("strong", { class: "move", "data-reason": reason }, reasonLabel(reason)), " ", short ?? subject];
 }
@@ -3126,7 +3297,7 @@ function effect(entry) {
   const buckets = ["onHand", "reserved", "allotted", "unavailable", "incoming"];
   const moves = entry.movements.slice(0, 3).map((movement) => {
     const changes = buckets.filter((bucket) => movement[bucket] !== 0)
-      .map((bucket) => `${t({ incoming: "onItsWay", allotted: "allottedUnits" }[bucket] ?? bucket)} ${number(movement[bucket], { signDisplay: "always" })}`);
+      .map((bucket) => `${t({ incoming: "onItsWay", allotted: "allottedUnits" }[bucket] ?? bucket)} ${formatQuantity(movement[bucket], movement, { signDisplay: "always" })}`);
     return h("span", { class: "move" }, `${movement.sku} @ ${movement.location} `, h("span", { class: "number" }, changes.join(", ")));
   });
   if (entry.movements.length > 3) moves.push(h("span", { class: "muted" }, `+ ${number(entry.movements.length - 3)}`));
@@ -3207,11 +3378,14 @@ onLanguage(draw);
 name: "lines.js",
 text: ##"""
 // The lines of a cart or an order, and what they come to.
+import { amount, unitPrice } from "./amounts.js";
 import { get, segment } from "./api.js";
 import { h } from "./dom.js";
 import { openingHours } from "./hours.js";
+import { isMeasured, linePrice } from "./measure.js";
 import { picture } from "./picture.js";
 import { money, t, total } from "./text.js";
+import { optionsText } from "./variants.js";
 
 /** Items and places by their ids; asked for once. */
 const items = new Map();
@@ -3224,7 +3398,10 @@ export async function learn(lines) {
   await Promise.all([...ask(items, "/v1/items", lines.map((line) => line.sku)), ...ask(places, "/v1/locations", lines.map((line) => line.location))]);
 }
 
-export const titleOf = (sku) => items.get(sku)?.title || sku;
+export const itemOf = (sku) => items.get(sku) ?? { sku };
+export const titleOf = (sku) => itemOf(sku).title || sku;
+/** The percentage by which the quantity that is handed over may differ from the line's. */
+export const toleranceOf = (line) => (isMeasured(line) && itemOf(line.sku).tolerance) || 0;
 export const placesOf = (lines) => [...new Set(lines.map((line) => places.get(line.location)?.name || line.location))].join(" + ");
 
 /** Returns a store's address and opening hours, or null if it has neither. */
@@ -3236,20 +3413,26 @@ export function storeCard(id) {
 }
 
 /** Lists lines at their own `price`. `controls(line)` gives what stands before and behind it, where it can be changed. */
-export function lineList(lines, controls = (line) => [h("span", { class: "number line-amount" }, `× ${line.quantity}`)]) {
+export function lineList(lines, controls = (line) => [h("span", { class: "number line-amount" }, isMeasured(line) ? amount(line.quantity, line) : `× ${line.quantity}`)]) {
   return h("ul", { class: "lines" }, lines.map((line) => {
-    const item = items.get(line.sku) ?? { sku: line.sku };
+    const item = itemOf(line.sku);
     const [before, behind] = controls(line);
+    const each = line.price && (isMeasured(line) ? unitPrice(line.price, line) : line.quantity > 1 && t("each", { price: money(line.price) }));
     return h("li", { class: "line" }, picture(item),
       h("div", { class: "line-text" }, h("a", { href: `/item/${segment(line.sku)}`, class: "line-title" }, titleOf(line.sku)),
-        h("p", { class: "muted small" }, t("fromPlace", { place: placesOf([line]) }),
-          line.price && line.quantity > 1 ? ` · ${t("each", { price: money(line.price) })}` : null)),
-      h("div", { class: "line-amounts" }, before, h("p", { class: "number line-price" }, money(line.price, line.quantity)), behind));
+        h("p", { class: "muted small" }, [optionsText(item), t("fromPlace", { place: placesOf([line]) }), each].filter(Boolean).join(" · "))),
+      h("div", { class: "line-amounts" }, before, h("p", { class: "number line-price" }, money(linePrice(line.price, line.quantity, line))), behind));
   }));
 }
 
+/** Returns a note that the total may still change with the weight, or null if no line has a tolerance. */
+export function toleranceNote(lines) {
+  const percent = Math.max(0, ...lines.map(toleranceOf));
+  return percent > 0 ? h("p", { class: "muted small tolerance-note" }, t("toleranceNote", { percent })) : null;
+}
+
 export function sum(lines, label = t("total"), className = "total") {
-  const text = total(lines.map((line) => [line.price, line.quantity]));
+  const text = total(lines.map((line) => [linePrice(line.price, line.quantity, line), 1]));
   return text ? h("p", { class: className }, h("span", {}, label), h("strong", { class: "number" }, text)) : null;
 }
 
@@ -10002,7 +10185,7 @@ text: ##"""
 // The operations page: asks its node once a second, and only looks.
 import "./opswords.js";
 import { refreshStores, storeProblems } from "./agents.js";
-import { get, moment, since } from "./api.js";
+import { get, includeMeasured, moment, since } from "./api.js";
 import { announce, h, say } from "./dom.js";
 import { refreshJournal } from "./journal.js";
 import { duration, membersTable, nodesTable, verdict } from "./nodes.js";
@@ -10130,6 +10313,7 @@ onLanguage(() => {
   if (state) draw();
   drawNotices();
 });
+includeMeasured();
 startLanguage();
 document.title = `${t("opsTitle")} · Estoque`;
 offerSignOut();
@@ -10489,7 +10673,7 @@ import { get, segment } from "./api.js";
 import { cart } from "./cart.js";
 import { announce, h, say } from "./dom.js";
 import { showFreshness } from "./freshness.js";
-import { learn, lineList, placesOf, storeCard, sum } from "./lines.js";
+import { learn, lineList, placesOf, storeCard, sum, toleranceNote, toleranceOf } from "./lines.js";
 import { OfflineNotice } from "./offline.js";
 import { settings } from "./settings.js";
 import { calendarDay, t, time, total } from "./text.js";
@@ -10508,11 +10692,14 @@ function recipientOf(id) {
 
 const openLines = (hold) => hold.lines.filter((line) => line.requested > line.fulfilled + line.released);
 
+/** Returns a line's cancelled units. A weight that was handed over a little short, within the tolerance, is no cancellation. */
+const cancelledOf = (line) => (line.fulfilled > 0 && 100 * line.released <= toleranceOf(line) * line.requested ? 0 : line.released);
+
 /** The keys of its title and of what that means. */
 function standing(hold) {
   const isSent = hold.handover === "DELIVERY";
   const hasLeft = hold.lines.some((line) => line.fulfilled > 0);
-  const isCut = hold.lines.some((line) => line.released > 0);
+  const isCut = hold.lines.some((line) => cancelledOf(line) > 0);
   if (openLines(hold).length) return [hasLeft ? "partlyTitle" : isCut ? "partlyCancelledTitle" : "confirmedTitle", isSent ? "toBeSent" : "toBePickedUp"];
   if (hasLeft && isCut) return [isSent ? "partlySentTitle" : "partlyPickedUpTitle", "restCancelled"];
   if (hasLeft) return [isSent ? "sentTitle" : "pickedUpTitle", "thanks"];
@@ -10538,16 +10725,17 @@ function totals(hold, kept) {
   if (kept.length === 0) return null;
   const row = (key, prices) => prices.length > 0 && h("p", { class: "subtotal" }, h("span", {}, t(key)), h("span", { class: "number" }, amounts(prices)));
   const amountsOf = (entries = []) => entries.map(({ amount }) => amount).filter(Boolean);
-  const isCut = hold.lines.every(({ price }) => price) && amounts(hold.agreedTotal) !== amounts(hold.currentTotal);
+  const isChanged = hold.lines.every(({ price }) => price) && amounts(hold.agreedTotal) !== amounts(hold.currentTotal);
   return [
     sum(kept) ?? h("p", { class: "unpriced muted" }, t(hold.agreedTotal ? "somePricesOnRequest" : "noRecordedPrice")),
-    isCut && row("totalAsOrdered", hold.agreedTotal), row("paidAtTill", amountsOf(hold.tillPayments)), row("refundedTotal", amountsOf(hold.refunds)),
+    toleranceNote(openLines(hold)), isChanged && row(hold.lines.some(cancelledOf) ? "totalAsOrdered" : "totalBeforeWeighing", hold.agreedTotal),
+    row("paidAtTill", amountsOf(hold.tillPayments)), row("refundedTotal", amountsOf(hold.refunds)),
   ];
 }
 
 function details(hold, hint) {
   const lines = (count) => hold.lines.map((line) => ({ ...line, quantity: count(line) })).filter((line) => line.quantity > 0);
-  const [kept, cancelled, returned] = [lines((line) => line.requested - line.released), lines((line) => line.released), lines((line) => line.returned)];
+  const [kept, cancelled, returned] = [lines((line) => line.requested - line.released), lines(cancelledOf), lines((line) => line.returned)];
   const section = (key, some) => some.length > 0 && [h("h2", { class: "other-lines" }, t(key)), lineList(some)];
   const recipient = recipientOf(hold.reservation);
   const isUnpaid = hold.state === "CONFIRMED" && !hold.payment && !hold.tillPayments;
@@ -10638,6 +10826,7 @@ export function picture(item) {
 name: "places.js",
 text: ##"""
 // Where a product is: the picker of shops, and what is said when the chosen one has none.
+import { unitPrice } from "./amounts.js";
 import { list, segment } from "./api.js";
 import { stockLine } from "./catalogue.js";
 import { h, say } from "./dom.js";
@@ -10690,7 +10879,7 @@ export function picker(choose) {
   row("", t("anywhere"), t("anywhereHint"));
   return {
     node,
-    select(id) { rows.get(id).radio.click(); },
+    select(id) { rows.get(id)?.radio.click(); },
     /** One place, as an event tells it. */
     told(place) { rows.get(place.location)?.stock.show(place, true); },
     show(total, locations, isLive) {
@@ -10700,7 +10889,7 @@ export function picker(choose) {
       for (const place of locations) {
         const one = rows.get(place.location) ?? row(place.location, nameOf(place), t(place.kind === "WAREHOUSE" ? "warehouse" : "store"));
         one.stock.show(place, isLive);
-        say(one.price, hasOwnPrices ? money(place.price) : "");
+        say(one.price, hasOwnPrices ? unitPrice(place.price, place) : "");
       }
       if (rows.size > count) arrange();
     },
@@ -10714,11 +10903,11 @@ export function priceText(item, locations, chosen) {
   const stocked = locations.filter((place) => (chosen ? place.location === chosen : reservable(place) > 0 || place.status === "BACKORDER"));
   const prices = (stocked.length ? stocked : [item]).map(({ price }) => price).filter(Boolean)
     .sort((one, other) => one.currency.localeCompare(other.currency) || one.amount - other.amount);
-  const [low, high] = [money(prices[0]), money(prices.at(-1))];
+  const [low, high] = [unitPrice(prices[0], item), unitPrice(prices.at(-1), item)];
   return low === high ? low || t("noPrice") : t("priceRange", { low, high });
 }
 
-/** The day that a `restock` attribute names; one that has passed promises nothing. */
+/** Formats a day such as 2027-03-04; one that has passed promises nothing. */
 function comingDay(text) {
   // Clocks may skip the first or the last hour of a day, but never noon.
   const noon = new Date(`${text}T12:00:00`);
@@ -10727,8 +10916,11 @@ function comingDay(text) {
 
 /** Where there is some, and where and when there will be. `isOffline`: the chosen shelf is in a store that is offline. */
 export function prospects(item, locations, isOffline, select) {
-  const coming = locations.filter((place) => place.incoming).slice(0, NAMED).map((place) => t("onItsWayTo", { place: nameOf(place) }));
-  const day = comingDay(item.attributes?.restock);
+  const dated = locations.filter((place) => comingDay(place.expected)).sort((one, other) => one.expected.localeCompare(other.expected));
+  const coming = [...new Set([...dated, ...locations.filter((place) => place.incoming)])].slice(0, NAMED)
+    .map((place) => t(dated.includes(place) ? "expectedAt" : "onItsWayTo", { place: nameOf(place), day: comingDay(place.expected) }));
+  // A purchase order's date is more current than one that was written into the item.
+  const day = dated.length === 0 && comingDay(item.attributes?.restock);
   if (day) coming.push(t("expected", { day }));
   return h("div", { class: "prospects" },
     (isOffline ? [t("offlineHint")] : coming.length ? coming : [t("notExpected")]).map((text) => h("p", {}, text)),
@@ -10742,6 +10934,7 @@ export function prospects(item, locations, isOffline, select) {
 name: "problem.js",
 text: ##"""
 // What went wrong, in the reader's words, and what can be done about it.
+import { amount } from "./amounts.js";
 import { h } from "./dom.js";
 import { t } from "./text.js";
 
@@ -10760,12 +10953,13 @@ export function problem(failure, { titleOf, retry = null, takeLeft = null, added
   const short = failure.reason === "INSUFFICIENT_STOCK" ? failure.problem.lines ?? [] : [];
   const lines = short.map((line) => {
     const title = titleOf(line.sku);
+    const counts = { count: amount(line.available, line), asked: amount(line.requested, line) };
     if (line.unreachable) {
-      return h("li", {}, t("unreachableUnits", { title, count: line.unreachable }),
-        line.available > 0 && ` ${t("unreachableRest", { count: line.available, asked: line.requested })}`);
+      return h("li", {}, t("unreachableUnits", { title, count: amount(line.unreachable, line) }),
+        line.available > 0 && ` ${t("unreachableRest", counts)}`);
     }
     return h("li", {}, line.available > 0
-      ? t("insufficientSome", { title, count: line.available, asked: line.requested })
+      ? t("insufficientSome", { title, ...counts })
       : t("insufficientNone", { title }));
   });
   const title = short.some((line) => line.unreachable) ? t("storeUnreachable")
@@ -10778,7 +10972,7 @@ export function problem(failure, { titleOf, retry = null, takeLeft = null, added
   return h("div", { class: "problem", role: "alert", "data-reason": failure.reason },
     h("p", { class: "problem-title" }, title),
     lines.length ? h("ul", {}, lines) : null,
-    left > 0 && takeLeft ? h("button", { type: "button", class: "button", onclick: () => takeLeft(left) }, t(short[0].unreachable ? "takeReachable" : "takeLeft", { count: left })) : null,
+    left > 0 && takeLeft ? h("button", { type: "button", class: "button", onclick: () => takeLeft(left) }, t(short[0].unreachable ? "takeReachable" : "takeLeft", { count: amount(left, short[0]) })) : null,
     retry ? h("button", { type: "button", class: "button", onclick: retry }, t("tryAgain")) : null);
 }
 
@@ -10788,41 +10982,31 @@ export function problem(failure, { titleOf, retry = null, takeLeft = null, added
 name: "product.js",
 text: ##"""
 // One product: its picture, price and details, where it is, and a hold on it.
+import { amount, firstQuantity, stepper, unitPrice } from "./amounts.js";
 import { get, including, segment } from "./api.js";
 import { cart } from "./cart.js";
 import { stockLine } from "./catalogue.js";
 import { announce, glow, h, say } from "./dom.js";
 import { certify, earliest, showFreshness } from "./freshness.js";
+import { isMeasured, linePrice } from "./measure.js";
 import { hasPicture, picture } from "./picture.js";
 import { locationsOf, picker, priceText, prospects } from "./places.js";
 import { problem } from "./problem.js";
 import { entitle } from "./settings.js";
-import { availability, gathered, reservable, shelf, watch, withReservable } from "./stock.js";
-import { t } from "./text.js";
+import { availability, canWatch, gathered, reservable, shelf, watch, withReservable } from "./stock.js";
+import { money, t } from "./text.js";
+import { productTitle, variantPicker, variantsOf } from "./variants.js";
 
-const QUANTITY_MAX = 99;
 /** How often the shops are listed again. The stream doesn't cover a shop that gets the product for the first time. */
 const RELIST_EVERY = 15_000;
 
-/** A number with a step down and a step up beside it. */
-export function stepper(value, most, changed, label = t("quantity")) {
-  const input = h("input", {
-    type: "number", class: "stepper-value number", inputmode: "numeric", min: 1, max: most, value, "aria-label": label,
-    onchange: () => set(Number(input.value)),
-  });
-  function set(next) {
-    const quantity = Math.min(Math.max(Math.round(next) || 1, 1), most);
-    input.value = quantity;
-    changed(quantity);
-  }
-  const step = (by, sign, name) => h("button", {
-    type: "button", class: "stepper-step", "aria-label": name, onclick: () => set(Number(input.value) + by),
-  }, sign);
-  return { node: h("div", { class: "stepper" }, step(-1, "−", t("less")), input, step(1, "+", t("moreOne"))), set, get value() { return Number(input.value); } };
-}
+/** The focused control, the chosen store and the table's state, while one variant's page replaces another's. */
+let carried = null;
 
 /** Shows a product in `root`; returns what ends it. */
-export function product(root, sku) {
+export function product(root, sku, navigate) {
+  const before = carried;
+  carried = null;
   let stop = () => {};
   let isGone = false;
   let retry = null;
@@ -10833,7 +11017,9 @@ export function product(root, sku) {
   const events = new Map();
   const heading = h("h1", { class: "product-title" }, t("loading"));
   const body = h("div", { class: "product" }, heading);
-  root.replaceChildren(h("p", { class: "trail" }, h("a", { href: "/" }, "← ", t("back"))), body);
+  const attach = () => { if (!body.isConnected) root.replaceChildren(h("p", { class: "trail" }, h("a", { href: "/" }, "← ", t("back"))), body); };
+  // Another variant's page stays until this one has loaded, so that nothing blinks.
+  if (!before) attach();
   const view = { title: sku, heading, end() { isGone = true; clearTimeout(retry); clearInterval(listener); stop(); } };
 
   /** All at once, so that nothing jumps when a part comes later. Places that the stream keeps up to date may be given. */
@@ -10853,10 +11039,12 @@ export function product(root, sku) {
   async function load() {
     try {
       const found = await look();
-      if (!isGone) show(found);
+      const variants = await variantsOf(found.item);
+      if (!isGone) show(found, variants);
     } catch (failure) {
       if (isGone) return;
       if (failure.status === 404 || failure.status === 400) return missing();
+      attach();
       // Whoever signs in begins the page anew.
       const isStranger = failure.status === 401;
       say(heading, t(isStranger ? "signIn" : "failed"));
@@ -10873,25 +11061,36 @@ export function product(root, sku) {
       h("a", { class: "button", href: "/" }, t("back"))));
   }
 
-  function show(first) {
+  function show(first, variants) {
     const { item } = first;
     showFreshness(true);
     const price = h("p", { class: "product-price number" });
-    const order = orderForm(item, price);
+    const options = variants.length > 0 && variantPicker(item, variants, chooseVariant, before?.isTableOpen);
+    const order = orderForm(item, price, (place) => options && options.showAt(place));
     const facts = [[t("skuLabel"), item.sku], ...Object.entries(item.attributes ?? {}).filter(([name]) => name !== "restock")];
     // The heading stays where it is: taken out it would lose the focus.
     heading.nextSibling?.remove();
-    heading.after(h("div", { class: "product-body" }, price, order.node), h("section", { class: "facts", "aria-label": t("details") },
+    heading.after(h("div", { class: "product-body" }, price, options.node, order.node, options.table), h("section", { class: "facts", "aria-label": t("details") },
       h("dl", {}, facts.map(([name, value]) => [h("dt", {}, name), h("dd", {}, value)]))));
     if (hasPicture(item)) heading.after(picture(item));
 
+    function chooseVariant(next, key) {
+      carried = { key, place: order.place, isTableOpen: options.table.open };
+      // Until the next page has loaded, the form would add this variant.
+      order.node.inert = true;
+      navigate(`/item/${segment(next)}`, { replaces: true, state: history.state });
+    }
+
     function draw(found, isLive) {
       if (isGone) return;
-      say(heading, found.item.title || sku);
+      say(heading, options ? productTitle(found.item) : found.item.title || sku);
       entitle(heading.textContent);
       order.show(found, isLive);
     }
     draw(first, false);
+    attach();
+    if (before?.place) order.select(before.place);
+    if (before) body.querySelector(`[data-key="${CSS.escape(before.key)}"]`)?.focus({ preventScroll: true });
     // What is nowhere in an event, such as the sum over all places, is asked for; a rush makes few questions.
     // The places are kept unless they are wished for: else each sale costs a chain's whole list for everybody who looks.
     let { places } = first;
@@ -10902,8 +11101,10 @@ export function product(root, sku) {
       [places, granted] = [found.places, wish];
       draw(found, true);
     }, 300);
-    const ask = () => { wishes += 1; refresh(); };
+    const ask = () => { wishes += 1; refresh(); options.refresh?.(); };
     const told = (kind, data) => {
+      options.refresh?.();
+      if (data.sku !== sku) return;
       position = Math.max(position, data.position);
       if (kind !== "availability" || !data.location) return ask();
       events.set(data.location, data);
@@ -10913,23 +11114,26 @@ export function product(root, sku) {
     };
     listener = setInterval(() => { if (!document.hidden) ask(); }, RELIST_EVERY);
     // By places, since a sum that is capped doesn't move with each of them.
-    stop = watch([sku], { told, ask }, first.locations.map((place) => place.location));
+    const ids = first.locations.map((place) => place.location);
+    const skus = options ? options.skus : [sku];
+    stop = watch(canWatch(skus, ids) ? skus : [sku], { told, ask }, ids);
   }
 
   load();
   return view;
 }
 
-/** The form that adds to the cart; it keeps `price` at the chosen store's price. */
-function orderForm(item, price) {
+/** The form that adds to the cart; it keeps `price` at the chosen store's price, and reports each choice of a store to `onPlace`. */
+function orderForm(item, price, onPlace) {
   let place = "";
   let known = null;
   let isHolding = false;
   /** Held by the reader since the stock was last told: that is nobody who was faster. */
   let taken = 0;
-  const where = picker((id) => { place = id; draw(); });
+  const where = picker((id) => { place = id; draw(); onPlace(id); });
   const stock = stockLine("stock product-stock");
-  const quantity = stepper(1, QUANTITY_MAX, () => {});
+  const quantity = stepper(firstQuantity(item), item, () => draw());
+  const estimate = isMeasured(item) && h("p", { class: "estimate number", role: "status" });
   const result = h("div", { class: "result", role: "status" });
   const button = h("button", { type: "submit", class: "button primary wide" });
   let note = h("p");
@@ -10942,6 +11146,11 @@ function orderForm(item, price) {
     const text = priceText(known.item, known.locations, place);
     if (isLive && text !== price.textContent) glow(price);
     say(price, text);
+    if (estimate) {
+      // While the price depends on the store, there is no single total.
+      const one = [chosen(), ...known.locations].find((entry) => entry?.price && unitPrice(entry.price, item) === text)?.price;
+      say(estimate, one ? t("estimate", { amount: amount(quantity.value, item), total: money(linePrice(one, quantity.value, item)) }) : "");
+    }
     // Not `disabled`, which would drop the focus of whoever has just taken the last one.
     button.setAttribute("aria-disabled", String(isHolding || isOffline || kind === "out"));
     say(button, t(isHolding ? "holding" : isOffline ? "cannotReserve" : kind !== "out" ? "hold" : place ? "outOfStockHere" : key));
@@ -10951,20 +11160,20 @@ function orderForm(item, price) {
     if (next.textContent !== note.textContent) { note.replaceWith(next); note = next; }
   }
 
-  async function hold(amount, isRepeated = false) {
-    const seemedThere = chosen() && reservable(chosen()) - taken >= amount;
+  async function hold(added, isRepeated = false) {
+    const seemedThere = chosen() && reservable(chosen()) - taken >= added;
     isHolding = true;
     draw();
     result.replaceChildren();
     try {
-      await cart.add(item.sku, amount, place || undefined, isRepeated);
-      taken += amount;
-      result.replaceChildren(h("p", { class: "held-note" }, h("span", {}, t("held", { count: amount })), " ",
+      await cart.add(item.sku, added, place || undefined, isRepeated);
+      taken += added;
+      result.replaceChildren(h("p", { class: "held-note" }, h("span", {}, t(isMeasured(item) ? "heldAmount" : "held", { count: amount(added, item) })), " ",
         h("a", { href: "/cart" }, t("toCart"))));
     } catch (failure) {
       result.replaceChildren(problem(failure, {
-        titleOf: (sku) => (sku === item.sku && item.title) || sku, added: amount, seemedThere,
-        retry: failure.isUncertain ? () => hold(amount, true) : null,
+        titleOf: (sku) => (sku === item.sku && item.title) || sku, added, seemedThere,
+        retry: failure.isUncertain ? () => hold(added, true) : null,
         takeLeft: (left) => { quantity.set(left); hold(left); },
       }));
     } finally {
@@ -10977,9 +11186,9 @@ function orderForm(item, price) {
   const node = h("form", { class: "order", onsubmit: (event) => {
     event.preventDefault();
     if (button.getAttribute("aria-disabled") !== "true") hold(quantity.value);
-  } }, h("div", { class: "order-row" }, quantity.node, button), result, stock.node, note, where.node);
+  } }, h("div", { class: "order-row" }, quantity.node, button), estimate, result, stock.node, note, where.node);
 
-  return { node, told: where.told, show(found, isLive) {
+  return { node, told: where.told, select: where.select, get place() { return place; }, show(found, isLive) {
     where.show(found.entry, found.locations, isLive);
     const { key, values } = shelf(found.entry);
     if (isLive && JSON.stringify(shelf(found.entry)) !== JSON.stringify(shelf(known.entry))) {
@@ -10997,10 +11206,11 @@ function orderForm(item, price) {
 name: "quote.js",
 text: ##"""
 // The prices that a cart shows, which are the prices that the customer agrees to.
+import { unitPrice } from "./amounts.js";
 import { get, segment } from "./api.js";
 import { h } from "./dom.js";
-import { titleOf } from "./lines.js";
-import { money, t } from "./text.js";
+import { itemOf, titleOf } from "./lines.js";
+import { t } from "./text.js";
 
 /** @typedef {{ amount: number, currency: string } | null} Price Null if the item has no price. */
 /** @typedef {{ sku: string, location: string }} Line */
@@ -11104,7 +11314,8 @@ export class Quote {
       if (!this.#first.has(key)) this.#first.set(key, price);
       const first = this.#first.get(key);
       if (isSamePrice(first, price)) continue;
-      texts.push(t("priceChangedFrom", { title: titleOf(sku), before: money(first) || t("noPrice"), now: money(price) || t("noPrice") }));
+      const text = (/** @type {Price | undefined} */ one) => unitPrice(one, itemOf(sku)) || t("noPrice");
+      texts.push(t("priceChangedFrom", { title: titleOf(sku), before: text(first), now: text(price) }));
     }
     if (texts.length) texts.push(t("priceChangedHint"));
     // A screen reader would announce the same text again if it were replaced.
@@ -11354,9 +11565,10 @@ export function offerSignOut() {
 name: "stock.js",
 text: ##"""
 // What is available of some SKUs, and how that changes: by the stream of events, or by asking while there is none.
-import { get, including, moment, segment } from "./api.js";
+import { amount } from "./amounts.js";
+import { get, including, measuredPath, moment, segment } from "./api.js";
 import { OLD, certify, earliest } from "./freshness.js";
-import { number, shortDay, t, time } from "./text.js";
+import { shortDay, t, time } from "./text.js";
 
 /** SKUs in one question; the node takes no more. */
 const BATCH = 100;
@@ -11367,12 +11579,13 @@ const PATIENCE_MAX = 60_000;
 
 const query = (skus) => skus.map((sku) => `sku=${segment(sku)}`).join("&");
 
-/** The availability of SKUs, by SKU, and its stamp. */
-export async function availability(skus, position) {
+/** The availability of SKUs, by SKU, and its stamp; at one location if one is given. */
+export async function availability(skus, position, location = "") {
+  const where = location && `&location=${segment(location)}`;
   const found = new Map();
   const stamps = [];
   for (let start = 0; start < skus.length; start += BATCH) {
-    const { data, stamp } = await get(including(position, `/v1/availability?${query(skus.slice(start, start + BATCH))}`));
+    const { data, stamp } = await get(including(position, `/v1/availability?${query(skus.slice(start, start + BATCH))}${where}`));
     for (const entry of data.items) found.set(entry.sku, entry);
     stamps.push(stamp);
   }
@@ -11382,8 +11595,13 @@ export async function availability(skus, position) {
 /** Bytes of a question that a node reads; SKUs are short, so it is some hundred of them. */
 const QUERY_MAX = 14000;
 
-/** Whether so many SKUs can be watched at once. */
-export const canWatch = (skus) => query(skus).length <= QUERY_MAX;
+/** A stream follows at most this many pairs of a SKU and a location. */
+const PAIRS_MAX = 1000;
+
+const streamPath = (skus, locations) => measuredPath(`/v1/changes?mode=latest&${query(skus)}${locations.map((id) => `&location=${segment(id)}`).join("")}`);
+
+/** Whether one stream can follow these SKUs, at these locations or over all of them. */
+export const canWatch = (skus, locations = []) => skus.length * Math.max(locations.length, 1) <= PAIRS_MAX && streamPath(skus, locations).length <= QUERY_MAX;
 
 /**
  * Watches SKUs, at some places or over all of them, until the function that it returns is called.
@@ -11392,7 +11610,6 @@ export const canWatch = (skus) => query(skus).length <= QUERY_MAX;
  * called when events may be missing, and again and again while there is no stream.
  */
 export function watch(skus, { told, ask }, locations = []) {
-  const path = `/v1/changes?mode=latest&${query(skus)}${locations.map((id) => `&location=${segment(id)}`).join("")}`;
   let stream = null;
   let poll = null;
   let retry = null;
@@ -11416,9 +11633,9 @@ export function watch(skus, { told, ask }, locations = []) {
     // Until the stream's first word it isn't known whether there is one.
     startPolling();
     // No question has room for all shops of a large chain.
-    if (path.length > QUERY_MAX) return;
+    if (!canWatch(skus, locations)) return;
     replaceAfter(patience);
-    stream = new EventSource(path);
+    stream = new EventSource(streamPath(skus, locations));
     stream.addEventListener("bookmark", (event) => {
       const { stalenessMs, node, position } = JSON.parse(event.data);
       // The stream flows: asking on would only be a load.
@@ -11499,9 +11716,9 @@ export function knownAt({ knownThrough }) {
 /** The words and the kind for an offline store's shelf. The kind is "offline" if none of it can be reserved. */
 function offlineShelf(entry) {
   const count = reservable(entry);
-  const units = entry.availableCapped ? t("orMore", { count: entry.available }) : number(entry.available);
+  const units = t(entry.availableCapped ? "orMore" : "exactCount", { count: amount(entry.available, entry) });
   // A shop's own texts for the `notReporting` keys may use `{time}`.
-  const values = { units, count, when: knownAt(entry), time: entry.knownThrough && time(new Date(entry.knownThrough)) };
+  const values = { units, count: amount(count, entry), when: knownAt(entry), time: entry.knownThrough && time(new Date(entry.knownThrough)) };
   if (count === 0) return { kind: "offline", key: entry.available > 0 ? "offlineNone" : "offlineEmpty", values };
   return { kind: "partly", key: entry.availableCapped && count === entry.available ? "notReportingMany" : "notReporting", values };
 }
@@ -11512,7 +11729,7 @@ export function shelf(entry) {
   // An offline store changes nothing about a total whose units can all be reserved.
   const isOffline = entry.connected === false && (entry.location || reservable(entry) < entry.available);
   if (isOffline && ["IN_STOCK", "LOW_STOCK", "OUT_OF_STOCK"].includes(entry.status)) return offlineShelf(entry);
-  const values = { count: entry.available };
+  const values = { count: amount(entry.available, entry) };
   switch (entry.status) {
     case "IN_STOCK": return { kind: "in", key: entry.availableCapped ? "inStockMany" : "inStock", values };
     case "LOW_STOCK": return { kind: "low", key: "lowStock", values };
@@ -11568,7 +11785,7 @@ html { scroll-padding-bottom: 5rem; }
 .filter-fields { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(10rem, 40vw), 1fr)); gap: .75rem; align-items: end; }
 .chips { position: relative; display: flex; flex-wrap: wrap; gap: .5rem; }
 .chip { flex: none; padding: .5rem 1rem; border: 1px solid var(--field); border-radius: 999px; color: var(--ink); background: var(--surface); text-decoration: none; }
-.chip[aria-current] { background: var(--accent); border-color: var(--accent); color: var(--accent-ink); }
+.chip[aria-current], .chip[aria-pressed="true"] { background: var(--accent); border-color: var(--accent); color: var(--accent-ink); }
 .field { display: grid; gap: .25rem; min-width: 0; }
 .field label { font-size: .875rem; color: var(--muted); }
 .field label::first-letter { text-transform: uppercase; }
@@ -11654,6 +11871,28 @@ main:has(~ .certificate[data-state="old"]) .stock-mark { background: none; borde
 .stepper-step:focus-visible { background: var(--accent-soft); outline: none; }
 .stepper-value { width: 3.2rem; border: 0; text-align: center; background: none; appearance: textfield; -moz-appearance: textfield; outline: none; }
 .stepper-value::-webkit-inner-spin-button { appearance: none; }
+.stepper-value[type="text"] { width: 4.4rem; text-align: right; }
+.stepper:has(:invalid) { border-color: var(--bad); }
+.stepper-unit { align-self: center; padding: 0 .35rem; color: var(--muted); }
+.estimate { font-weight: 600; }
+.estimate:empty { margin-top: -.75rem; }
+.tolerance-note { margin-bottom: 1rem; }
+.variants fieldset { display: flex; flex-wrap: wrap; gap: .5rem; min-width: 0; margin: 0 0 1rem; padding: 0; border: 0; }
+.variants legend { padding: 0; margin-bottom: .35rem; font-size: .875rem; color: var(--muted); }
+.variants .chip { min-width: 3rem; max-width: 100%; min-height: 44px; font: inherit; cursor: pointer; overflow-wrap: anywhere; }
+.variants .chip[data-kind="out"] { border-style: dashed; text-decoration: line-through; }
+.variants .chip[data-kind="out"][aria-pressed="false"] { color: var(--muted); background: none; }
+.variant-stock { margin-top: .75rem; }
+.variant-frame { position: relative; max-height: 24rem; overflow: auto; padding: .75rem 1rem; border-top: 1px solid var(--line); }
+.variant-frame table { width: 100%; border-collapse: collapse; font-size: .95rem; }
+.variant-frame caption { text-align: left; font-size: .875rem; color: var(--muted); }
+.variant-frame :is(th, td) { padding: .45rem .5rem; text-align: center; }
+.variant-frame tr > :first-child { padding-left: 0; text-align: left; }
+.variant-frame tbody th { font-weight: 400; }
+.variant-frame tbody tr { border-top: 1px solid var(--line); }
+.variant-frame td { white-space: nowrap; font-weight: 600; color: var(--warn); }
+.variant-frame td[data-kind="in"] { color: var(--good); }
+.variant-frame td:is([data-kind="out"], [data-kind="back"]) { color: var(--muted); }
 /* Nothing yet: it takes no room, and is there for screen readers. */
 .order .result:empty { margin-top: -.75rem; }
 .narrow .problem { margin-top: 1rem; }
@@ -11769,7 +12008,10 @@ text: ##"""
 <link rel="modulepreload" href="/assets/api.js">
 <link rel="modulepreload" href="/assets/signin.js">
 <link rel="modulepreload" href="/assets/freshness.js">
+<link rel="modulepreload" href="/assets/measure.js">
+<link rel="modulepreload" href="/assets/amounts.js">
 <link rel="modulepreload" href="/assets/stock.js">
+<link rel="modulepreload" href="/assets/variants.js">
 <link rel="modulepreload" href="/assets/brand.js">
 <link rel="modulepreload" href="/assets/settings.js">
 <link rel="modulepreload" href="/assets/picture.js">
@@ -11826,6 +12068,7 @@ text: ##"""
 name: "store.js",
 text: ##"""
 // The storefront: which page is shown, the search, and the way from one to the other.
+import { includeMeasured } from "./api.js";
 import { basket } from "./basket.js";
 import { cart } from "./cart.js";
 import { catalogue } from "./catalogue.js";
@@ -11850,7 +12093,7 @@ function show({ focuses = false } = {}) {
   view?.end();
   shown = address();
   const [, kind, name] = location.pathname.match(/^\/(item|order)\/([^/]+)$/) ?? [];
-  if (kind) view = (kind === "item" ? product : order)(main, decoded(name));
+  if (kind) view = (kind === "item" ? product : order)(main, decoded(name), navigate);
   else if (location.pathname === "/cart") view = basket(main, navigate);
   else view = catalogue(main, wanted(), navigate);
   entitle(view.title);
@@ -11953,6 +12196,7 @@ cart.addEventListener("change", drawCart);
 setInterval(drawCart, 1000);
 
 onLanguage(() => { drawCart(); show(); });
+includeMeasured();
 startLanguage();
 startFreshness();
 offerSignOut();
@@ -15883,6 +16127,175 @@ Object.assign(words["pt-BR"], tillWords["pt-BR"]);
 """##
         ),
         EmbeddedFile(
+name: "variants.js",
+text: ##"""
+// The variants of one product: a picker of their options, and a table of what is in stock in which store.
+import { amount } from "./amounts.js";
+import { list, segment } from "./api.js";
+import { h } from "./dom.js";
+import { locationsOf, nameOf } from "./places.js";
+import { availability, gathered, shelf } from "./stock.js";
+import { t } from "./text.js";
+
+/** @typedef {{ sku: string, title?: string, product?: string, productTitle?: string, options?: { name: string, value: string }[] }} Variant */
+
+/** The table has at most this many columns, each of which costs a request. */
+const COLUMNS_MAX = 20;
+
+/**
+ * Returns the title of an item's whole product.
+ * @param {Variant} item
+ */
+export const productTitle = (item) => item.productTitle || item.title || item.sku;
+
+/**
+ * Returns an item's options as text, such as "Size: M", or "" if it has none.
+ * @param {Variant} item
+ */
+export const optionsText = (item) => (item.options ?? []).map(({ name, value }) => `${name}: ${value}`).join(" · ");
+
+/**
+ * Returns whether an availability lets a customer order now, or may once an offline store is back.
+ * @param {any} entry
+ */
+export const isOnOffer = (entry) => ["IN_STOCK", "LOW_STOCK", "BACKORDER"].includes(entry?.status);
+
+/**
+ * Returns the active variants of an item's product, or nothing if there is no choice among them.
+ * @param {Variant} item
+ * @returns {Promise<Variant[]>}
+ */
+export async function variantsOf(item) {
+  if (!item.product) return [];
+  const { rows } = await list(`/v1/items?product=${segment(item.product)}`, "items");
+  // The list comes from the database, which may not have a new item yet.
+  const variants = rows.some(({ sku }) => sku === item.sku) ? rows : [...rows, item];
+  return variants.length > 1 ? variants : [];
+}
+
+/**
+ * Returns the product's option names, and a function that gives a variant's value for each.
+ *
+ * If the options don't distinguish all variants, there is one option whose values are the variants' titles, so that each can be chosen.
+ * @param {Variant[]} variants
+ * @returns {{ names: string[], valuesOf: (variant: Variant) => string[] }}
+ */
+function optionsOf(variants) {
+  const names = [...new Set(variants.flatMap(({ options = [] }) => options.map(({ name }) => name)))];
+  /** @param {Variant} variant */
+  const valuesOf = ({ options = [] }) => names.map((name) => options.find((one) => one.name === name)?.value ?? "–");
+  if (new Set(variants.map((one) => JSON.stringify(valuesOf(one)))).size === variants.length) return { names, valuesOf };
+  const hasOwnTitles = new Set(variants.map(({ title }) => title)).size === variants.length;
+  return { names: [t("variant")], valuesOf: ({ sku, title }) => [(hasOwnTitles && title) || sku] };
+}
+
+/**
+ * Returns, for each option, its values with the variant that choosing each leads to.
+ *
+ * That is the variant that keeps most of the other options. It is `isExact` if it keeps them all.
+ * @param {Variant} item
+ * @param {Variant[]} variants
+ */
+function choicesFor(item, variants) {
+  const { names, valuesOf } = optionsOf(variants);
+  const own = valuesOf(variants.find(({ sku }) => sku === item.sku) ?? item);
+  return names.map((name, index) => {
+    /** @type {Map<string, { value: string, sku: string, changes: number, isExact: boolean }>} */
+    const nearest = new Map();
+    for (const variant of variants) {
+      const values = valuesOf(variant);
+      const changes = values.filter((value, at) => at !== index && value !== own[at]).length;
+      if (changes >= (nearest.get(values[index])?.changes ?? Infinity)) continue;
+      nearest.set(values[index], { value: values[index], sku: variant.sku, changes, isExact: changes === 0 });
+    }
+    return { name, own: own[index], choices: [...nearest.values()] };
+  });
+}
+
+/**
+ * Returns a table's cell with the stock of one variant at one store.
+ * @param {any} entry
+ */
+function stockCell(entry) {
+  const { kind, key, values } = entry ? shelf(entry) : { kind: "out", key: "outOfStock", values: {} };
+  const short = entry?.available > 0 ? t(entry.availableCapped ? "cappedCount" : "exactCount", { count: amount(entry.available, entry) }) : "–";
+  return h("td", { class: "number", "data-kind": kind, title: t(key, values) },
+    h("span", { "aria-hidden": "true" }, short), h("span", { class: "hidden" }, t(key, values)));
+}
+
+/**
+ * Returns the table of stock by store for the option with the most values, such as the size. It loads only while it is open.
+ * @param {ReturnType<typeof choicesFor>} options
+ * @param {boolean} isOpen
+ */
+function stockTable(options, isOpen) {
+  const across = options.reduce((most, one) => (one.choices.length > most.choices.length ? one : most));
+  const columns = across.choices.filter(({ isExact }) => isExact).slice(0, COLUMNS_MAX);
+  const caption = [...options.filter((one) => one !== across).map(({ name, own }) => `${name}: ${own}`), across.name].join(" · ");
+  const frame = h("div", { class: "variant-frame", tabindex: "0", role: "group", "aria-label": t("stockByStore") }, h("p", { class: "muted" }, t("loading")));
+  const refresh = gathered(async () => {
+    if (!node.open) return;
+    const lists = await Promise.all(columns.map(async ({ sku }) => new Map((await locationsOf(sku)).locations.map((place) => [place.location, place]))));
+    const places = [...new Map(lists.flatMap((one) => [...one])).values()].sort((one, other) => nameOf(one).localeCompare(nameOf(other)));
+    frame.replaceChildren(h("table", {}, h("caption", {}, caption),
+      h("thead", {}, h("tr", {}, h("th", { scope: "col" }, t("store")), columns.map(({ value }) => h("th", { scope: "col" }, value)))),
+      h("tbody", {}, places.map((place) => h("tr", {}, h("th", { scope: "row" }, nameOf(place)), lists.map((one) => stockCell(one.get(place.location))))))));
+  });
+  const node = h("details", { class: "picker variant-stock", open: isOpen, ontoggle: refresh }, h("summary", {}, t("stockByStore")), frame);
+  return { node, refresh };
+}
+
+/**
+ * Returns the picker of an item's variants, and their table of stock.
+ * @param {Variant} item
+ * @param {Variant[]} variants
+ * @param {(sku: string, key: string) => void} choose Gets the chosen variant, and the `data-key` of the control that chose it.
+ * @param {boolean} isTableOpen
+ */
+export function variantPicker(item, variants, choose, isTableOpen) {
+  const options = choicesFor(item, variants);
+  const table = stockTable(options, isTableOpen);
+  const groups = options.map(({ name, own, choices }, index) => ({
+    name,
+    buttons: choices.map(({ value, sku, isExact }) => {
+      const key = `option ${index} ${value}`;
+      const note = h("span", { class: "hidden" });
+      const node = h("button", {
+        type: "button", class: "chip", "data-key": key, "aria-pressed": String(value === own), onclick: () => choose(sku, key),
+      }, h("span", {}, value), note);
+      return { sku, isExact, node, note };
+    }),
+  }));
+  const buttons = groups.flatMap((group) => group.buttons);
+  const skus = [...new Set(buttons.map(({ sku }) => sku))];
+  let place = "";
+  const refresh = gathered(async () => {
+    table.refresh();
+    const { found } = await availability(skus, 0, place);
+    for (const { sku, isExact, node, note } of buttons) {
+      const isOut = !isExact || !isOnOffer(found.get(sku));
+      node.dataset.kind = isOut ? "out" : "in";
+      note.textContent = isOut ? ` (${t(isExact ? "outOfStock" : "noSuchCombination")})` : "";
+    }
+  });
+  refresh();
+  return {
+    node: h("div", { class: "variants" }, groups.map((group) => h("fieldset", {}, h("legend", {}, group.name), group.buttons.map(({ node }) => node)))),
+    table: table.node,
+    /** The variants whose stock the picker shows. */
+    skus,
+    refresh,
+    /**
+     * Marks what is sold out at one store, or everywhere for "".
+     * @param {string} location
+     */
+    showAt(location) { place = location; refresh(); },
+  };
+}
+
+"""##
+        ),
+        EmbeddedFile(
 name: "vitals.js",
 text: ##"""
 // The hour that the node keeps of itself, as charts.
@@ -16022,6 +16435,19 @@ export const words = {
     holding: "Adding …",
     holdNote: "Items in your cart are reserved for 10 minutes. You pay nothing yet.",
     held: { one: "{count} item is reserved for you.", other: "{count} items are reserved for you." },
+    variant: "Option",
+    variantsInStock: "{count} of {all} options available",
+    noSuchCombination: "Not offered in this combination",
+    stockByStore: "Stock in each store",
+    exactCount: "{count}",
+    cappedCount: "{count}+",
+    priceFrom: "From {price}",
+    expectedAt: "Expected at {place} on {day}.",
+    estimate: "{amount} for {total}",
+    heldAmount: "We have reserved {count} for you.",
+    quantityWrong: "Enter an amount in {unit}, such as {example}, up to {most}.",
+    toleranceNote: "We weigh or measure some items for you, so they may differ by up to {percent}%. The final price follows the actual amount.",
+    totalBeforeWeighing: "Total as ordered",
     toCart: "View cart",
     changedTo: "{title}: {stock}",
     atTime: "at {time}",
@@ -16242,6 +16668,19 @@ export const words = {
     holding: "Adicionando …",
     holdNote: "Os itens do carrinho ficam reservados por 10 minutos. Você ainda não paga nada.",
     held: { one: "{count} item reservado para você.", other: "{count} itens reservados para você." },
+    variant: "Opção",
+    variantsInStock: "Opções disponíveis: {count} de {all}",
+    noSuchCombination: "Não existe nesta combinação",
+    stockByStore: "Estoque em cada loja",
+    exactCount: "{count}",
+    cappedCount: "{count}+",
+    priceFrom: "A partir de {price}",
+    expectedAt: "Previsão de chegada em {place}: {day}.",
+    estimate: "{amount} por {total}",
+    heldAmount: "Reservamos {count} para você.",
+    quantityWrong: "Informe a quantidade em {unit}, por exemplo {example}, até {most}.",
+    toleranceNote: "Alguns itens são pesados ou medidos para você e podem variar até {percent}%. O preço final segue a quantidade entregue.",
+    totalBeforeWeighing: "Total original do pedido",
     toCart: "Ver carrinho",
     changedTo: "{title}: {stock}",
     atTime: "às {time}",

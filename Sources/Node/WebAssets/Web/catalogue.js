@@ -48,10 +48,10 @@ function lowestPrice(entries) {
   return low === high ? low || t("noPrice") : t("priceFrom", { price: low });
 }
 
-/** Returns the card of an item, or of a whole product if the item comes with several `variants`. */
-function card(item) {
-  const variants = item.variants?.length > 1 ? item.variants : [item];
-  const isProduct = variants.length > 1;
+/** Returns the card of an item, or of a whole product if it has several variants. */
+function card(item, all = []) {
+  const isProduct = all.length > 1;
+  const variants = isProduct ? [item, ...all.filter(({ sku }) => sku !== item.sku)] : [item];
   const titleOf = (one) => (isProduct ? productTitle(one) : one.title || one.sku);
   const entries = new Map();
   const stock = stockLine("stock", isProduct ? variantsShelf : shelf);
@@ -68,7 +68,7 @@ function card(item) {
       if (entry.price) say(price, lowestPrice(variants.map((one) => entries.get(one.sku) ?? one)));
       if (!isProduct) return stock.show(entry, isLive);
       // The link leads to a variant that can be ordered, if there is one.
-      const offered = [item, ...variants].find(({ sku }) => isOnOffer(entries.get(sku))) ?? item;
+      const offered = variants.find(({ sku }) => isOnOffer(entries.get(sku))) ?? item;
       link.setAttribute("href", `/item/${segment(offered.sku)}`);
       return stock.show(variants.map(({ sku }) => entries.get(sku)), isLive);
     },
@@ -156,7 +156,8 @@ export function catalogue(root, wish, navigate) {
       const above = await controls;
       if (isGone) return;
       token = data.nextPageToken;
-      const added = data.items.filter((item) => !cards.has(item.sku)).map(card);
+      const variants = new Map(Object.entries(data.variants ?? {}));
+      const added = data.items.filter((item) => !cards.has(item.sku)).map((item) => card(item, variants.get(item.product)));
       for (const one of added) for (const sku of one.skus) cards.set(sku, one);
       grid.append(...added.map(({ node }) => node));
       if (isFirst) {

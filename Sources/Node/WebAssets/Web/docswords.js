@@ -195,8 +195,24 @@ export const portuguese = {
   "1 to 64 printable ASCII characters without spaces.": "De 1 a 64 caracteres ASCII imprimíveis, sem espaços.",
   "1 to 64 bytes of letters, digits and symbols, with single spaces inside.":
     "De 1 a 64 bytes de letras, dígitos e símbolos, com espaços simples no meio.",
-  "A number of units. It can be negative, such as after a store's late sale.":
-    "Um número de unidades. Pode ser negativo, por exemplo após uma venda informada com atraso.",
+  "A number of pieces, or of a measured item's smallest steps: 1250 with 3 `decimals` is 1.250. It can be negative, such as after a store's late sale.":
+    "Um número de peças, ou das menores frações de um item vendido por medida: 1250 com 3 `decimals` é 1,250. Pode ser negativo, por exemplo após uma venda informada com atraso.",
+  "The quantity on the shelf as the ledger last knew it, up to 100 whole units.":
+    "A quantidade na prateleira segundo o último registro, até 100 unidades inteiras.",
+  "With `true`, the request may name items that are sold by weight, length or volume, and the response includes them. Otherwise naming one fails with MEASURED_ITEM, and responses leave them out.":
+    "Com `true`, a requisição pode citar itens vendidos por peso, comprimento ou volume, e a resposta os inclui. Caso contrário, citar um deles falha com MEASURED_ITEM, e as respostas os omitem.",
+  "A product's id, to list only its variants.":
+    "O id de um produto, para listar só as suas variantes.",
+  "With `product`, a product's variants count as one result, and `variants` lists them all.":
+    "Com `product`, as variantes de um produto contam como um só resultado, e `variants` lista todas.",
+  "With `group=product`: up to 250 variants of each product in `items`, by its id.":
+    "Com `group=product`: até 250 variantes de cada produto de `items`, pelo id dele.",
+  "The unit of a measured item, such as `kg`. A price is for one whole unit.":
+    "A unidade de um item vendido por medida, como `kg`. O preço é de uma unidade inteira.",
+  "The number of decimal places of a measured item's quantities.":
+    "O número de casas decimais das quantidades de um item vendido por medida.",
+  "What each line came to, in minor units. Present if a line is measured.":
+    "O total de cada linha, na menor unidade da moeda. Presente se alguma linha é vendida por medida.",
   "Increases with each change of the record; 0 if the record doesn't exist.":
     "Aumenta a cada mudança do registro; 0 se o registro não existe.",
   "A time by the ledger's clock, in UTC, with microseconds.": "Um instante pelo relógio do sistema, em UTC, com microssegundos.",
@@ -212,7 +228,6 @@ export const portuguese = {
   "With INSUFFICIENT_STOCK: the lines that lack stock.": "Com INSUFFICIENT_STOCK: as linhas sem estoque suficiente.",
   "With RESERVATION_CLOSED: the reservation's state.": "Com RESERVATION_CLOSED: o estado da reserva.",
   "With HOLD_QUOTA_EXCEEDED: the maximum number of open holds.": "Com HOLD_QUOTA_EXCEEDED: o número máximo de reservas abertas.",
-  "Units on the shelf as the ledger last knew it, up to 100.": "Unidades na prateleira segundo o último registro, até 100.",
   "The part of `available` that can be reserved without contacting any store.":
     "A parte de `available` que pode ser reservada sem consultar nenhuma loja.",
   "False if a store is offline. Then only `guaranteed` units are sure to be reservable.":

@@ -102,6 +102,7 @@ import Testing
         }
         try await checkShops(&check)
         try await checkOrders(&check)
+        try await checkMeasured(&check)
         var detailed = ByteBuffer()
         detailed.writeEntry(WriteSample.details.edited(nil))
         check.check(try parse(String(buffer: detailed)), by: "Item")
@@ -109,6 +110,7 @@ import Testing
         detailed.writeLocation(WriteSample.bounded.edited(nil))
         check.check(try parse(String(buffer: detailed)), by: "Location")
         var paid = FakeNode.trace
+        paid.totals = [5]
         let parts = [Payment.Part(label: "CASH", amount: 5)]
         paid.payment = Payment(
             receipt: "s1-261225-1",
@@ -136,7 +138,8 @@ import Testing
         )
         detailed.clear()
         detailed.writeHistory(
-            HistoryPage(entries: [HistoryEntry(row: refused, movements: [])], nextPageToken: nil)
+            HistoryPage(entries: [HistoryEntry(row: refused, movements: [])], nextPageToken: nil),
+            measures: .pieces
         )
         check.check(try parse(String(buffer: detailed)), by: "MovementList")
         #expect(check.faults == [])
@@ -147,6 +150,35 @@ import Testing
                 #expect(check.seen.contains("\(schema.name).\(property.name)"))
             }
         }
+    }
+
+    /// Checks the responses about measured items against their schemas.
+    private func checkMeasured(_ check: inout SchemaCheck) async throws {
+        try await withServer(MeasuredItemTests.deli()) { server in
+            for read in MeasuredItemTests.reads {
+                let operation = APIOperation.all.first { $0.route == read.route }
+                guard case .json(let schema)? = operation?.content else { continue }
+                check.check(try parse(try await read.send(to: server, "true").body), by: schema)
+            }
+        }
+        let item = """
+            {"sku":"ham","title":"Ham","unit":"kg","decimals":3,"tolerance":10,"scaleCode":"2","product":"hams",\
+            "productTitle":"Hams","options":[{"name":"Cut","value":"Thin"}]}
+            """
+        let store = #"{"location":"s1","name":"Deli","scaleLabels":"20IIIIIWWWWWC","taxId":"PT1"}"#
+        check.check(try parse(item), by: "ItemRequest")
+        check.check(try parse(store), by: "LocationRequest")
+        guard case .upsertItem(let ham) = try Item.command(of: .read(ByteBuffer(string: item))),
+            case .upsertLocation(let deli) = try Location.command(
+                of: .read(ByteBuffer(string: store))
+            )
+        else { preconditionFailure("an entity's body becomes its upsert") }
+        var body = ByteBuffer()
+        body.writeEntry(ham.edited(nil))
+        check.check(try parse(String(buffer: body)), by: "Item")
+        body.clear()
+        body.writeLocation(deli.edited(nil))
+        check.check(try parse(String(buffer: body)), by: "Location")
     }
 
     /// Checks the carts' requests and responses against their schemas.
@@ -232,7 +264,7 @@ import Testing
             )
         }
         var body = ByteBuffer()
-        body.writeHistory(HistoryPage(entries: entries, nextPageToken: nil))
+        body.writeHistory(HistoryPage(entries: entries, nextPageToken: nil), measures: .pieces)
         #expect(!String(buffer: body).contains("Ana Lima"))
         check.check(try parse(String(buffer: body)), by: "MovementList")
         body.clear()

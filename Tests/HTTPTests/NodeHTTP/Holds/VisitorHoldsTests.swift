@@ -34,6 +34,15 @@ import Testing
         return holds.take(request, until: now + .minutes(10), promisable: promisable, at: now)
     }
 
+    @Test func `visitors may hold a whole unit of a measured item, whatever their share is`() {
+        var holds = VisitorHolds(VisitorLimits(sharePercentMax: 50))
+        var (first, second) = (Self.request("a", ["tea": 800]), Self.request("b", ["tea": 201]))
+        first.measures["tea"] = Measure(unit: "kg", decimals: 3)
+        second.measures = first.measures
+        #expect(Self.take(&holds, first, promisable: ["tea": 1_200]) == nil)
+        #expect(Self.take(&holds, second, promisable: ["tea": 1_200]) == .item("tea", left: 200))
+    }
+
     @Test(
         arguments: [
             VisitorLimits(holdsPerClientMax: 3), VisitorLimits(sharePercentMax: 50),

@@ -117,7 +117,8 @@ import Testing
             let next = try await server.get(asked + "&page_token=t")
             #expect(next.body == "{\"items\":[],\"nextPageToken\":null}\n")
         }
-        let search = ItemSearch(text: "earl gr", skuPrefix: "tea-", pageSize: 1)
+        var search = ItemSearch(text: "earl gr", skuPrefix: "tea-", pageSize: 1)
+        search.hidesMeasured = true
         #expect(node.with { $0.books.searches.first } == search)
     }
 

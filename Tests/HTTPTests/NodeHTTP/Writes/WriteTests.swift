@@ -40,8 +40,9 @@ import Testing
                 #expect(answer.status == 200, "\(sample.path) \(answer.body)")
                 #expect(answer.headers["estoque-position"] == "77")
                 #expect(answer.headers["access-control-allow-origin"] == nil)
-                let sent = node.with { $0.submitted }
-                #expect(sent == [Request(id: "k-1", actor: "the-admin", command: sample.command)])
+                var expected = Request(id: "k-1", actor: "the-admin", command: sample.command)
+                expected.handlesMeasured = sample.route.measuredItems == .always
+                #expect(node.with { $0.submitted } == [expected])
             }
         }
     }
@@ -159,7 +160,7 @@ import Testing
             "/v1/order-policy:set", #"{"unpaidMinutes":4294967296,"recipientDays":0}"#,
             #""field":"unpaidMinutes""#
         ),
-        ("/v1/receipts?location=s1", sale, "this route accepts no query parameters"),
+        ("/v1/receipts?location=s1", sale, "location is not a parameter"),
     ])
     func `an invalid write body gets 400 with the member's name`(
         path: String,
