@@ -68,7 +68,7 @@ let ledger: [Target] = [
     module(
         "LedgerQueries",
         in: "Sources/Ledger",
-        imports: ["Bytes", "CChecksum", "Ledger", "LedgerDatabase", "SQLiteSupport"]
+        imports: ["Barcodes", "Bytes", "CChecksum", "Ledger", "LedgerDatabase", "SQLiteSupport"]
     ),
     module(
         "LedgerVerify",
@@ -176,7 +176,7 @@ let node: [Target] = [
 
 /// The agent that runs in a shop, and its API for tills.
 let store: [Target] = [
-    module("AgentCore", in: "Sources/Store", imports: ["Bytes", "Ledger"]),
+    module("AgentCore", in: "Sources/Store", imports: ["Barcodes", "Bytes", "Ledger"]),
     module(
         "StoreAgent",
         in: "Sources/Store",
@@ -189,7 +189,7 @@ let store: [Target] = [
         "TillHTTP",
         in: "Sources/Store",
         imports: [
-            "Access", "AgentCore", "HTTPCommon", "HTTPSupport", "Ledger", "LedgerAPI",
+            "Access", "AgentCore", "Barcodes", "HTTPCommon", "HTTPSupport", "Ledger", "LedgerAPI",
             "NodeInterface", "WebAssets", .nioCore, .nioHTTP1, .serviceLifecycle,
         ]
     ),

@@ -115,7 +115,7 @@ import Testing
         order.recipient = recipient
         var writes = AgentWrites()
         writes.records[AgentKey(.reservation, id.text)] = .reservation(order)
-        if !followsErasures { writes.cleared = [.followsErasures] }
+        if !followsErasures { writes.cleared = [.completeMirror] }
         shop.core.rows.commit(writes)
         return id
     }

@@ -18,6 +18,8 @@ package struct InMemoryCluster: Sendable {
     package mutating func apply(_ request: Request) -> Answer {
         time += 1_000
         var changes = LedgerChanges()
+        var request = request
+        request.handlesMeasured = usesStoreLinks
         var entry = LedgerEntry.request(request, stamp: LogTime(microseconds: time))
         entry.usesStoreLinks = usesStoreLinks
         let position = Position(state.header.position.rawValue + 1)

@@ -114,7 +114,8 @@ struct RowSamples {
                     base: money()
                 )
             )
-        case .returned, .stale, .receipt, .returnIndex, .followsErasures:
+        case .measure: .measure(Measure(unit: "kg", decimals: Int(next(5))))
+        case .returned, .stale, .receipt, .returnIndex, .completeMirror:
             .number(Int64(next(1_000)) - 500)
         }
     }

@@ -38,6 +38,11 @@ package struct InMemoryAgentRows: AgentRows, Equatable, Sendable {
         items(after: nil, limit: .max).first { $0.has(code) }
     }
 
+    package func variants(of product: String, limit: Int) -> [Item] {
+        let all = items(after: nil, limit: .max)
+        return Array(all.filter { $0.product == product && $0.state == .active }.prefix(limit))
+    }
+
     package func items(
         matching text: String,
         after name: String?,
@@ -47,7 +52,7 @@ package struct InMemoryAgentRows: AgentRows, Equatable, Sendable {
         let words = AgentSearch.words(text)
         let part = items(after: name, limit: count)
         let found = part.filter { item in
-            let title = item.title.lowercased()
+            let title = AgentSearch.text(item)
             return item.sku.text.hasPrefix(text) || words.allSatisfy { title.contains($0) }
         }
         return AgentSearch.Found(

@@ -6,6 +6,8 @@ package import Ledger
 package protocol TillService: Sendable {
     var location: LocationID { get }
     var settings: AgentSettings { get }
+    /// The measures of the store's items that are not sold by the piece.
+    var measuredItems: Measures { get }
 
     /// Queues a till's request behind earlier ones, and reports success only once it is durable.
     ///
@@ -17,7 +19,13 @@ package protocol TillService: Sendable {
     /// Returns an item's stock at the store, or nil if the mirror doesn't have the item.
     func stock(_ sku: SKU) async throws(AgentStopped) -> AgentStock?
     /// Searches items by words of their title, or by the beginning of their SKU.
-    func items(matching text: String, limit: Int) async throws(AgentStopped) -> [AgentStock]
+    func items(
+        matching text: String,
+        limit: Int,
+        filter: AgentSearch.Filter
+    ) async throws(AgentStopped) -> [AgentStock]
+    /// Returns the item and the quantity that a scanned code stands for.
+    func scanned(_ code: String) async throws(AgentStopped) -> ScannedItem
     /// Returns a page of the store's open reservations, in id order after `name`.
     func pickUps(after name: String?, limit: Int) async throws(AgentStopped) -> [Reservation]
     /// Returns a page of the open transfers from and to the store, in id order after `name`.

@@ -1,7 +1,7 @@
 /// The content of a label that a store's scale printed.
 package struct ScaleLabel: Equatable, Sendable {
     package enum Value: Equatable, Sendable {
-        /// Grams, or thousandths of a litre or a metre, or the number of pieces of an item that is sold by the piece.
+        /// Grams, or thousandths of the unit of an item that is not weighed in kilograms.
         case weight(Int64)
         /// The price of the package, in minor currency units.
         case price(Int64)

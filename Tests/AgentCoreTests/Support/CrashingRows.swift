@@ -32,6 +32,9 @@ struct CrashingRows: AgentRows {
         rows.records(kind, after: name, limit: limit)
     }
     func item(withCode code: ItemCode) throws(Death) -> Item? { rows.item(withCode: code) }
+    func variants(of product: String, limit: Int) throws(Death) -> [Item] {
+        rows.variants(of: product, limit: limit)
+    }
     func items(
         matching text: String,
         after name: String?,

@@ -121,8 +121,18 @@ final class FakeTillService: TillService {
         try look { $0.core.stock(sku) }
     }
 
-    func items(matching text: String, limit: Int) async throws(AgentStopped) -> [AgentStock] {
-        try walk(from: []) { $0.core.findItems(matching: text, limit: limit, &$1) }
+    var measuredItems: Measures { (try? look { $0.core.measures }) ?? Measures() }
+
+    func scanned(_ code: String) async throws(AgentStopped) -> ScannedItem {
+        try look { $0.core.scanned(code) }
+    }
+
+    func items(
+        matching text: String,
+        limit: Int,
+        filter: AgentSearch.Filter
+    ) async throws(AgentStopped) -> [AgentStock] {
+        try walk(from: []) { $0.core.findItems(matching: text, limit: limit, filter: filter, &$1) }
     }
 
     func pickUps(after name: String?, limit: Int) async throws(AgentStopped) -> [Reservation] {

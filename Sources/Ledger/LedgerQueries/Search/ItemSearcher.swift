@@ -1,3 +1,4 @@
+import Barcodes
 package import Ledger
 package import LedgerDatabase
 import SQLiteSupport
@@ -47,10 +48,13 @@ package struct ItemSearcher {
     }
 
     private func item(withCode text: String?) throws(DatabaseError) -> Item? {
-        guard let words = text?.split(separator: " "), words.count == 1,
-            let key = try reader.rows.laterFields?.holder(of: ItemCode(String(words[0])))
-        else { return nil }
-        return try reader.rows.item(key)
+        guard let words = text?.split(separator: " "), !words.isEmpty else { return nil }
+        for code in Barcode(words.joined(separator: " ")).candidates where !code.contains(" ") {
+            if let key = try reader.rows.laterFields?.holder(of: ItemCode(code)) {
+                return try reader.rows.item(key)
+            }
+        }
+        return nil
     }
 
     private func page(_ query: ItemSearch, _ words: [String], _ prefix: String) throws -> ItemPage {

@@ -8,15 +8,17 @@ extension AgentCore {
         guard let reservation = try pickUp(command.reservation) else {
             return .refuse(.reservationNotFound(command.reservation))
         }
-        let open = reservation.lines.filter { $0.location == head.location }.map {
-            ($0.sku, $0.open)
-        }
+        let ordered = reservation.lines.filter { $0.location == head.location }
+        let open = ordered.map { ($0.sku, $0.open) }
         var merged = MergedItems(command.lines)
         if merged.lines.isEmpty { merged = MergedItems(open.filter { $0.1 > 0 }) }
         guard !merged.lines.isEmpty else {
             return .refuse(.reservationClosed(reservation.id, .fulfilled))
         }
-        let excesses = excesses(merged, over: open)
+        let limits = try ordered.map { line throws(Rows.Failure) in
+            (line.sku, line.open + (try allowance(for: line)))
+        }
+        let excesses = excesses(merged, over: limits)
         guard excesses.isEmpty else { return .refuse(.exceedsOpenQuantity(excesses)) }
         let normalized = Fulfill(
             reservation: reservation.id,
@@ -35,6 +37,12 @@ extension AgentCore {
             },
             detail: .handOver(reservation.id, number: reservation.orderReference)
         )
+        for (index, line) in plan.lines.enumerated() {
+            // Weight beyond the order was never reserved, so it comes out of the allotment like a sale.
+            let extra = line.quantity - (open.first { $0.0 == line.sku }?.1 ?? 0)
+            if extra > 0 { plan.lines[index].allotmentUsed = min(extra, try usableAllotment(line.sku)) }
+        }
+        if command.releasesRest { plan.released = reservation.lines.filter { $0.open > 0 }.map(\.sku) }
         guard request.payment != nil else { return .accept(plan) }
         if let earlier = reservation.payment {
             return .refuse(.alreadyPaid(reservation.id, earlier.reference))

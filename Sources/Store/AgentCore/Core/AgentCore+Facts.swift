@@ -31,13 +31,15 @@ extension AgentCore {
 
     func fact(of plan: FactPlan, paid payment: Payment?) -> Fact {
         let used = plan.lines.map(\.allotmentUsed)
-        return Fact(
+        var fact = Fact(
             command: plan.command,
             rightsEpoch: head.epoch,
             rights: used.allSatisfy { $0 == 0 } || plan.isReturnOfAllotment ? [] : used,
             prices: plan.prices,
             payment: payment
         )
+        if needsMeasuredFlag(plan) { (fact.handlesMeasured, fact.totals) = (true, totals(of: plan)) }
+        return fact
     }
 
     /// Applies the next fact to the store's stock, allotments and counters; the caller must append it.
@@ -53,7 +55,8 @@ extension AgentCore {
         guard plan.isSale else { return }
         counts.sales += 1
         for line in plan.lines {
-            counts.overdrawnUnits += UInt64(line.quantity - line.allotmentUsed)
+            let overdrawn = line.quantity - line.allotmentUsed
+            counts.overdrawnUnits += UInt64(measures[line.sku].unitsBegun(by: overdrawn))
             demand.note(line.quantity, of: line.sku)
         }
     }
@@ -90,15 +93,21 @@ extension AgentCore {
         _ plan: FactPlan,
         _ payment: Payment?
     ) throws(Rows.Failure) -> TillReceipt {
+        let totals = needsMeasuredFlag(plan) ? totals(of: plan) : []
         var lines: [TillReceipt.Line] = []
         for (index, line) in plan.lines.enumerated() {
+            var total = totals.isEmpty ? nil : totals[index]
+            if total == nil, plan.detail != nil, measures[line.sku].isMeasured {
+                total = line.price.map { measures[line.sku].total(of: line.quantity, at: $0.amount) }
+            }
             lines.append(
                 TillReceipt.Line(
                     sku: line.sku,
                     quantity: line.quantity,
                     price: plan.prices.isEmpty ? line.price : plan.prices[index],
                     overdrawn: plan.isSale ? line.quantity - line.allotmentUsed : 0,
-                    onHand: try ownOnHand(line.sku)
+                    onHand: try ownOnHand(line.sku),
+                    total: total
                 )
             )
         }

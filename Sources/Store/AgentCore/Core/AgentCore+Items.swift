@@ -24,6 +24,7 @@ extension AgentCore {
         for item in items where try self.item(item.sku)?.version ?? 0 < item.version {
             if try self.item(item.sku)?.state ?? .active != item.state { review.add(item.sku) }
             staged.set(.item(item), AgentKey(.item, item.sku.text))
+            set(item.measure, of: item.sku)
         }
         for edit in edited {
             let flag = AgentKey(.stale, edit.sku.text)

@@ -26,15 +26,22 @@ extension AgentCore {
 
     /// Returns a mirrored reservation, including the pick-ups here that the mirror doesn't show yet.
     package mutating func pickUp(_ id: ReservationID) throws(Rows.Failure) -> Reservation? {
-        try reservation(id).map(withPendingChanges)
+        guard let order = try reservation(id) else { return nil }
+        return try withPendingChanges(order)
     }
 
-    func withPendingChanges(_ order: Reservation) -> Reservation {
+    mutating func withPendingChanges(_ order: Reservation) throws(Rows.Failure) -> Reservation {
         var order = order
         let releasesRest = pending.releasesRest(of: order.id)
         for (index, line) in order.lines.enumerated() where line.location == head.location {
-            order.lines[index].fulfilled += pending.moved(.reservation(order.id), line.sku)
-            if releasesRest { order.lines[index].released += max(0, order.lines[index].open) }
+            let moved = pending.moved(.reservation(order.id), line.sku)
+            let rest = line.open - moved
+            order.lines[index].fulfilled += moved
+            // As in the ledger, a measured line grows to a larger weight, and a slightly smaller one closes it.
+            if measures[line.sku].isMeasured { order.lines[index].requested += max(0, -rest) }
+            if try releasesRest || (moved > 0 && rest <= allowance(for: line)) {
+                order.lines[index].released += max(0, rest)
+            }
         }
         return order
     }

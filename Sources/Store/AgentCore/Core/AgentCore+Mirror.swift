@@ -35,7 +35,10 @@ extension AgentCore {
     ) throws(Rows.Failure) {
         switch rows {
         case .items(let items):
-            for item in items { try stage(.item(item), .nextItem, item.sku.text, session) }
+            for item in items {
+                try stage(.item(item), .nextItem, item.sku.text, session)
+                session.measures[item.sku] = item.measure
+            }
         case .offers(let offers):
             for offer in offers { try stage(.offer(offer), .nextOffer, offer.sku.text, session) }
         case .levels(let views):
@@ -136,7 +139,8 @@ extension AgentCore {
         head.mirror = AgentHead.Mirror(position: session.position, known: session.known)
         head.allotmentsUnknownThrough = nil
         staged.clear(session.dropped)
-        staged.set(.number(1), .followsErasures)
+        staged.set(.number(1), .completeMirror)
+        replaceMeasures(with: session.measures)
         staged.promote()
         try flush()
         self.session = nil
@@ -243,20 +247,6 @@ extension AgentCore {
             guard case .reservation(let known)? = try staged.record(key) else { continue }
             staged.set(.reservation(known.redacted), key)
         }
-    }
-
-    /// Whether an earlier release, which ignores erasures, left a recipient in the mirror.
-    mutating func mayHaveErasedRecipients() throws(Rows.Failure) -> Bool {
-        guard try staged.record(.followsErasures) == nil else { return false }
-        var name: String?
-        repeat {
-            let page = try staged.records(.reservation, after: name, limit: 1_000)
-            for case .reservation(let order) in page.map(\.record) {
-                if order.recipient?.isRedacted == false { return true }
-            }
-            name = page.last?.name
-        } while name != nil
-        return false
     }
 
     private mutating func take(_ found: Transfer, _ isNext: Bool) throws(Rows.Failure) {

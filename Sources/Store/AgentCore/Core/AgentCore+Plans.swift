@@ -7,7 +7,17 @@ import Ledger
 extension AgentCore {
     mutating func plan(_ request: TillRequest) throws(Rows.Failure) -> Planned {
         if let fault = fault(of: request.command, request.id) { return .refuse(.malformed(fault)) }
+        if let refusal = measuredRefusal(to: request, naming: request.items) {
+            return .refuse(refusal)
+        }
         if let refusal = try countOrBoundRefusal(to: request) { return .refuse(refusal) }
+        let planned = try planCommand(of: request)
+        // A request without lines takes them from its order or transfer.
+        guard case .accept(let plan) = planned else { return planned }
+        return measuredRefusal(to: request, naming: plan.items).map { .refuse($0) } ?? planned
+    }
+
+    private mutating func planCommand(of request: TillRequest) throws(Rows.Failure) -> Planned {
         switch request.command {
         case .sell(let command):
             guard let exchanged = request.exchanged else { return try plan(command, request) }
@@ -73,7 +83,8 @@ extension AgentCore {
         case .book: if let refusal = try outdatedCount(request) { return refusal }
         case nil: break
         }
-        return try request.command.unusualQuantity { _ throws(Rows.Failure) in
+        return try request.command.unusualQuantity(measure: { [measures] in measures[$0] }) {
+            _ throws(Rows.Failure) in
             try shop()?.quantityBound ?? 0
         }
     }
@@ -134,6 +145,7 @@ extension AgentCore {
         let sale = command.sale ?? AgentNames.sale(head, run)
         // Either every line has a price or none does, so that an item without a price isn't reported as free.
         plan.prices = prices.count == plan.lines.count ? prices : []
+        if let refusal = try addTotals(of: command, request, to: &plan) { return .refuse(refusal) }
         plan.sale = sale
         plan.command = .sell(
             Sell(

@@ -23,17 +23,20 @@ extension AgentCore {
         guard let last = receipts.last else { return nil }
         let sold = receipts.flatMap(\.lines)
         let prices = Dictionary(sold.map { ($0.sku, $0.price) }) { $0 ?? $1 }
+        let totals = Dictionary(sold.map { ($0.sku, $0.total) }) { first, second in
+            first.flatMap { first in second.map { Int64(clamping: Int128(first) + Int128($0)) } }
+        }
         var lines: [Purchase.Line] = []
         for (sku, units) in MergedItems(sold.map { ($0.sku, $0.quantity) }).lines {
-            lines.append(
-                Purchase.Line(
-                    sku: sku,
-                    location: head.location,
-                    units: units,
-                    returned: try number(.returned(origin, sku)),
-                    price: prices[sku] ?? nil
-                )
+            var line = Purchase.Line(
+                sku: sku,
+                location: head.location,
+                units: units,
+                returned: try number(.returned(origin, sku)),
+                price: prices[sku] ?? nil
             )
+            line.total = totals[sku] ?? nil
+            lines.append(line)
         }
         var found = FoundPurchase(
             origin: origin,

@@ -78,6 +78,7 @@ extension AgentCore {
             preconditionFailure("an exchange must have a sale")
         }
         var plan = FactPlan(command: sale.command, lines: [], prices: sale.prices, sale: sell.sale)
+        plan.totals = sale.totals
         for line in sell.lines {
             let used = min(line.quantity, try usableAllotment(line.sku))
             plan.lines.append(

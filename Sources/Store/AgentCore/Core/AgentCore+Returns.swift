@@ -53,7 +53,10 @@ extension AgentCore {
                 sell.sale = SaleID(unchecked: open.returnID.text)
             }
             let payment = try numbered(request.payment)
-            open.sale = Fact(command: .sell(sell), prices: plan.prices, payment: payment)
+            var sold = plan
+            sold.command = .sell(sell)
+            sold.lines = plan.lines.map { FactPlan.Line(sku: $0.sku, quantity: $0.quantity) }
+            open.sale = fact(of: sold, paid: payment)
         }
         for var fact in [open.fact, open.sale].compactMap({ $0 }) {
             // The recorded fact may also have allotted units, a return id and a longer sale id.

@@ -1,3 +1,4 @@
+import Barcodes
 package import Ledger
 
 /// A long read that runs in steps, so that tills are answered between the steps.
@@ -31,29 +32,48 @@ extension AgentCore {
     package mutating func findItems(
         matching text: String,
         limit: Int,
+        filter: AgentSearch.Filter = AgentSearch.Filter(),
         _ scan: inout AgentScan<[AgentStock]>
     ) throws(Rows.Failure) {
         try flush()
-        let found =
-            if scan.after == nil, let item = try staged.item(withCode: ItemCode(text)) {
-                AgentSearch.Found(items: [item], last: nil)
-            } else {
-                try staged.items(
-                    matching: text,
-                    after: scan.after,
-                    among: Self.titlesPerStep,
-                    limit: limit - scan.value.count
-                )
-            }
-        for item in found.items { scan.value.append(try stock(of: item)) }
-        scan.advance(after: found.last)
+        if scan.after == nil, let (item, _) = try item(with: Barcode(text)) {
+            if filter.includes(item) { scan.value = [try stock(of: item)] }
+            return scan.advance(after: nil)
+        }
+        let found = try staged.items(
+            matching: text,
+            after: scan.after,
+            among: Self.titlesPerStep,
+            limit: limit
+        )
+        var products = Set(scan.value.map(\.item.product))
+        for item in found.items where filter.includes(item) && scan.value.count < limit {
+            let isGrouped = filter.groupsVariants && !item.product.isEmpty
+            guard !isGrouped || products.insert(item.product).inserted else { continue }
+            var result = try stock(of: item)
+            if isGrouped { result.variants = try variants(of: item.product, filter) }
+            scan.value.append(result)
+        }
+        // A step stops at `limit` matches, of which the filter may have dropped some.
+        let last = found.items.count < limit ? found.last : found.items.last?.sku.text
+        scan.advance(after: scan.value.count < limit ? last : nil)
     }
 
-    /// Runs one step of summing the usable allotments of all items.
+    private mutating func variants(
+        of product: String,
+        _ filter: AgentSearch.Filter
+    ) throws(Rows.Failure) -> [AgentStock] {
+        try staged.rows.variants(of: product, limit: AgentSearch.variantsMax).filter(filter.includes)
+            .map { item throws(Rows.Failure) in try stock(of: item) }
+    }
+
+    /// Runs one step of summing the usable allotments of all items, in whole units.
     package mutating func addOpenUnits(_ scan: inout AgentScan<Quantity>) throws(Rows.Failure) {
         try flush()
         let page = try staged.records(.allotment, after: scan.after, limit: Self.allotmentsPerStep)
-        for entry in page { scan.value += usableAllotment(in: entry.record) }
+        for entry in page {
+            scan.value += usableAllotment(in: entry.record) / measures[SKU(unchecked: entry.name)].one
+        }
         scan.advance(after: page.last?.name)
     }
 
@@ -68,7 +88,7 @@ extension AgentCore {
             try staged.records(.receipt, after: scan.after ?? prefix, limit: Self.receiptsPerStep)
             .prefix { $0.name.hasPrefix(prefix) }
         for case .number(let sequence) in page.map(\.record) where sequence <= last {
-            if let receipt = try receipt(at: sequence) { scan.value.add(receipt) }
+            if let receipt = try receipt(at: sequence) { scan.value.add(receipt, measures) }
         }
         scan.sequence = last
         scan.advance(after: page.last?.name)

@@ -72,7 +72,9 @@ extension AgentCore {
         let ordered = try pickUp(order.id)?.lines.filter { $0.location == head.location } ?? []
         var handed: [SourceEntry.Line] = []
         for (index, line) in lines.enumerated() {
-            let units = min(line.quantity, ordered.first { $0.sku == line.sku }?.open ?? 0)
+            guard let open = ordered.first(where: { $0.sku == line.sku }) else { continue }
+            let fits = line.quantity <= open.open + (try allowance(for: open))
+            let units = fits ? line.quantity : open.open
             guard units > 0 else { continue }
             handed.append(SourceEntry.Line(sku: line.sku, quantity: units))
             lines[index].quantity -= units

@@ -115,8 +115,12 @@ extension AgentCore {
         return Money(amount: item.price, currency: item.currency)
     }
 
-    /// Returns an item's watermarks, based on its recent sales.
+    /// Returns an item's watermarks, based on its recent sales and on limits that count whole units.
     func watermarks(_ sku: SKU) -> (low: Quantity, high: Quantity) {
-        settings.watermarks.watermarks(sold: demand.sold(sku), hours: demand.hoursCounted)
+        var marks = settings.watermarks
+        for limit in [\AllotmentWatermarks.lowMin, \.highMin, \.highMax] {
+            marks[keyPath: limit] = measures[sku].steps(wholeUnits: marks[keyPath: limit])
+        }
+        return marks.watermarks(sold: demand.sold(sku), hours: demand.hoursCounted)
     }
 }

@@ -128,12 +128,15 @@ extension AgentCore {
         try recordFact(plan, for: sale)
     }
 
-    /// Refuses a request, and stores the refusal for retries unless the request was malformed.
+    /// Refuses a request, and stores the refusal for retries unless the till must first correct the request.
     mutating func refuse(_ sale: WaitingSale, _ refusal: Refusal) throws(Rows.Failure) {
         counts.refused += 1
         let answer = TillAnswer.refused(refusal)
         for ticket in sale.tickets { effects.append(.answer(ticket: ticket, answer)) }
-        if case .malformed = refusal { return }
+        switch refusal {
+        case .malformed, .measuredItem: return
+        default: break
+        }
         try remember(
             AnsweredTill(request: sale.request.id, digest: sale.digest, answer: answer)
         )

@@ -29,10 +29,11 @@ extension AgentCore {
     ) throws(Rows.Failure) -> [Reservation] {
         try flush()
         let entries = try staged.records(.reservation, after: name, limit: limit)
-        return entries.compactMap { entry in
-            guard case .reservation(let found) = entry.record else { return nil }
-            return withPendingChanges(found)
+        var orders: [Reservation] = []
+        for case .reservation(let found) in entries.map(\.record) {
+            orders.append(try withPendingChanges(found))
         }
+        return orders
     }
 
     /// Returns a page of the store's open transfers, including shipments and arrivals that the mirror doesn't show yet.
@@ -87,6 +88,8 @@ package struct AgentStock: Equatable, Sendable {
     package var incoming: Quantity
     /// The units that may be sold without contacting the cluster.
     package var usableAllotment: Quantity
+    /// The variants of the item's product, if a search grouped them.
+    package var variants: [AgentStock] = []
 }
 
 /// A report of an agent's connection, outbox and counters.

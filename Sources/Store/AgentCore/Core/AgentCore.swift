@@ -1,5 +1,5 @@
 import Bytes
-import Ledger
+package import Ledger
 
 /// The logic of a store's agent, which sells while offline and delivers every fact to the ledger exactly once.
 ///
@@ -18,6 +18,9 @@ package struct AgentCore<Rows: AgentRows, Codec: FactCodec> {
     package internal(set) var head: AgentHead
     /// The agent's counters since it started.
     package internal(set) var counts = AgentCounts()
+
+    /// The measures of the mirrored items that are not sold by the piece.
+    package internal(set) var measures = Measures()
 
     let codec: Codec
     /// A random tag for this run, so that even two copies of one database generate different sale ids.
@@ -212,7 +215,8 @@ package struct AgentCore<Rows: AgentRows, Codec: FactCodec> {
         }
         try loadReturns()
         try loadUnresolved()
-        if try mayHaveErasedRecipients() { needsResync = true }
+        try loadMeasures()
+        if try staged.record(.completeMirror) == nil { needsResync = true }
         var name: String?
         while true {
             let entries = try staged.records(.edit, after: name, limit: 1_000)

@@ -12,7 +12,7 @@ package struct Takings: Equatable, Sendable {
     /// The number of sales and paid hand-overs.
     package private(set) var sales: Int64 = 0
     package private(set) var returns: Int64 = 0
-    /// The units that were sold beyond the agent's allotment.
+    /// The units that were sold beyond the agent's allotment, where a part of a kilogram counts as one.
     package private(set) var overdrawnUnits: Quantity = 0
     /// The money taken, by payment method, less the change given.
     package private(set) var taken: [Sum] = []
@@ -22,8 +22,8 @@ package struct Takings: Equatable, Sendable {
 
     package init() {}
 
-    mutating func add(_ receipt: TillReceipt) {
-        if case .exchange(for: let returned)? = receipt.detail { add(returned) }
+    mutating func add(_ receipt: TillReceipt, _ measures: Measures) {
+        if case .exchange(for: let returned)? = receipt.detail { add(returned, measures) }
         guard let payment = receipt.payment else { return }
         let net = payment.tenders + [Payment.Part(label: Payment.cash, amount: -payment.change)]
         guard receipt.origin != nil else {
@@ -31,7 +31,9 @@ package struct Takings: Equatable, Sendable {
             return refunded.add(net, payment.currency)
         }
         sales += 1
-        for line in receipt.lines { overdrawnUnits += line.overdrawn }
+        for line in receipt.lines {
+            overdrawnUnits += measures[line.sku].unitsBegun(by: line.overdrawn)
+        }
         taken.add(net, payment.currency)
         discounts.add(payment.discounts, payment.currency)
     }

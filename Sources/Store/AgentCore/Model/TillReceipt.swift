@@ -11,6 +11,8 @@ package struct TillReceipt: Equatable, Sendable {
         package var overdrawn: Quantity
         /// The store's units on hand after the request.
         package var onHand: Quantity
+        /// The line's amount in minor units, if the receipt has a measured item or a scale's price.
+        package var total: Int64?
     }
 
     /// What a receipt records besides its lines and its payment.

@@ -20,6 +20,10 @@ package struct TillRequest: Equatable, Sendable {
     package var countStep: CountStep?
     /// For a count, how many of the counted units are damaged or set aside, for the items where that was entered.
     package var damaged: [ItemLine] = []
+    /// Whether the till has opted in to items that are sold by measure, which are refused otherwise.
+    package var handlesMeasured = false
+    /// For a sale, the amounts that a scale printed, in minor units, by the index of the command's line.
+    package var totals: [Int: Int64] = [:]
 
     package init(
         id: RequestID,
@@ -45,6 +49,9 @@ package struct TillRequest: Equatable, Sendable {
         var remainder: [UInt8] = isInHand ? [0] : []
         if let countStep { remainder.append(countStep.rawValue) }
         for line in damaged { remainder += "\(line.sku.text)=\(line.quantity);".utf8 }
+        for (index, total) in totals.sorted(by: { $0.key < $1.key }) {
+            remainder += "\(index):\(total);".utf8
+        }
         payment?.encode(into: &remainder)
         if let exchanged {
             remainder += "\(Command.returnGoods(exchanged.goods).payloadDigest())".utf8

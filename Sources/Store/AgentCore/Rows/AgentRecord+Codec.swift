@@ -42,6 +42,9 @@ extension AgentRecord {
             writer.add(checked.time)
             // The answer must come last, because its optional fields are read until the row ends.
             writer.add(ifAny: checked.till) { $1.write(to: &$0) }
+        case .measure(let measure):
+            writer.add(measure.unit)
+            writer.add(UInt64(measure.decimals))
         case .number(let number): writer.add(number)
         case .name(let name): writer.add(name)
         }
@@ -116,7 +119,13 @@ extension AgentRecord {
                     isRepeated: isRepeated
                 )
             )
-        case .returned, .stale, .receipt, .returnIndex, .followsErasures:
+        case .measure:
+            let (unit, decimals): (String, Int) = (try reader.text(), try reader.narrow())
+            guard decimals <= Measure.decimalsMax else {
+                throw AgentCodecError(what: "too many decimal places")
+            }
+            self = .measure(Measure(unit: unit, decimals: decimals))
+        case .returned, .stale, .receipt, .returnIndex, .completeMirror:
             self = .number(try reader.signed())
         }
         try reader.end()

@@ -13,6 +13,7 @@ package enum AgentRecord: Equatable, Sendable {
     case edit(PriceEdit)
     indirect case location(Location)
     case counted(OpenCountLine)
+    case measure(Measure)
     indirect case openReturn(StoredReturn)
     indirect case checkedReturn(CheckedReturn)
     /// A number, such as the returned units of a sale or the position at which an item was edited.
@@ -63,10 +64,14 @@ package struct AgentKey: Hashable, Comparable, Sendable {
         case returnIndex = 25
         /// The sequences of an order's hand-overs, keyed by its id and also by its number.
         case handOvers = 26
-        /// Marks a mirror that has received every erasure of a recipient.
-        case followsErasures = 27
+        /// Marks a mirror that this release downloaded.
+        ///
+        /// Earlier releases ignore erasures of recipients, and are sent neither measured items nor variants.
+        case completeMirror = 27
         /// The numbers in unsent returns that the ledger must look up first, keyed by the fact's sequence.
         case unresolvedReturn = 28
+        /// The measure of each mirrored item that is not sold by the piece, keyed by SKU.
+        case measure = 29
         /// The state of the reader of another system's database, such as its cursor, as text.
         case source = 64
 
@@ -93,7 +98,7 @@ package struct AgentKey: Hashable, Comparable, Sendable {
     /// The key of the single head record.
     package static let head = AgentKey(.head, "head")
     static let location = AgentKey(.location, "own")
-    static let followsErasures = AgentKey(.followsErasures, "mirror")
+    static let completeMirror = AgentKey(.completeMirror, "mirror")
 
     /// Creates the key of a numbered row, padded with zeros so that keys sort in numeric order.
     package init(_ kind: Kind, number: UInt64) {

@@ -16,9 +16,12 @@ package protocol AgentRows {
     ) throws(Failure) -> [AgentEntry]
     /// Returns the first mirrored item, in SKU order, that has the code.
     mutating func item(withCode code: ItemCode) throws(Failure) -> Item?
+    /// Returns at most `limit` mirrored items of a product that are not archived, in SKU order.
+    mutating func variants(of product: String, limit: Int) throws(Failure) -> [Item]
+
     /// Searches the next `count` mirrored items after `name`, and returns at most `limit` matches in SKU order.
     ///
-    /// An item matches if its title contains all the words, or if its SKU begins with the text.
+    /// An item matches if its search text contains all the words, or if its SKU begins with the text.
     mutating func items(
         matching text: String,
         after name: String?,

@@ -14,12 +14,41 @@ package enum AgentSearch {
         }
     }
 
+    /// Which of the matching items a search returns.
+    package struct Filter: Equatable, Sendable {
+        package var includesMeasured: Bool
+        /// Whether each product is one result, which lists the product's variants.
+        package var groupsVariants: Bool
+
+        package init(includesMeasured: Bool = true, groupsVariants: Bool = false) {
+            self.includesMeasured = includesMeasured
+            self.groupsVariants = groupsVariants
+        }
+
+        func includes(_ item: Item) -> Bool { includesMeasured || !item.measure.isMeasured }
+    }
+
     /// The maximum number of words of a query that are matched.
     package static let wordsMax = 8
 
-    /// Returns an item's search text: the lower-case title on the first line, and its codes on the following lines.
+    /// The maximum number of variants that a search lists for one product.
+    package static let variantsMax = 100
+
+    /// Returns the lower-case words by which an item is found: its title, its product's title and its options.
+    package static func text(_ item: Item) -> String {
+        ([item.title, item.productTitle] + item.options.map(\.value)).filter { !$0.isEmpty }
+            .joined(separator: " ").lowercased()
+    }
+
+    /// Returns the code under which a product's variants are indexed, whose space no barcode has.
+    package static func code(ofProduct product: String) -> ItemCode {
+        ItemCode("product \(product)")
+    }
+
+    /// Returns an item's ``text(_:)`` on the first line, and its codes on the following lines.
     package static func label(_ item: Item) -> String {
-        item.title.lowercased() + item.codes.map { "\n\(ItemCode($0).text)\n" }.joined()
+        let codes = item.lookupCodes + (item.product.isEmpty ? [] : [code(ofProduct: item.product)])
+        return text(item) + codes.map { "\n\($0.text)\n" }.joined()
     }
 
     package static func codes(in label: String) -> [ItemCode] {

@@ -92,19 +92,26 @@ extension TillReceipt {
     }
 }
 
-/// The end of a receipt, which later releases have added: the payment, and then the detail.
+/// The end of a receipt, which later releases have added: the payment, the lines' totals, and then the detail.
 extension TillReceipt {
     private enum DetailTag: UInt8 {
         case handOver = 1
         case returned = 2
         case exchange = 3
+        /// The totals of the lines, after which any other detail follows.
+        case totals = 4
     }
 
     fileprivate func writeEnd(to writer: inout RecordWriter) {
+        let hasTotals = lines.contains { $0.total != nil }
         if let payment {
             writer.add(payment)
-        } else if detail != nil {
+        } else if detail != nil || hasTotals {
             writer.add([UInt8]())
+        }
+        if hasTotals {
+            writer.add(UInt64(DetailTag.totals.rawValue))
+            for line in lines { writer.add(ifAny: line.total) { $0.add($1) } }
         }
         switch detail {
         case nil: break
@@ -129,7 +136,17 @@ extension TillReceipt {
         guard !reader.isAtEnd else { return }
         payment = try reader.recordUnlessEmpty()
         guard !reader.isAtEnd || payment == nil else { return }
-        switch DetailTag(rawValue: try reader.narrow()) {
+        var tag = DetailTag(rawValue: try reader.narrow())
+        if tag == .totals {
+            for index in lines.indices {
+                lines[index].total = try reader.ifAny { reader throws(AgentCodecError) in
+                    try reader.signed()
+                }
+            }
+            guard !reader.isAtEnd else { return }
+            tag = DetailTag(rawValue: try reader.narrow())
+        }
+        switch tag {
         case .handOver:
             detail = .handOver(
                 try reader.identifier(),
@@ -146,7 +163,7 @@ extension TillReceipt {
             var returned = try TillReceipt(from: &reader)
             try returned.readEnd(from: &reader, isWithinExchange: true)
             detail = .exchange(for: returned)
-        case .exchange, nil: throw AgentCodecError(what: "an unknown kind of receipt")
+        case .exchange, .totals, nil: throw AgentCodecError(what: "an unknown kind of receipt")
         }
     }
 }

@@ -108,6 +108,8 @@ struct MirrorSync: Sendable {
     let isOfRestoredLedger: Bool
     /// The recalled units of each item, as the pages and the feed have reported them.
     var recalls: [SKU: Quantity] = [:]
+    /// The measures of the items that the pages have had so far.
+    var measures = Measures()
 
     init(base: Position, known: UInt64, isOfRestoredLedger: Bool) {
         self.base = base

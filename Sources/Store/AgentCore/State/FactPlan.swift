@@ -16,6 +16,10 @@ struct FactPlan: Sendable {
     var lines: [Line]
     /// The unit price of each line, or an empty array if any line has no price.
     var prices: [Money] = []
+    /// The total of each line if a sale has worked them out, or else an empty array.
+    var totals: [Int64] = []
+    /// The items of an order whose rest the fact cancels.
+    var released: [SKU] = []
     var sale: SaleID?
     /// For a return or an exchange, the return.
     var returned: ReturnGoods?
@@ -25,6 +29,9 @@ struct FactPlan: Sendable {
 
     /// For a shipment, the lines that the store's stock doesn't cover.
     var missing: [Shortage] = []
+
+    /// The items whose stock the fact changes.
+    var items: [SKU] { lines.map(\.sku) + released }
 
     var isSale: Bool { if case .sell = command { true } else { false } }
     /// Whether the fact gives an allotment back, in which case its lines already state the units.

@@ -171,7 +171,7 @@ struct PendingChanges: Sendable {
             Self.add(sign * line.used, to: &used, AllotmentLine(epoch: effect.epoch, sku: line.sku))
             guard let document = effect.document else { continue }
             if case .reservation = document {
-                Self.add(sign * line.ofDocument, to: &handedOver, line.sku)
+                Self.add(sign * (line.ofDocument - line.used), to: &handedOver, line.sku)
             }
             let key = DocumentLine(document: document, sku: line.sku)
             Self.add(sign * line.ofDocument, to: &ofDocuments, key)

@@ -82,6 +82,15 @@ package struct SQLiteAgentRows: AgentRows {
         return nil
     }
 
+    package func variants(of product: String, limit: Int) throws(DatabaseError) -> [Item] {
+        var items: [Item] = []
+        for name in codes.names(of: AgentSearch.code(ofProduct: product)) where items.count < limit {
+            guard case .item(let item)? = try record(AgentKey(.item, name)) else { continue }
+            if item.product == product, item.state == .active { items.append(item) }
+        }
+        return items
+    }
+
     /// Fills the barcode index from the items that are already in the file.
     package func readCodes() throws(DatabaseError) {
         let statement = try connection.prepare(

@@ -1,6 +1,7 @@
 import AgentCore
 import Ledger
 import SQLiteSupport
+import Synchronization
 import Threads
 
 /// The thread that owns an agent's core, and the only one that writes its database.
@@ -29,6 +30,8 @@ final class AgentLoop<Codec: FactCodec>: Sendable {
         var isEmpty: Bool { inputs.isEmpty && queries.isEmpty }
     }
 
+    /// The core's measures as of its last turn, for other threads.
+    let measures = Mutex(Measures())
     private let inbox = Monitor(Inbox())
     private let onEffect: @Sendable (AgentEffect) -> Void
     private let onEnd: @Sendable () -> Void
@@ -43,6 +46,7 @@ final class AgentLoop<Codec: FactCodec>: Sendable {
 
     /// Starts the thread, which takes sole ownership of the core.
     func start(_ core: sending Core) {
+        publishMeasures(core.measures)
         let box = Handoff(core)
         PlatformThread(name: "agent") { [self] in
             let (end, queries) = run(box)
@@ -132,6 +136,8 @@ final class AgentLoop<Codec: FactCodec>: Sendable {
         onEnd()
     }
 
+    private func publishMeasures(_ current: Measures) { measures.withLock { $0 = current } }
+
     private func turn(
         _ core: inout Core,
         _ inputs: [AgentInput],
@@ -139,6 +145,7 @@ final class AgentLoop<Codec: FactCodec>: Sendable {
     ) throws(DatabaseError) {
         var effects: [AgentEffect] = []
         try core.handle(inputs.isEmpty ? [.tick] : inputs, at: AgentClock.read(), into: &effects)
+        publishMeasures(core.measures)
         wake = nil
         for effect in effects {
             if case .wake(at: let time) = effect {

@@ -1,6 +1,7 @@
 package import AgentCore
 package import Ledger
 import SQLiteSupport
+import Synchronization
 
 /// The agent's read-only queries, of which only those for purchases and locations contact the cluster.
 extension AgentService {
@@ -11,11 +12,20 @@ extension AgentService {
         try await query { core throws(DatabaseError) in try core.stock(sku) }
     }
 
-    package func items(matching text: String, limit: Int) async throws(AgentStopped) -> [AgentStock]
-    {
+    package var measuredItems: Measures { loop.measures.withLock { $0 } }
+
+    package func scanned(_ code: String) async throws(AgentStopped) -> ScannedItem {
+        try await query { core throws(DatabaseError) in try core.scanned(code) }
+    }
+
+    package func items(
+        matching text: String,
+        limit: Int,
+        filter: AgentSearch.Filter
+    ) async throws(AgentStopped) -> [AgentStock] {
         let limit = max(1, min(limit, Self.rowsMax))
         return try await scan(from: []) { core, scan throws(DatabaseError) in
-            try core.findItems(matching: text, limit: limit, &scan)
+            try core.findItems(matching: text, limit: limit, filter: filter, &scan)
         }
     }
 
