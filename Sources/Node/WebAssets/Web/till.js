@@ -1,17 +1,18 @@
 // The till of one store: what is on its shelves, what is done with it, and how it stands with the cluster.
 import "./tillwords.js";
+import { includeMeasured } from "./api.js";
 import { offerSignOut } from "./signin.js";
 import { onLanguage, startLanguage, t } from "./text.js";
 import { dismiss, home } from "./tillask.js";
 import { askStores, take, takeDocument, takeUnknown } from "./tillcodes.js";
 import { askCount } from "./tillcount.js";
+import { addItem } from "./tillgoods.js";
 import { inTurn, startKeys } from "./tillkeys.js";
 import { drawLines } from "./tilllines.js";
 import { askRefund } from "./tillreturn.js";
 import { startScanner } from "./tillscanner.js";
 import { settled, unknownView } from "./tillsend.js";
 import { look, startShelf } from "./tillshelf.js";
-import { choose } from "./tillslip.js";
 import { isLocked, onChange, slip, tell } from "./tillstate.js";
 import { drawStatus, onStatus, startStatus } from "./tillstatus.js";
 import { shelfNotes } from "./tillstock.js";
@@ -21,15 +22,17 @@ import { askWaiting, startWaiting } from "./tillwaiting.js";
 
 function title() { document.title = `${t("tillTitle")} · Estoque`; }
 
+includeMeasured();
 startLanguage();
 const shelf = startShelf((item) => {
   home();
-  inTurn(async () => { await settled(); await choose(item); });
+  inTurn(async () => { await settled(); await addItem(item); });
 }, (text) => inTurn(async () => {
-  if (await take(text)) return;
+  const unknown = await take(text);
+  if (!unknown) return;
   const found = await shelf.find(text);
-  if (found.length === 1) await choose(found[0]);
-  else if (found.length === 0) await takeUnknown(text);
+  if (found.length === 1) await addItem(found[0]);
+  else if (found.length === 0) await takeUnknown(text, unknown);
 }));
 onChange(() => {
   draw();
@@ -47,7 +50,10 @@ startScanner((code) => {
   const isInDocument = document.activeElement.id === "document";
   dismiss();
   home();
-  inTurn(async () => (isInDocument ? takeDocument(code) : await take(code) || takeUnknown(code)));
+  inTurn(async () => {
+    const unknown = await (isInDocument ? takeDocument(code) : take(code));
+    if (unknown) await takeUnknown(code, unknown);
+  });
 });
 // Whatever has happened at the store, here or at another till, changes what may be sold.
 let due = null;

@@ -3,6 +3,7 @@ import { Failure } from "./api.js";
 import { h } from "./dom.js";
 import { named, t } from "./text.js";
 import { home } from "./tillask.js";
+import { quantified } from "./tillmeasure.js";
 import { paidRows, printReceipt } from "./tillpaper.js";
 import { caution } from "./tillreturnview.js";
 import { beep } from "./tillscanner.js";
@@ -36,11 +37,11 @@ export const offer = (name, act) => h("button", {
   type: "button", class: "button offer", "aria-keyshortcuts": "F9", onclick: () => { home(); act(); },
 }, t(name));
 
-/** Says and sounds why nothing came of it. */
-export function refuse(key, values, more) {
+/** Says and sounds why nothing came of it. With a `measure` among the values, the numbers are quantities in its unit. */
+export function refuse(key, values = {}, more = null) {
   beep();
   // That nobody knows what became of a sale is more important.
-  if (!isLocked()) tell(() => h("div", { class: "told", "data-kind": "refused", role: "alert" }, h("h3", {}, t(key, values)), more?.()));
+  if (!isLocked()) tell(() => h("div", { class: "told", "data-kind": "refused", role: "alert" }, h("h3", {}, quantified(key, values, values.measure)), more?.()));
 }
 
 export function complain(failure) {
@@ -55,7 +56,7 @@ export function done(said, receipt) {
   // A product that is exchanged for the same one is on both sides, and the sale has its latest stock.
   const lines = [...new Map([...returned.lines, ...receipt.lines].map((line) => [line.sku, line])).values()];
   const name = payment?.receipt ?? receipt.sale;
-  const item = (key, line, count, note) => h("li", {}, t(key, { title: line.title ?? titleOf(line.sku), count }), note);
+  const item = (key, line, count, note) => h("li", {}, quantified(key, { title: line.title ?? titleOf(line.sku), count }, line), note);
   return h("div", { class: "told", "data-kind": "done", tabindex: 0 },
     h("div", { class: "row" }, h("h3", {}, t(said)), payment && offer("tillPrint", () => printReceipt(receipt))),
     payment && paidRows(receipt),
@@ -71,10 +72,10 @@ export function done(said, receipt) {
 
 function shortLine(failure, line) {
   const values = { title: titleOf(line.sku), count: line.available, asked: line.requested };
-  if (failure.reason !== "INSUFFICIENT_STOCK") return t(failure.reason === "EXCEEDS_SOLD_QUANTITY" ? "tillExceeds" : "tillExceedsOpen", values);
+  if (failure.reason !== "INSUFFICIENT_STOCK") return quantified(failure.reason === "EXCEEDS_SOLD_QUANTITY" ? "tillExceeds" : "tillExceedsOpen", values, line);
   const wasOffline = Boolean(failure.problem.cutOffSince);
   const key = slip.mode === "deliveries" ? "tillShortToShip" : wasOffline ? "tillShortCutOff" : "tillShortLine";
-  return `${t(key, values)}. ${shortageText(line, wasOffline)}`;
+  return `${quantified(key, values, line)}. ${shortageText(line, wasOffline)}`;
 }
 
 /** Returns the sentence for a refusal that has no lines. */

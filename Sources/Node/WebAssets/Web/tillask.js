@@ -1,6 +1,8 @@
 // Questions to the person at the till, and the place to which the keyboard goes back.
 import { h } from "./dom.js";
+import { wholeUnit } from "./measure.js";
 import { t } from "./text.js";
+import { lineText } from "./tillmeasure.js";
 import { agent } from "./tillstatus.js";
 
 /** On a touch screen the search field would bring up a keyboard over the slip. */
@@ -31,14 +33,14 @@ export function question(title, yes, ...parts) {
 }
 
 /** Beyond it a quantity is asked about, also in a shop that has set no bound. */
-export const bound = () => agent.status?.quantityBound || 999;
+export const bound = (measure) => (agent.status?.quantityBound || 999) * wholeUnit(measure);
 
 /** The largest number that a quantity field accepts. No barcode is as short as five digits. */
-export const quantityMax = () => Math.max(99_999, bound());
+export const quantityMax = (measure) => Math.max(99_999 * wholeUnit(measure), bound(measure));
 
 /** Whether the quantities of these lines are meant. */
 export async function areMeant(lines) {
-  const unusual = lines.filter((line) => Math.abs(line.quantity) > bound());
+  const unusual = lines.filter((line) => Math.abs(line.quantity) > bound(line));
   return unusual.length === 0 || Boolean(await question(t("tillReally"), "tillYesReally",
-    h("ul", {}, unusual.map(({ title, quantity }) => h("li", {}, t("tillTimes", { title, count: quantity }))))));
+    h("ul", {}, unusual.map((line) => h("li", {}, lineText(line, line.title))))));
 }

@@ -1,15 +1,17 @@
 // What a code means: goods, a receipt, or the end of a sale; and what becomes of one that nobody knows.
 import { get, post, segment, uuid } from "./api.js";
 import { h } from "./dom.js";
+import { isMeasured, wholeUnit } from "./measure.js";
 import { t } from "./text.js";
 import { complain, offer, refuse } from "./tillanswer.js";
 import { field, question } from "./tillask.js";
 import { NUMBER, numbersOf, PAYING, RECEIPT_CODE } from "./tillbars.js";
+import { addScan, readCode } from "./tillgoods.js";
 import { boundedQuantityInput } from "./tillquantity.js";
 import { findSale, openSale } from "./tillreturn.js";
 import { send, settled } from "./tillsend.js";
 import { look } from "./tillshelf.js";
-import { choose, pick } from "./tillslip.js";
+import { pick } from "./tillslip.js";
 import { change, isLocked, isPaying, slip } from "./tillstate.js";
 import { agent } from "./tillstatus.js";
 
@@ -32,7 +34,8 @@ async function attach(code) {
   if (!said) return;
   try {
     await post("/v1/codes", { sku: said.sku, code, units: Number(said.units) }, 10000, { "idempotency-key": uuid() });
-    choose(await look(said.sku), Number(said.units));
+    const [item, units] = [await look(said.sku), Number(said.units)];
+    await addScan({ item, quantity: isMeasured(item) && units === 1 ? null : units * wholeUnit(item) });
   } catch (failure) {
     if (failure.isUncertain) refuse("tillAttachOffline");
     else if (failure.reason === "BARCODE_TAKEN") refuse("tillCodeTaken", { code });
@@ -70,13 +73,13 @@ async function openBarcode(code) {
   }
 }
 
-/** Takes a code; false when it means nothing. */
+/** Takes a code. Returns null if it had a meaning, and else what the agent could read in it. */
 export async function take(code) {
   // A sale on its way takes no more items; they are the next one's.
   await settled();
-  const item = await look(code);
+  const scan = await readCode(code);
   if (isLocked()) refuse("tillUnknown");
-  else if (item) await choose(item, item.units);
+  else if (scan.item) await addScan(scan);
   else if (PAYING.has(code)) {
     if (!isPaying() || slip.lines.length === 0) refuse("tillSellHint");
     else {
@@ -85,19 +88,23 @@ export async function take(code) {
     }
   } else if (RECEIPT_CODE.test(code)) await openBarcode(code);
   else if (NUMBER.test(code)) await openSale(code);
-  else return false;
-  return true;
+  else return scan;
+  return null;
 }
 
 /** Takes a code that was scanned into the field for a delivery's document. A product's code still adds the product. */
 export async function takeDocument(code) {
   await settled();
-  if (await look(code)) await take(code);
+  if ((await readCode(code)).item) await take(code);
   else change(() => { slip.document = code; });
 }
 
 /** Under Return, an unknown code may be an order's number or a sale's id. */
-export async function takeUnknown(code) {
+export async function takeUnknown(text, { gtin, scaleLabel, scaleCode }) {
+  // A label belongs to one package, so linking it would sell every later package at that weight or price.
+  if (scaleLabel) return refuse(scaleCode === undefined ? "tillNoScaleLayout" : "tillNoScaleCode", { code: String(scaleCode ?? text) });
+  // For the same reason, only the product's number is linked from a code that also has a lot, a date or an add-on.
+  const code = gtin && text.length > 14 ? gtin.replace(/^0/, "") : text;
   if (slip.mode !== "return" || slip.receipt.trim() || BARCODE.test(code)) {
     refuse("tillNoCode", { code }, () => /^[!-~]{6,64}$/.test(code) && offer("tillAttach", () => attach(code)));
   } else await openSale(code);

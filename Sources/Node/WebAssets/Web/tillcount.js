@@ -1,9 +1,11 @@
 // The shop's open count: what everybody has handed in, shown as differences before it is booked.
 import { get, post, segment, uuid } from "./api.js";
 import { h } from "./dom.js";
-import { number, t } from "./text.js";
+import { formatQuantity } from "./measure.js";
+import { t } from "./text.js";
 import { complain, done, failed } from "./tillanswer.js";
 import { areMeant, question } from "./tillask.js";
+import { quantified } from "./tillmeasure.js";
 import { now, tell } from "./tillstate.js";
 
 export const LINES_MAX = 200;
@@ -28,14 +30,14 @@ export async function askCount() {
 const differs = (line) => line.quantity !== 0 || line.damaged !== line.bookDamaged;
 
 /** Shows one comparison with the books; `current` is the stock now, to which booking adds the difference. */
-const comparison = (label, found, book, current) => h("p", { class: "row" },
-  h("span", { class: "muted" }, `${t(label)}: ${t("tillCountLine", { counted: found, book, after: current + found - book })}`), " ",
-  h("b", {}, number(found - book, { signDisplay: "exceptZero" })));
+const comparison = (label, found, book, current, line) => h("p", { class: "row" },
+  h("span", { class: "muted" }, `${t(label)}: ${quantified("tillCountLine", { counted: found, book, after: current + found - book }, line)}`), " ",
+  h("b", {}, formatQuantity(found - book, line, { signDisplay: "exceptZero" })));
 
 /** A part that another program submitted may have no number of damaged units. */
-const comparisons = (line) => (typeof line.damaged !== "number" ? comparison("tillAllUnits", line.counted, line.book, line.onHand) : [
-  comparison("tillGood", line.counted - line.damaged, line.book - line.bookDamaged, line.onHand - line.unavailable),
-  comparison("tillDamagedUnits", line.damaged, line.bookDamaged, line.unavailable),
+const comparisons = (line) => (typeof line.damaged !== "number" ? comparison("tillAllUnits", line.counted, line.book, line.onHand, line) : [
+  comparison("tillGood", line.counted - line.damaged, line.book - line.bookDamaged, line.onHand - line.unavailable, line),
+  comparison("tillDamagedUnits", line.damaged, line.bookDamaged, line.unavailable, line),
 ]);
 
 export function countView() {

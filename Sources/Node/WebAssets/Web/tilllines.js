@@ -1,11 +1,13 @@
 // The lines of the slip. They are changed in place: a field that was replaced would lose what is being typed or scanned.
 import { h, say } from "./dom.js";
+import { isMeasured, quantityText, unitSymbol, wholeUnit } from "./measure.js";
 import { money, t } from "./text.js";
 import { bound, home } from "./tillask.js";
+import { quantified, worthOf } from "./tillmeasure.js";
 import { priceOf } from "./tillmoney.js";
 import { quantityInput, readQuantity } from "./tillquantity.js";
 import { known } from "./tillshelf.js";
-import { least, most, remove, set } from "./tillslip.js";
+import { least, most, ordered, remove, set, unitsOf } from "./tillslip.js";
 import { isPaying, slip, soldLine } from "./tillstate.js";
 import { isOffline, saleText, sellable, stockText } from "./tillstock.js";
 
@@ -30,13 +32,13 @@ const rows = new Map();
 /** @type {Editor["note"]} */
 function note(line) {
   const item = known.get(line.sku);
-  if (slip.order) return [t("tillOrdered", { count: most(line.sku) }), false];
-  if (slip.sale) return [soldLine(line.sku) ? t("tillSoldLine", soldLine(line.sku)) : t("tillNotSold"), line.quantity > most(line.sku)];
-  if (line.quantity + (slip.mode === "count" ? line.damaged : 0) > bound()) return [t("tillReally"), true];
+  if (slip.order) return [quantified(most(line.sku) > ordered(line.sku) ? "tillOrderedUpTo" : "tillOrdered", { count: ordered(line.sku), most: most(line.sku) }, line), false];
+  if (slip.sale) return [soldLine(line.sku) ? quantified("tillSoldLine", soldLine(line.sku), line) : t("tillNotSold"), line.quantity > most(line.sku)];
+  if (line.quantity + (slip.mode === "count" ? line.damaged : 0) > bound(line)) return [t("tillReally"), true];
   // Who counts isn't told what to find.
   if (!item || slip.mode === "count") return ["", false];
   if (slip.mode !== "sell") return [stockText(item), false];
-  return [saleText(item), line.quantity > sellable(item) || item.state === "ARCHIVED"];
+  return [saleText(item), unitsOf(line.sku) > sellable(item) || item.state === "ARCHIVED"];
 }
 
 /** @type {Editor} */
@@ -48,7 +50,7 @@ const slipEditor = {
   most: (line) => most(line.sku),
   last: () => slip.last,
   hasDamaged: () => slip.mode === "count",
-  sum: (line) => (isPaying() && !line.price ? t("tillNoPrice") : money(priceOf(line), line.quantity)),
+  sum: (line) => (isPaying() && !line.price ? t("tillNoPrice") : money(worthOf(line, priceOf(line) ?? null))),
 };
 
 /**
@@ -69,17 +71,19 @@ function makeRow(line, editor) {
    */
   function stepper(field, label, less, more) {
     const input = quantityInput({
-      role: "spinbutton", "aria-label": t(label, line),
+      role: "spinbutton", "aria-label": isMeasured(line) ? `${t(label, line)} (${unitSymbol(line)})` : t(label, line),
       // Refused text stays in the field, and stops the large button until someone corrects it.
-      onblur: () => { if (rows.has(line)) input.setAttribute("aria-invalid", String(!editor.set(line, readQuantity(input.value), field))); },
+      onblur: () => { if (rows.has(line)) input.setAttribute("aria-invalid", String(!editor.set(line, readQuantity(input.value, line), field))); },
       onkeydown: (/** @type {KeyboardEvent} */ event) => {
         const act = { Enter: home, ArrowUp: step(1), ArrowDown: step(-1) }[event.key];
         if (act) { event.preventDefault(); act(); }
       },
-    });
-    const show = () => Object.assign(input, { value: line[field], ariaValueNow: line[field], ariaInvalid: "false" });
+    }, line);
+    const show = () => Object.assign(input, { value: quantityText(line[field], line), ariaValueNow: line[field] / wholeUnit(line), ariaInvalid: "false" });
     const step = (/** @type {number} */ units) => () => { editor.set(line, Math.max(editor.least(), line[field] + units), field); show(); };
-    return { field, input, show, shown: NaN, node: h("div", { class: "stepper" }, button(less, "−", step(-1)), input, button(more, "+", step(1))) };
+    // A weight is typed, so it has its unit in place of the buttons.
+    const parts = isMeasured(line) ? [input, h("span", { "aria-hidden": "true" }, unitSymbol(line))] : [button(less, "−", step(-1)), input, button(more, "+", step(1))];
+    return { field, input, show, shown: NaN, node: h("div", { class: "stepper", "data-measured": isMeasured(line) }, parts) };
   }
   const steppers = hasDamaged
     ? [stepper("quantity", "tillGoodQuantity", "tillLess", "tillMoreOf"), stepper("damaged", "tillDamagedQuantity", "tillLessDamaged", "tillMoreDamaged")]
@@ -94,11 +98,13 @@ function makeRow(line, editor) {
       button("tillRemove", "×", () => editor.remove(line), "remove")));
   /** @type {unknown[]} */
   let drawnOf = [];
-  /** Whether its quantity is new. */
-  function draw() {
+  /**
+   * Returns whether the line's quantity is new.
+   * @param {boolean} isLast
+   */
+  function draw(isLast) {
     // A scan changes one line of up to 200.
-    const isLast = editor.last() === line.sku;
-    const of = [line.quantity, line.damaged, line.expected, line.limit, line.price, isLast, slip.mode, slip.sale, known.get(line.sku), bound(), isOffline()];
+    const of = [line.quantity, isMeasured(line) && unitsOf(line.sku), line.damaged, line.expected, line.limit, line.price, isLast, slip.mode, slip.sale, known.get(line.sku), bound(), isOffline()];
     if (of.every((one, index) => one === drawnOf[index])) return false;
     drawnOf = of;
     const [text, isOver] = editor.note(line);
@@ -108,7 +114,7 @@ function makeRow(line, editor) {
     // On a phone, only a few words fit beside the stepper.
     node.toggleAttribute("data-long", text.length > 18);
     node.toggleAttribute("data-last", isLast);
-    for (const { input } of steppers) Object.assign(input, { ariaValueMin: editor.least(), ariaValueMax: editor.most(line) });
+    for (const { input } of steppers) Object.assign(input, { ariaValueMin: editor.least() / wholeUnit(line), ariaValueMax: editor.most(line) / wholeUnit(line) });
     const changed = steppers.filter((one) => one.shown !== line[one.field]);
     for (const one of changed) {
       one.shown = line[one.field];
@@ -134,6 +140,7 @@ export function drawLines(lines, editor = slipEditor) {
     row.node.remove();
   }
   for (const line of lines) if (!rows.has(line)) rows.set(line, makeRow(line, editor));
-  const changed = lines.filter((line) => rows.get(line).draw());
-  rows.get(changed.find((line) => line.sku === editor.last()))?.node.scrollIntoView({ block: "nearest" });
+  const last = lines.findLast((line) => line.sku === editor.last());
+  const changed = lines.filter((line) => rows.get(line).draw(line === last));
+  if (changed.includes(last)) rows.get(last).node.scrollIntoView({ block: "nearest" });
 }

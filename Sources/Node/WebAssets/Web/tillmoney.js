@@ -2,6 +2,7 @@
 import { h } from "./dom.js";
 import { money, t } from "./text.js";
 import { field, question } from "./tillask.js";
+import { worthOf } from "./tillmeasure.js";
 import { exchanged, refundOf } from "./tillreturn.js";
 import { change, filled, isPaying, slip, soldLine } from "./tillstate.js";
 
@@ -39,7 +40,7 @@ export function bill() {
   const currency = (returned ?? priced[0]?.price)?.currency;
   if (!currency) return null;
   const isMixed = priced.some((line) => priceOf(line).currency !== currency);
-  const worth = sum(priced, (line) => priceOf(line).amount * line.quantity);
+  const worth = sum(priced, (line) => worthOf(line, priceOf(line)).amount);
   const { percent = 0, amount = 0 } = slip.discount ?? {};
   const off = Math.min(worth, amount + Math.round((worth * percent) / 100));
   const credit = returned?.amount ?? 0;

@@ -1,13 +1,15 @@
 // Handing over an order: all or a part of it, with its payment if it is unpaid. It uses the basket of the Pick-ups tab.
 import { h } from "./dom.js";
-import { money, t, total } from "./text.js";
+import { isMeasured, measureOf } from "./measure.js";
+import { money, t } from "./text.js";
 import { field, question } from "./tillask.js";
 import { LINES_MAX } from "./tillcount.js";
+import { lineText, totalText, worthOf } from "./tillmeasure.js";
 import { known, lookAll } from "./tillshelf.js";
-import { newLine } from "./tillslip.js";
+import { allowance, newLine } from "./tillslip.js";
 import { change, empty, filled, slip } from "./tillstate.js";
 
-/** @typedef {{sku: string, quantity: number, price: import("./tillreturn.js").Money | null}} OpenLine */
+/** @typedef {{sku: string, quantity: number, requested: number, price: import("./tillreturn.js").Money | null, unit?: string, decimals?: number}} OpenLine */
 /** @typedef {{id: string, title: string, isPaid: boolean, lines: OpenLine[]}} Card An order's units that wait at this store. */
 /** @typedef {Card & {takesPayment: boolean}} Order The value of `slip.order`. */
 
@@ -17,7 +19,7 @@ import { change, empty, filled, slip } from "./tillstate.js";
  * @returns {string}
  */
 export function paymentText({ isPaid, lines }) {
-  const amount = total(lines.map((line) => [line.price, line.quantity]));
+  const amount = totalText(lines);
   return isPaid ? t("tillPaid") : amount ? t("tillUnpaid", { amount }) : t("tillUnpaidNoPrice");
 }
 
@@ -30,23 +32,34 @@ export function paymentText({ isPaid, lines }) {
 export async function openOrder({ id, title, isPaid, lines }, takesPayment) {
   // One request has at most this many lines. The others stay in the list.
   const first = lines.slice(0, LINES_MAX);
-  await lookAll(first.filter((line) => !line.price || !known.has(line.sku)).map((line) => line.sku));
+  await lookAll(first.filter((line) => !line.price || isMeasured(line) || !known.has(line.sku)).map((line) => line.sku));
   if (slip.mode !== "pickups") return;
   change(() => {
     empty();
     slip.order = { id, title, isPaid, lines, takesPayment };
-    slip.lines = first.map(({ sku, quantity, price }) => ({ ...newLine(sku), quantity, ...price && { price } }));
+    slip.lines = first.map((line) => ({ ...newLine(line.sku), ...measureOf(line), quantity: line.quantity, ...line.price && { price: line.price } }));
     slip.last = first[0].sku;
   });
 }
 
 /**
- * Returns the order's units that the basket leaves behind.
+ * Returns the order's units that the basket leaves behind. A weight that is short within its tolerance leaves none.
  * @returns {OpenLine[]}
  */
 export function restOfOrder() {
   const taken = new Map(slip.lines.map((line) => [line.sku, line.quantity]));
-  return slip.order.lines.map((line) => ({ ...line, quantity: line.quantity - (taken.get(line.sku) ?? 0) })).filter((line) => line.quantity > 0);
+  return slip.order.lines.map((line) => ({ ...line, quantity: line.quantity - (taken.get(line.sku) ?? 0) }))
+    .filter((line) => line.quantity > (taken.get(line.sku) ? allowance(line) : 0));
+}
+
+/**
+ * Returns the text above an order's lines, which for weighed goods says what happens to the money.
+ * @returns {string}
+ */
+export function orderGuide() {
+  const { isPaid, takesPayment, lines } = slip.order;
+  if (lines.some(isMeasured)) return t(isPaid ? "tillOrderGuideWeighPaid" : "tillOrderGuideWeigh");
+  return t(takesPayment && lines.some((line) => !line.price) ? "tillOrderGuideNoPrice" : "tillOrderGuide");
 }
 
 /**
@@ -58,10 +71,10 @@ export async function askHandOver() {
   if (!isPaid && !takesPayment && !await question(t("tillAskUnpaid", { title }), "tillYesReally", h("p", { class: "summary-end" }, t("tillUnpaidHint")))) return null;
   const rest = restOfOrder();
   if (rest.length === 0 || lines.length > LINES_MAX) return {};
-  const amount = total(rest.map((line) => [line.price, line.quantity]));
+  const amount = totalText(rest);
   const answer = await question(t("tillAskRest"), "tillDoHandOver",
-    h("ul", { class: "summary" }, rest.map(({ sku, quantity, price }) => (
-      h("li", { class: "row" }, h("span", {}, t("tillTimes", { title: newLine(sku).title, count: quantity })), " ", h("span", {}, money(price, quantity)))))),
+    h("ul", { class: "summary" }, rest.map((line) => (
+      h("li", { class: "row" }, h("span", {}, lineText(line, newLine(line.sku).title)), " ", h("span", {}, money(worthOf(line))))))),
     field("tillRest", h("select", { name: "rest" },
       h("option", { value: "keep" }, t("tillKeepRest")), h("option", { value: "cancel" }, t("tillCancelRest")))),
     isPaid && h("p", { class: "summary-end" }, amount ? t("tillRestIsPaid", { amount }) : t("tillRestIsPaidNoPrice")));

@@ -1,10 +1,12 @@
 // Receipts, on the screen and on a roll of 58 or 80 mm.
 import { h } from "./dom.js";
+import { isMeasured } from "./measure.js";
 import { currentLanguage, money, t } from "./text.js";
 import { field } from "./tillask.js";
 import { barcode, codeOf } from "./tillbars.js";
+import { lineText, worthOf } from "./tillmeasure.js";
 import { EXCHANGE, labelled, sum } from "./tillmoney.js";
-import { titleOf } from "./tillshelf.js";
+import { priceText, titleOf } from "./tillshelf.js";
 import { shopName } from "./tillstatus.js";
 
 const KEY = "estoque.till.paper";
@@ -48,8 +50,9 @@ export function paidRows(receipt) {
 
 /** A returned line has no amount, because its refund can be less than its price. */
 const lineRows = ({ lines, kind }) => lines.map((line) => {
-  const text = t("tillTimes", { count: line.quantity, title: titleOf(line.sku) });
-  return kind === "RETURN" ? row(`${t("tillReturn")}: ${text}`, "") : row(text, money(line.price, line.quantity));
+  const text = lineText(line, titleOf(line.sku));
+  const rate = isMeasured(line) && line.price ? ` (${priceText(line)})` : "";
+  return kind === "RETURN" ? row(`${t("tillReturn")}: ${text}`, "") : row(text + rate, money(worthOf(line)));
 });
 
 export function printReceipt(receipt) {

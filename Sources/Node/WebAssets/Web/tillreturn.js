@@ -1,10 +1,11 @@
 // Returns: finding the sale or order, asking the agent for the refund, and asking staff where the till can't check.
 import { get, post, segment } from "./api.js";
 import { h } from "./dom.js";
-import { t, total } from "./text.js";
+import { t } from "./text.js";
 import { complain, failed, refuse } from "./tillanswer.js";
 import { field, question } from "./tillask.js";
 import { SHORT_NUMBER } from "./tillbars.js";
+import { totalText } from "./tillmeasure.js";
 import { amountField, amountOf, methods } from "./tillmoney.js";
 import { beep } from "./tillscanner.js";
 import { lookAll } from "./tillshelf.js";
@@ -164,7 +165,7 @@ export async function askRefund() {
 async function askStaff(explanation) {
   const lines = slip.lines.filter((line) => line.quantity > 0);
   const currency = lines.find((line) => line.price)?.price.currency;
-  const amount = total(lines.map((line) => [line.price, line.quantity]));
+  const amount = totalText(lines);
   const answer = await question(t(slip.sale ? "tillAskRefund" : "tillAskUnchecked"), "tillYesReally",
     h("p", { class: "summary-end" }, t(explanation)),
     currency && field("tillRefundAmount",

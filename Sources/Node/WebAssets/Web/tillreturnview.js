@@ -3,6 +3,7 @@ import { h } from "./dom.js";
 import { calendarDay, money, t } from "./text.js";
 import { home } from "./tillask.js";
 import { inTurn } from "./tillkeys.js";
+import { lineText } from "./tillmeasure.js";
 import { sum } from "./tillmoney.js";
 import { paidRows, printReceipt, row } from "./tillpaper.js";
 import { refundOf } from "./tillreturn.js";
@@ -57,7 +58,7 @@ export function exchangeView(basket) {
   const warning = cautionFor(basket);
   return h("div", { class: "exchange" },
     row(h("b", {}, t("tillExchangeFor", { number: basket.receipt })), money(refundOf(basket), -1)),
-    h("ul", {}, lines.map(({ title, quantity }) => h("li", {}, t("tillTimes", { title, count: quantity })))),
+    h("ul", {}, lines.map((line) => h("li", {}, lineText(line, line.title)))),
     basket.disposition === "DAMAGED" && h("p", {}, t("tillDamagedUnits")),
     warning && caution(warning),
     h("button", { type: "button", class: "button", onclick: () => { home(); inTurn(() => pick("return")); } }, t("tillBackToReturn")));

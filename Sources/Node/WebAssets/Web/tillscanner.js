@@ -14,8 +14,12 @@ export function startScanner(scanned) {
     const isQuick = event.timeStamp - last < PACE;
     last = event.timeStamp;
     if (!isQuick) code = "";
+    // Inside a GS1 code, a scanner types the separator of fields as Ctrl+].
+    if (code && event.ctrlKey && ["Control", "]"].includes(event.key)) {
+      if (event.key === "]") code += "\x1d";
+      event.preventDefault();
     // Keepers of passwords type as fast as scanners.
-    if (event.repeat || event.ctrlKey || event.altKey || event.metaKey || event.target.type === "password") {
+    } else if (event.repeat || event.ctrlKey || event.altKey || event.metaKey || event.target.type === "password") {
       code = "";
     } else if (event.key === "Enter" || event.key === "Tab") {
       const read = code;

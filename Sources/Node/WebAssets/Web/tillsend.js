@@ -38,7 +38,7 @@ function path() {
 
 /** @param {object} [more] */
 function saleBody(more) {
-  const sale = { lines: filled().map(({ sku, quantity, price }) => ({ sku, quantity, price })), ...more };
+  const sale = { lines: filled().map(({ sku, quantity, price, total }) => ({ sku, quantity, price, total })), ...more };
   if (!exchanged()) return { ...sale, payment: payment() };
   const [paid, refunded] = exchangePayments();
   return { sale: { ...sale, payment: paid }, return: { ...returnBody(exchanged()), payment: refunded } };

@@ -1,8 +1,14 @@
 // The items of the store: found by words or by their number, with how many are in stock.
 import { get, segment } from "./api.js";
 import { h } from "./dom.js";
+import { isMeasured, unitSymbol, wholeUnit } from "./measure.js";
 import { money, t } from "./text.js";
-import { isOffline, saleText } from "./tillstock.js";
+import { isOffline, saleText, stockText } from "./tillstock.js";
+
+/**
+ * @typedef {import("./tillstock.js").Stock & {sku: string, title: string, price: import("./tillreturn.js").Money | null,
+ *   tolerance?: number, productTitle?: string, options?: {name: string, value: string}[], variants?: Item[]}} Item
+ */
 
 const list = document.getElementById("items");
 const note = document.getElementById("items-note");
@@ -34,18 +40,40 @@ export async function lookAll(skus) {
   for (let first = 0; first < skus.length; first += 4) await Promise.all(skus.slice(first, first + 4).map(look));
 }
 
-const level = (count) => (count <= 0 ? "none" : count <= LOW ? "low" : "enough");
+const level = (item) => (inStock(item) <= 0 ? "none" : inStock(item) <= LOW * wholeUnit(item) ? "low" : "enough");
 
 /** The one number: what is here, fit for sale, and not put by for anybody. */
 export const inStock = (item) => item.onHand - item.unavailable - item.reserved;
-export const titleOf = (sku) => known.get(sku)?.title || sku;
+const optionsText = (item) => (item.options ?? []).map((option) => option.value).join(" · ");
+
+/** Returns an item's title, with those of its options that the title doesn't have, so that variants differ on a receipt. */
+export function titleOf(sku) {
+  const { title, options = [] } = known.get(sku) ?? {};
+  const words = (text) => ` ${text.toLowerCase().replace(/[^\p{L}\p{N}]+/gu, " ").trim()} `;
+  return [title || sku, ...options.map((option) => option.value).filter((value) => !words(title ?? "").includes(words(value)))].join(" · ");
+}
+
+/** Returns a unit price, such as "€24.90/kg". */
+export const priceText = (item) => money(item.price) + (item.price && isMeasured(item) ? `/${unitSymbol(item)}` : "");
 
 function card(item, choose) {
   return h("li", {}, h("button", { type: "button", class: "item", "data-sku": item.sku, onclick: () => choose(item) },
-    h("span", { class: "item-title" }, item.title || item.sku),
-    h("span", { class: "item-price" }, money(item.price)),
+    h("span", { class: "item-title" }, titleOf(item.sku)),
+    h("span", { class: "item-price" }, priceText(item)),
     h("span", { class: "item-sku" }, item.sku),
-    h("span", { class: "item-stock", "data-level": level(inStock(item)) }, saleText(item))));
+    h("span", { class: "item-stock", "data-level": level(item) }, saleText(item))));
+}
+
+/** A product is one card, with a button for each variant. A variant shows its price only if the prices differ. */
+function productCard({ title, productTitle, variants }, choose) {
+  const hasOnePrice = new Set(variants.map(priceText)).size === 1;
+  const name = productTitle || title;
+  return h("li", { class: "product", },
+    h("span", { class: "item-title" }, name),
+    h("span", { class: "item-price" }, hasOnePrice ? priceText(variants[0]) : ""),
+    h("div", { class: "variants" }, variants.map((item) => h("button", { type: "button", class: "variant", "data-sku": item.sku, onclick: () => choose(item) },
+      h("b", {}, optionsText(item) || item.title || item.sku), " ", !hasOnePrice && [h("span", {}, priceText(item)), " "],
+      h("span", { class: "item-stock", "data-level": level(item) }, stockText(item))))));
 }
 
 /** The shelf; `choose` gets an item that was picked, and `enter` a text that was typed. */
@@ -54,7 +82,7 @@ export function startShelf(choose, enter) {
   function draw() {
     wasOffline = isOffline();
     const focused = document.activeElement?.dataset?.sku;
-    list.replaceChildren(...shown.map((item) => card(item, choose)));
+    list.replaceChildren(...shown.map((item) => (item.variants?.length > 1 ? productCard : card)(item, choose)));
     if (focused) list.querySelector(`[data-sku="${CSS.escape(focused)}"]`)?.focus({ preventScroll: true });
     note.textContent = shown.length === 0 ? t(query.value.trim() ? "tillNoItems" : "tillEmptyShelf")
       : shown.length === LIMIT ? t("tillMore", { count: LIMIT }) : "";
@@ -64,13 +92,13 @@ export function startShelf(choose, enter) {
     const turn = asked += 1;
     const text = query.value.trim();
     try {
-      const { data } = await get(`/v1/items?limit=${LIMIT}&q=${segment(text)}`);
+      const { data } = await get(`/v1/items?limit=${LIMIT}&group=product&q=${segment(text)}`);
       if (turn !== asked) return;
       // By the answer, not by the field, or the list would flash with each scan.
       list.parentNode.toggleAttribute("data-searching", text !== "");
       const isSame = shown.length > 0 && JSON.stringify(shown) === JSON.stringify(data.items);
       shown = data.items;
-      for (const item of shown) known.set(item.sku, item);
+      for (const item of shown.flatMap((one) => [one, ...one.variants ?? []])) known.set(item.sku, item);
       if (!isSame || wasOffline !== isOffline()) draw();
     } catch { /* the strip above says that the agent doesn't answer */ }
   }

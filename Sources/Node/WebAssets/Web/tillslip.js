@@ -1,5 +1,6 @@
 // What people do to the slip: lines come and go, and it becomes a sale, a return, a count.
 import { announce } from "./dom.js";
+import { isMeasured, measureOf } from "./measure.js";
 import { t } from "./text.js";
 import { refuse } from "./tillanswer.js";
 import { quantityMax } from "./tillask.js";
@@ -9,30 +10,43 @@ import { known, titleOf } from "./tillshelf.js";
 import { change, hasBasket, slip, soldLine, switchTo } from "./tillstate.js";
 import { addToTransfer, isTransferOpen } from "./tilltransfer.js";
 
-const lineOf = (sku) => slip.lines.find((line) => line.sku === sku);
 /** Price and book are those of the first scan: what the customer saw, and what counting began with. */
-export const newLine = (sku) => ({ sku, title: titleOf(sku), price: known.get(sku)?.price ?? null, book: known.get(sku)?.onHand ?? 0, quantity: 0, damaged: 0 });
+export const newLine = (sku) => ({
+  sku, title: titleOf(sku), price: known.get(sku)?.price ?? null, book: known.get(sku)?.onHand ?? 0, quantity: 0, damaged: 0, ...measureOf(known.get(sku)),
+});
+
+/** Returns the quantity of an item on the slip, where a sale has a line for each weighing. */
+export const unitsOf = (sku) => slip.lines.reduce((sum, line) => sum + (line.sku === sku ? line.quantity : 0), 0);
+
+const orderLine = (sku) => slip.order.lines.find((line) => line.sku === sku);
+
+/** Returns the quantity of an item that the open order still has to hand over. */
+export const ordered = (sku) => orderLine(sku)?.quantity ?? 0;
+
+/** Returns by how much the weight that is handed over may differ from an order's line. */
+export const allowance = (line) => (isMeasured(line) ? Math.floor((line.requested * (known.get(line.sku)?.tolerance ?? 0)) / 100) : 0);
 
 export const least = () => (slip.mode === "count" || slip.sale || slip.order ? 0 : 1);
 
 /** Returns the most units that the open basket accepts: what is left of a sale or an order, if it has one. */
 export function most(sku) {
-  if (slip.order) return slip.order.lines.find((line) => line.sku === sku)?.quantity ?? 0;
+  if (slip.order) return ordered(sku) + allowance(orderLine(sku));
   const sold = soldLine(sku);
-  return sold ? Math.max(0, sold.quantity - sold.returned) : slip.sale ? 0 : quantityMax();
+  return sold ? Math.max(0, sold.quantity - sold.returned) : slip.sale ? 0 : quantityMax(known.get(sku));
 }
 
-function fits({ sku, title, quantity: before }, quantity) {
+function fits(line, quantity) {
+  const { sku, title, quantity: before } = line;
   // A line that was scanned before its receipt can be over the limit, and may then be reduced step by step.
   if (quantity >= least() && quantity <= Math.max(most(sku), before)) return true;
   const limit = slip.order ? "tillNotInOrder" : slip.sale && "tillNotOnReceipt";
-  refuse(quantity > 0 && limit || "tillNoQuantity", { title, least: least(), count: most(sku) });
+  refuse(quantity > 0 && limit || (isMeasured(line) ? "tillNoWeight" : "tillNoQuantity"), { title, least: least(), count: most(sku), measure: line });
   return false;
 }
 
-/** Returns whether the line has that quantity now. */
+/** Returns whether the line has that quantity now. A change drops the price that a scale printed. */
 export function set(line, quantity, field) {
-  if (quantity !== line[field] && fits(line, quantity)) change(() => { line[field] = quantity; });
+  if (quantity !== line[field] && fits(line, quantity)) change(() => Object.assign(line, { [field]: quantity, total: undefined, isWeighed: true }));
   return quantity === line[field];
 }
 
@@ -42,24 +56,29 @@ export const remove = (line) => change(() => {
   else slip.lines = slip.lines.filter((one) => one !== line);
 });
 
-/** Puts units of an item on it. */
-export async function choose(item, units = 1) {
+/** Puts a quantity of an item on the slip. In a sale, a `total` that a scale printed is charged as it is. */
+export async function choose(item, units, total) {
   if (isTransferOpen()) return addToTransfer(item, units);
   if (!hasBasket()) change(() => switchTo("sell"));
   const { condition } = slip;
   const field = slip.mode === "count" && condition === "damaged" ? "damaged" : "quantity";
-  const isFull = () => !lineOf(item.sku) && slip.lines.length >= LINES_MAX;
+  // Each package that a customer buys is a line of its own, which shows the amount on its label.
+  const isPackage = slip.mode === "sell" && (isMeasured(item) || total !== undefined);
+  const existing = () => (isPackage ? undefined : slip.lines.find((line) => line.sku === item.sku && line.total === undefined));
+  const isFull = () => !existing() && slip.lines.length >= LINES_MAX;
   if (isFull() && slip.mode === "count") {
     send();
     await settled();
     slip.condition = condition;
   }
-  const line = lineOf(item.sku) ?? newLine(item.sku);
+  const line = existing() ?? { ...newLine(item.sku), ...isPackage && { total } };
+  // An order's line starts at the weight that was ordered, which the first real weight replaces.
+  const quantity = units + (slip.order && isMeasured(item) && !line.isWeighed ? 0 : line[field]);
   if (isFull()) refuse("tillSlipFull", { count: LINES_MAX });
-  else if (fits(line, line[field] + units)) {
+  else if (fits(line, quantity)) {
     change(() => {
-      if (!lineOf(item.sku)) slip.lines.push(line);
-      line[field] += units;
+      if (!slip.lines.includes(line)) slip.lines.push(line);
+      Object.assign(line, { [field]: quantity, isWeighed: true });
       slip.last = line.sku;
       announce(t("tillAdded", line));
     });

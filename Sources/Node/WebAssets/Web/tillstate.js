@@ -14,7 +14,10 @@ export const MODES = {
 };
 
 /** @typedef {import("./tillreturn.js").Money} Money */
-/** @typedef {{sku: string, title: string, price: Money | null, book: number, quantity: number, damaged: number}} Line */
+/**
+ * @typedef {{sku: string, title: string, price: Money | null, book: number, quantity: number, damaged: number,
+ *   unit?: string, decimals?: number, total?: number, isWeighed?: boolean}} Line `total` is the price that a scale printed.
+ */
 
 /**
  * @typedef {object} Basket What staff have entered under one tab.

@@ -2,10 +2,11 @@
 // on the shelf = in stock + damaged + reserved, and while offline, in stock = set aside + open to online orders.
 import { h, say } from "./dom.js";
 import { t } from "./text.js";
+import { quantified } from "./tillmeasure.js";
 import { inStock, known } from "./tillshelf.js";
 import { agent } from "./tillstatus.js";
 
-/** @typedef {{onHand: number, unavailable: number, reserved: number, allotted: number, state: string}} Stock */
+/** @typedef {{onHand: number, unavailable: number, reserved: number, allotted: number, state: string, unit?: string, decimals?: number}} Stock */
 
 /** @returns {boolean} */
 export const isOffline = () => agent.status?.state === "CUT_OFF";
@@ -23,7 +24,7 @@ export const sellable = (item) => (isOffline() ? Math.min(item.allotted, inStock
  * @returns {string[]}
  */
 const withheld = (item) => [["tillUnitsDamaged", item.unavailable], ["tillUnitsReserved", item.reserved]]
-  .filter(([, count]) => count > 0).map(([key, count]) => t(key, { count }));
+  .filter(([, count]) => count > 0).map(([key, count]) => quantified(key, { count }, item));
 
 /**
  * Returns a text such as "26 in stock (27 on the shelf − 1 damaged)".
@@ -31,9 +32,9 @@ const withheld = (item) => [["tillUnitsDamaged", item.unavailable], ["tillUnitsR
  * @returns {string}
  */
 export function stockText(item) {
-  const text = t("tillLeft", { count: inStock(item) });
+  const text = quantified("tillLeft", { count: inStock(item) }, item);
   const parts = withheld(item);
-  return parts.length ? `${text} (${[t("tillOnShelf", { count: item.onHand }), ...parts].join(" − ")})` : text;
+  return parts.length ? `${text} (${[quantified("tillOnShelf", { count: item.onHand }, item), ...parts].join(" − ")})` : text;
 }
 
 /**
@@ -44,7 +45,7 @@ export function stockText(item) {
 export function saleText(item) {
   if (item.state === "ARCHIVED") return `${stockText(item)}: ${t("tillNoLongerSold")}`;
   const rest = inStock(item) - sellable(item);
-  return rest > 0 ? `${stockText(item)}: ${t("tillOfflineSplit", { count: sellable(item), rest })}` : stockText(item);
+  return rest > 0 ? `${stockText(item)}: ${quantified("tillOfflineSplit", { count: sellable(item), rest }, item)}` : stockText(item);
 }
 
 /**
@@ -57,7 +58,7 @@ export function shortageText(line, wasOffline) {
   const item = known.get(line.sku);
   if (!item) return "";
   const count = inStock(item) - line.available;
-  if (count > 0) return t(wasOffline ? "tillRestOffline" : "tillRestUnconfirmed", { count, stock: inStock(item) });
+  if (count > 0) return quantified(wasOffline ? "tillRestOffline" : "tillRestUnconfirmed", { count, stock: inStock(item) }, item);
   return count === 0 && withheld(item).length ? `${stockText(item)}.` : "";
 }
 
@@ -81,6 +82,6 @@ export function drawShelfNotes() {
     const item = known.get(note.dataset.sku);
     // After a later movement, the item's parts no longer add up to the number in the result.
     const parts = item?.onHand === Number(note.dataset.onHand) ? withheld(item) : [];
-    say(note, parts.length ? ` (${[t("tillLeft", { count: inStock(item) }), ...parts].join(" + ")})` : "");
+    say(note, parts.length ? ` (${[quantified("tillLeft", { count: inStock(item) }, item), ...parts].join(" + ")})` : "");
   }
 }

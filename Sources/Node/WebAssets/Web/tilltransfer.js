@@ -1,15 +1,17 @@
 // The transfer that staff are packing or unpacking. It is stored beside the slip's lines, so a sale can be made in between.
 import { announce } from "./dom.js";
+import { isMeasured, measureOf } from "./measure.js";
 import { t } from "./text.js";
 import { refuse } from "./tillanswer.js";
 import { quantityMax } from "./tillask.js";
+import { quantified } from "./tillmeasure.js";
 import { inStock, known, lookAll, titleOf } from "./tillshelf.js";
 import { change, slip } from "./tillstate.js";
 import { stockText } from "./tillstock.js";
 import { splitArrival } from "./tilltransferplan.js";
 
 /** @typedef {import("./tilltransferplan.js").TransferLine} TransferLine */
-/** @typedef {{sku: string, expected: number, limit: number}} OpenLine */
+/** @typedef {{sku: string, expected: number, limit: number, unit?: string, decimals?: number}} OpenLine */
 
 /**
  * @typedef {object} Draft The value of `slip.transfer`.
@@ -73,7 +75,7 @@ export function updateExpected(open) {
  * @param {TransferLine} line
  * @returns {number}
  */
-const most = (line) => (isShipment() ? line.limit : Math.max(line.limit, quantityMax()));
+const most = (line) => (isShipment() ? line.limit : Math.max(line.limit, quantityMax(line)));
 
 /**
  * Sets the good or the damaged units of a line, or shows why that number is not possible.
@@ -85,8 +87,9 @@ const most = (line) => (isShipment() ? line.limit : Math.max(line.limit, quantit
 function set(line, units, field) {
   if (units === line[field]) return true;
   if (!Number.isInteger(units) || units > most(line)) {
-    const key = !isShipment() || !Number.isInteger(units) ? "tillNoQuantity" : line.limit ? "tillShipLimit" : "tillNotToShip";
-    refuse(key, { title: line.title, least: 0, count: most(line) });
+    const invalid = isMeasured(line) ? "tillNoWeight" : "tillNoQuantity";
+    const key = !isShipment() || !Number.isInteger(units) ? invalid : line.limit ? "tillShipLimit" : "tillNotToShip";
+    refuse(key, { title: line.title, least: 0, count: most(line), measure: line });
     return false;
   }
   change(() => {
@@ -104,7 +107,7 @@ function set(line, units, field) {
  * @returns {void}
  */
 export function addToTransfer({ sku }, units) {
-  const line = currentDraft().lines.find((one) => one.sku === sku) ?? newLine({ sku, expected: 0, limit: 0 });
+  const line = currentDraft().lines.find((one) => one.sku === sku) ?? newLine({ sku, expected: 0, limit: 0, ...measureOf(known.get(sku)) });
   const field = !isShipment() && slip.condition === "damaged" ? "damaged" : "quantity";
   if (set(line, line[field] + units, field)) announce(t("tillAdded", line));
 }
@@ -116,15 +119,15 @@ export function addToTransfer({ sku }, units) {
 function note(line) {
   if (isShipment()) {
     const item = known.get(line.sku);
-    const texts = [t("tillToShip", { count: line.expected }), item && stockText(item)];
+    const texts = [quantified("tillToShip", { count: line.expected }, line), item && stockText(item)];
     return [texts.filter(Boolean).join(" · "), Boolean(item) && line.quantity > Math.max(0, inStock(item))];
   }
   const { missing, early: { total: early }, surplus: { total: surplus } } = splitArrival(line);
   const texts = [
-    line.limit ? t("tillExpected", { count: line.expected }) : t("tillNotOnTransfer"),
-    missing > 0 && t("tillMissing", { count: missing }),
-    early > 0 && t("tillEarly", { count: early }),
-    surplus > 0 && t("tillSurplus", { count: surplus }),
+    line.limit ? quantified("tillExpected", { count: line.expected }, line) : t("tillNotOnTransfer"),
+    missing > 0 && quantified("tillMissing", { count: missing }, line),
+    early > 0 && quantified("tillEarly", { count: early }, line),
+    surplus > 0 && quantified("tillSurplus", { count: surplus }, line),
   ];
   return [texts.filter(Boolean).join(" · "), surplus > 0 || early > 0];
 }

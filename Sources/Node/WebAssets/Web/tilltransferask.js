@@ -1,8 +1,10 @@
 // The questions that staff answer before a shipment or an arrival is booked.
 import { h } from "./dom.js";
-import { t } from "./text.js";
+import { isMeasured, measureOf } from "./measure.js";
+import { number, t } from "./text.js";
 import { areMeant, question } from "./tillask.js";
-import { boundedQuantityInput } from "./tillquantity.js";
+import { lineText, quantified } from "./tillmeasure.js";
+import { boundedQuantityInput, readQuantity } from "./tillquantity.js";
 import { inStock, known } from "./tillshelf.js";
 import { shortageText, stockText } from "./tillstock.js";
 import { planArrival, planShipment, splitArrival } from "./tilltransferplan.js";
@@ -34,15 +36,18 @@ export async function askShipment({ id, title, lines }, refusal) {
     if (line.quantity > free) short.add(line.sku);
     return {
       isWarning: short.has(line.sku),
-      content: [h("b", {}, t("tillTimes", { count: line.quantity, title: line.title })),
+      content: [h("b", {}, lineText(line, line.title)),
         item && h("p", {}, stockText(item)),
-        short.has(line.sku) && h("p", {}, t("tillShipBeyond", { count: line.quantity - free })),
+        short.has(line.sku) && h("p", {}, quantified("tillShipBeyond", { count: line.quantity - free }, line)),
         refused && item && inStock(item) > free && h("p", {}, shortageText(refused, Boolean(refusal.cutOffSince)))],
     };
   });
-  const rest = lines.reduce((sum, line) => sum + Math.max(0, line.expected - line.quantity), 0);
+  const left = lines.map((line) => ({ ...line, quantity: line.expected - line.quantity })).filter((line) => line.quantity > 0);
+  // Pieces add up, but kilograms and metres are listed by item.
+  const pieces = left.reduce((sum, line) => sum + (isMeasured(line) ? 0 : line.quantity), 0);
+  const rest = [...pieces ? [number(pieces)] : [], ...left.filter(isMeasured).map((line) => lineText(line, line.title))].join(" + ");
   const answer = await question(t(short.size ? "tillAskShipShort" : "tillAskShip", { title }), short.size ? "tillShipInHand" : "tillShip",
-    summary(rows), rest > 0 && h("p", { class: "summary-end" }, t("tillShipLater", { count: rest })));
+    summary(rows), rest !== "" && h("p", { class: "summary-end" }, t("tillShipLater", { count: rest })));
   return answer && planShipment(id, lines, short);
 }
 
@@ -57,16 +62,16 @@ export async function askArrival({ id, title, lines }) {
     const { missing, early: { total: early }, surplus: { total: surplus } } = splitArrival(line);
     return {
       isWarning: missing + early + surplus > 0,
-      content: [h("b", {}, line.title), h("p", {}, t("tillArrivalLine", line)),
-        early > 0 && h("p", {}, t("tillEarly", { count: early })),
-        surplus > 0 && h("p", {}, t("tillSurplusBooked", { count: surplus })),
-        missing > 0 && h("label", { class: "field lost" }, t("tillHowManyLost", { count: missing }),
-          boundedQuantityInput(`lost${index}`, 0, missing))],
+      content: [h("b", {}, line.title), h("p", {}, quantified("tillArrivalLine", line, line)),
+        early > 0 && h("p", {}, quantified("tillEarly", { count: early }, line)),
+        surplus > 0 && h("p", {}, quantified("tillSurplusBooked", { count: surplus }, line)),
+        missing > 0 && h("label", { class: "field lost" }, quantified("tillHowManyLost", { count: missing }, line),
+          boundedQuantityInput(`lost${index}`, 0, missing, line))],
     };
   });
   const isShort = shown.some((line) => splitArrival(line).missing > 0);
   const answer = await question(t("tillAskArrive", { title }), "tillBookArrival",
     summary(rows), isShort && h("p", { class: "summary-end" }, t("tillStillToCome")));
-  if (!answer || !await areMeant(shown.map((line) => ({ title: line.title, quantity: splitArrival(line).surplus.total })))) return null;
-  return planArrival(id, lines, new Map(shown.map((line, index) => [line.sku, Number(answer[`lost${index}`] ?? 0)])));
+  if (!answer || !await areMeant(shown.map((line) => ({ ...measureOf(line), title: line.title, quantity: splitArrival(line).surplus.total })))) return null;
+  return planArrival(id, lines, new Map(shown.map((line, index) => [line.sku, readQuantity(answer[`lost${index}`] ?? "0", line)])));
 }

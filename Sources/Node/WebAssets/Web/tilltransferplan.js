@@ -11,6 +11,8 @@ import { LINES_MAX } from "./tillcount.js";
  *   if the sender has not booked the whole shipment yet, or if an offline store has not learned of it.
  * @property {number} quantity The good units that staff entered.
  * @property {number} damaged The damaged units that staff entered.
+ * @property {string} [unit]
+ * @property {number} [decimals]
  */
 
 /**

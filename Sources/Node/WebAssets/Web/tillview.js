@@ -1,12 +1,13 @@
 // Shows the slip. Its fields and buttons stand in the page for good, so that the keyboard stays where it is.
 import { h, say } from "./dom.js";
-import { currentLanguage, money, number, t, total } from "./text.js";
+import { currentLanguage, money, number, t } from "./text.js";
 import { home } from "./tillask.js";
 import { counted, countView } from "./tillcount.js";
 import { dayView } from "./tillday.js";
 import { drawLines } from "./tilllines.js";
+import { totalText } from "./tillmeasure.js";
 import { bill } from "./tillmoney.js";
-import { paymentText } from "./tillorder.js";
+import { orderGuide, paymentText } from "./tillorder.js";
 import { exchanged } from "./tillreturn.js";
 import { caution, cautionFor, exchangeView, purchaseView } from "./tillreturnview.js";
 import { canSend, isReviewing } from "./tillsend.js";
@@ -65,7 +66,7 @@ function drawGuide() {
   if (order) {
     part("guide").hidden = false;
     say(part("guide-title"), `${t("tillOrder")} ${order.title} · ${paymentText(order)}`);
-    say(part("guide-text"), t(order.takesPayment && order.lines.some((line) => !line.price) ? "tillOrderGuideNoPrice" : "tillOrderGuide"));
+    say(part("guide-text"), orderGuide());
     return;
   }
   const transfer = isTransferOpen() ? slip.transfer : null;
@@ -102,7 +103,7 @@ function drawEnd() {
   say(part("total-name"), t(isReturn || due < 0 ? "tillRefund" : "tillTotal"));
   const notes = [["tillDiscount", off], ["tillLessReturned", credit], ["tillChange", back]].filter(([, minor]) => minor > 0);
   say(part("total-note"), notes.map(([key, minor]) => `${t(key)} ${amount(minor)}`).join("\n"));
-  say(part("due"), isMixed ? total(slip.lines.map((line) => [line.price, line.quantity])) : currency ? amount(Math.abs(due)) : "–");
+  say(part("due"), isMixed ? totalText(slip.lines) : currency ? amount(Math.abs(due)) : "–");
   say(part("do"), t(action()));
   say(part("undo"), t(act ? "tillCancel" : slip.order ? "tillBack" : "tillClear"));
   part("do").disabled = !canSend();

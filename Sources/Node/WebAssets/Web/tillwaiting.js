@@ -1,13 +1,14 @@
 // What waits at the store: orders to hand over, and goods that come from or go to other stores.
 import { get, segment } from "./api.js";
 import { h } from "./dom.js";
-import { number, t } from "./text.js";
+import { formatQuantity, isMeasured, measureOf } from "./measure.js";
+import { t } from "./text.js";
 import { home } from "./tillask.js";
 import { inTurn } from "./tillkeys.js";
 import { seeOrders, tellOrders } from "./tillnews.js";
 import { openOrder, paymentText } from "./tillorder.js";
 import { send } from "./tillsend.js";
-import { known, look } from "./tillshelf.js";
+import { known, look, titleOf } from "./tillshelf.js";
 import { slip } from "./tillstate.js";
 import { agent } from "./tillstatus.js";
 import { isTransferOpen, openTransfer } from "./tilltransfer.js";
@@ -37,7 +38,7 @@ const filled = (lines) => lines.filter((line) => line.quantity > 0);
 
 function pickUp(found, place) {
   const lines = filled(found.lines.filter((line) => line.location === place).map((line) => (
-    { sku: line.sku, quantity: line.requested - line.fulfilled - line.released, price: line.price ?? null })));
+    { sku: line.sku, quantity: line.requested - line.fulfilled - line.released, requested: line.requested, price: line.price ?? null, ...measureOf(line) })));
   return {
     act: "handOver", id: found.reservation, title: found.order ?? found.owner.reference, about: "tillOrder", lines,
     recipient: found.recipient, isPaid: found.paid, isDelivery: found.handover === "DELIVERY",
@@ -48,13 +49,13 @@ function pickUp(found, place) {
 const openLines = (found, act) => found.lines.map((line) => {
   const unshipped = line.requested - line.shipped;
   const expected = act === "ship" ? unshipped : line.inTransit;
-  return { sku: line.sku, expected: Math.max(0, expected), limit: act === "ship" ? unshipped : line.inTransit + unshipped };
+  return { sku: line.sku, expected: Math.max(0, expected), limit: act === "ship" ? unshipped : line.inTransit + unshipped, ...measureOf(line) };
 }).filter((line) => line.limit > 0);
 
 function delivery(found, place) {
   const [act, title, about] = found.to === place ? ["arrive", found.from, "tillFrom"] : ["ship", found.to, "tillTo"];
   const open = openLines(found, act);
-  return { act, id: found.transfer, title, about, open, lines: filled(open.map(({ sku, expected }) => ({ sku, quantity: expected }))) };
+  return { act, id: found.transfer, title, about, open, lines: filled(open.map((line) => ({ ...line, quantity: line.expected }))) };
 }
 
 /** Reads a transfer's open lines from the agent. A closed or cancelled transfer has none. */
@@ -97,9 +98,10 @@ function transferButtons(card) {
   return [cardButton(card, ACTS[card.act].scan, "button primary", open(false)), cardButton(card, ACTS[card.act].go, "button", open(true))];
 }
 
-/** Only a paid order leaves with one click. */
+/** Only a paid order with nothing to weigh leaves with one click. */
 function orderButtons(card) {
   const open = (takesPayment, isWhole) => async () => { await openOrder(card, takesPayment); return isWhole && slip.order?.id === card.id; };
+  if (card.isPaid && card.lines.some(isMeasured)) return cardButton(card, "tillWeigh", "button primary", open(false, false));
   return card.isPaid
     ? [cardButton(card, card.isDelivery ? "tillDoShip" : "tillDoHandOver", "button primary", open(false, true)),
       cardButton(card, "tillChooseUnits", "button", open(false, false))]
@@ -116,7 +118,7 @@ function cardView(card) {
       h("p", {}, h("strong", {}, recipient.name), ` · ${recipient.contact}`),
       h("p", {}, t(recipient.address ? "sendTo" : "comesBy", recipient)),
     ],
-    h("ul", {}, card.lines.map((line) => h("li", {}, h("b", {}, number(line.quantity)), ` × ${known.get(line.sku)?.title || line.sku}`))),
+    h("ul", {}, card.lines.map((line) => h("li", {}, h("b", {}, formatQuantity(line.quantity, line)), `${isMeasured(line) ? "" : " ×"} ${titleOf(line.sku)}`))),
     h("div", { class: "buttons" }, isOrder ? orderButtons(card) : transferButtons(card)));
 }
 
