@@ -7,15 +7,15 @@ import NIOCore
 
 /// Writes receipts, purchases and orders as JSON.
 extension ByteBuffer {
-    mutating func writeTillReceipt(_ receipt: TillReceipt) {
+    mutating func writeTillReceipt(_ receipt: TillReceipt, _ measures: MeasureView) {
         writeStaticString("{\"epoch\":")
         writeDecimal(UInt64(receipt.epoch))
         writeStaticString(",\"sequence\":")
         writeDecimal(receipt.sequence)
         writeText(",\"sale\":", receipt.sale?.text)
         writeText(",\"time\":", receipt.time.rfc3339)
-        writeList(",\"lines\":", receipt.lines) { body, line in
-            body.writeLineStart(line.sku, line.quantity, line.price)
+        writeList(",\"lines\":", receipt.lines.filter { measures.shows($0.sku) }) { body, line in
+            body.writeLineStart(line.sku, line.quantity, line.price, line.total, measures)
             body.writeStock(after: line)
             body.writeStaticString("}")
         }
@@ -36,18 +36,18 @@ extension ByteBuffer {
         case .exchange(for: let returned):
             writeText(",\"kind\":", "EXCHANGE")
             writeStaticString(",\"return\":")
-            writeTillReceipt(returned)
+            writeTillReceipt(returned, measures)
         }
         writeStaticString("}")
     }
 
     /// Writes a sale or an order with what can be returned; the store's own sale also has the members of its receipt.
-    mutating func writePurchase(_ found: FoundPurchase) {
+    mutating func writePurchase(_ found: FoundPurchase, _ measures: MeasureView) {
         let isSale = if case .sale = found.origin { true } else { false }
         writeText("{\"sale\":", isSale ? found.id.text : nil)
         writeText(",\"reservation\":", isSale ? nil : found.id.text)
         writeText(",\"order\":", found.orderNumber?.text)
-        let lines = found.purchase.lines.filter { $0.units > 0 }
+        let lines = found.purchase.lines.filter { $0.units > 0 && measures.shows($0.sku) }
         let locations = Set(lines.map(\.location))
         writeText(",\"location\":", locations.count == 1 ? locations.first?.text : nil)
         writeText(",\"time\":", found.receipt?.time.rfc3339)
@@ -58,7 +58,7 @@ extension ByteBuffer {
         writeStaticString(",\"checked\":")
         writeJSONBool(found.isChecked)
         writeList(",\"lines\":", lines) { body, line in
-            body.writeLineStart(line.sku, line.units, line.price)
+            body.writeLineStart(line.sku, line.units, line.price, line.total, measures)
             if let own = found.receipt?.lines.first(where: { $0.sku == line.sku }) {
                 body.writeStock(after: own)
             }
@@ -76,17 +76,24 @@ extension ByteBuffer {
     }
 
     /// Writes an order as a node does, with one more member that says whether it is paid.
-    mutating func writePickUp(_ order: Reservation) {
-        writeReservation(order, namesRecipient: true, measures: .pieces)
+    mutating func writePickUp(_ order: Reservation, _ measures: MeasureView) {
+        writeReservation(order, namesRecipient: true, measures: measures)
         moveWriterIndex(to: writerIndex - 1)
         writeStaticString(order.payment == nil ? ",\"paid\":false}" : ",\"paid\":true}")
     }
 
-    private mutating func writeLineStart(_ sku: SKU, _ quantity: Quantity, _ price: Money?) {
-        writeText("{\"sku\":", sku.text)
+    private mutating func writeLineStart(
+        _ sku: SKU,
+        _ quantity: Quantity,
+        _ price: Money?,
+        _ total: Int64?,
+        _ measures: MeasureView
+    ) {
+        writeSKU("{\"sku\":", sku, measures)
         writeNumber("quantity", quantity)
         writeStaticString(",\"price\":")
         writePrice(price)
+        if let total, measures.isOptedIn { writeNumber("total", total) }
     }
 
     private mutating func writeStock(after line: TillReceipt.Line) {

@@ -23,9 +23,9 @@ extension ByteBuffer {
         writeStaticString("}\n")
     }
 
-    mutating func writeCounted(_ open: OpenCountLine, _ stock: AgentStock?) {
+    mutating func writeCounted(_ open: OpenCountLine, _ stock: AgentStock?, _ measures: MeasureView) {
         let line = open.total
-        writeText("{\"sku\":", line.sku.text)
+        writeSKU("{\"sku\":", line.sku, measures)
         writeText(",\"title\":", stock?.item.title)
         writeNumber("counted", line.counted)
         writeNumber("book", line.book)
@@ -56,6 +56,9 @@ extension ByteBuffer {
         writeNumber("allotted", stock.usableAllotment)
         // `units` is above 1 if the item was looked up by the barcode of a case.
         if units > 1 { writeNumber("units", units) }
+        if !stock.variants.isEmpty {
+            writeList(",\"variants\":", stock.variants) { $0.writeTillStock($1) }
+        }
         writeStaticString("}")
     }
 

@@ -15,6 +15,7 @@ enum TillBody {
         let body = try ShopBody(write, value, at: location)
         var request = TillRequest(id: id, command: try body.command(write))
         if [.sell, .fulfill].contains(request.command.kind) { request.prices = try body.prices() }
+        request.totals = try body.totals(of: request.command)
         if write == .count {
             request.countsAgainstBook = try body.countsAgainstBook()
             request.damaged = try body.damaged()
@@ -79,6 +80,21 @@ enum TillBody {
 }
 
 extension ShopBody {
+    /// Returns the amounts that a scale printed, by the index of the line.
+    func totals(of command: Command) throws(HTTPProblem) -> [Int: Int64] {
+        guard [.sell, .fulfill].contains(command.kind) else { return [:] }
+        var totals: [Int: Int64] = [:]
+        for (index, line) in try lines(saleMembers, isOptional: true).enumerated() {
+            guard let total = try line.integer(ifAny: "total") else { continue }
+            guard command.kind == .sell else {
+                throw line.problem("total", "is only for a sale, because an order has agreed prices")
+            }
+            guard total >= 0 else { throw line.problem("total", "must not be negative") }
+            totals[index] = total
+        }
+        return totals
+    }
+
     /// Returns the prices of the lines for which the till sent one.
     func prices() throws(HTTPProblem) -> [ItemPrice] {
         var prices: [ItemPrice] = []

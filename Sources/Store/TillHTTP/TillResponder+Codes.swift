@@ -1,4 +1,5 @@
 import AgentCore
+import Barcodes
 import HTTPCommon
 import HTTPSupport
 import Ledger
@@ -8,7 +9,7 @@ import NodeInterface
 
 extension TillResponder {
     /// Adds a barcode to an item, which is forwarded to the cluster because only it can check for duplicates.
-    func attachCode(_ value: BodyValue, id: RequestID) async throws -> Reply {
+    func attachCode(_ value: BodyValue, id: RequestID, _ measures: MeasureView) async throws -> Reply {
         let members = try BodyMembers(value, allowing: ["sku", "code", "units"])
         let (code, units) = (try members.text("code"), try members.integer(ifAny: "units") ?? 1)
         var edit = UpsertItem(
@@ -16,6 +17,13 @@ extension TillResponder {
             title: "",
             fields: units == 1 ? .barcodes : .cases
         )
+        try measures.check(edit.sku)
+        guard try await agent.scanned(code).barcode.scaleLabel == nil else {
+            throw HTTPProblem.invalid(
+                "code",
+                "is a scale's label for one package; give the item a scale code instead"
+            )
+        }
         edit.addsCodes = true
         if units == 1 { edit.barcodes = [code] } else { edit.cases = ["\(code)=\(units)"] }
         let request = Request(

@@ -1,5 +1,6 @@
 import Access
 import AgentCore
+import Barcodes
 import HTTPCommon
 import HTTPSupport
 import Ledger
@@ -12,29 +13,38 @@ import Synchronization
 extension TillResponder {
     func read(_ route: TillRoute, _ query: ArraySlice<UInt8>) async throws -> Reply {
         let listQuery = try ListQuery(query, route, limits)
+        let measures = try view(for: listQuery)
         var body = ByteBuffer()
         switch route {
         case .items:
-            let found = try await agent.items(matching: listQuery.text, limit: listQuery.limit)
+            let found = try await agent.items(
+                matching: listQuery.text,
+                limit: listQuery.limit,
+                filter: AgentSearch.Filter(
+                    includesMeasured: measures.isOptedIn,
+                    groupsVariants: listQuery.groupsVariants
+                )
+            )
             body.writeList("{\"items\":", found) { $0.writeTillStock($1) }
             body.writeStaticString("}\n")
         case .item(let sku):
-            var found = try await agent.stock(sku)
-            if found == nil {
-                found = try await agent.items(matching: sku.text, limit: 1).first {
-                    $0.item.has(ItemCode(sku.text))
-                }
-            }
-            guard let stock = found else {
+            let scan = try await agent.scanned(sku.text)
+            // This route can't give a label's weight or price, so its callers would charge for a whole unit.
+            guard let stock = scan.stock, let units = scan.unitsOfCode else {
                 throw HTTPProblem(
                     .itemNotFound,
                     detail: "item \(sku) is not in the store's catalogue"
                 )
             }
-            body.writeTillStock(stock, units: stock.item.units(of: ItemCode(sku.text)))
+            try measures.check(stock.item.sku)
+            body.writeTillStock(stock, units: units)
             body.writeStaticString("\n")
+        case .scan:
+            guard !listQuery.text.isEmpty else { throw HTTPProblem.invalid("code", "is required") }
+            let year = Int(Self.now().rfc3339.prefix(4)) ?? 2000
+            body.writeScan(try await agent.scanned(listQuery.text), inYear: year)
         case .sale(let number):
-            body.writePurchase(try await purchase(numbered: number))
+            body.writePurchase(try await purchase(numbered: number), measures)
             body.writeStaticString("\n")
         case .locations:
             body.writeList("{\"locations\":", try await locations()) { $0.writeJSONString($1.text) }
@@ -45,7 +55,9 @@ extension TillResponder {
             let lines = try await agent.openCount(after: listQuery.after, limit: listQuery.limit)
             var stocks: [SKU: AgentStock] = [:]
             for line in lines { stocks[line.total.sku] = try await agent.stock(line.total.sku) }
-            body.writeList("{\"lines\":", lines) { $0.writeCounted($1, stocks[$1.total.sku]) }
+            body.writeList("{\"lines\":", lines.filter { measures.shows($0.total.sku) }) {
+                $0.writeCounted($1, stocks[$1.total.sku], measures)
+            }
             body.writeText(
                 ",\"nextAfter\":",
                 listQuery.next(lines.last?.total.sku.text, lines.count)
@@ -53,12 +65,14 @@ extension TillResponder {
             body.writeStaticString("}\n")
         case .pickUps:
             let found = try await agent.pickUps(after: listQuery.after, limit: listQuery.limit)
-            body.writeList("{\"pickups\":", found) { $0.writePickUp($1) }
+            let shown = found.filter { $0.lines.contains { measures.shows($0.sku) } }
+            body.writeList("{\"pickups\":", shown) { $0.writePickUp($1, measures) }
             body.writeText(",\"nextAfter\":", listQuery.next(found.last?.id.text, found.count))
             body.writeStaticString("}\n")
         case .transfers:
             let found = try await agent.transfers(after: listQuery.after, limit: listQuery.limit)
-            body.writeList("{\"transfers\":", found) { $0.writeTransfer($1, measures: .pieces) }
+            let shown = found.filter { $0.lines.contains { measures.shows($0.sku) } }
+            body.writeList("{\"transfers\":", shown) { $0.writeTransfer($1, measures: measures) }
             body.writeText(",\"nextAfter\":", listQuery.next(found.last?.id.text, found.count))
             body.writeStaticString("}\n")
         case .status:
@@ -112,11 +126,14 @@ extension TillResponder {
 
 /// The query parameters of the till API's lists.
 struct ListQuery {
-    /// The search text: words of a title, or a SKU prefix.
+    /// Words of a title, a SKU prefix, or a scanned code.
     private(set) var text = ""
     /// The id after which the page starts.
     private(set) var after: String?
     private(set) var limit: Int
+    private(set) var groupsVariants = false
+    /// The value with which a caller opts in to measured items.
+    private(set) var measured: String?
 
     /// Parses a query, and throws an error that names any parameter that the route doesn't accept.
     init(
@@ -130,18 +147,23 @@ struct ListQuery {
             guard let name = pair.name, let value = pair.value else {
                 throw .invalidQuery("the query is not percent-encoded UTF-8")
             }
-            guard Self.names(route).contains(name) else {
+            guard name == MeasureView.parameter || Self.names(route).contains(name) else {
                 throw .invalid(name, "is not known here")
             }
             guard seen.insert(name).inserted else {
                 throw .invalid(name, "is given more than once")
             }
             switch name {
-            case "q":
-                guard value.utf8.count <= Self.textBytesMax else {
-                    throw .invalid(name, "must be at most \(Self.textBytesMax) bytes")
+            case "q", "code":
+                let bytesMax = name == "q" ? Self.textBytesMax : Barcode.bytesMax
+                guard value.utf8.count <= bytesMax else {
+                    throw .invalid(name, "must be at most \(bytesMax) bytes")
                 }
                 text = value
+            case "group":
+                guard value == "product" else { throw .invalid(name, "must be product") }
+                groupsVariants = true
+            case MeasureView.parameter: measured = value
             case "after":
                 guard route == .openCount ? SKU(value) != nil : Ledger.RequestID(value) != nil
                 else { throw .invalid(name, "must be the nextAfter value of the previous page") }
@@ -162,7 +184,8 @@ struct ListQuery {
 
     private static func names(_ route: TillRoute) -> Set<String> {
         switch route {
-        case .items: ["q", "limit"]
+        case .items: ["q", "limit", "group"]
+        case .scan: ["code"]
         case .pickUps, .transfers, .openCount: ["after", "limit"]
         default: []
         }

@@ -6,6 +6,7 @@ import Ledger
 import LedgerAPI
 import NIOCore
 import NIOHTTP1
+import NodeInterface
 import Synchronization
 import WebAssets
 
@@ -67,10 +68,11 @@ final class TillResponder: HTTPResponder {
         }
         switch route {
         case .write, .codes, .exchange, .refundQuote:
-            guard query.isEmpty else {
-                throw HTTPProblem.invalidQuery("this route accepts no query parameters")
+            guard QueryParameters(query).allSatisfy({ $0.name == MeasureView.parameter }) else {
+                throw HTTPProblem.invalidQuery("this route accepts no query parameter but measured")
             }
-            return try await write(to: route, request).response(isShared: false)
+            let measures = try view(for: ListQuery(query, route, limits))
+            return try await write(to: route, request, measures).response(isShared: false)
         case .file(let name): return pages.respond(to: request, file: name)
         case .session:
             return await session.respond(to: request).response(isShared: false)
@@ -88,9 +90,20 @@ final class TillResponder: HTTPResponder {
         return (TillRoute(bytes[..<mark]), bytes[(mark + 1)...])
     }
 
+    /// Returns the caller's view of the store's measured items.
+    func view(for query: ListQuery) throws(HTTPProblem) -> MeasureView {
+        let directory = MeasureDirectory()
+        directory.replace(with: agent.measuredItems)
+        return try MeasureView(directory, parameter: query.measured)
+    }
+
     // MARK: Writes
 
-    private func write(to route: TillRoute, _ request: HTTPRequest) async throws -> Reply {
+    private func write(
+        to route: TillRoute,
+        _ request: HTTPRequest,
+        _ measures: MeasureView
+    ) async throws -> Reply {
         try request.checkSendsJSON()
         let id = route == .refundQuote ? nil : try request.idempotencyKey()
         let held = writes.add(1, ordering: .relaxed).newValue
@@ -99,21 +112,22 @@ final class TillResponder: HTTPResponder {
             throw HTTPProblem(.overloaded, detail: "too many requests are in flight; retry shortly")
         }
         let value = try BodyValue.read(try await request.body(upTo: limits.bodyBytesMax))
-        guard let id else { return try await quoteRefund(value) }
-        let tillRequest: TillRequest
+        guard let id else { return try await quoteRefund(value, measures) }
+        var tillRequest: TillRequest
         switch route {
         case .write(let write):
             tillRequest = try TillBody.request(write, value, id: id, at: agent.location)
         case .exchange: tillRequest = try TillBody.exchange(value, id: id, at: agent.location)
-        default: return try await attachCode(value, id: id)
+        default: return try await attachCode(value, id: id, measures)
         }
+        tillRequest.handlesMeasured = measures.isOptedIn
         switch try await answer(tillRequest) {
         case .done(let receipt):
             var body = ByteBuffer()
-            body.writeTillReceipt(receipt)
+            body.writeTillReceipt(receipt, measures)
             body.writeStaticString("\n")
             return Reply(status: 200, contentType: Self.json, body: body)
-        case .refused(let refusal): throw try await problem(refusal)
+        case .refused(let refusal): throw try await problem(refusal, measures)
         case .unavailable(let trouble): throw trouble.problem
         }
     }
@@ -131,7 +145,10 @@ final class TillResponder: HTTPResponder {
     }
 
     /// Converts a refusal to an HTTP error; a shortage also says since when the store has been offline, if it is.
-    private func problem(_ refusal: Refusal) async throws(AgentStopped) -> HTTPProblem {
+    private func problem(
+        _ refusal: Refusal,
+        _ measures: MeasureView
+    ) async throws(AgentStopped) -> HTTPProblem {
         var problem = HTTPProblem(refusal)
         guard case .insufficientStock = refusal else { return problem }
         let since = try await agent.status().cutOffSince

@@ -18,6 +18,8 @@ enum TillRoute: Equatable {
     case openCount
     case items
     case item(SKU)
+    /// Says what a scanned code stands for.
+    case scan
     case pickUps
     case transfers
     case status
@@ -73,6 +75,7 @@ enum TillRoute: Equatable {
         case "prices": .write(.price)
         case "codes": .codes
         case "items": .items
+        case "scans": .scan
         case "pickups": .pickUps
         case "transfers": .transfers
         case "status": .status
@@ -104,7 +107,7 @@ enum TillRoute: Equatable {
     var need: AccessNeed {
         switch self {
         case .write, .codes, .exchange: .shop
-        case .items, .item, .locations: .goods
+        case .items, .item, .scan, .locations: .goods
         case .pickUps, .transfers, .status, .changes, .sale, .refundQuote, .day, .openCount: .books
         case .metrics: .operations
         // The page is static and fetches its data separately, and health probes have no credentials.

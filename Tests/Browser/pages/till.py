@@ -276,7 +276,7 @@ def arrivals_whose_answers_are_lost_are_booked_once_each_at_the_till(shop):
 
         def arrive_unanswered(quantity):
             asking.ask(shop.node, "ShipTransfer", transfer_id=transfer, lines=[commands_pb2.ItemLine(sku=sku, quantity=quantity)])
-            intercept(page, "**/arrive", lambda route: (route.fetch(), route.abort()), times=1)
+            intercept(page, "**/arrive?*", lambda route: (route.fetch(), route.abort()), times=1)
             page.get_by_role("button", name="Receive all").click()
             agree(page, "Confirm arrival")
             expect(page.locator('.told[data-kind="unknown"]')).to_be_visible()
@@ -287,8 +287,8 @@ def arrivals_whose_answers_are_lost_are_booked_once_each_at_the_till(shop):
         page.get_by_role("button", name="Try again").click()
         expect(page.locator('.told[data-kind="done"]')).to_contain_text("24 on the shelf now")
         arrive_unanswered(5)
-        intercept(page, "**/arrive", lambda route: route.fulfill(status=503, json={"reason": "OVERLOADED"}), times=1)
-        with page.expect_response("**/arrive"):
+        intercept(page, "**/arrive?*", lambda route: route.fulfill(status=503, json={"reason": "OVERLOADED"}), times=1)
+        with page.expect_response("**/arrive?*"):
             page.keyboard.press("F9")
         page.get_by_role("button", name="Try again").click()
         expect(page.locator('.told[data-kind="done"]')).to_contain_text("29 on the shelf now")

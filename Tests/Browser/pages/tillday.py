@@ -21,7 +21,8 @@ DONE, REFUSED = '.told[data-kind="done"]', '.told[data-kind="refused"]'
 
 
 def new_code():
-    return str(random.randrange(10**12, 9 * 10**12))
+    """Returns 13 digits outside the range of scales' labels."""
+    return str(random.randrange(3 * 10**12, 9 * 10**12))
 
 
 def goods(shop, page, place, title, price, stock, **more):
@@ -225,7 +226,7 @@ def a_sale_by_keyboard_whose_answer_is_lost_is_made_once_at_the_till(shop):
         for key in ("F4", "F2"):
             page.keyboard.press(key)
         expect(page.locator(REFUSED)).to_be_visible()
-        intercept(page, "**/v1/sales", lambda route: (route.fetch(), route.abort()), times=1)
+        intercept(page, "**/v1/sales?*", lambda route: (route.fetch(), route.abort()), times=1)
         page.keyboard.press("F9")
         expect(page.locator('.told[data-kind="unknown"]')).to_be_visible()
         page.reload()

@@ -64,7 +64,7 @@ def the_till_takes_payment_for_each_part_of_an_order_once_and_cancels_the_rest(s
         Scanner(page).read(jam)
         expect(page.locator(REFUSED)).to_contain_text("Fig jam: this order has 0 to hand over.")
         quantity(page, tea).fill("1")
-        intercept(page, "**/fulfill", lambda route: (route.fetch(), route.abort()), times=1)
+        intercept(page, "**/fulfill?*", lambda route: (route.fetch(), route.abort()), times=1)
         page.keyboard.press("F2")
         expect(page.get_by_role("dialog")).to_contain_text("3 × Green tea €10.50")
         assert_readable(shop, page, "order-rest")

@@ -96,7 +96,7 @@ def the_till_explains_refusals_in_portuguese(shop):
                 ("STORE_FROZEN", 409, {"state": "ADDED_LATER"}, "Este caixa está bloqueado: a central suspendeu esta loja."),
                 # This refusal has a state too, but it is the order's.
                 ("RESERVATION_CLOSED", 409, {"state": "RELEASED"}, "Este pedido já foi entregue ou cancelado.")):
-            refuse_next(page, "**/v1/sales", reason, status, **members)
+            refuse_next(page, "**/v1/sales?*", reason, status, **members)
             page.keyboard.press("F2")
             expect(explanation).to_contain_text(text)
             expect(page.locator("main")).not_to_contain_text(ENGLISH)
@@ -105,7 +105,7 @@ def the_till_explains_refusals_in_portuguese(shop):
             page.set_viewport_size({**PHONE, "width": width})
             narrow_enough(page, "a refusal at the till")
 
-        refuse_next(page, "**/v1/items/4006381333931", "ADDED_LATER")
+        refuse_next(page, "**/v1/scans?code=4006381333931*", "ADDED_LATER")
         scan(page, "4006381333931")
         expect(explanation).to_have_text(general)
         refuse_next(page, "**/v1/days/*", "OVERLOADED", 503)

@@ -109,7 +109,7 @@ package struct ShopBody {
     }
 
     package var saleMembers: Set<String> {
-        store == nil ? ["sku", "quantity"] : ["sku", "quantity", "price"]
+        store == nil ? ["sku", "quantity"] : ["sku", "quantity", "price", "total"]
     }
 
     /// Parses lines of the form `{"sku":…,"quantity":…}`, which have no location.

@@ -105,7 +105,7 @@ export async function takeUnknown(text, { gtin, scaleLabel, scaleCode }) {
   if (scaleLabel) return refuse(scaleCode === undefined ? "tillNoScaleLayout" : "tillNoScaleCode", { code: String(scaleCode ?? text) });
   // For the same reason, only the product's number is linked from a code that also has a lot, a date or an add-on.
   const code = gtin && text.length > 14 ? gtin.replace(/^0/, "") : text;
-  if (slip.mode !== "return" || slip.receipt.trim() || BARCODE.test(code)) {
+  if (slip.mode !== "return" || slip.receipt.trim() || BARCODE.test(text)) {
     refuse("tillNoCode", { code }, () => /^[!-~]{6,64}$/.test(code) && offer("tillAttach", () => attach(code)));
-  } else await openSale(code);
+  } else await openSale(text);
 }

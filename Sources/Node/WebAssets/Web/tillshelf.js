@@ -68,7 +68,7 @@ function card(item, choose) {
 function productCard({ title, productTitle, variants }, choose) {
   const hasOnePrice = new Set(variants.map(priceText)).size === 1;
   const name = productTitle || title;
-  return h("li", { class: "product", },
+  return h("li", { class: "product" },
     h("span", { class: "item-title" }, name),
     h("span", { class: "item-price" }, hasOnePrice ? priceText(variants[0]) : ""),
     h("div", { class: "variants" }, variants.map((item) => h("button", { type: "button", class: "variant", "data-sku": item.sku, onclick: () => choose(item) },

@@ -11,11 +11,19 @@ package struct ScannedItem: Equatable, Sendable {
     /// The price that a scale printed, in minor units, which is charged as it is.
     package private(set) var total: Int64?
 
+    /// The size of the case that the code stands for, or else 1; nil if the code is for one package's weight, price or count.
+    package private(set) var unitsOfCode: Quantity?
+
     init(unknown barcode: Barcode) { self.barcode = barcode }
 
     /// Creates the scan of an item's SKU or barcode, where `units` is the size of the case or else 1.
     init(_ barcode: Barcode, of stock: AgentStock, units: Quantity) {
         (self.barcode, self.stock) = (barcode, stock)
+        let isPlain = barcode.amount == nil && barcode.count == nil
+        let isOwnCode = barcode.candidates.prefix(1).contains {
+            $0 == stock.item.sku.text || stock.item.has(ItemCode($0))
+        }
+        if isPlain || isOwnCode { unitsOfCode = units }
         let measure = stock.item.measure
         if measure.isMeasured, let amount = barcode.amount {
             quantity = measure.steps(amount.value, decimals: amount.decimals, amount.unit.rawValue)
