@@ -208,7 +208,7 @@ struct RowSamples {
         return AnsweredTill(request: request, digest: .max, answer: answer)
     }
 
-    /// A receipt with each possible ending: any detail, with or without a payment.
+    /// A receipt with each possible ending: any detail, with or without a payment and totals.
     mutating func receipts() -> [TillReceipt] {
         let tenders = [Payment.Part(label: Payment.cash, amount: 250)]
         let payment = Payment(
@@ -224,14 +224,17 @@ struct RowSamples {
             onHand: 4
         )
         let order = ReservationID(unchecked: "order")
-        return [nil, payment].flatMap { payment in
+        var weighed = line
+        weighed.total = 872
+        let kinds = [(nil, [line]), (payment, [line]), (nil, [weighed]), (payment, [line, weighed])]
+        return kinds.flatMap { payment, lines in
             func receipt(_ detail: TillReceipt.Detail?) -> TillReceipt {
                 TillReceipt(
                     epoch: 1,
                     sequence: 2,
                     sale: nil,
                     time: LogTime(microseconds: 3),
-                    lines: [line],
+                    lines: lines,
                     payment: payment,
                     detail: detail
                 )

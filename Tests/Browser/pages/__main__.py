@@ -12,6 +12,7 @@ from pages import (shelves, carts, language, accessible, operations, description
                    tillday, signin, imports, window, orders, ages, faults, proxies, shots, deliveries, tilltransfers, tillstock,
                    tilltabs, tillorders, tillreturns, twostores, prices, pickup, wording, manual)
 from pages import variants, weights  # noqa: F401
+from pages import deli  # noqa: F401
 from pages import office_transfers, office_orders, office_conflicts, office_morning  # noqa: F401
 from pages import office_desk, office_screens  # noqa: F401
 from pages import office_frame, office_products, office_stock  # noqa: F401

@@ -123,6 +123,9 @@ class Scanner:
         start = time.time()
         for number, key in enumerate(key for code in codes for key in (*code, "Enter")):
             event = {"key": key, "text": "\r" if key == "Enter" else key, "timestamp": start + number * 0.005}
+            if key == "\x1d":
+                # A scanner types the separator of GS1 fields as Ctrl+].
+                event.update(key="]", text="", modifiers=2)
             for kind in ("keyDown", "keyUp"):
                 self.browser.send("Input.dispatchKeyEvent", {"type": kind, **event})
 

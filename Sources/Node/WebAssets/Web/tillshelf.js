@@ -64,8 +64,14 @@ function card(item, choose) {
     h("span", { class: "item-stock", "data-level": level(item) }, saleText(item))));
 }
 
+const SIZES = ["XXS", "XS", "PP", "S", "P", "M", "L", "G", "XL", "GG", "XXL", "XXXL"];
+
+/** Sizes are sorted from small to large, and other options by the alphabet. */
+const sortKey = (item) => (item.options ?? []).map(({ value }) => SIZES.indexOf(value.toUpperCase()) + 1 || value).join(" ");
+
 /** A product is one card, with a button for each variant. A variant shows its price only if the prices differ. */
-function productCard({ title, productTitle, variants }, choose) {
+function productCard({ title, productTitle, variants: unsorted }, choose) {
+  const variants = unsorted.toSorted((one, other) => sortKey(one).localeCompare(sortKey(other), undefined, { numeric: true }));
   const hasOnePrice = new Set(variants.map(priceText)).size === 1;
   const name = productTitle || title;
   return h("li", { class: "product" },

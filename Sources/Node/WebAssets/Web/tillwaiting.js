@@ -38,7 +38,7 @@ const filled = (lines) => lines.filter((line) => line.quantity > 0);
 
 function pickUp(found, place) {
   const lines = filled(found.lines.filter((line) => line.location === place).map((line) => (
-    { sku: line.sku, quantity: line.requested - line.fulfilled - line.released, requested: line.requested, price: line.price ?? null, ...measureOf(line) })));
+    { sku: line.sku, quantity: line.requested - line.fulfilled - line.released, requested: line.requested - line.released, price: line.price ?? null, ...measureOf(line) })));
   return {
     act: "handOver", id: found.reservation, title: found.order ?? found.owner.reference, about: "tillOrder", lines,
     recipient: found.recipient, isPaid: found.paid, isDelivery: found.handover === "DELIVERY",

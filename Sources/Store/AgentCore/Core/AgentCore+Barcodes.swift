@@ -24,7 +24,8 @@ extension AgentCore {
 
     /// Returns the item that has the first of a barcode's candidates, and that candidate.
     mutating func item(with barcode: Barcode) throws(Rows.Failure) -> (Item, ItemCode)? {
-        for code in barcode.candidates.map({ ItemCode($0) }) {
+        // No barcode has a space, unlike the keys of scale codes and products.
+        for code in barcode.candidates.filter({ !$0.contains(" ") }).map({ ItemCode($0) }) {
             if let item = try staged.item(withCode: code) { return (item, code) }
         }
         return nil

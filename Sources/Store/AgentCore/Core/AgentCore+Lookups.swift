@@ -39,7 +39,8 @@ extension AgentCore {
             order.lines[index].fulfilled += moved
             // As in the ledger, a measured line grows to a larger weight, and a slightly smaller one closes it.
             if measures[line.sku].isMeasured { order.lines[index].requested += max(0, -rest) }
-            if try releasesRest || (moved > 0 && rest <= allowance(for: line)) {
+            let allowance = moved > 0 ? try allowance(for: line) : 0
+            if releasesRest || rest <= allowance {
                 order.lines[index].released += max(0, rest)
             }
         }

@@ -85,7 +85,7 @@ extension AgentCore {
     /// Returns by how much the hand-over of an order's line may differ from what is open.
     mutating func allowance(for line: ReservationLine) throws(Rows.Failure) -> Quantity {
         guard measures[line.sku].isMeasured, line.open > 0 else { return 0 }
-        return try item(line.sku)?.allowance(for: line.requested) ?? 0
+        return try item(line.sku)?.allowance(for: line.requested - line.released) ?? 0
     }
 }
 
@@ -99,7 +99,6 @@ extension Measure {
 extension TillRequest {
     /// The items that the request's own lines name.
     var items: [SKU] {
-        let commands = [command] + (exchanged.map { [.returnGoods($0.goods)] } ?? [])
-        return commands.flatMap { $0.physicalLines.map(\.sku) }
+        command.namedLines.map(\.sku) + (exchanged?.goods.lines.map(\.sku) ?? [])
     }
 }

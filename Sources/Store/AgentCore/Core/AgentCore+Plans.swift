@@ -91,7 +91,7 @@ extension AgentCore {
 
     /// Returns a violation if the command has too many lines, or a line for another location.
     private func misplaced(_ command: Command) -> FieldViolation? {
-        let locations = command.namedLocations
+        let locations = command.namedLines.map(\.location)
         guard locations.count <= LedgerLimits.factLinesMax else {
             return FieldViolation(
                 field: "lines",
@@ -312,19 +312,19 @@ extension AgentCore {
 }
 
 extension Command {
-    /// The location that each line names, or nil for a line that names none.
-    fileprivate var namedLocations: [LocationID?] {
+    /// The item of each line, and its location unless the line names none.
+    var namedLines: [(sku: SKU, location: LocationID?)] {
         switch self {
-        case .sell(let command): command.lines.map(\.location)
-        case .receive(let command): command.lines.map(\.location)
-        case .adjust(let command): command.lines.map(\.location)
-        case .count(let command): command.lines.map(\.location)
-        case .markUnavailable(let command): command.lines.map(\.location)
-        case .writeOff(let command): command.lines.map(\.location)
-        case .fulfill(let command): command.lines.map(\.location)
-        case .returnGoods(let command): command.lines.map(\.location)
-        case .shipTransfer(let command): command.lines.map { _ in nil }
-        case .receiveTransfer(let command): command.lines.map { _ in nil }
+        case .sell(let command): command.lines.map { ($0.sku, $0.location) }
+        case .receive(let command): command.lines.map { ($0.sku, $0.location) }
+        case .adjust(let command): command.lines.map { ($0.sku, $0.location) }
+        case .count(let command): command.lines.map { ($0.sku, $0.location) }
+        case .markUnavailable(let command): command.lines.map { ($0.sku, $0.location) }
+        case .writeOff(let command): command.lines.map { ($0.sku, $0.location) }
+        case .fulfill(let command): command.lines.map { ($0.sku, $0.location) }
+        case .returnGoods(let command): command.lines.map { ($0.sku, $0.location) }
+        case .shipTransfer(let command): command.lines.map { ($0.sku, nil) }
+        case .receiveTransfer(let command): command.lines.map { ($0.sku, nil) }
         default: []
         }
     }
