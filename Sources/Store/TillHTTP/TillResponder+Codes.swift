@@ -26,11 +26,12 @@ extension TillResponder {
         }
         edit.addsCodes = true
         if units == 1 { edit.barcodes = [code] } else { edit.cases = ["\(code)=\(units)"] }
-        let request = Request(
+        var request = Request(
             id: id,
             actor: Actor(unchecked: agent.location.text),
             command: edit.command
         )
+        request.handlesMeasured = measures.isOptedIn
         try request.check()
         guard try await !agent.status().isCutOff else {
             throw HTTPProblem(

@@ -6,8 +6,9 @@ import types
 
 from checks.apart import apart
 from checks.archive import back_up, new_folder, restore
-from checks.asking import ask, level, line, stocked
+from checks.asking import ask, level, line, new_item, stocked
 from checks.backup import exported, founded, joined, kill, run
+from checks.http_reads import http_ask
 from checks.recalls import availability, hold, node_flag
 from checks.runner import check, eventually
 from checks.store_agent import StoreAgent
@@ -102,6 +103,24 @@ def both_programs_share_a_shelf_when_only_the_nodes_are_upgraded(cluster):
         assert run(cluster, "cluster", "verify", *node_flag(own))["isWell"]
 
 
+def both_programs_run_one_store_whose_weighed_goods_appear_when_its_agent_is_upgraded(cluster):
+    with apart(cluster) as own:
+        node = own.nodes[0]
+        tea, store = stocked(node, 5)
+        ham = new_item(node, price=2490, unit="kg", decimals=3, scale_code="42")
+        run(own, "stock", "receive", f"{ham}@{store}=5", *node_flag(own))
+        with StoreAgent(own, store, binary=RELEASED) as agent:
+            agent.wait_for_allotment(node, tea)
+            assert agent.sell(ham, 1).status == 409
+            agent.kill()
+            agent.command[0] = cluster.binary
+            agent.start()
+            eventually(lambda: http_ask(agent, f"/v1/items/{ham}?measured=true").json.get("allotted") == 5000, 60, "the agent has the ham")
+            item = http_ask(agent, f"/v1/items/{ham}?measured=true").json
+            assert [item[name] for name in ("state", "unit", "scaleCode", "onHand")] == ["ACTIVE", "kg", "42", 5000], item
+
+
 if RELEASED:
+    check(both_programs_run_one_store_whose_weighed_goods_appear_when_its_agent_is_upgraded)
     check(both_programs_share_a_shelf_when_only_the_nodes_are_upgraded)
     check(both_programs_give_each_other_copies_and_step_back_until_something_new_is_used)
