@@ -19,8 +19,10 @@ import Testing
     /// Returns the SKU, the quantity and the total of a scan, with "?" for what is unknown.
     private mutating func read(_ code: String) -> String {
         let scan = shop.core.scanned(code)
-        return [scan.stock?.item.sku.text, scan.quantity.map(String.init), scan.total.map(String.init)]
-            .map { $0 ?? "?" }.joined(separator: " ")
+        return [
+            scan.stock?.item.sku.text, scan.quantity.map(String.init), scan.total.map(String.init),
+        ]
+        .map { $0 ?? "?" }.joined(separator: " ")
     }
 
     @Test mutating func `a scale's label gives a weight, or a price and the weight that it buys`() {
@@ -66,11 +68,18 @@ import Testing
         #expect(shop.find("scale 42") == [])
     }
 
-    private mutating func search(_ text: String, limit: Int, _ filter: AgentSearch.Filter) -> [AgentStock] {
-        AgentScan.whole(from: []) { shop.core.findItems(matching: text, limit: limit, filter: filter, &$0) }
+    private mutating func search(
+        _ text: String,
+        limit: Int,
+        _ filter: AgentSearch.Filter
+    ) -> [AgentStock] {
+        AgentScan.whole(from: []) {
+            shop.core.findItems(matching: text, limit: limit, filter: filter, &$0)
+        }
     }
 
-    @Test mutating func `a grouped search has one result for each product, with all its variants`() {
+    @Test mutating func `a grouped search has one result for each product, with all its variants`()
+    {
         for size in ["S", "M", "L", "XL"] {
             shop.add(Self.sku("A-\(size)")) {
                 ($0.product, $0.productTitle) = ("shirt", "Linen shirt")

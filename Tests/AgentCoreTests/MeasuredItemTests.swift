@@ -47,7 +47,11 @@ import Testing
         let price = SetOffer(sku: Shop.ham, location: Shop.location, price: nil, fields: .price)
         let commands: [Command] = [
             Self.sale(1), .receive(Receive(lines: [line])), .setOffer(price),
-            .count(Count(lines: [CountLine(sku: Shop.ham, location: Shop.location, counted: 1, book: 0)])),
+            .count(
+                Count(lines: [
+                    CountLine(sku: Shop.ham, location: Shop.location, counted: 1, book: 0)
+                ])
+            ),
             .returnGoods(Self.back(1, from: SaleID(unchecked: "elsewhere"))),
             .fulfill(Fulfill(reservation: order, lines: [])),
             .fulfill(Fulfill(reservation: order, lines: [Shop.line(1)], releasesRest: true)),
@@ -55,7 +59,9 @@ import Testing
         for command in commands {
             #expect(shop.submit(command).refusal == .measuredItem(Shop.ham), "\(command)")
         }
-        #expect(shop.submit(.fulfill(Fulfill(reservation: order, lines: [Shop.line(1)]))).receipt != nil)
+        #expect(
+            shop.submit(.fulfill(Fulfill(reservation: order, lines: [Shop.line(1)]))).receipt != nil
+        )
         shop.expectHam(8_500)
     }
 

@@ -38,12 +38,14 @@ import Testing
 
         func stock(_ sku: SKU) async throws(AgentStopped) -> AgentStock? { nil }
         let measuredItems = Measures()
-        func scanned(_ code: String) async throws(AgentStopped) -> ScannedItem { throw AgentStopped() }
+        func scanned(_ code: String) async throws(AgentStopped) -> ScannedItem {
+            throw AgentStopped()
+        }
         func items(
-        matching text: String,
-        limit: Int,
-        filter: AgentSearch.Filter
-    ) async throws(AgentStopped) -> [AgentStock] {
+            matching text: String,
+            limit: Int,
+            filter: AgentSearch.Filter
+        ) async throws(AgentStopped) -> [AgentStock] {
             []
         }
         func pickUps(after: String?, limit: Int) async throws(AgentStopped) -> [Reservation] { [] }

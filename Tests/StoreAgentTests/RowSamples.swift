@@ -226,7 +226,9 @@ struct RowSamples {
         let order = ReservationID(unchecked: "order")
         var weighed = line
         weighed.total = 872
-        let kinds = [(nil, [line]), (payment, [line]), (nil, [weighed]), (payment, [line, weighed])]
+        let kinds = [
+            (nil, [line]), (payment, [line]), (nil, [weighed]), (payment, [line, weighed]),
+        ]
         return kinds.flatMap { payment, lines in
             func receipt(_ detail: TillReceipt.Detail?) -> TillReceipt {
                 TillReceipt(

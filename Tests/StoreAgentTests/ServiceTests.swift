@@ -148,7 +148,9 @@ struct ServiceTests {
             let price = Money(amount: 1, currency: "EUR")
             #expect(isDone(try await service.setPrice(tea, price, id: id("6"))))
             #expect(try await service.stock(tea)?.price == price)
-            #expect(try await service.items(matching: "green", limit: 50, filter: .init()).count == 1)
+            #expect(
+                try await service.items(matching: "green", limit: 50, filter: .init()).count == 1
+            )
             #expect(try await service.pickUps(after: nil, limit: 100).isEmpty)
             #expect(try await service.transfers(after: nil, limit: 100).isEmpty)
             let none = ReservationID(unchecked: "none")

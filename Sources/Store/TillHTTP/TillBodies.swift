@@ -23,7 +23,8 @@ extension ByteBuffer {
         writeStaticString("}\n")
     }
 
-    mutating func writeCounted(_ open: OpenCountLine, _ stock: AgentStock?, _ measures: MeasureView) {
+    mutating func writeCounted(_ open: OpenCountLine, _ stock: AgentStock?, _ measures: MeasureView)
+    {
         let line = open.total
         writeSKU("{\"sku\":", line.sku, measures)
         writeText(",\"title\":", stock?.item.title)

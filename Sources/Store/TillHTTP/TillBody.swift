@@ -87,7 +87,10 @@ extension ShopBody {
         for (index, line) in try lines(saleMembers, isOptional: true).enumerated() {
             guard let total = try line.integer(ifAny: "total") else { continue }
             guard command.kind == .sell else {
-                throw line.problem("total", "is only for a sale, because an order has agreed prices")
+                throw line.problem(
+                    "total",
+                    "is only for a sale, because an order has agreed prices"
+                )
             }
             guard total >= 0 else { throw line.problem("total", "must not be negative") }
             totals[index] = total

@@ -9,7 +9,11 @@ import NodeInterface
 
 extension TillResponder {
     /// Adds a barcode to an item, which is forwarded to the cluster because only it can check for duplicates.
-    func attachCode(_ value: BodyValue, id: RequestID, _ measures: MeasureView) async throws -> Reply {
+    func attachCode(
+        _ value: BodyValue,
+        id: RequestID,
+        _ measures: MeasureView
+    ) async throws -> Reply {
         let members = try BodyMembers(value, allowing: ["sku", "code", "units"])
         let (code, units) = (try members.text("code"), try members.integer(ifAny: "units") ?? 1)
         var edit = UpsertItem(

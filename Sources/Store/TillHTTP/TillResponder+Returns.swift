@@ -39,7 +39,7 @@ extension TillResponder {
         for line in goods.lines { try measures.check(line.sku) }
         let found = try await purchase(numbered: goods.origin.id)
         switch found.quote(goods.lines) {
-        case .refused(let refusal): throw HTTPProblem(refusal)
+        case .refused(let refusal): throw HTTPProblem(refusal.measured { measures[$0] })
         case .refund(let refund):
             var body = ByteBuffer(string: "{\"refund\":")
             body.writePrice(refund)

@@ -149,7 +149,7 @@ final class TillResponder: HTTPResponder {
         _ refusal: Refusal,
         _ measures: MeasureView
     ) async throws(AgentStopped) -> HTTPProblem {
-        var problem = HTTPProblem(refusal)
+        var problem = HTTPProblem(refusal.measured { measures[$0] })
         guard case .insufficientStock = refusal else { return problem }
         let since = try await agent.status().cutOffSince
         problem.members.append(

@@ -22,7 +22,9 @@ extension Shop {
     /// Sends the agent its store's catalogue entry, as `more` customizes it.
     mutating func describe(_ more: (inout Location) -> Void) {
         let key = cluster.state.locationKey(Self.location)
-        guard var store = key.flatMap({ cluster.state.location($0) }) else { fatalError("no store") }
+        guard var store = key.flatMap({ cluster.state.location($0) }) else {
+            fatalError("no store")
+        }
         more(&store)
         handle([.described(store)])
     }

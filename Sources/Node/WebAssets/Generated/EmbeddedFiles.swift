@@ -12386,6 +12386,11 @@ fieldset { border: 0; margin: 0; padding: 0; min-width: 0; }
 .item-stock[data-level="none"] { color: var(--bad); }
 .item-stock[data-level="low"] { color: var(--warn); }
 .item:focus-visible { outline-offset: -3px; }
+.product { display: grid; grid-template-columns: minmax(0, 1fr) auto; gap: .4rem .75rem; align-content: start; grid-column: 1 / -1; padding: .5rem .8rem .7rem; border: 1px solid var(--line); border-radius: 12px; background: var(--surface); }
+.variants { grid-column: 1 / -1; display: grid; gap: .4rem; grid-template-columns: repeat(auto-fill, minmax(min(100%, 7.5rem), 1fr)); }
+.variant { display: grid; align-content: start; min-height: 44px; padding: .3rem .6rem; border: 1px solid var(--field); border-radius: 10px; background: none; text-align: left; overflow-wrap: anywhere; cursor: pointer; }
+.variant:hover { border-color: var(--accent); }
+.variant .item-stock { text-align: left; }
 .note:not(:empty) { margin: .5rem; }
 
 .modes { display: grid; grid-template-columns: repeat(4, 1fr); gap: 2px; border: 1px solid var(--line); border-radius: 12px; padding: 3px; }
@@ -12424,6 +12429,9 @@ fieldset { border: 0; margin: 0; padding: 0; min-width: 0; }
 .stepper button:hover { background: var(--raised); }
 .stepper :focus-visible { outline: none; background: var(--accent-soft); }
 .stepper input { width: 4rem; border: 0; text-align: center; background: none; font-variant-numeric: tabular-nums lining-nums; }
+.stepper[data-measured] { align-items: center; width: calc(4rem + 90px); max-width: 100%; }
+.stepper[data-measured] input { flex: 1; min-height: 44px; text-align: right; }
+.stepper[data-measured] span { padding: 0 .7rem 0 .4rem; color: var(--muted); }
 .stepper input[aria-invalid="true"] { background: var(--bad-soft); color: var(--bad); font-weight: 600; text-decoration: underline wavy; }
 .remove { width: 44px; min-height: 44px; border: 0; background: none; border-radius: 10px; color: var(--muted); font-size: 1.2rem; cursor: pointer; }
 .remove:hover { background: var(--bad-soft); color: var(--bad); }
@@ -12581,6 +12589,9 @@ text: ##"""
 <link rel="modulepreload" href="/assets/tillcodes.js">
 <link rel="modulepreload" href="/assets/tillcount.js">
 <link rel="modulepreload" href="/assets/tillday.js">
+<link rel="modulepreload" href="/assets/tillgoods.js">
+<link rel="modulepreload" href="/assets/tillmeasure.js">
+<link rel="modulepreload" href="/assets/measure.js">
 <link rel="modulepreload" href="/assets/tillkeys.js">
 <link rel="modulepreload" href="/assets/tilllines.js">
 <link rel="modulepreload" href="/assets/tillmoney.js">
@@ -12704,18 +12715,19 @@ name: "till.js",
 text: ##"""
 // The till of one store: what is on its shelves, what is done with it, and how it stands with the cluster.
 import "./tillwords.js";
+import { includeMeasured } from "./api.js";
 import { offerSignOut } from "./signin.js";
 import { onLanguage, startLanguage, t } from "./text.js";
 import { dismiss, home } from "./tillask.js";
 import { askStores, take, takeDocument, takeUnknown } from "./tillcodes.js";
 import { askCount } from "./tillcount.js";
+import { addItem } from "./tillgoods.js";
 import { inTurn, startKeys } from "./tillkeys.js";
 import { drawLines } from "./tilllines.js";
 import { askRefund } from "./tillreturn.js";
 import { startScanner } from "./tillscanner.js";
 import { settled, unknownView } from "./tillsend.js";
 import { look, startShelf } from "./tillshelf.js";
-import { choose } from "./tillslip.js";
 import { isLocked, onChange, slip, tell } from "./tillstate.js";
 import { drawStatus, onStatus, startStatus } from "./tillstatus.js";
 import { shelfNotes } from "./tillstock.js";
@@ -12725,15 +12737,17 @@ import { askWaiting, startWaiting } from "./tillwaiting.js";
 
 function title() { document.title = `${t("tillTitle")} · Estoque`; }
 
+includeMeasured();
 startLanguage();
 const shelf = startShelf((item) => {
   home();
-  inTurn(async () => { await settled(); await choose(item); });
+  inTurn(async () => { await settled(); await addItem(item); });
 }, (text) => inTurn(async () => {
-  if (await take(text)) return;
+  const unknown = await take(text);
+  if (!unknown) return;
   const found = await shelf.find(text);
-  if (found.length === 1) await choose(found[0]);
-  else if (found.length === 0) await takeUnknown(text);
+  if (found.length === 1) await addItem(found[0]);
+  else if (found.length === 0) await takeUnknown(text, unknown);
 }));
 onChange(() => {
   draw();
@@ -12751,7 +12765,10 @@ startScanner((code) => {
   const isInDocument = document.activeElement.id === "document";
   dismiss();
   home();
-  inTurn(async () => (isInDocument ? takeDocument(code) : await take(code) || takeUnknown(code)));
+  inTurn(async () => {
+    const unknown = await (isInDocument ? takeDocument(code) : take(code));
+    if (unknown) await takeUnknown(code, unknown);
+  });
 });
 // Whatever has happened at the store, here or at another till, changes what may be sold.
 let due = null;
@@ -12780,6 +12797,7 @@ import { Failure } from "./api.js";
 import { h } from "./dom.js";
 import { named, t } from "./text.js";
 import { home } from "./tillask.js";
+import { quantified } from "./tillmeasure.js";
 import { paidRows, printReceipt } from "./tillpaper.js";
 import { caution } from "./tillreturnview.js";
 import { beep } from "./tillscanner.js";
@@ -12813,11 +12831,11 @@ export const offer = (name, act) => h("button", {
   type: "button", class: "button offer", "aria-keyshortcuts": "F9", onclick: () => { home(); act(); },
 }, t(name));
 
-/** Says and sounds why nothing came of it. */
-export function refuse(key, values, more) {
+/** Says and sounds why nothing came of it. With a `measure` among the values, the numbers are quantities in its unit. */
+export function refuse(key, values = {}, more = null) {
   beep();
   // That nobody knows what became of a sale is more important.
-  if (!isLocked()) tell(() => h("div", { class: "told", "data-kind": "refused", role: "alert" }, h("h3", {}, t(key, values)), more?.()));
+  if (!isLocked()) tell(() => h("div", { class: "told", "data-kind": "refused", role: "alert" }, h("h3", {}, quantified(key, values, values.measure)), more?.()));
 }
 
 export function complain(failure) {
@@ -12832,7 +12850,7 @@ export function done(said, receipt) {
   // A product that is exchanged for the same one is on both sides, and the sale has its latest stock.
   const lines = [...new Map([...returned.lines, ...receipt.lines].map((line) => [line.sku, line])).values()];
   const name = payment?.receipt ?? receipt.sale;
-  const item = (key, line, count, note) => h("li", {}, t(key, { title: line.title ?? titleOf(line.sku), count }), note);
+  const item = (key, line, count, note) => h("li", {}, quantified(key, { title: line.title ?? titleOf(line.sku), count }, line), note);
   return h("div", { class: "told", "data-kind": "done", tabindex: 0 },
     h("div", { class: "row" }, h("h3", {}, t(said)), payment && offer("tillPrint", () => printReceipt(receipt))),
     payment && paidRows(receipt),
@@ -12848,10 +12866,10 @@ export function done(said, receipt) {
 
 function shortLine(failure, line) {
   const values = { title: titleOf(line.sku), count: line.available, asked: line.requested };
-  if (failure.reason !== "INSUFFICIENT_STOCK") return t(failure.reason === "EXCEEDS_SOLD_QUANTITY" ? "tillExceeds" : "tillExceedsOpen", values);
+  if (failure.reason !== "INSUFFICIENT_STOCK") return quantified(failure.reason === "EXCEEDS_SOLD_QUANTITY" ? "tillExceeds" : "tillExceedsOpen", values, line);
   const wasOffline = Boolean(failure.problem.cutOffSince);
   const key = slip.mode === "deliveries" ? "tillShortToShip" : wasOffline ? "tillShortCutOff" : "tillShortLine";
-  return `${t(key, values)}. ${shortageText(line, wasOffline)}`;
+  return `${quantified(key, values, line)}. ${shortageText(line, wasOffline)}`;
 }
 
 /** Returns the sentence for a refusal that has no lines. */
@@ -12888,7 +12906,9 @@ name: "tillask.js",
 text: ##"""
 // Questions to the person at the till, and the place to which the keyboard goes back.
 import { h } from "./dom.js";
+import { wholeUnit } from "./measure.js";
 import { t } from "./text.js";
+import { lineText } from "./tillmeasure.js";
 import { agent } from "./tillstatus.js";
 
 /** On a touch screen the search field would bring up a keyboard over the slip. */
@@ -12919,16 +12939,16 @@ export function question(title, yes, ...parts) {
 }
 
 /** Beyond it a quantity is asked about, also in a shop that has set no bound. */
-export const bound = () => agent.status?.quantityBound || 999;
+export const bound = (measure) => (agent.status?.quantityBound || 999) * wholeUnit(measure);
 
 /** The largest number that a quantity field accepts. No barcode is as short as five digits. */
-export const quantityMax = () => Math.max(99_999, bound());
+export const quantityMax = (measure) => Math.max(99_999 * wholeUnit(measure), bound(measure));
 
 /** Whether the quantities of these lines are meant. */
 export async function areMeant(lines) {
-  const unusual = lines.filter((line) => Math.abs(line.quantity) > bound());
+  const unusual = lines.filter((line) => Math.abs(line.quantity) > bound(line));
   return unusual.length === 0 || Boolean(await question(t("tillReally"), "tillYesReally",
-    h("ul", {}, unusual.map(({ title, quantity }) => h("li", {}, t("tillTimes", { title, count: quantity }))))));
+    h("ul", {}, unusual.map((line) => h("li", {}, lineText(line, line.title))))));
 }
 
 """##
@@ -12995,15 +13015,17 @@ text: ##"""
 // What a code means: goods, a receipt, or the end of a sale; and what becomes of one that nobody knows.
 import { get, post, segment, uuid } from "./api.js";
 import { h } from "./dom.js";
+import { isMeasured, wholeUnit } from "./measure.js";
 import { t } from "./text.js";
 import { complain, offer, refuse } from "./tillanswer.js";
 import { field, question } from "./tillask.js";
 import { NUMBER, numbersOf, PAYING, RECEIPT_CODE } from "./tillbars.js";
+import { addScan, readCode } from "./tillgoods.js";
 import { boundedQuantityInput } from "./tillquantity.js";
 import { findSale, openSale } from "./tillreturn.js";
 import { send, settled } from "./tillsend.js";
 import { look } from "./tillshelf.js";
-import { choose, pick } from "./tillslip.js";
+import { pick } from "./tillslip.js";
 import { change, isLocked, isPaying, slip } from "./tillstate.js";
 import { agent } from "./tillstatus.js";
 
@@ -13026,7 +13048,8 @@ async function attach(code) {
   if (!said) return;
   try {
     await post("/v1/codes", { sku: said.sku, code, units: Number(said.units) }, 10000, { "idempotency-key": uuid() });
-    choose(await look(said.sku), Number(said.units));
+    const [item, units] = [await look(said.sku), Number(said.units)];
+    await addScan({ item, quantity: isMeasured(item) && units === 1 ? null : units * wholeUnit(item) });
   } catch (failure) {
     if (failure.isUncertain) refuse("tillAttachOffline");
     else if (failure.reason === "BARCODE_TAKEN") refuse("tillCodeTaken", { code });
@@ -13064,13 +13087,13 @@ async function openBarcode(code) {
   }
 }
 
-/** Takes a code; false when it means nothing. */
+/** Takes a code. Returns null if it had a meaning, and else what the agent could read in it. */
 export async function take(code) {
   // A sale on its way takes no more items; they are the next one's.
   await settled();
-  const item = await look(code);
+  const scan = await readCode(code);
   if (isLocked()) refuse("tillUnknown");
-  else if (item) await choose(item, item.units);
+  else if (scan.item) await addScan(scan);
   else if (PAYING.has(code)) {
     if (!isPaying() || slip.lines.length === 0) refuse("tillSellHint");
     else {
@@ -13079,22 +13102,26 @@ export async function take(code) {
     }
   } else if (RECEIPT_CODE.test(code)) await openBarcode(code);
   else if (NUMBER.test(code)) await openSale(code);
-  else return false;
-  return true;
+  else return scan;
+  return null;
 }
 
 /** Takes a code that was scanned into the field for a delivery's document. A product's code still adds the product. */
 export async function takeDocument(code) {
   await settled();
-  if (await look(code)) await take(code);
+  if ((await readCode(code)).item) await take(code);
   else change(() => { slip.document = code; });
 }
 
 /** Under Return, an unknown code may be an order's number or a sale's id. */
-export async function takeUnknown(code) {
-  if (slip.mode !== "return" || slip.receipt.trim() || BARCODE.test(code)) {
+export async function takeUnknown(text, { gtin, scaleLabel, scaleCode }) {
+  // A label belongs to one package, so linking it would sell every later package at that weight or price.
+  if (scaleLabel) return refuse(scaleCode === undefined ? "tillNoScaleLayout" : "tillNoScaleCode", { code: String(scaleCode ?? text) });
+  // For the same reason, only the product's number is linked from a code that also has a lot, a date or an add-on.
+  const code = gtin && text.length > 14 ? gtin.replace(/^0/, "") : text;
+  if (slip.mode !== "return" || slip.receipt.trim() || BARCODE.test(text)) {
     refuse("tillNoCode", { code }, () => /^[!-~]{6,64}$/.test(code) && offer("tillAttach", () => attach(code)));
-  } else await openSale(code);
+  } else await openSale(text);
 }
 
 """##
@@ -13105,9 +13132,11 @@ text: ##"""
 // The shop's open count: what everybody has handed in, shown as differences before it is booked.
 import { get, post, segment, uuid } from "./api.js";
 import { h } from "./dom.js";
-import { number, t } from "./text.js";
+import { formatQuantity } from "./measure.js";
+import { t } from "./text.js";
 import { complain, done, failed } from "./tillanswer.js";
 import { areMeant, question } from "./tillask.js";
+import { quantified } from "./tillmeasure.js";
 import { now, tell } from "./tillstate.js";
 
 export const LINES_MAX = 200;
@@ -13132,14 +13161,14 @@ export async function askCount() {
 const differs = (line) => line.quantity !== 0 || line.damaged !== line.bookDamaged;
 
 /** Shows one comparison with the books; `current` is the stock now, to which booking adds the difference. */
-const comparison = (label, found, book, current) => h("p", { class: "row" },
-  h("span", { class: "muted" }, `${t(label)}: ${t("tillCountLine", { counted: found, book, after: current + found - book })}`), " ",
-  h("b", {}, number(found - book, { signDisplay: "exceptZero" })));
+const comparison = (label, found, book, current, line) => h("p", { class: "row" },
+  h("span", { class: "muted" }, `${t(label)}: ${quantified("tillCountLine", { counted: found, book, after: current + found - book }, line)}`), " ",
+  h("b", {}, formatQuantity(found - book, line, { signDisplay: "exceptZero" })));
 
 /** A part that another program submitted may have no number of damaged units. */
-const comparisons = (line) => (typeof line.damaged !== "number" ? comparison("tillAllUnits", line.counted, line.book, line.onHand) : [
-  comparison("tillGood", line.counted - line.damaged, line.book - line.bookDamaged, line.onHand - line.unavailable),
-  comparison("tillDamagedUnits", line.damaged, line.bookDamaged, line.unavailable),
+const comparisons = (line) => (typeof line.damaged !== "number" ? comparison("tillAllUnits", line.counted, line.book, line.onHand, line) : [
+  comparison("tillGood", line.counted - line.damaged, line.book - line.bookDamaged, line.onHand - line.unavailable, line),
+  comparison("tillDamagedUnits", line.damaged, line.bookDamaged, line.unavailable, line),
 ]);
 
 export function countView() {
@@ -13240,6 +13269,102 @@ export function dayView() {
 """##
         ),
         EmbeddedFile(
+name: "tillgoods.js",
+text: ##"""
+// Puts scanned or chosen goods on the slip, after asking for a missing weight and warning about an expiry date.
+import { get, segment } from "./api.js";
+import { h } from "./dom.js";
+import { isMeasured, unitSymbol } from "./measure.js";
+import { calendarDay, t } from "./text.js";
+import { refuse } from "./tillanswer.js";
+import { quantityMax, question } from "./tillask.js";
+import { today } from "./tillmoney.js";
+import { boundedQuantityInput, readQuantity } from "./tillquantity.js";
+import { beep } from "./tillscanner.js";
+import { known, titleOf } from "./tillshelf.js";
+import { choose } from "./tillslip.js";
+import { isLocked, slip } from "./tillstate.js";
+
+/** @typedef {import("./tillshelf.js").Item} Item */
+
+/**
+ * @typedef {object} Scan The answer of `GET /v1/scans`.
+ * @property {Item | null} item
+ * @property {number | null} quantity Null if the code doesn't say how much it is.
+ * @property {number} [total] The price that a scale printed.
+ * @property {string} [expiry]
+ * @property {string} [gtin]
+ * @property {boolean} [scaleLabel] Whether the code is in the range of scales' labels.
+ * @property {number} [scaleCode] The item's number, if the label fits one of the store's layouts.
+ */
+
+/** The tabs for goods that may well have expired. */
+const TAKES_EXPIRED = ["return", "count", "damage"];
+
+/**
+ * Asks the agent what a code stands for.
+ * @param {string} code
+ * @returns {Promise<Scan>}
+ */
+export async function readCode(code) {
+  try {
+    const { data } = await get(`/v1/scans?code=${segment(code)}`);
+    if (data.item) known.set(data.item.sku, data.item);
+    return data;
+  } catch (failure) {
+    // A text that is too long for the agent is no product's code.
+    if ([400, 414, 431].includes(failure.status)) return { item: null, quantity: null };
+    throw failure;
+  }
+}
+
+/**
+ * @param {Item} item
+ * @returns {Promise<number | null>} Null if the question was cancelled.
+ */
+async function askQuantity(item) {
+  const input = boundedQuantityInput("quantity", slip.mode === "count" ? 0 : 1, quantityMax(item), item);
+  input.value = "";
+  const label = isMeasured(item) ? t("tillQuantityIn", { unit: unitSymbol(item) }) : t("tillPieces");
+  const answer = await question(t("tillQuantity", { title: titleOf(item.sku) }), "tillAdd", h("label", { class: "field" }, label, input));
+  return answer && readQuantity(answer.quantity, item);
+}
+
+/**
+ * @param {Item} item
+ * @param {string} expiry
+ * @returns {Promise<boolean>}
+ */
+async function acceptsExpired(item, expiry) {
+  beep();
+  const values = { title: titleOf(item.sku), date: calendarDay(new Date(`${expiry}T12:00`)) };
+  return Boolean(await question(t("tillExpired", values), "tillAddAnyway", h("p", { class: "summary-end" }, t("tillExpiredHint"))));
+}
+
+/**
+ * Adds the goods of a scan to the open slip or transfer.
+ * @param {Scan & {item: Item}} scan
+ * @returns {Promise<void>}
+ */
+export async function addScan({ item, quantity, total, expiry }) {
+  if (isLocked()) return;
+  const isWanted = !expiry || expiry >= today() || TAKES_EXPIRED.includes(slip.mode) || await acceptsExpired(item, expiry);
+  const units = isWanted ? quantity ?? await askQuantity(item) : null;
+  // The next scan cancels a question too, so staff must hear that these goods are not on the slip.
+  if (units === null) refuse("tillNotAdded", { title: titleOf(item.sku) });
+  else await choose(item, units, total);
+}
+
+/**
+ * Adds an item that staff picked from the list: one piece, or the quantity that they type.
+ * @param {Item} item
+ * @returns {Promise<void>}
+ */
+export const addItem = (item) => addScan({ item, quantity: isMeasured(item) ? null : 1 });
+
+"""##
+        ),
+        EmbeddedFile(
 name: "tillkeys.js",
 text: ##"""
 // What the slip's buttons and fields do, and the keys for them.
@@ -13325,12 +13450,14 @@ name: "tilllines.js",
 text: ##"""
 // The lines of the slip. They are changed in place: a field that was replaced would lose what is being typed or scanned.
 import { h, say } from "./dom.js";
+import { isMeasured, quantityText, unitSymbol, wholeUnit } from "./measure.js";
 import { money, t } from "./text.js";
 import { bound, home } from "./tillask.js";
+import { quantified, worthOf } from "./tillmeasure.js";
 import { priceOf } from "./tillmoney.js";
 import { quantityInput, readQuantity } from "./tillquantity.js";
 import { known } from "./tillshelf.js";
-import { least, most, remove, set } from "./tillslip.js";
+import { least, most, ordered, remove, set, unitsOf } from "./tillslip.js";
 import { isPaying, slip, soldLine } from "./tillstate.js";
 import { isOffline, saleText, sellable, stockText } from "./tillstock.js";
 
@@ -13355,13 +13482,13 @@ const rows = new Map();
 /** @type {Editor["note"]} */
 function note(line) {
   const item = known.get(line.sku);
-  if (slip.order) return [t("tillOrdered", { count: most(line.sku) }), false];
-  if (slip.sale) return [soldLine(line.sku) ? t("tillSoldLine", soldLine(line.sku)) : t("tillNotSold"), line.quantity > most(line.sku)];
-  if (line.quantity + (slip.mode === "count" ? line.damaged : 0) > bound()) return [t("tillReally"), true];
+  if (slip.order) return [quantified(most(line.sku) > ordered(line.sku) ? "tillOrderedUpTo" : "tillOrdered", { count: ordered(line.sku), most: most(line.sku) }, line), false];
+  if (slip.sale) return [soldLine(line.sku) ? quantified("tillSoldLine", soldLine(line.sku), line) : t("tillNotSold"), line.quantity > most(line.sku)];
+  if (line.quantity + (slip.mode === "count" ? line.damaged : 0) > bound(line)) return [t("tillReally"), true];
   // Who counts isn't told what to find.
   if (!item || slip.mode === "count") return ["", false];
   if (slip.mode !== "sell") return [stockText(item), false];
-  return [saleText(item), line.quantity > sellable(item) || item.state === "ARCHIVED"];
+  return [saleText(item), unitsOf(line.sku) > sellable(item) || item.state === "ARCHIVED"];
 }
 
 /** @type {Editor} */
@@ -13373,7 +13500,7 @@ const slipEditor = {
   most: (line) => most(line.sku),
   last: () => slip.last,
   hasDamaged: () => slip.mode === "count",
-  sum: (line) => (isPaying() && !line.price ? t("tillNoPrice") : money(priceOf(line), line.quantity)),
+  sum: (line) => (isPaying() && !line.price ? t("tillNoPrice") : money(worthOf(line, priceOf(line) ?? null))),
 };
 
 /**
@@ -13394,17 +13521,19 @@ function makeRow(line, editor) {
    */
   function stepper(field, label, less, more) {
     const input = quantityInput({
-      role: "spinbutton", "aria-label": t(label, line),
+      role: "spinbutton", "aria-label": isMeasured(line) ? `${t(label, line)} (${unitSymbol(line)})` : t(label, line),
       // Refused text stays in the field, and stops the large button until someone corrects it.
-      onblur: () => { if (rows.has(line)) input.setAttribute("aria-invalid", String(!editor.set(line, readQuantity(input.value), field))); },
+      onblur: () => { if (rows.has(line)) input.setAttribute("aria-invalid", String(!editor.set(line, readQuantity(input.value, line), field))); },
       onkeydown: (/** @type {KeyboardEvent} */ event) => {
         const act = { Enter: home, ArrowUp: step(1), ArrowDown: step(-1) }[event.key];
         if (act) { event.preventDefault(); act(); }
       },
-    });
-    const show = () => Object.assign(input, { value: line[field], ariaValueNow: line[field], ariaInvalid: "false" });
+    }, line);
+    const show = () => Object.assign(input, { value: quantityText(line[field], line), ariaValueNow: line[field] / wholeUnit(line), ariaInvalid: "false" });
     const step = (/** @type {number} */ units) => () => { editor.set(line, Math.max(editor.least(), line[field] + units), field); show(); };
-    return { field, input, show, shown: NaN, node: h("div", { class: "stepper" }, button(less, "−", step(-1)), input, button(more, "+", step(1))) };
+    // A weight is typed, so it has its unit in place of the buttons.
+    const parts = isMeasured(line) ? [input, h("span", { "aria-hidden": "true" }, unitSymbol(line))] : [button(less, "−", step(-1)), input, button(more, "+", step(1))];
+    return { field, input, show, shown: NaN, node: h("div", { class: "stepper", "data-measured": isMeasured(line) }, parts) };
   }
   const steppers = hasDamaged
     ? [stepper("quantity", "tillGoodQuantity", "tillLess", "tillMoreOf"), stepper("damaged", "tillDamagedQuantity", "tillLessDamaged", "tillMoreDamaged")]
@@ -13419,11 +13548,13 @@ function makeRow(line, editor) {
       button("tillRemove", "×", () => editor.remove(line), "remove")));
   /** @type {unknown[]} */
   let drawnOf = [];
-  /** Whether its quantity is new. */
-  function draw() {
+  /**
+   * Returns whether the line's quantity is new.
+   * @param {boolean} isLast
+   */
+  function draw(isLast) {
     // A scan changes one line of up to 200.
-    const isLast = editor.last() === line.sku;
-    const of = [line.quantity, line.damaged, line.expected, line.limit, line.price, isLast, slip.mode, slip.sale, known.get(line.sku), bound(), isOffline()];
+    const of = [line.quantity, isMeasured(line) && unitsOf(line.sku), line.damaged, line.expected, line.limit, line.price, isLast, slip.mode, slip.sale, known.get(line.sku), bound(), isOffline()];
     if (of.every((one, index) => one === drawnOf[index])) return false;
     drawnOf = of;
     const [text, isOver] = editor.note(line);
@@ -13433,7 +13564,7 @@ function makeRow(line, editor) {
     // On a phone, only a few words fit beside the stepper.
     node.toggleAttribute("data-long", text.length > 18);
     node.toggleAttribute("data-last", isLast);
-    for (const { input } of steppers) Object.assign(input, { ariaValueMin: editor.least(), ariaValueMax: editor.most(line) });
+    for (const { input } of steppers) Object.assign(input, { ariaValueMin: editor.least() / wholeUnit(line), ariaValueMax: editor.most(line) / wholeUnit(line) });
     const changed = steppers.filter((one) => one.shown !== line[one.field]);
     for (const one of changed) {
       one.shown = line[one.field];
@@ -13459,9 +13590,61 @@ export function drawLines(lines, editor = slipEditor) {
     row.node.remove();
   }
   for (const line of lines) if (!rows.has(line)) rows.set(line, makeRow(line, editor));
-  const changed = lines.filter((line) => rows.get(line).draw());
-  rows.get(changed.find((line) => line.sku === editor.last()))?.node.scrollIntoView({ block: "nearest" });
+  const last = lines.findLast((line) => line.sku === editor.last());
+  const changed = lines.filter((line) => rows.get(line).draw(line === last));
+  if (changed.includes(last)) rows.get(last).node.scrollIntoView({ block: "nearest" });
 }
+
+"""##
+        ),
+        EmbeddedFile(
+name: "tillmeasure.js",
+text: ##"""
+// Quantities and amounts of lines that may be sold by weight, length or volume. Lines by the piece pass through unchanged.
+import { formatQuantity, isMeasured, linePrice } from "./measure.js";
+import { t, total } from "./text.js";
+
+/** @typedef {import("./measure.js").Measured} Measured */
+/** @typedef {import("./tillreturn.js").Money} Money */
+/** @typedef {{quantity: number, price?: Money | null, total?: number | null, unit?: string | null, decimals?: number | null}} Priced */
+
+/**
+ * Returns the text for a key, with every number among the values shown as a quantity in the measure's unit.
+ * @param {string} key
+ * @param {Record<string, unknown>} values
+ * @param {Measured} measure
+ * @returns {string}
+ */
+export function quantified(key, values, measure) {
+  if (!isMeasured(measure)) return t(key, values);
+  const shown = Object.entries(values).map(([name, value]) => [name, typeof value === "number" ? formatQuantity(value, measure) : value]);
+  return t(key, Object.fromEntries(shown));
+}
+
+/**
+ * Returns a text such as "3 × Green tea" or "0.350 kg Ham".
+ * @param {Priced} line
+ * @param {string} title
+ * @returns {string}
+ */
+export const lineText = (line, title) => quantified(isMeasured(line) ? "tillAmountOf" : "tillTimes", { count: line.quantity, title }, line);
+
+/**
+ * Returns what a line costs: the amount that a scale or the agent gave it, or else its price times its quantity.
+ * @param {Priced} line
+ * @param {Money | null} [price]
+ * @returns {Money | null}
+ */
+export function worthOf(line, price = line.price) {
+  return price && typeof line.total === "number" ? { amount: line.total, currency: price.currency } : linePrice(price, line.quantity, line);
+}
+
+/**
+ * Returns the sum of the lines as text, or "" unless all have a price.
+ * @param {Priced[]} lines
+ * @returns {string}
+ */
+export const totalText = (lines) => total(lines.map((line) => [worthOf(line), 1]));
 
 """##
         ),
@@ -13472,6 +13655,7 @@ text: ##"""
 import { h } from "./dom.js";
 import { money, t } from "./text.js";
 import { field, question } from "./tillask.js";
+import { worthOf } from "./tillmeasure.js";
 import { exchanged, refundOf } from "./tillreturn.js";
 import { change, filled, isPaying, slip, soldLine } from "./tillstate.js";
 
@@ -13509,7 +13693,7 @@ export function bill() {
   const currency = (returned ?? priced[0]?.price)?.currency;
   if (!currency) return null;
   const isMixed = priced.some((line) => priceOf(line).currency !== currency);
-  const worth = sum(priced, (line) => priceOf(line).amount * line.quantity);
+  const worth = sum(priced, (line) => worthOf(line, priceOf(line)).amount);
   const { percent = 0, amount = 0 } = slip.discount ?? {};
   const off = Math.min(worth, amount + Math.round((worth * percent) / 100));
   const credit = returned?.amount ?? 0;
@@ -13610,14 +13794,16 @@ name: "tillorder.js",
 text: ##"""
 // Handing over an order: all or a part of it, with its payment if it is unpaid. It uses the basket of the Pick-ups tab.
 import { h } from "./dom.js";
-import { money, t, total } from "./text.js";
+import { isMeasured, measureOf } from "./measure.js";
+import { money, t } from "./text.js";
 import { field, question } from "./tillask.js";
 import { LINES_MAX } from "./tillcount.js";
+import { lineText, totalText, worthOf } from "./tillmeasure.js";
 import { known, lookAll } from "./tillshelf.js";
-import { newLine } from "./tillslip.js";
+import { allowance, newLine } from "./tillslip.js";
 import { change, empty, filled, slip } from "./tillstate.js";
 
-/** @typedef {{sku: string, quantity: number, price: import("./tillreturn.js").Money | null}} OpenLine */
+/** @typedef {{sku: string, quantity: number, requested: number, price: import("./tillreturn.js").Money | null, unit?: string, decimals?: number}} OpenLine */
 /** @typedef {{id: string, title: string, isPaid: boolean, lines: OpenLine[]}} Card An order's units that wait at this store. */
 /** @typedef {Card & {takesPayment: boolean}} Order The value of `slip.order`. */
 
@@ -13627,7 +13813,7 @@ import { change, empty, filled, slip } from "./tillstate.js";
  * @returns {string}
  */
 export function paymentText({ isPaid, lines }) {
-  const amount = total(lines.map((line) => [line.price, line.quantity]));
+  const amount = totalText(lines);
   return isPaid ? t("tillPaid") : amount ? t("tillUnpaid", { amount }) : t("tillUnpaidNoPrice");
 }
 
@@ -13640,23 +13826,34 @@ export function paymentText({ isPaid, lines }) {
 export async function openOrder({ id, title, isPaid, lines }, takesPayment) {
   // One request has at most this many lines. The others stay in the list.
   const first = lines.slice(0, LINES_MAX);
-  await lookAll(first.filter((line) => !line.price || !known.has(line.sku)).map((line) => line.sku));
+  await lookAll(first.filter((line) => !line.price || isMeasured(line) || !known.has(line.sku)).map((line) => line.sku));
   if (slip.mode !== "pickups") return;
   change(() => {
     empty();
     slip.order = { id, title, isPaid, lines, takesPayment };
-    slip.lines = first.map(({ sku, quantity, price }) => ({ ...newLine(sku), quantity, ...price && { price } }));
+    slip.lines = first.map((line) => ({ ...newLine(line.sku), ...measureOf(line), quantity: line.quantity, ...line.price && { price: line.price } }));
     slip.last = first[0].sku;
   });
 }
 
 /**
- * Returns the order's units that the basket leaves behind.
+ * Returns the order's units that the basket leaves behind. A weight that is short within its tolerance leaves none.
  * @returns {OpenLine[]}
  */
 export function restOfOrder() {
   const taken = new Map(slip.lines.map((line) => [line.sku, line.quantity]));
-  return slip.order.lines.map((line) => ({ ...line, quantity: line.quantity - (taken.get(line.sku) ?? 0) })).filter((line) => line.quantity > 0);
+  return slip.order.lines.map((line) => ({ ...line, quantity: line.quantity - (taken.get(line.sku) ?? 0) }))
+    .filter((line) => line.quantity > (taken.get(line.sku) ? allowance(line) : 0));
+}
+
+/**
+ * Returns the text above an order's lines, which for weighed goods says what happens to the money.
+ * @returns {string}
+ */
+export function orderGuide() {
+  const { isPaid, takesPayment, lines } = slip.order;
+  if (lines.some(isMeasured)) return t(isPaid ? "tillOrderGuideWeighPaid" : "tillOrderGuideWeigh");
+  return t(takesPayment && lines.some((line) => !line.price) ? "tillOrderGuideNoPrice" : "tillOrderGuide");
 }
 
 /**
@@ -13668,10 +13865,10 @@ export async function askHandOver() {
   if (!isPaid && !takesPayment && !await question(t("tillAskUnpaid", { title }), "tillYesReally", h("p", { class: "summary-end" }, t("tillUnpaidHint")))) return null;
   const rest = restOfOrder();
   if (rest.length === 0 || lines.length > LINES_MAX) return {};
-  const amount = total(rest.map((line) => [line.price, line.quantity]));
+  const amount = totalText(rest);
   const answer = await question(t("tillAskRest"), "tillDoHandOver",
-    h("ul", { class: "summary" }, rest.map(({ sku, quantity, price }) => (
-      h("li", { class: "row" }, h("span", {}, t("tillTimes", { title: newLine(sku).title, count: quantity })), " ", h("span", {}, money(price, quantity)))))),
+    h("ul", { class: "summary" }, rest.map((line) => (
+      h("li", { class: "row" }, h("span", {}, lineText(line, newLine(line.sku).title)), " ", h("span", {}, money(worthOf(line))))))),
     field("tillRest", h("select", { name: "rest" },
       h("option", { value: "keep" }, t("tillKeepRest")), h("option", { value: "cancel" }, t("tillCancelRest")))),
     isPaid && h("p", { class: "summary-end" }, amount ? t("tillRestIsPaid", { amount }) : t("tillRestIsPaidNoPrice")));
@@ -13691,11 +13888,13 @@ name: "tillpaper.js",
 text: ##"""
 // Receipts, on the screen and on a roll of 58 or 80 mm.
 import { h } from "./dom.js";
+import { isMeasured } from "./measure.js";
 import { currentLanguage, money, t } from "./text.js";
 import { field } from "./tillask.js";
 import { barcode, codeOf } from "./tillbars.js";
+import { lineText, worthOf } from "./tillmeasure.js";
 import { EXCHANGE, labelled, sum } from "./tillmoney.js";
-import { titleOf } from "./tillshelf.js";
+import { priceText, titleOf } from "./tillshelf.js";
 import { shopName } from "./tillstatus.js";
 
 const KEY = "estoque.till.paper";
@@ -13739,8 +13938,9 @@ export function paidRows(receipt) {
 
 /** A returned line has no amount, because its refund can be less than its price. */
 const lineRows = ({ lines, kind }) => lines.map((line) => {
-  const text = t("tillTimes", { count: line.quantity, title: titleOf(line.sku) });
-  return kind === "RETURN" ? row(`${t("tillReturn")}: ${text}`, "") : row(text, money(line.price, line.quantity));
+  const text = lineText(line, titleOf(line.sku));
+  const rate = isMeasured(line) && line.price ? ` (${priceText(line)})` : "";
+  return kind === "RETURN" ? row(`${t("tillReturn")}: ${text}`, "") : row(text + rate, money(worthOf(line)));
 });
 
 export function printReceipt(receipt) {
@@ -13760,22 +13960,28 @@ name: "tillquantity.js",
 text: ##"""
 // The till's quantity fields. They are text fields, because a browser's number field drops the comma of "0,350" and reports 350.
 import { h } from "./dom.js";
-import { t } from "./text.js";
+import { isMeasured, parseQuantity, quantityText } from "./measure.js";
+import { quantified } from "./tillmeasure.js";
+
+/** @typedef {import("./measure.js").Measured} Measured */
 
 /**
- * Reads a whole number of units. "1.000" means one in English and a thousand in Portuguese, and "0350" may be
- * a weight from a keypad without a comma, so only plain digits are accepted.
+ * Reads a quantity, with a point or a comma only where the item has decimal places. For pieces, "1.000" means one in
+ * English and a thousand in Portuguese. "0350" may be a weight from a keypad without a comma, and is never accepted.
  * @param {string} text
+ * @param {Measured} [measure]
  * @returns {number} NaN for any other text.
  */
-export const readQuantity = (text) => (/^(0|[1-9]\d*)$/.test(text.trim()) ? Number(text) : NaN);
+export const readQuantity = (text, measure) => (/^0\d/.test(text.trim()) ? NaN : parseQuantity(text, measure));
 
 /**
  * @param {Record<string, unknown>} attributes
+ * @param {Measured} [measure]
  * @returns {HTMLInputElement}
  */
-export function quantityInput(attributes) {
-  const input = h("input", { type: "text", inputmode: "numeric", autocomplete: "off", onfocus: () => input.select(), ...attributes });
+export function quantityInput(attributes, measure) {
+  const inputmode = isMeasured(measure) ? "decimal" : "numeric";
+  const input = h("input", { type: "text", inputmode, autocomplete: "off", onfocus: () => input.select(), ...attributes });
   return input;
 }
 
@@ -13784,13 +13990,15 @@ export function quantityInput(attributes) {
  * @param {string} name
  * @param {number} least
  * @param {number} most
+ * @param {Measured} [measure]
  * @returns {HTMLInputElement}
  */
-export function boundedQuantityInput(name, least, most) {
-  const input = quantityInput({ name, value: least, required: true });
+export function boundedQuantityInput(name, least, most, measure) {
+  const input = quantityInput({ name, value: quantityText(least, measure), required: true }, measure);
   input.addEventListener("input", () => {
-    const units = readQuantity(input.value);
-    input.setCustomValidity(units >= least && units <= most ? "" : t("tillWholeNumber", { least, most }));
+    const units = readQuantity(input.value, measure);
+    const hint = quantified(isMeasured(measure) ? "tillDecimalNumber" : "tillWholeNumber", { least, most }, measure);
+    input.setCustomValidity(units >= least && units <= most ? "" : hint);
   });
   return input;
 }
@@ -13803,10 +14011,11 @@ text: ##"""
 // Returns: finding the sale or order, asking the agent for the refund, and asking staff where the till can't check.
 import { get, post, segment } from "./api.js";
 import { h } from "./dom.js";
-import { t, total } from "./text.js";
+import { t } from "./text.js";
 import { complain, failed, refuse } from "./tillanswer.js";
 import { field, question } from "./tillask.js";
 import { SHORT_NUMBER } from "./tillbars.js";
+import { totalText } from "./tillmeasure.js";
 import { amountField, amountOf, methods } from "./tillmoney.js";
 import { beep } from "./tillscanner.js";
 import { lookAll } from "./tillshelf.js";
@@ -13966,7 +14175,7 @@ export async function askRefund() {
 async function askStaff(explanation) {
   const lines = slip.lines.filter((line) => line.quantity > 0);
   const currency = lines.find((line) => line.price)?.price.currency;
-  const amount = total(lines.map((line) => [line.price, line.quantity]));
+  const amount = totalText(lines);
   const answer = await question(t(slip.sale ? "tillAskRefund" : "tillAskUnchecked"), "tillYesReally",
     h("p", { class: "summary-end" }, t(explanation)),
     currency && field("tillRefundAmount",
@@ -14047,6 +14256,7 @@ import { h } from "./dom.js";
 import { calendarDay, money, t } from "./text.js";
 import { home } from "./tillask.js";
 import { inTurn } from "./tillkeys.js";
+import { lineText } from "./tillmeasure.js";
 import { sum } from "./tillmoney.js";
 import { paidRows, printReceipt, row } from "./tillpaper.js";
 import { refundOf } from "./tillreturn.js";
@@ -14101,7 +14311,7 @@ export function exchangeView(basket) {
   const warning = cautionFor(basket);
   return h("div", { class: "exchange" },
     row(h("b", {}, t("tillExchangeFor", { number: basket.receipt })), money(refundOf(basket), -1)),
-    h("ul", {}, lines.map(({ title, quantity }) => h("li", {}, t("tillTimes", { title, count: quantity })))),
+    h("ul", {}, lines.map((line) => h("li", {}, lineText(line, line.title)))),
     basket.disposition === "DAMAGED" && h("p", {}, t("tillDamagedUnits")),
     warning && caution(warning),
     h("button", { type: "button", class: "button", onclick: () => { home(); inTurn(() => pick("return")); } }, t("tillBackToReturn")));
@@ -14128,8 +14338,12 @@ export function startScanner(scanned) {
     const isQuick = event.timeStamp - last < PACE;
     last = event.timeStamp;
     if (!isQuick) code = "";
+    // Inside a GS1 code, a scanner types the separator of fields as Ctrl+].
+    if (code && event.ctrlKey && ["Control", "]"].includes(event.key)) {
+      if (event.key === "]") code += "\x1d";
+      event.preventDefault();
     // Keepers of passwords type as fast as scanners.
-    if (event.repeat || event.ctrlKey || event.altKey || event.metaKey || event.target.type === "password") {
+    } else if (event.repeat || event.ctrlKey || event.altKey || event.metaKey || event.target.type === "password") {
       code = "";
     } else if (event.key === "Enter" || event.key === "Tab") {
       const read = code;
@@ -14211,7 +14425,7 @@ function path() {
 
 /** @param {object} [more] */
 function saleBody(more) {
-  const sale = { lines: filled().map(({ sku, quantity, price }) => ({ sku, quantity, price })), ...more };
+  const sale = { lines: filled().map(({ sku, quantity, price, total }) => ({ sku, quantity, price, total })), ...more };
   if (!exchanged()) return { ...sale, payment: payment() };
   const [paid, refunded] = exchangePayments();
   return { sale: { ...sale, payment: paid }, return: { ...returnBody(exchanged()), payment: refunded } };
@@ -14313,8 +14527,14 @@ text: ##"""
 // The items of the store: found by words or by their number, with how many are in stock.
 import { get, segment } from "./api.js";
 import { h } from "./dom.js";
+import { isMeasured, unitSymbol, wholeUnit } from "./measure.js";
 import { money, t } from "./text.js";
-import { isOffline, saleText } from "./tillstock.js";
+import { isOffline, saleText, stockText } from "./tillstock.js";
+
+/**
+ * @typedef {import("./tillstock.js").Stock & {sku: string, title: string, price: import("./tillreturn.js").Money | null,
+ *   tolerance?: number, productTitle?: string, options?: {name: string, value: string}[], variants?: Item[]}} Item
+ */
 
 const list = document.getElementById("items");
 const note = document.getElementById("items-note");
@@ -14346,18 +14566,46 @@ export async function lookAll(skus) {
   for (let first = 0; first < skus.length; first += 4) await Promise.all(skus.slice(first, first + 4).map(look));
 }
 
-const level = (count) => (count <= 0 ? "none" : count <= LOW ? "low" : "enough");
+const level = (item) => (inStock(item) <= 0 ? "none" : inStock(item) <= LOW * wholeUnit(item) ? "low" : "enough");
 
 /** The one number: what is here, fit for sale, and not put by for anybody. */
 export const inStock = (item) => item.onHand - item.unavailable - item.reserved;
-export const titleOf = (sku) => known.get(sku)?.title || sku;
+const optionsText = (item) => (item.options ?? []).map((option) => option.value).join(" · ");
+
+/** Returns an item's title, with those of its options that the title doesn't have, so that variants differ on a receipt. */
+export function titleOf(sku) {
+  const { title, options = [] } = known.get(sku) ?? {};
+  const words = (text) => ` ${text.toLowerCase().replace(/[^\p{L}\p{N}]+/gu, " ").trim()} `;
+  return [title || sku, ...options.map((option) => option.value).filter((value) => !words(title ?? "").includes(words(value)))].join(" · ");
+}
+
+/** Returns a unit price, such as "€24.90/kg". */
+export const priceText = (item) => money(item.price) + (item.price && isMeasured(item) ? `/${unitSymbol(item)}` : "");
 
 function card(item, choose) {
   return h("li", {}, h("button", { type: "button", class: "item", "data-sku": item.sku, onclick: () => choose(item) },
-    h("span", { class: "item-title" }, item.title || item.sku),
-    h("span", { class: "item-price" }, money(item.price)),
+    h("span", { class: "item-title" }, titleOf(item.sku)),
+    h("span", { class: "item-price" }, priceText(item)),
     h("span", { class: "item-sku" }, item.sku),
-    h("span", { class: "item-stock", "data-level": level(inStock(item)) }, saleText(item))));
+    h("span", { class: "item-stock", "data-level": level(item) }, saleText(item))));
+}
+
+const SIZES = ["XXS", "XS", "PP", "S", "P", "M", "L", "G", "XL", "GG", "XXL", "XXXL"];
+
+/** Sizes are sorted from small to large, and other options by the alphabet. */
+const sortKey = (item) => (item.options ?? []).map(({ value }) => SIZES.indexOf(value.toUpperCase()) + 1 || value).join(" ");
+
+/** A product is one card, with a button for each variant. A variant shows its price only if the prices differ. */
+function productCard({ title, productTitle, variants: unsorted }, choose) {
+  const variants = unsorted.toSorted((one, other) => sortKey(one).localeCompare(sortKey(other), undefined, { numeric: true }));
+  const hasOnePrice = new Set(variants.map(priceText)).size === 1;
+  const name = productTitle || title;
+  return h("li", { class: "product" },
+    h("span", { class: "item-title" }, name),
+    h("span", { class: "item-price" }, hasOnePrice ? priceText(variants[0]) : ""),
+    h("div", { class: "variants" }, variants.map((item) => h("button", { type: "button", class: "variant", "data-sku": item.sku, onclick: () => choose(item) },
+      h("b", {}, optionsText(item) || item.title || item.sku), " ", !hasOnePrice && [h("span", {}, priceText(item)), " "],
+      h("span", { class: "item-stock", "data-level": level(item) }, stockText(item))))));
 }
 
 /** The shelf; `choose` gets an item that was picked, and `enter` a text that was typed. */
@@ -14366,7 +14614,7 @@ export function startShelf(choose, enter) {
   function draw() {
     wasOffline = isOffline();
     const focused = document.activeElement?.dataset?.sku;
-    list.replaceChildren(...shown.map((item) => card(item, choose)));
+    list.replaceChildren(...shown.map((item) => (item.variants?.length > 1 ? productCard : card)(item, choose)));
     if (focused) list.querySelector(`[data-sku="${CSS.escape(focused)}"]`)?.focus({ preventScroll: true });
     note.textContent = shown.length === 0 ? t(query.value.trim() ? "tillNoItems" : "tillEmptyShelf")
       : shown.length === LIMIT ? t("tillMore", { count: LIMIT }) : "";
@@ -14376,13 +14624,13 @@ export function startShelf(choose, enter) {
     const turn = asked += 1;
     const text = query.value.trim();
     try {
-      const { data } = await get(`/v1/items?limit=${LIMIT}&q=${segment(text)}`);
+      const { data } = await get(`/v1/items?limit=${LIMIT}&group=product&q=${segment(text)}`);
       if (turn !== asked) return;
       // By the answer, not by the field, or the list would flash with each scan.
       list.parentNode.toggleAttribute("data-searching", text !== "");
       const isSame = shown.length > 0 && JSON.stringify(shown) === JSON.stringify(data.items);
       shown = data.items;
-      for (const item of shown) known.set(item.sku, item);
+      for (const item of shown.flatMap((one) => [one, ...one.variants ?? []])) known.set(item.sku, item);
       if (!isSame || wasOffline !== isOffline()) draw();
     } catch { /* the strip above says that the agent doesn't answer */ }
   }
@@ -14427,6 +14675,7 @@ name: "tillslip.js",
 text: ##"""
 // What people do to the slip: lines come and go, and it becomes a sale, a return, a count.
 import { announce } from "./dom.js";
+import { isMeasured, measureOf } from "./measure.js";
 import { t } from "./text.js";
 import { refuse } from "./tillanswer.js";
 import { quantityMax } from "./tillask.js";
@@ -14436,30 +14685,43 @@ import { known, titleOf } from "./tillshelf.js";
 import { change, hasBasket, slip, soldLine, switchTo } from "./tillstate.js";
 import { addToTransfer, isTransferOpen } from "./tilltransfer.js";
 
-const lineOf = (sku) => slip.lines.find((line) => line.sku === sku);
 /** Price and book are those of the first scan: what the customer saw, and what counting began with. */
-export const newLine = (sku) => ({ sku, title: titleOf(sku), price: known.get(sku)?.price ?? null, book: known.get(sku)?.onHand ?? 0, quantity: 0, damaged: 0 });
+export const newLine = (sku) => ({
+  sku, title: titleOf(sku), price: known.get(sku)?.price ?? null, book: known.get(sku)?.onHand ?? 0, quantity: 0, damaged: 0, ...measureOf(known.get(sku)),
+});
+
+/** Returns the quantity of an item on the slip, where a sale has a line for each weighing. */
+export const unitsOf = (sku) => slip.lines.reduce((sum, line) => sum + (line.sku === sku ? line.quantity : 0), 0);
+
+const orderLine = (sku) => slip.order.lines.find((line) => line.sku === sku);
+
+/** Returns the quantity of an item that the open order still has to hand over. */
+export const ordered = (sku) => orderLine(sku)?.quantity ?? 0;
+
+/** Returns by how much the weight that is handed over may differ from an order's line. */
+export const allowance = (line) => (isMeasured(line) ? Math.floor((line.requested * (known.get(line.sku)?.tolerance ?? 0)) / 100) : 0);
 
 export const least = () => (slip.mode === "count" || slip.sale || slip.order ? 0 : 1);
 
 /** Returns the most units that the open basket accepts: what is left of a sale or an order, if it has one. */
 export function most(sku) {
-  if (slip.order) return slip.order.lines.find((line) => line.sku === sku)?.quantity ?? 0;
+  if (slip.order) return ordered(sku) + allowance(orderLine(sku));
   const sold = soldLine(sku);
-  return sold ? Math.max(0, sold.quantity - sold.returned) : slip.sale ? 0 : quantityMax();
+  return sold ? Math.max(0, sold.quantity - sold.returned) : slip.sale ? 0 : quantityMax(known.get(sku));
 }
 
-function fits({ sku, title, quantity: before }, quantity) {
+function fits(line, quantity) {
+  const { sku, title, quantity: before } = line;
   // A line that was scanned before its receipt can be over the limit, and may then be reduced step by step.
   if (quantity >= least() && quantity <= Math.max(most(sku), before)) return true;
   const limit = slip.order ? "tillNotInOrder" : slip.sale && "tillNotOnReceipt";
-  refuse(quantity > 0 && limit || "tillNoQuantity", { title, least: least(), count: most(sku) });
+  refuse(quantity > 0 && limit || (isMeasured(line) ? "tillNoWeight" : "tillNoQuantity"), { title, least: least(), count: most(sku), measure: line });
   return false;
 }
 
-/** Returns whether the line has that quantity now. */
+/** Returns whether the line has that quantity now. A change drops the price that a scale printed. */
 export function set(line, quantity, field) {
-  if (quantity !== line[field] && fits(line, quantity)) change(() => { line[field] = quantity; });
+  if (quantity !== line[field] && fits(line, quantity)) change(() => Object.assign(line, { [field]: quantity, total: undefined, isWeighed: true }));
   return quantity === line[field];
 }
 
@@ -14469,24 +14731,29 @@ export const remove = (line) => change(() => {
   else slip.lines = slip.lines.filter((one) => one !== line);
 });
 
-/** Puts units of an item on it. */
-export async function choose(item, units = 1) {
+/** Puts a quantity of an item on the slip. In a sale, a `total` that a scale printed is charged as it is. */
+export async function choose(item, units, total) {
   if (isTransferOpen()) return addToTransfer(item, units);
   if (!hasBasket()) change(() => switchTo("sell"));
   const { condition } = slip;
   const field = slip.mode === "count" && condition === "damaged" ? "damaged" : "quantity";
-  const isFull = () => !lineOf(item.sku) && slip.lines.length >= LINES_MAX;
+  // Each package that a customer buys is a line of its own, which shows the amount on its label.
+  const isPackage = slip.mode === "sell" && (isMeasured(item) || total !== undefined);
+  const existing = () => (isPackage ? undefined : slip.lines.find((line) => line.sku === item.sku && line.total === undefined));
+  const isFull = () => !existing() && slip.lines.length >= LINES_MAX;
   if (isFull() && slip.mode === "count") {
     send();
     await settled();
     slip.condition = condition;
   }
-  const line = lineOf(item.sku) ?? newLine(item.sku);
+  const line = existing() ?? { ...newLine(item.sku), ...isPackage && { total } };
+  // An order's line starts at the weight that was ordered, which the first real weight replaces.
+  const quantity = units + (slip.order && isMeasured(item) && !line.isWeighed ? 0 : line[field]);
   if (isFull()) refuse("tillSlipFull", { count: LINES_MAX });
-  else if (fits(line, line[field] + units)) {
+  else if (fits(line, quantity)) {
     change(() => {
-      if (!lineOf(item.sku)) slip.lines.push(line);
-      line[field] += units;
+      if (!slip.lines.includes(line)) slip.lines.push(line);
+      Object.assign(line, { [field]: quantity, isWeighed: true });
       slip.last = line.sku;
       announce(t("tillAdded", line));
     });
@@ -14521,7 +14788,10 @@ export const MODES = {
 };
 
 /** @typedef {import("./tillreturn.js").Money} Money */
-/** @typedef {{sku: string, title: string, price: Money | null, book: number, quantity: number, damaged: number}} Line */
+/**
+ * @typedef {{sku: string, title: string, price: Money | null, book: number, quantity: number, damaged: number,
+ *   unit?: string, decimals?: number, total?: number, isWeighed?: boolean}} Line `total` is the price that a scale printed.
+ */
 
 /**
  * @typedef {object} Basket What staff have entered under one tab.
@@ -14736,10 +15006,11 @@ text: ##"""
 // on the shelf = in stock + damaged + reserved, and while offline, in stock = set aside + open to online orders.
 import { h, say } from "./dom.js";
 import { t } from "./text.js";
+import { quantified } from "./tillmeasure.js";
 import { inStock, known } from "./tillshelf.js";
 import { agent } from "./tillstatus.js";
 
-/** @typedef {{onHand: number, unavailable: number, reserved: number, allotted: number, state: string}} Stock */
+/** @typedef {{onHand: number, unavailable: number, reserved: number, allotted: number, state: string, unit?: string, decimals?: number}} Stock */
 
 /** @returns {boolean} */
 export const isOffline = () => agent.status?.state === "CUT_OFF";
@@ -14757,7 +15028,7 @@ export const sellable = (item) => (isOffline() ? Math.min(item.allotted, inStock
  * @returns {string[]}
  */
 const withheld = (item) => [["tillUnitsDamaged", item.unavailable], ["tillUnitsReserved", item.reserved]]
-  .filter(([, count]) => count > 0).map(([key, count]) => t(key, { count }));
+  .filter(([, count]) => count > 0).map(([key, count]) => quantified(key, { count }, item));
 
 /**
  * Returns a text such as "26 in stock (27 on the shelf − 1 damaged)".
@@ -14765,9 +15036,9 @@ const withheld = (item) => [["tillUnitsDamaged", item.unavailable], ["tillUnitsR
  * @returns {string}
  */
 export function stockText(item) {
-  const text = t("tillLeft", { count: inStock(item) });
+  const text = quantified("tillLeft", { count: inStock(item) }, item);
   const parts = withheld(item);
-  return parts.length ? `${text} (${[t("tillOnShelf", { count: item.onHand }), ...parts].join(" − ")})` : text;
+  return parts.length ? `${text} (${[quantified("tillOnShelf", { count: item.onHand }, item), ...parts].join(" − ")})` : text;
 }
 
 /**
@@ -14778,7 +15049,7 @@ export function stockText(item) {
 export function saleText(item) {
   if (item.state === "ARCHIVED") return `${stockText(item)}: ${t("tillNoLongerSold")}`;
   const rest = inStock(item) - sellable(item);
-  return rest > 0 ? `${stockText(item)}: ${t("tillOfflineSplit", { count: sellable(item), rest })}` : stockText(item);
+  return rest > 0 ? `${stockText(item)}: ${quantified("tillOfflineSplit", { count: sellable(item), rest }, item)}` : stockText(item);
 }
 
 /**
@@ -14791,7 +15062,7 @@ export function shortageText(line, wasOffline) {
   const item = known.get(line.sku);
   if (!item) return "";
   const count = inStock(item) - line.available;
-  if (count > 0) return t(wasOffline ? "tillRestOffline" : "tillRestUnconfirmed", { count, stock: inStock(item) });
+  if (count > 0) return quantified(wasOffline ? "tillRestOffline" : "tillRestUnconfirmed", { count, stock: inStock(item) }, item);
   return count === 0 && withheld(item).length ? `${stockText(item)}.` : "";
 }
 
@@ -14815,7 +15086,7 @@ export function drawShelfNotes() {
     const item = known.get(note.dataset.sku);
     // After a later movement, the item's parts no longer add up to the number in the result.
     const parts = item?.onHand === Number(note.dataset.onHand) ? withheld(item) : [];
-    say(note, parts.length ? ` (${[t("tillLeft", { count: inStock(item) }), ...parts].join(" + ")})` : "");
+    say(note, parts.length ? ` (${[quantified("tillLeft", { count: inStock(item) }, item), ...parts].join(" + ")})` : "");
   }
 }
 
@@ -14826,16 +15097,18 @@ name: "tilltransfer.js",
 text: ##"""
 // The transfer that staff are packing or unpacking. It is stored beside the slip's lines, so a sale can be made in between.
 import { announce } from "./dom.js";
+import { isMeasured, measureOf } from "./measure.js";
 import { t } from "./text.js";
 import { refuse } from "./tillanswer.js";
 import { quantityMax } from "./tillask.js";
+import { quantified } from "./tillmeasure.js";
 import { inStock, known, lookAll, titleOf } from "./tillshelf.js";
 import { change, slip } from "./tillstate.js";
 import { stockText } from "./tillstock.js";
 import { splitArrival } from "./tilltransferplan.js";
 
 /** @typedef {import("./tilltransferplan.js").TransferLine} TransferLine */
-/** @typedef {{sku: string, expected: number, limit: number}} OpenLine */
+/** @typedef {{sku: string, expected: number, limit: number, unit?: string, decimals?: number}} OpenLine */
 
 /**
  * @typedef {object} Draft The value of `slip.transfer`.
@@ -14899,7 +15172,7 @@ export function updateExpected(open) {
  * @param {TransferLine} line
  * @returns {number}
  */
-const most = (line) => (isShipment() ? line.limit : Math.max(line.limit, quantityMax()));
+const most = (line) => (isShipment() ? line.limit : Math.max(line.limit, quantityMax(line)));
 
 /**
  * Sets the good or the damaged units of a line, or shows why that number is not possible.
@@ -14911,8 +15184,9 @@ const most = (line) => (isShipment() ? line.limit : Math.max(line.limit, quantit
 function set(line, units, field) {
   if (units === line[field]) return true;
   if (!Number.isInteger(units) || units > most(line)) {
-    const key = !isShipment() || !Number.isInteger(units) ? "tillNoQuantity" : line.limit ? "tillShipLimit" : "tillNotToShip";
-    refuse(key, { title: line.title, least: 0, count: most(line) });
+    const invalid = isMeasured(line) ? "tillNoWeight" : "tillNoQuantity";
+    const key = !isShipment() || !Number.isInteger(units) ? invalid : line.limit ? "tillShipLimit" : "tillNotToShip";
+    refuse(key, { title: line.title, least: 0, count: most(line), measure: line });
     return false;
   }
   change(() => {
@@ -14930,7 +15204,7 @@ function set(line, units, field) {
  * @returns {void}
  */
 export function addToTransfer({ sku }, units) {
-  const line = currentDraft().lines.find((one) => one.sku === sku) ?? newLine({ sku, expected: 0, limit: 0 });
+  const line = currentDraft().lines.find((one) => one.sku === sku) ?? newLine({ sku, expected: 0, limit: 0, ...measureOf(known.get(sku)) });
   const field = !isShipment() && slip.condition === "damaged" ? "damaged" : "quantity";
   if (set(line, line[field] + units, field)) announce(t("tillAdded", line));
 }
@@ -14942,15 +15216,15 @@ export function addToTransfer({ sku }, units) {
 function note(line) {
   if (isShipment()) {
     const item = known.get(line.sku);
-    const texts = [t("tillToShip", { count: line.expected }), item && stockText(item)];
+    const texts = [quantified("tillToShip", { count: line.expected }, line), item && stockText(item)];
     return [texts.filter(Boolean).join(" · "), Boolean(item) && line.quantity > Math.max(0, inStock(item))];
   }
   const { missing, early: { total: early }, surplus: { total: surplus } } = splitArrival(line);
   const texts = [
-    line.limit ? t("tillExpected", { count: line.expected }) : t("tillNotOnTransfer"),
-    missing > 0 && t("tillMissing", { count: missing }),
-    early > 0 && t("tillEarly", { count: early }),
-    surplus > 0 && t("tillSurplus", { count: surplus }),
+    line.limit ? quantified("tillExpected", { count: line.expected }, line) : t("tillNotOnTransfer"),
+    missing > 0 && quantified("tillMissing", { count: missing }, line),
+    early > 0 && quantified("tillEarly", { count: early }, line),
+    surplus > 0 && quantified("tillSurplus", { count: surplus }, line),
   ];
   return [texts.filter(Boolean).join(" · "), surplus > 0 || early > 0];
 }
@@ -14977,9 +15251,11 @@ name: "tilltransferask.js",
 text: ##"""
 // The questions that staff answer before a shipment or an arrival is booked.
 import { h } from "./dom.js";
-import { t } from "./text.js";
+import { isMeasured, measureOf } from "./measure.js";
+import { number, t } from "./text.js";
 import { areMeant, question } from "./tillask.js";
-import { boundedQuantityInput } from "./tillquantity.js";
+import { lineText, quantified } from "./tillmeasure.js";
+import { boundedQuantityInput, readQuantity } from "./tillquantity.js";
 import { inStock, known } from "./tillshelf.js";
 import { shortageText, stockText } from "./tillstock.js";
 import { planArrival, planShipment, splitArrival } from "./tilltransferplan.js";
@@ -15011,15 +15287,18 @@ export async function askShipment({ id, title, lines }, refusal) {
     if (line.quantity > free) short.add(line.sku);
     return {
       isWarning: short.has(line.sku),
-      content: [h("b", {}, t("tillTimes", { count: line.quantity, title: line.title })),
+      content: [h("b", {}, lineText(line, line.title)),
         item && h("p", {}, stockText(item)),
-        short.has(line.sku) && h("p", {}, t("tillShipBeyond", { count: line.quantity - free })),
+        short.has(line.sku) && h("p", {}, quantified("tillShipBeyond", { count: line.quantity - free }, line)),
         refused && item && inStock(item) > free && h("p", {}, shortageText(refused, Boolean(refusal.cutOffSince)))],
     };
   });
-  const rest = lines.reduce((sum, line) => sum + Math.max(0, line.expected - line.quantity), 0);
+  const left = lines.map((line) => ({ ...line, quantity: line.expected - line.quantity })).filter((line) => line.quantity > 0);
+  // Pieces add up, but kilograms and metres are listed by item.
+  const pieces = left.reduce((sum, line) => sum + (isMeasured(line) ? 0 : line.quantity), 0);
+  const rest = [...pieces ? [number(pieces)] : [], ...left.filter(isMeasured).map((line) => lineText(line, line.title))].join(" + ");
   const answer = await question(t(short.size ? "tillAskShipShort" : "tillAskShip", { title }), short.size ? "tillShipInHand" : "tillShip",
-    summary(rows), rest > 0 && h("p", { class: "summary-end" }, t("tillShipLater", { count: rest })));
+    summary(rows), rest !== "" && h("p", { class: "summary-end" }, t("tillShipLater", { count: rest })));
   return answer && planShipment(id, lines, short);
 }
 
@@ -15034,18 +15313,18 @@ export async function askArrival({ id, title, lines }) {
     const { missing, early: { total: early }, surplus: { total: surplus } } = splitArrival(line);
     return {
       isWarning: missing + early + surplus > 0,
-      content: [h("b", {}, line.title), h("p", {}, t("tillArrivalLine", line)),
-        early > 0 && h("p", {}, t("tillEarly", { count: early })),
-        surplus > 0 && h("p", {}, t("tillSurplusBooked", { count: surplus })),
-        missing > 0 && h("label", { class: "field lost" }, t("tillHowManyLost", { count: missing }),
-          boundedQuantityInput(`lost${index}`, 0, missing))],
+      content: [h("b", {}, line.title), h("p", {}, quantified("tillArrivalLine", line, line)),
+        early > 0 && h("p", {}, quantified("tillEarly", { count: early }, line)),
+        surplus > 0 && h("p", {}, quantified("tillSurplusBooked", { count: surplus }, line)),
+        missing > 0 && h("label", { class: "field lost" }, quantified("tillHowManyLost", { count: missing }, line),
+          boundedQuantityInput(`lost${index}`, 0, missing, line))],
     };
   });
   const isShort = shown.some((line) => splitArrival(line).missing > 0);
   const answer = await question(t("tillAskArrive", { title }), "tillBookArrival",
     summary(rows), isShort && h("p", { class: "summary-end" }, t("tillStillToCome")));
-  if (!answer || !await areMeant(shown.map((line) => ({ title: line.title, quantity: splitArrival(line).surplus.total })))) return null;
-  return planArrival(id, lines, new Map(shown.map((line, index) => [line.sku, Number(answer[`lost${index}`] ?? 0)])));
+  if (!answer || !await areMeant(shown.map((line) => ({ ...measureOf(line), title: line.title, quantity: splitArrival(line).surplus.total })))) return null;
+  return planArrival(id, lines, new Map(shown.map((line, index) => [line.sku, readQuantity(answer[`lost${index}`] ?? "0", line)])));
 }
 
 """##
@@ -15066,6 +15345,8 @@ import { LINES_MAX } from "./tillcount.js";
  *   if the sender has not booked the whole shipment yet, or if an offline store has not learned of it.
  * @property {number} quantity The good units that staff entered.
  * @property {number} damaged The damaged units that staff entered.
+ * @property {string} [unit]
+ * @property {number} [decimals]
  */
 
 /**
@@ -15302,13 +15583,14 @@ name: "tillview.js",
 text: ##"""
 // Shows the slip. Its fields and buttons stand in the page for good, so that the keyboard stays where it is.
 import { h, say } from "./dom.js";
-import { currentLanguage, money, number, t, total } from "./text.js";
+import { currentLanguage, money, number, t } from "./text.js";
 import { home } from "./tillask.js";
 import { counted, countView } from "./tillcount.js";
 import { dayView } from "./tillday.js";
 import { drawLines } from "./tilllines.js";
+import { totalText } from "./tillmeasure.js";
 import { bill } from "./tillmoney.js";
-import { paymentText } from "./tillorder.js";
+import { orderGuide, paymentText } from "./tillorder.js";
 import { exchanged } from "./tillreturn.js";
 import { caution, cautionFor, exchangeView, purchaseView } from "./tillreturnview.js";
 import { canSend, isReviewing } from "./tillsend.js";
@@ -15367,7 +15649,7 @@ function drawGuide() {
   if (order) {
     part("guide").hidden = false;
     say(part("guide-title"), `${t("tillOrder")} ${order.title} · ${paymentText(order)}`);
-    say(part("guide-text"), t(order.takesPayment && order.lines.some((line) => !line.price) ? "tillOrderGuideNoPrice" : "tillOrderGuide"));
+    say(part("guide-text"), orderGuide());
     return;
   }
   const transfer = isTransferOpen() ? slip.transfer : null;
@@ -15404,7 +15686,7 @@ function drawEnd() {
   say(part("total-name"), t(isReturn || due < 0 ? "tillRefund" : "tillTotal"));
   const notes = [["tillDiscount", off], ["tillLessReturned", credit], ["tillChange", back]].filter(([, minor]) => minor > 0);
   say(part("total-note"), notes.map(([key, minor]) => `${t(key)} ${amount(minor)}`).join("\n"));
-  say(part("due"), isMixed ? total(slip.lines.map((line) => [line.price, line.quantity])) : currency ? amount(Math.abs(due)) : "–");
+  say(part("due"), isMixed ? totalText(slip.lines) : currency ? amount(Math.abs(due)) : "–");
   say(part("do"), t(action()));
   say(part("undo"), t(act ? "tillCancel" : slip.order ? "tillBack" : "tillClear"));
   part("do").disabled = !canSend();
@@ -15436,13 +15718,14 @@ text: ##"""
 // What waits at the store: orders to hand over, and goods that come from or go to other stores.
 import { get, segment } from "./api.js";
 import { h } from "./dom.js";
-import { number, t } from "./text.js";
+import { formatQuantity, isMeasured, measureOf } from "./measure.js";
+import { t } from "./text.js";
 import { home } from "./tillask.js";
 import { inTurn } from "./tillkeys.js";
 import { seeOrders, tellOrders } from "./tillnews.js";
 import { openOrder, paymentText } from "./tillorder.js";
 import { send } from "./tillsend.js";
-import { known, look } from "./tillshelf.js";
+import { known, look, titleOf } from "./tillshelf.js";
 import { slip } from "./tillstate.js";
 import { agent } from "./tillstatus.js";
 import { isTransferOpen, openTransfer } from "./tilltransfer.js";
@@ -15472,7 +15755,7 @@ const filled = (lines) => lines.filter((line) => line.quantity > 0);
 
 function pickUp(found, place) {
   const lines = filled(found.lines.filter((line) => line.location === place).map((line) => (
-    { sku: line.sku, quantity: line.requested - line.fulfilled - line.released, price: line.price ?? null })));
+    { sku: line.sku, quantity: line.requested - line.fulfilled - line.released, requested: line.requested - line.released, price: line.price ?? null, ...measureOf(line) })));
   return {
     act: "handOver", id: found.reservation, title: found.order ?? found.owner.reference, about: "tillOrder", lines,
     recipient: found.recipient, isPaid: found.paid, isDelivery: found.handover === "DELIVERY",
@@ -15483,13 +15766,13 @@ function pickUp(found, place) {
 const openLines = (found, act) => found.lines.map((line) => {
   const unshipped = line.requested - line.shipped;
   const expected = act === "ship" ? unshipped : line.inTransit;
-  return { sku: line.sku, expected: Math.max(0, expected), limit: act === "ship" ? unshipped : line.inTransit + unshipped };
+  return { sku: line.sku, expected: Math.max(0, expected), limit: act === "ship" ? unshipped : line.inTransit + unshipped, ...measureOf(line) };
 }).filter((line) => line.limit > 0);
 
 function delivery(found, place) {
   const [act, title, about] = found.to === place ? ["arrive", found.from, "tillFrom"] : ["ship", found.to, "tillTo"];
   const open = openLines(found, act);
-  return { act, id: found.transfer, title, about, open, lines: filled(open.map(({ sku, expected }) => ({ sku, quantity: expected }))) };
+  return { act, id: found.transfer, title, about, open, lines: filled(open.map((line) => ({ ...line, quantity: line.expected }))) };
 }
 
 /** Reads a transfer's open lines from the agent. A closed or cancelled transfer has none. */
@@ -15532,9 +15815,10 @@ function transferButtons(card) {
   return [cardButton(card, ACTS[card.act].scan, "button primary", open(false)), cardButton(card, ACTS[card.act].go, "button", open(true))];
 }
 
-/** Only a paid order leaves with one click. */
+/** Only a paid order with nothing to weigh leaves with one click. */
 function orderButtons(card) {
   const open = (takesPayment, isWhole) => async () => { await openOrder(card, takesPayment); return isWhole && slip.order?.id === card.id; };
+  if (card.isPaid && card.lines.some(isMeasured)) return cardButton(card, "tillWeigh", "button primary", open(false, false));
   return card.isPaid
     ? [cardButton(card, card.isDelivery ? "tillDoShip" : "tillDoHandOver", "button primary", open(false, true)),
       cardButton(card, "tillChooseUnits", "button", open(false, false))]
@@ -15551,7 +15835,7 @@ function cardView(card) {
       h("p", {}, h("strong", {}, recipient.name), ` · ${recipient.contact}`),
       h("p", {}, t(recipient.address ? "sendTo" : "comesBy", recipient)),
     ],
-    h("ul", {}, card.lines.map((line) => h("li", {}, h("b", {}, number(line.quantity)), ` × ${known.get(line.sku)?.title || line.sku}`))),
+    h("ul", {}, card.lines.map((line) => h("li", {}, h("b", {}, formatQuantity(line.quantity, line)), `${isMeasured(line) ? "" : " ×"} ${titleOf(line.sku)}`))),
     h("div", { class: "buttons" }, isOrder ? orderButtons(card) : transferButtons(card)));
 }
 
@@ -15802,6 +16086,23 @@ export const tillWords = {
     tillArchivedReceipt: "{title} can’t be received: head office has archived it. Remove it from the list, or ask head office to restore it.",
     tillClosedSale: "Head office has closed this store for sales.",
     tillClosedReceipt: "This store can’t receive goods until head office makes it active again.",
+
+    tillAmountOf: "{count} {title}",
+    tillQuantityIn: "Quantity in {unit}",
+    tillPieces: "Number of pieces",
+    tillAdd: "Add",
+    tillNotAdded: "{title} wasn’t added.",
+    tillNoWeight: "Enter a quantity from {least} to {count}, with no more decimal places than these. The quantity of {title} wasn’t changed.",
+    tillDecimalNumber: "Enter a quantity from {least} to {most}, with no more decimal places than these.",
+    tillExpired: "{title} expired on {date}",
+    tillExpiredHint: "The date on its label has passed. Set it aside, and mark it under “Damaged”.",
+    tillAddAnyway: "Add anyway",
+    tillNoScaleCode: "No product has the scale code {code}. Search for it by name, and ask head office to add the code.",
+    tillNoScaleLayout: "{code} looks like a scale’s label, but this store has no layout for it. Search for the product by name, and ask head office to set the layout.",
+    tillWeigh: "Weigh and hand over",
+    tillOrderedUpTo: "{count} ordered, at most {most}",
+    tillOrderGuideWeigh: "Scan each scale label, or type the real weight. The total follows the weight, at the agreed price.",
+    tillOrderGuideWeighPaid: "Scan each scale label, or type the real weight. Take no money here: head office sees any difference.",
 
     tillGood: "Good",
     tillDamagedUnits: "Damaged",
@@ -16074,6 +16375,23 @@ export const tillWords = {
     tillArchivedReceipt: "{title} não pode ser recebido: a central arquivou o produto. Remova-o da lista ou peça à central que o reative.",
     tillClosedSale: "A central fechou esta loja para vendas.",
     tillClosedReceipt: "Esta loja não pode receber mercadorias até que a central a reative.",
+
+    tillAmountOf: "{count} de {title}",
+    tillQuantityIn: "Quantidade em {unit}",
+    tillPieces: "Número de unidades",
+    tillAdd: "Adicionar",
+    tillNotAdded: "{title} não entrou na lista.",
+    tillNoWeight: "Digite uma quantidade de {least} a {count}, sem casas decimais a mais. A quantidade de {title} não foi alterada.",
+    tillDecimalNumber: "Digite uma quantidade de {least} a {most}, sem casas decimais a mais.",
+    tillExpired: "{title} venceu em {date}",
+    tillExpiredHint: "A data da etiqueta já passou. Separe o produto e registre-o em “Avarias”.",
+    tillAddAnyway: "Adicionar mesmo assim",
+    tillNoScaleCode: "Nenhum produto tem o código de balança {code}. Busque pelo nome e peça à central para cadastrar o código.",
+    tillNoScaleLayout: "{code} parece uma etiqueta de balança, mas esta loja não tem um formato para ela. Busque o produto pelo nome e peça à central para cadastrar o formato.",
+    tillWeigh: "Pesar e entregar",
+    tillOrderedUpTo: "pedido: {count}, no máximo {most}",
+    tillOrderGuideWeigh: "Leia cada etiqueta da balança ou digite o peso real. O total segue o peso, pelo preço combinado.",
+    tillOrderGuideWeighPaid: "Leia cada etiqueta da balança ou digite o peso real. Não cobre nada aqui: a central vê a diferença.",
 
     tillGood: "Em bom estado",
     tillDamagedUnits: "Com avaria",

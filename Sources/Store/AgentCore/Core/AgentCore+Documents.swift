@@ -40,9 +40,13 @@ extension AgentCore {
         for (index, line) in plan.lines.enumerated() {
             // Weight beyond the order was never reserved, so it comes out of the allotment like a sale.
             let extra = line.quantity - (open.first { $0.0 == line.sku }?.1 ?? 0)
-            if extra > 0 { plan.lines[index].allotmentUsed = min(extra, try usableAllotment(line.sku)) }
+            if extra > 0 {
+                plan.lines[index].allotmentUsed = min(extra, try usableAllotment(line.sku))
+            }
         }
-        if command.releasesRest { plan.released = reservation.lines.filter { $0.open > 0 }.map(\.sku) }
+        if command.releasesRest {
+            plan.released = reservation.lines.filter { $0.open > 0 }.map(\.sku)
+        }
         guard request.payment != nil else { return .accept(plan) }
         if let earlier = reservation.payment {
             return .refuse(.alreadyPaid(reservation.id, earlier.reference))

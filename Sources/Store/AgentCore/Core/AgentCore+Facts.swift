@@ -38,7 +38,9 @@ extension AgentCore {
             prices: plan.prices,
             payment: payment
         )
-        if needsMeasuredFlag(plan) { (fact.handlesMeasured, fact.totals) = (true, totals(of: plan)) }
+        if needsMeasuredFlag(plan) {
+            (fact.handlesMeasured, fact.totals) = (true, totals(of: plan))
+        }
         return fact
     }
 
@@ -98,7 +100,9 @@ extension AgentCore {
         for (index, line) in plan.lines.enumerated() {
             var total = totals.isEmpty ? nil : totals[index]
             if total == nil, plan.detail != nil, measures[line.sku].isMeasured {
-                total = line.price.map { measures[line.sku].total(of: line.quantity, at: $0.amount) }
+                total = line.price.map {
+                    measures[line.sku].total(of: line.quantity, at: $0.amount)
+                }
             }
             lines.append(
                 TillReceipt.Line(

@@ -35,7 +35,8 @@ extension AgentCore {
 
     /// Whether a plan's fact needs the flag, which nodes of earlier releases can't read.
     func needsMeasuredFlag(_ plan: FactPlan) -> Bool {
-        !plan.totals.isEmpty || (!measures.isEmpty && plan.items.contains { measures[$0].isMeasured })
+        !plan.totals.isEmpty
+            || (!measures.isEmpty && plan.items.contains { measures[$0].isMeasured })
     }
 
     /// Returns the total of each of a plan's priced lines.

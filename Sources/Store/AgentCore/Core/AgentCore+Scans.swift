@@ -63,8 +63,10 @@ extension AgentCore {
         of product: String,
         _ filter: AgentSearch.Filter
     ) throws(Rows.Failure) -> [AgentStock] {
-        try staged.rows.variants(of: product, limit: AgentSearch.variantsMax).filter(filter.includes)
-            .map { item throws(Rows.Failure) in try stock(of: item) }
+        try staged.rows.variants(of: product, limit: AgentSearch.variantsMax).filter(
+            filter.includes
+        )
+        .map { item throws(Rows.Failure) in try stock(of: item) }
     }
 
     /// Runs one step of summing the usable allotments of all items, in whole units.
@@ -72,7 +74,8 @@ extension AgentCore {
         try flush()
         let page = try staged.records(.allotment, after: scan.after, limit: Self.allotmentsPerStep)
         for entry in page {
-            scan.value += usableAllotment(in: entry.record) / measures[SKU(unchecked: entry.name)].one
+            scan.value +=
+                usableAllotment(in: entry.record) / measures[SKU(unchecked: entry.name)].one
         }
         scan.advance(after: page.last?.name)
     }

@@ -73,7 +73,8 @@ extension Measure {
     /// Converts a label's amount to the nearest step, or returns nil if it has another unit or is less than half a step.
     fileprivate func steps(_ value: Int64, decimals places: Int, _ labelled: String) -> Quantity? {
         guard labelled == base.unit else { return nil }
-        let power = { (exponent: Int) in (0..<exponent).reduce(Int64(1)) { power, _ in power * 10 } }
+        let power = { (exponent: Int) in (0..<exponent).reduce(Int64(1)) { power, _ in power * 10 }
+        }
         let steps = (value * power(decimals + base.places) + power(places) / 2) / power(places)
         return steps > 0 ? steps : nil
     }

@@ -84,7 +84,8 @@ package struct SQLiteAgentRows: AgentRows {
 
     package func variants(of product: String, limit: Int) throws(DatabaseError) -> [Item] {
         var items: [Item] = []
-        for name in codes.names(of: AgentSearch.code(ofProduct: product)) where items.count < limit {
+        for name in codes.names(of: AgentSearch.code(ofProduct: product)) where items.count < limit
+        {
             guard case .item(let item)? = try record(AgentKey(.item, name)) else { continue }
             if item.product == product, item.state == .active { items.append(item) }
         }
