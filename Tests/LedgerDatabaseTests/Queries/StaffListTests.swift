@@ -98,7 +98,9 @@ struct StaffListTests {
         narrow.changesOnHand = true
         var sales = MovementList(sku: SKU(unchecked: "sku-1"))
         sales.kind = .sell
-        for query in [MovementList(), narrow, sales] {
+        var counts = MovementList()
+        counts.kind = .count
+        for query in [MovementList(), narrow, sales, counts] {
             for view in ledger.views {
                 var expected: [(sequence: UInt64, movement: Movement)] = []
                 for row in ledger.journal.reversed() where query.kind ?? row.kind == row.kind {

@@ -43,6 +43,15 @@ package struct MovementList: ListQuery {
         var last = min(bounds.upperBound, cursor?[0] ?? .max)
         var rows: [Row] = []
         while last >= bounds.lowerBound {
+            // Without an index to search, the column `kind` saves decoding the rows of other kinds.
+            if let kind, item == nil, context.coversAllLocations, last > cut {
+                guard context.scansLeft > 0 else { return context.page(rows, next: [last, 0]) }
+                let count = min(last - max(cut, bounds.lowerBound - 1), UInt64(context.scansLeft))
+                let newest = try reader.newestRow(of: kind, in: last - count + 1...last)
+                context.scansLeft -= Int(last - (newest ?? last - count))
+                last = newest ?? last - count
+                if newest == nil { continue }
+            }
             let sequences = try sequences(of: item, in: bounds.lowerBound...last, context)
             for sequence in sequences {
                 let skipped = cursor.flatMap { $0[0] == sequence ? Int($0[1]) : nil } ?? 0
@@ -106,5 +115,25 @@ package struct MovementList: ListQuery {
             )
         }
         return Array(found.sorted(by: >).prefix(Self.batchRows))
+    }
+}
+
+extension DatabaseReader {
+    /// Returns the number of the newest journal row of a kind within a range of the database's rows.
+    fileprivate func newestRow(
+        of kind: JournalRow.Kind,
+        in range: ClosedRange<UInt64>
+    ) throws(DatabaseError) -> UInt64? {
+        let row = try prepare(
+            """
+            SELECT sequence FROM journal WHERE sequence BETWEEN ?1 AND ?2 AND kind = ?3
+            ORDER BY sequence DESC LIMIT 1
+            """
+        )
+        defer { row.reset() }
+        row.bind(1, range.lowerBound)
+        row.bind(2, range.upperBound)
+        row.bind(3, Int64(kind.rawValue))
+        return try row.step() ? row.unsigned(0) : nil
     }
 }
