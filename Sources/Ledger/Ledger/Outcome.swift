@@ -56,6 +56,10 @@ public enum Outcome: Equatable, Sendable {
     indirect case allotments(epoch: UInt32, [AllotmentView])
     /// The orders whose recipients were erased.
     case erased([ReservationID])
+    /// The supplier after the command, without its items.
+    indirect case supplier(Supplier)
+    /// The purchase order after the command.
+    indirect case purchaseOrder(PurchaseOrder)
     /// The command succeeded and returns no data.
     case done
     /// The outcome of each command of an accepted batch, none of which is a refusal.

@@ -70,6 +70,17 @@ public enum Refusal: Equatable, Sendable {
     case exceedsPayment(remaining: Money)
     /// A return with this id has already been booked.
     case returnExists(Reference)
+    case supplierNotFound(SupplierID)
+    /// This other supplier already has the tax id.
+    case supplierExists(SupplierID)
+    /// No purchase order has this number, or it is for another location.
+    case purchaseOrderNotFound(PurchaseOrderID)
+    /// The purchase order's state doesn't allow the command.
+    case purchaseOrderState(PurchaseOrderID, PurchaseOrder.State)
+    /// A delivery of the item exceeds the quantity that the order and its tolerance still allow.
+    case exceedsOrdered(SKU, allowed: Quantity, Measure)
+    /// The invoice has already been booked, against this order.
+    case invoiceExists(InvoiceKey, PurchaseOrderID)
     /// The item is not sold by the piece, and the sender has not opted in to quantities with decimal places.
     case measuredItem(SKU)
     /// The item's unit and decimal places can't change, because it has had stock levels.
@@ -128,6 +139,12 @@ extension Refusal {
         case notOverdue
         case exceedsPayment
         case returnExists
+        case supplierNotFound
+        case supplierExists
+        case purchaseOrderNotFound
+        case purchaseOrderState
+        case exceedsOrdered
+        case invoiceExists
         case measuredItem
         case unitFixed
     }
@@ -182,6 +199,12 @@ extension Refusal {
         case .notOverdue: .notOverdue
         case .exceedsPayment: .exceedsPayment
         case .returnExists: .returnExists
+        case .supplierNotFound: .supplierNotFound
+        case .supplierExists: .supplierExists
+        case .purchaseOrderNotFound: .purchaseOrderNotFound
+        case .purchaseOrderState: .purchaseOrderState
+        case .exceedsOrdered: .exceedsOrdered
+        case .invoiceExists: .invoiceExists
         case .measuredItem: .measuredItem
         case .unitFixed: .unitFixed
         }

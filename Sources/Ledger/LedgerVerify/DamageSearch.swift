@@ -106,6 +106,11 @@ struct DamageSearch: VerifyVisitor {
     }
 
     mutating func visit(_ record: StoreRecord, key: StoreRecordKey, names: UInt64, name: String) {
+        if case .purchasing(.order(let order)) = record, order.isExpected {
+            for line in order.lines {
+                promise(line.open, Bucket.incoming, line.sku, order.location)
+            }
+        }
         guard case .allotment(let allotment) = record else { return }
         let hash = BalanceHash.of(names, Bucket.allotted)
         guard promised.contains(hash) else { return }

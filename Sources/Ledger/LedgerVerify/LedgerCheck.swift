@@ -10,7 +10,8 @@ import SQLiteSupport
 /// promised   1       reserved and allotted equal the sums of open reservations and allotments
 /// stores     1, 8    a store's allotted total, last fact and open conflicts match its allotments, the
 ///                    journal and its levels
-/// incoming   5       incoming equals the units that transfers have in transit
+/// incoming   5       incoming equals the units in transit plus the open units of expected purchase orders
+/// purchases  16      each line of a purchase order adds up, and the lists derived from the orders match them
 /// versions   10      each version of a reservation, sale or transfer has a journal row
 /// edits      10      the version of an item, location or offer equals its number of edits
 /// identities 8       the identity index lists exactly the ids that must be found
@@ -38,6 +39,7 @@ struct LedgerCheck: VerifyVisitor {
 
     private var settings = LevelSettings()
     private var stores = StoreRecordCheck()
+    private var purchasing = PurchasingAudit()
     /// A Bloom filter of the reservations that journal rows have replaced with other holds.
     private var replaced = IdentityFilter(expected: 0, bytesMax: 64 << 20)
     private var last: (sequence: UInt64, position: Position, logTime: LogTime)?
@@ -83,7 +85,9 @@ struct LedgerCheck: VerifyVisitor {
                 "safety stocks and backorder limits: more than \(LevelSettings.levelsMax) levels have them"
             )
         }
-        for violation in stores.finish() { fault(violation.invariant, violation.detail) }
+        for violation in stores.finish() + purchasing.finish() {
+            fault(violation.invariant, violation.detail)
+        }
         if stores.isOverfull {
             report.unchecked.append(
                 "facts of stores beyond \(StoreRecordCheck.epochsMax) epochs"
@@ -126,13 +130,23 @@ struct LedgerCheck: VerifyVisitor {
     // MARK: - Stores
 
     mutating func visit(_ record: StoreRecord, key: StoreRecordKey, names: UInt64, name: String) {
-        stores.visit(record, key: key, name: name)
         digester.visit(record, key: key)
+        if case .purchasing(let record) = record { return visit(record, key: key) }
+        stores.visit(record, key: key, name: name)
         guard case .allotment(let allotment) = record else { return }
         promised.add(
             quantity: -allotment.allotted,
             BalanceHash.of(names, Bucket.allotted)
         )
+    }
+
+    private mutating func visit(_ record: PurchasingRecord, key: StoreRecordKey) {
+        purchasing.visit(record, key: key)
+        guard case .order(let order) = record, order.isExpected else { return }
+        for line in order.lines {
+            let names = VerifyWalk.names(line.sku, order.location)
+            promised.add(quantity: -line.open, BalanceHash.of(names, Bucket.incoming))
+        }
     }
 
     // MARK: - Levels

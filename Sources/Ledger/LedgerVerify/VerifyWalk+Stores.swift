@@ -92,6 +92,7 @@ extension VerifyWalk {
         if key.kind == .retention { return "the retention setting" }
         if key.kind == .orderPolicy { return "the order policy" }
         if key.kind == .lastErasure { return "the position of the last erasure" }
+        if key.kind.isOfPurchasing { return "\(key.kind) \(key.place)" }
         if key.kind.isOfLevel { return describe(LevelKey(rawValue: key.place)) }
         let id = try? rows.location(key.location)?.id.text
         return id ?? "location \(key.location.rawValue)"
@@ -103,6 +104,7 @@ extension VerifyWalk {
         _ visitor: inout some VerifyVisitor
     ) -> UInt64 {
         if [.access, .retention, .orderPolicy, .lastErasure].contains(key.kind) { return 0 }
+        if key.kind.isOfPurchasing { return 0 }
         let location = Int(key.location.rawValue)
         guard locationHashes.indices.contains(location), location > 0 else {
             visitor.fault(10, "the store record \(key) refers to an unknown location")
@@ -124,7 +126,9 @@ extension StoreRecordKey.Kind {
         switch self {
         case .allotment, .oversold, .negativeOnHand, .editConflict, .lastCount: true
         case .agent, .closedEpoch, .fact, .factConflict, .fork, .quarantined, .access, .retention,
-            .orderPolicy, .lastErasure:
+            .orderPolicy, .lastErasure, .purchasingCounter, .purchasingName, .supplier,
+            .supplierItems, .purchaseOrder, .openPurchaseOrder, .expectedDeliveries, .invoice,
+            .reorderLimits:
             false
         }
     }

@@ -60,7 +60,8 @@ extension JournalRow {
         case .store(let agent)?: [agent.location]
         case .facts(let receipt)?: [receipt.location]
         case .refused(.forked(let store, sequence: _))?: [store]
-        case .reservation?, .done?, .erased?, .batch?, .refused?, nil: []
+        case .purchaseOrder(let order)?: [order.location]
+        case .reservation?, .supplier?, .done?, .erased?, .batch?, .refused?, nil: []
         }
     }
 }

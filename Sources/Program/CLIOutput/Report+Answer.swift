@@ -60,6 +60,8 @@ extension Outcome {
                 "epoch": .number(UInt64(epoch)),
                 "allotments": .array(views.map { $0.json(measures) }),
             ]
+        case .supplier(let supplier): ["supplier": supplier.json]
+        case .purchaseOrder(let order): ["purchaseOrder": order.json]
         case .done: ["done": .bool(true)]
         case .erased(let orders): ["erased": .array(orders.map { .string($0.text) })]
         case .batch(let outcomes): ["outcomes": .array(outcomes.map { $0.json(measures) })]
@@ -84,6 +86,8 @@ extension Table {
         case .store(let agent): [.store(agent)]
         case .facts(let receipt): [.receipt(receipt)]
         case .allotments(_, let views): [.allotments(views, measures)]
+        case .supplier(let supplier): [.suppliers([supplier])]
+        case .purchaseOrder(let order): details(order)
         case .done, .erased: []
         case .batch(let outcomes):
             if case .batch(let batch) = command {

@@ -120,7 +120,7 @@ struct Mutation {
             shortages[0].available += Bool.random(using: &random) ? 1 : -1
             return .refused(.insufficientStock(shortages))
         case .refused, .counted, .sale, .transfer, .offer, .batch, .store, .facts, .allotments,
-            .done, .erased:
+            .done, .erased, .supplier, .purchaseOrder:
             return .refused(.itemNotFound(SKU(unchecked: "sku-0")))
         }
     }

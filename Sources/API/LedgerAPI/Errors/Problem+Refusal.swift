@@ -123,6 +123,39 @@ extension Problem {
                 "item \(sku) has had stock, so its unit and decimal places can't change; create a new item instead",
                 [Name.sku: sku]
             )
+        case .supplierNotFound(let id):
+            describe(
+                "there is no supplier \(id); a new one needs a name and a currency",
+                [Name.supplier: id]
+            )
+        case .supplierExists(let id):
+            describe("supplier \(id) already has this tax id", [Name.supplier: id])
+        case .purchaseOrderNotFound(let id):
+            describe(
+                "there is no purchase order \(id), or it is for another location",
+                [Name.purchaseOrder: id]
+            )
+        case .purchaseOrderState(let id, let state):
+            describe(
+                "\(id) is \(state.word); \(state.advice)",
+                [Name.purchaseOrder: id, Name.state: state.word]
+            )
+        case .exceedsOrdered(let sku, let allowed, let measure):
+            describe(
+                """
+                the order and its tolerance allow at most \(measure.label(allowed)) more of \(sku); book the excess as a \
+                delivery without an order
+                """,
+                [
+                    Name.sku: sku, Name.limit: allowed, "unit": measure.unit,
+                    "decimals": measure.decimals,
+                ]
+            )
+        case .invoiceExists(let key, let id):
+            describe(
+                "invoice \(key) is already booked, against \(id)",
+                [Name.invoice: key, Name.purchaseOrder: id]
+            )
         case .maxTTLReached(let id, let latest):
             describe(
                 "reservation \(id) cannot be held any longer",
@@ -266,6 +299,22 @@ extension Refusal {
             case .returnExists: metadata.identifier(MetadataName.returnID).map(Self.returnExists)
             case .measuredItem: metadata.sku.map(Self.measuredItem)
             case .unitFixed: metadata.sku.map(Self.unitFixed)
+            case .supplierNotFound:
+                metadata.identifier(MetadataName.supplier).map(Self.supplierNotFound)
+            case .supplierExists:
+                metadata.identifier(MetadataName.supplier).map(Self.supplierExists)
+            case .purchaseOrderNotFound: metadata.purchaseOrder.map(Self.purchaseOrderNotFound)
+            case .purchaseOrderState:
+                metadata.both(metadata.purchaseOrder, metadata.purchaseState).map(
+                    Self.purchaseOrderState
+                )
+            case .exceedsOrdered:
+                metadata.both(metadata.sku, metadata.limit).map {
+                    .exceedsOrdered($0, allowed: Quantity($1), metadata.limitMeasure)
+                }
+            case .invoiceExists:
+                metadata.both(metadata.identifier(MetadataName.invoice), metadata.purchaseOrder)
+                    .map(Self.invoiceExists)
             case .maxTTLReached:
                 metadata.both(metadata.reservation, metadata.latestExpireTime)
                     .map { .maxTTLReached($0, latest: $1) }

@@ -15,6 +15,16 @@ struct ProblemMetadata {
     var transferState: Transfer.State? {
         metadata[MetadataName.state].flatMap(Transfer.State.init(word:))
     }
+    var purchaseOrder: PurchaseOrderID? {
+        metadata[MetadataName.purchaseOrder].flatMap { PurchaseOrderID($0) }
+    }
+    var purchaseState: PurchaseOrder.State? {
+        metadata[MetadataName.state].flatMap(PurchaseOrder.State.init(word:))
+    }
+    /// The unit and the decimal places of ``limit``.
+    var limitMeasure: Measure {
+        Measure(sentUnit: metadata["unit"] ?? "", decimals: number("decimals") ?? 0)
+    }
     var limit: Int? { metadata[MetadataName.limit].flatMap { Int($0) } }
     var latestExpireTime: LogTime? {
         metadata[MetadataName.latestExpireTime].flatMap { UInt64($0) }

@@ -35,6 +35,12 @@ extension Reason {
     public static let transferClosed = refusal("TRANSFER_CLOSED", .failedPrecondition, 409, .change, "The transfer is closed or cancelled", of: [.shipTransfer, .receiveTransfer], pt: "A transferência foi encerrada ou cancelada")
     public static let exceedsRequested = refusal("EXCEEDS_REQUESTED", .failedPrecondition, 409, .change, "The quantity exceeds what the transfer has left to ship", of: [.shipTransfer], pt: "A quantidade excede o que falta enviar da transferência")
     public static let exceedsInTransit = refusal("EXCEEDS_IN_TRANSIT", .failedPrecondition, 409, .change, "The quantity exceeds what is in transit", of: [.receiveTransfer], pt: "A quantidade excede o que está em trânsito")
+    public static let supplierNotFound = refusal("SUPPLIER_NOT_FOUND", .notFound, 404, .change, "The supplier does not exist", of: [.setSupplier, .createPurchaseOrder, .bookInvoice], pt: "O fornecedor não existe")
+    public static let supplierExists = refusal("SUPPLIER_EXISTS", .alreadyExists, 409, .change, "Another supplier has this tax id", of: [.setSupplier], pt: "Outro fornecedor tem este CNPJ ou CPF")
+    public static let purchaseOrderNotFound = refusal("PURCHASE_ORDER_NOT_FOUND", .notFound, 404, .change, "The purchase order does not exist", of: [.updatePurchaseOrder, .receivePurchase, .bookInvoice], pt: "O pedido de compra não existe")
+    public static let purchaseOrderState = refusal("PURCHASE_ORDER_STATE", .failedPrecondition, 409, .change, "The purchase order's state does not allow this", of: [.updatePurchaseOrder, .receivePurchase, .bookInvoice], pt: "A situação do pedido de compra não permite isso")
+    public static let exceedsOrdered = refusal("EXCEEDS_ORDERED", .failedPrecondition, 409, .change, "The delivery exceeds what the purchase order and its tolerance allow", of: [.receivePurchase], pt: "A entrega excede o que o pedido de compra e sua tolerância permitem")
+    public static let invoiceExists = refusal("INVOICE_EXISTS", .alreadyExists, 409, .change, "The invoice is already booked", of: [.bookInvoice], pt: "A nota fiscal já foi lançada")
     public static let batchRefused = refusal("BATCH_REFUSED", .failedPrecondition, 409, .change, "One command was refused, so the whole atomic batch was refused", of: [])
     public static let reasonRequired = refusal("REASON_REQUIRED", .invalidArgument, 400, .change, "The command needs a reason", of: [.adjust], pt: "É preciso informar o motivo")
     public static let quantityOverflow = refusal("QUANTITY_OVERFLOW", .failedPrecondition, 409, .change, "The stock would exceed the largest supported quantity", of: anyCommand, pt: "O estoque excederia a maior quantidade permitida")
@@ -134,6 +140,7 @@ extension Reason {
         .reservationExists, .reservationExpired, .reservationClosed, .reservationNotConfirmed, .alreadyPaid, .maxTTLReached, .holdQuotaExceeded, .exceedsOpenQuantity,
         .priceChanged, .notOverdue, .exceedsPayment, .returnExists, .versionMismatch, .exceedsUnavailable, .saleNotFound, .saleExists, .exceedsSoldQuantity, .countOutdated,
         .transferNotFound, .transferExists, .transferClosed, .exceedsRequested, .exceedsInTransit, .batchRefused, .reasonRequired,
+        .supplierNotFound, .supplierExists, .purchaseOrderNotFound, .purchaseOrderState, .exceedsOrdered, .invoiceExists,
         .quantityOverflow, .quantityUnusual, .measuredItem, .unitFixed, .stockRemains, .idempotencyKeyReused, .storeNotRegistered, .storeTaken, .storeFrozen, .epochFenced,
         .sequenceGap, .forked, .staleEpoch, .conflictNotFound, .conflictStands, .factNotFound, .changeInProgress,
         .configurationMoved, .termNotOpen, .leadershipMoving, .nodeNotFound, .nodeAlreadySo, .nodeIDRetired, .lastVoter,

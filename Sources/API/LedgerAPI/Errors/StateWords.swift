@@ -39,6 +39,29 @@ extension Transfer.State: NamedByWord {
     }
 }
 
+extension PurchaseOrder.State: NamedByWord {
+    /// The state's upper-case name, as used in the API and in output.
+    package var word: String {
+        switch self {
+        case .draft: "DRAFT"
+        case .ordered: "ORDERED"
+        case .partlyReceived: "PARTLY_RECEIVED"
+        case .closed: "CLOSED"
+        case .cancelled: "CANCELLED"
+        }
+    }
+
+    /// What can still be done with an order in this state, for the message of a refusal.
+    var advice: String {
+        switch self {
+        case .draft: "edit, place or cancel it"
+        case .ordered: "receive, close or cancel it, or change its date"
+        case .partlyReceived: "receive or close it, or change its date"
+        case .closed, .cancelled: "create a new order"
+        }
+    }
+}
+
 extension JournalRow.Kind {
     /// The kind's upper-case name, as used in the API and in output.
     package var word: String { Self.words[Int(rawValue) - 1] }

@@ -117,6 +117,7 @@ extension ProtoFactPayload.OneOf_What {
         case .count(let inner): self = .count(.init(inner))
         case .shipTransfer(let inner): self = .shipTransfer(.init(inner))
         case .receiveTransfer(let inner): self = .receiveTransfer(.init(inner))
+        case .receivePurchase(let inner): self = .receivePurchase(.init(inner))
         case .returnAllotment(let inner):
             self = .returnAllotment(
                 ProtoReturnAllotment.with { $0.lines = inner.lines.map(ProtoStockLine.init) }
@@ -138,6 +139,7 @@ extension ProtoFactPayload.OneOf_What {
         case .count(let message): message
         case .shipTransfer(let message): message
         case .receiveTransfer(let message): message
+        case .receivePurchase(let message): message
         case .returnAllotment: nil
         }
     }

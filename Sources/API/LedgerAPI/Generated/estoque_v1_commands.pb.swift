@@ -1305,6 +1305,54 @@ package nonisolated struct ProtoCommand: Sendable {
     set {command = .markPaid(newValue)}
   }
 
+  package var setSupplier: ProtoSetSupplierRequest {
+    get {
+      if case .setSupplier(let v)? = command {return v}
+      return ProtoSetSupplierRequest()
+    }
+    set {command = .setSupplier(newValue)}
+  }
+
+  package var createPurchaseOrder: ProtoCreatePurchaseOrderRequest {
+    get {
+      if case .createPurchaseOrder(let v)? = command {return v}
+      return ProtoCreatePurchaseOrderRequest()
+    }
+    set {command = .createPurchaseOrder(newValue)}
+  }
+
+  package var updatePurchaseOrder: ProtoUpdatePurchaseOrderRequest {
+    get {
+      if case .updatePurchaseOrder(let v)? = command {return v}
+      return ProtoUpdatePurchaseOrderRequest()
+    }
+    set {command = .updatePurchaseOrder(newValue)}
+  }
+
+  package var receivePurchase: ProtoReceivePurchaseRequest {
+    get {
+      if case .receivePurchase(let v)? = command {return v}
+      return ProtoReceivePurchaseRequest()
+    }
+    set {command = .receivePurchase(newValue)}
+  }
+
+  package var bookInvoice: ProtoBookInvoiceRequest {
+    get {
+      if case .bookInvoice(let v)? = command {return v}
+      return ProtoBookInvoiceRequest()
+    }
+    set {command = .bookInvoice(newValue)}
+  }
+
+  package var setReorderPoints: ProtoSetReorderPointsRequest {
+    get {
+      if case .setReorderPoints(let v)? = command {return v}
+      return ProtoSetReorderPointsRequest()
+    }
+    set {command = .setReorderPoints(newValue)}
+  }
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package nonisolated enum OneOf_Command: Equatable, Sendable {
@@ -1330,6 +1378,12 @@ package nonisolated struct ProtoCommand: Sendable {
     case setOffer(ProtoSetOfferRequest)
     case atomicBatch(ProtoAtomicBatchRequest)
     case markPaid(ProtoMarkPaidRequest)
+    case setSupplier(ProtoSetSupplierRequest)
+    case createPurchaseOrder(ProtoCreatePurchaseOrderRequest)
+    case updatePurchaseOrder(ProtoUpdatePurchaseOrderRequest)
+    case receivePurchase(ProtoReceivePurchaseRequest)
+    case bookInvoice(ProtoBookInvoiceRequest)
+    case setReorderPoints(ProtoSetReorderPointsRequest)
 
   }
 
@@ -1543,6 +1597,26 @@ package nonisolated struct ProtoAnswer: @unchecked Sendable {
     get {_storage._erasedOrders}
     set {_uniqueStorage()._erasedOrders = newValue}
   }
+
+  /// For SetSupplier, whose result is `done`.
+  package var supplier: ProtoSupplier {
+    get {_storage._supplier ?? ProtoSupplier()}
+    set {_uniqueStorage()._supplier = newValue}
+  }
+  /// Returns true if `supplier` has been explicitly set.
+  package var hasSupplier: Bool {_storage._supplier != nil}
+  /// Clears the value of `supplier`. Subsequent reads from it will return its default value.
+  package mutating func clearSupplier() {_uniqueStorage()._supplier = nil}
+
+  /// For the commands of purchase orders and BookInvoice, whose result is `done`. The journal shows it without costs.
+  package var purchaseOrder: ProtoPurchaseOrder {
+    get {_storage._purchaseOrder ?? ProtoPurchaseOrder()}
+    set {_uniqueStorage()._purchaseOrder = newValue}
+  }
+  /// Returns true if `purchaseOrder` has been explicitly set.
+  package var hasPurchaseOrder: Bool {_storage._purchaseOrder != nil}
+  /// Clears the value of `purchaseOrder`. Subsequent reads from it will return its default value.
+  package mutating func clearPurchaseOrder() {_uniqueStorage()._purchaseOrder = nil}
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -3551,7 +3625,7 @@ nonisolated extension ProtoAtomicBatchRequest: SwiftProtobuf.Message, SwiftProto
 
 nonisolated extension ProtoCommand: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".Command"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}upsert_item\0\u{3}upsert_location\0\u{1}receive\0\u{1}adjust\0\u{1}sell\0\u{1}reserve\0\u{1}extend\0\u{1}confirm\0\u{1}fulfill\0\u{1}release\0\u{3}mark_unavailable\0\u{3}write_off\0\u{3}set_stock_policy\0\u{1}return\0\u{1}count\0\u{3}create_transfer\0\u{3}ship_transfer\0\u{3}receive_transfer\0\u{3}cancel_transfer\0\u{3}set_offer\0\u{3}atomic_batch\0\u{4}\u{a}mark_paid\0\u{c}\u{16}\u{9}\u{c} \u{3}")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}upsert_item\0\u{3}upsert_location\0\u{1}receive\0\u{1}adjust\0\u{1}sell\0\u{1}reserve\0\u{1}extend\0\u{1}confirm\0\u{1}fulfill\0\u{1}release\0\u{3}mark_unavailable\0\u{3}write_off\0\u{3}set_stock_policy\0\u{1}return\0\u{1}count\0\u{3}create_transfer\0\u{3}ship_transfer\0\u{3}receive_transfer\0\u{3}cancel_transfer\0\u{3}set_offer\0\u{3}atomic_batch\0\u{4}\u{a}mark_paid\0\u{4}\u{9}set_supplier\0\u{3}create_purchase_order\0\u{3}update_purchase_order\0\u{3}receive_purchase\0\u{3}book_invoice\0\u{3}set_reorder_points\0\u{c}\u{16}\u{9}\u{c} \u{3}")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -3845,6 +3919,84 @@ nonisolated extension ProtoCommand: SwiftProtobuf.Message, SwiftProtobuf._Messag
           self.command = .markPaid(v)
         }
       }()
+      case 40: try {
+        var v: ProtoSetSupplierRequest?
+        var hadOneofValue = false
+        if let current = self.command {
+          hadOneofValue = true
+          if case .setSupplier(let m) = current {v = m}
+        }
+        try decoder.decodeSingularMessageField(value: &v)
+        if let v = v {
+          if hadOneofValue {try decoder.handleConflictingOneOf()}
+          self.command = .setSupplier(v)
+        }
+      }()
+      case 41: try {
+        var v: ProtoCreatePurchaseOrderRequest?
+        var hadOneofValue = false
+        if let current = self.command {
+          hadOneofValue = true
+          if case .createPurchaseOrder(let m) = current {v = m}
+        }
+        try decoder.decodeSingularMessageField(value: &v)
+        if let v = v {
+          if hadOneofValue {try decoder.handleConflictingOneOf()}
+          self.command = .createPurchaseOrder(v)
+        }
+      }()
+      case 42: try {
+        var v: ProtoUpdatePurchaseOrderRequest?
+        var hadOneofValue = false
+        if let current = self.command {
+          hadOneofValue = true
+          if case .updatePurchaseOrder(let m) = current {v = m}
+        }
+        try decoder.decodeSingularMessageField(value: &v)
+        if let v = v {
+          if hadOneofValue {try decoder.handleConflictingOneOf()}
+          self.command = .updatePurchaseOrder(v)
+        }
+      }()
+      case 43: try {
+        var v: ProtoReceivePurchaseRequest?
+        var hadOneofValue = false
+        if let current = self.command {
+          hadOneofValue = true
+          if case .receivePurchase(let m) = current {v = m}
+        }
+        try decoder.decodeSingularMessageField(value: &v)
+        if let v = v {
+          if hadOneofValue {try decoder.handleConflictingOneOf()}
+          self.command = .receivePurchase(v)
+        }
+      }()
+      case 44: try {
+        var v: ProtoBookInvoiceRequest?
+        var hadOneofValue = false
+        if let current = self.command {
+          hadOneofValue = true
+          if case .bookInvoice(let m) = current {v = m}
+        }
+        try decoder.decodeSingularMessageField(value: &v)
+        if let v = v {
+          if hadOneofValue {try decoder.handleConflictingOneOf()}
+          self.command = .bookInvoice(v)
+        }
+      }()
+      case 45: try {
+        var v: ProtoSetReorderPointsRequest?
+        var hadOneofValue = false
+        if let current = self.command {
+          hadOneofValue = true
+          if case .setReorderPoints(let m) = current {v = m}
+        }
+        try decoder.decodeSingularMessageField(value: &v)
+        if let v = v {
+          if hadOneofValue {try decoder.handleConflictingOneOf()}
+          self.command = .setReorderPoints(v)
+        }
+      }()
       default: break
       }
     }
@@ -3943,6 +4095,30 @@ nonisolated extension ProtoCommand: SwiftProtobuf.Message, SwiftProtobuf._Messag
     case .markPaid?: try {
       guard case .markPaid(let v)? = self.command else { preconditionFailure() }
       try visitor.visitSingularMessageField(value: v, fieldNumber: 31)
+    }()
+    case .setSupplier?: try {
+      guard case .setSupplier(let v)? = self.command else { preconditionFailure() }
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 40)
+    }()
+    case .createPurchaseOrder?: try {
+      guard case .createPurchaseOrder(let v)? = self.command else { preconditionFailure() }
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 41)
+    }()
+    case .updatePurchaseOrder?: try {
+      guard case .updatePurchaseOrder(let v)? = self.command else { preconditionFailure() }
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 42)
+    }()
+    case .receivePurchase?: try {
+      guard case .receivePurchase(let v)? = self.command else { preconditionFailure() }
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 43)
+    }()
+    case .bookInvoice?: try {
+      guard case .bookInvoice(let v)? = self.command else { preconditionFailure() }
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 44)
+    }()
+    case .setReorderPoints?: try {
+      guard case .setReorderPoints(let v)? = self.command else { preconditionFailure() }
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 45)
     }()
     case nil: break
     }
@@ -4072,7 +4248,7 @@ nonisolated extension ProtoAtomicAnswers: SwiftProtobuf.Message, SwiftProtobuf._
 
 nonisolated extension ProtoAnswer: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".Answer"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}position\0\u{3}log_time_us\0\u{1}replayed\0\u{1}version\0\u{1}levels\0\u{1}reservation\0\u{1}counted\0\u{1}sale\0\u{1}transfer\0\u{1}offer\0\u{1}batch\0\u{1}validated\0\u{1}store\0\u{1}facts\0\u{1}allotments\0\u{1}done\0\u{1}credit\0\u{3}erased_orders\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}position\0\u{3}log_time_us\0\u{1}replayed\0\u{1}version\0\u{1}levels\0\u{1}reservation\0\u{1}counted\0\u{1}sale\0\u{1}transfer\0\u{1}offer\0\u{1}batch\0\u{1}validated\0\u{1}store\0\u{1}facts\0\u{1}allotments\0\u{1}done\0\u{1}credit\0\u{3}erased_orders\0\u{2}\u{6}supplier\0\u{3}purchase_order\0")
 
   fileprivate class _StorageClass {
     var _position: UInt64 = 0
@@ -4082,6 +4258,8 @@ nonisolated extension ProtoAnswer: SwiftProtobuf.Message, SwiftProtobuf._Message
     var _validated: Bool = false
     var _credit: UInt32 = 0
     var _erasedOrders: [String] = []
+    var _supplier: ProtoSupplier? = nil
+    var _purchaseOrder: ProtoPurchaseOrder? = nil
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -4099,6 +4277,8 @@ nonisolated extension ProtoAnswer: SwiftProtobuf.Message, SwiftProtobuf._Message
       _validated = source._validated
       _credit = source._credit
       _erasedOrders = source._erasedOrders
+      _supplier = source._supplier
+      _purchaseOrder = source._purchaseOrder
     }
   }
 
@@ -4274,6 +4454,8 @@ nonisolated extension ProtoAnswer: SwiftProtobuf.Message, SwiftProtobuf._Message
         }()
         case 17: try { try decoder.decodeSingularUInt32Field(value: &_storage._credit) }()
         case 18: try { try decoder.decodeRepeatedStringField(value: &_storage._erasedOrders) }()
+        case 24: try { try decoder.decodeSingularMessageField(value: &_storage._supplier) }()
+        case 25: try { try decoder.decodeSingularMessageField(value: &_storage._purchaseOrder) }()
         default: break
         }
       }
@@ -4358,6 +4540,12 @@ nonisolated extension ProtoAnswer: SwiftProtobuf.Message, SwiftProtobuf._Message
       if !_storage._erasedOrders.isEmpty {
         try visitor.visitRepeatedStringField(value: _storage._erasedOrders, fieldNumber: 18)
       }
+      try { if let v = _storage._supplier {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 24)
+      } }()
+      try { if let v = _storage._purchaseOrder {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 25)
+      } }()
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -4374,6 +4562,8 @@ nonisolated extension ProtoAnswer: SwiftProtobuf.Message, SwiftProtobuf._Message
         if _storage._validated != rhs_storage._validated {return false}
         if _storage._credit != rhs_storage._credit {return false}
         if _storage._erasedOrders != rhs_storage._erasedOrders {return false}
+        if _storage._supplier != rhs_storage._supplier {return false}
+        if _storage._purchaseOrder != rhs_storage._purchaseOrder {return false}
         return true
       }
       if !storagesAreEqual {return false}

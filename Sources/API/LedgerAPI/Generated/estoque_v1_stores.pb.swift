@@ -274,6 +274,14 @@ package nonisolated struct ProtoFactPayload: @unchecked Sendable {
     set {_uniqueStorage()._what = .returnAllotment(newValue)}
   }
 
+  package var receivePurchase: ProtoReceivePurchaseRequest {
+    get {
+      if case .receivePurchase(let v)? = _storage._what {return v}
+      return ProtoReceivePurchaseRequest()
+    }
+    set {_uniqueStorage()._what = .receivePurchase(newValue)}
+  }
+
   /// Whether the agent knew the units of measured items. Without it, a fact about such an item is quarantined.
   package var measured: Bool {
     get {_storage._measured}
@@ -302,6 +310,7 @@ package nonisolated struct ProtoFactPayload: @unchecked Sendable {
     case shipTransfer(ProtoShipTransferRequest)
     case receiveTransfer(ProtoReceiveTransferRequest)
     case returnAllotment(ProtoReturnAllotment)
+    case receivePurchase(ProtoReceivePurchaseRequest)
 
   }
 
@@ -1006,7 +1015,7 @@ nonisolated extension ProtoSubmitFactsRequest: SwiftProtobuf.Message, SwiftProto
 
 nonisolated extension ProtoFactPayload: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".FactPayload"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}occurred_at_us\0\u{3}rights_epoch\0\u{1}receive\0\u{1}adjust\0\u{1}sell\0\u{1}rights\0\u{1}prices\0\u{1}payment\0\u{1}fulfill\0\u{4}\u{3}mark_unavailable\0\u{3}write_off\0\u{2}\u{2}return\0\u{1}count\0\u{4}\u{2}ship_transfer\0\u{3}receive_transfer\0\u{4}\u{b}return_allotment\0\u{2}F\u{1}measured\0\u{1}totals\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}occurred_at_us\0\u{3}rights_epoch\0\u{1}receive\0\u{1}adjust\0\u{1}sell\0\u{1}rights\0\u{1}prices\0\u{1}payment\0\u{1}fulfill\0\u{4}\u{3}mark_unavailable\0\u{3}write_off\0\u{2}\u{2}return\0\u{1}count\0\u{4}\u{2}ship_transfer\0\u{3}receive_transfer\0\u{4}\u{b}return_allotment\0\u{4}\u{d}receive_purchase\0\u{2}9measured\0\u{1}totals\0")
 
   fileprivate class _StorageClass {
     var _occurredAtUs: UInt64 = 0
@@ -1201,6 +1210,19 @@ nonisolated extension ProtoFactPayload: SwiftProtobuf.Message, SwiftProtobuf._Me
             _storage._what = .returnAllotment(v)
           }
         }()
+        case 43: try {
+          var v: ProtoReceivePurchaseRequest?
+          var hadOneofValue = false
+          if let current = _storage._what {
+            hadOneofValue = true
+            if case .receivePurchase(let m) = current {v = m}
+          }
+          try decoder.decodeSingularMessageField(value: &v)
+          if let v = v {
+            if hadOneofValue {try decoder.handleConflictingOneOf()}
+            _storage._what = .receivePurchase(v)
+          }
+        }()
         case 100: try { try decoder.decodeSingularBoolField(value: &_storage._measured) }()
         case 101: try { try decoder.decodeRepeatedInt64Field(value: &_storage._totals) }()
         default: break
@@ -1277,6 +1299,10 @@ nonisolated extension ProtoFactPayload: SwiftProtobuf.Message, SwiftProtobuf._Me
       case .returnAllotment?: try {
         guard case .returnAllotment(let v)? = _storage._what else { preconditionFailure() }
         try visitor.visitSingularMessageField(value: v, fieldNumber: 30)
+      }()
+      case .receivePurchase?: try {
+        guard case .receivePurchase(let v)? = _storage._what else { preconditionFailure() }
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 43)
       }()
       default: break
       }

@@ -51,10 +51,13 @@ extension ProtoAnswer {
             allotments.epoch = epoch
             allotments.allotments = views.map(ProtoAllotment.init)
         case .done: done = ProtoDone()
+        // Clients of 0.2.0 can't read a journal row whose result is unknown, so the result of the next three is `done`.
         case .erased(let orders):
-            // Clients of 0.2.0 can't read a journal row whose result is unknown, so the result is `done`.
             done = ProtoDone()
             erasedOrders = orders.map(\.text)
+        case .supplier(let value): (done, supplier) = (ProtoDone(), ProtoSupplier(value))
+        case .purchaseOrder(let value):
+            (done, purchaseOrder) = (ProtoDone(), ProtoPurchaseOrder(value))
         case .batch(let outcomes):
             batch.answers = outcomes.map { ProtoAnswer(answer.part($0)) }
         case .refused: preconditionFailure("a refusal must be encoded as a ProtoRefusal")
@@ -77,11 +80,7 @@ extension ProtoRefusal {
 extension Answer {
     /// Returns nil if the message has no result or an invalid one.
     package init?(_ proto: ProtoAnswer) {
-        let outcome =
-            proto.erasedOrders.isEmpty
-            ? proto.result.flatMap(Outcome.init)
-            : proto.erasedOrders.mapAll { ReservationID($0) }.map(Outcome.erased)
-        guard let outcome else { return nil }
+        guard let outcome = proto.outcome else { return nil }
         self.init(
             position: Position(proto.position),
             logTime: LogTime(microseconds: proto.logTimeUs),
@@ -104,6 +103,16 @@ extension Answer {
             validated: proto.validated
         )
         measures = problem.measures
+    }
+}
+
+extension ProtoAnswer {
+    /// The result, including the kinds that are sent beside `done`, or nil if it is missing or invalid.
+    fileprivate var outcome: Outcome? {
+        if hasSupplier { return Supplier(supplier).map(Outcome.supplier) }
+        if hasPurchaseOrder { return PurchaseOrder(purchaseOrder).map(Outcome.purchaseOrder) }
+        guard !erasedOrders.isEmpty else { return result.flatMap(Outcome.init) }
+        return erasedOrders.mapAll { ReservationID($0) }.map(Outcome.erased)
     }
 }
 
@@ -147,7 +156,7 @@ extension Outcome {
             for answer in batch.answers {
                 // Batches can't be nested, so the recursion is only one level deep.
                 if case .batch? = answer.result { return nil }
-                guard let outcome = answer.result.flatMap(Outcome.init) else { return nil }
+                guard let outcome = answer.outcome else { return nil }
                 outcomes.append(outcome)
             }
             self = .batch(outcomes)

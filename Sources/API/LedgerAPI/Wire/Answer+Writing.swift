@@ -24,7 +24,8 @@ extension Answer {
         case .version, .levels, .facts: !validated
         case .reservation(let reservation): !validated && !reservation.hasAmounts
         case .batch(let outcomes): !validated && outcomes.allSatisfy { part($0).isPlain }
-        case .counted, .sale, .transfer, .offer, .store, .allotments, .done, .erased, .refused:
+        case .counted, .sale, .transfer, .offer, .store, .allotments, .done, .erased, .supplier,
+            .purchaseOrder, .refused:
             false
         }
     }
@@ -57,7 +58,8 @@ extension Answer {
             bytes.append(field: 11) { bytes in
                 for outcome in outcomes { bytes.append(field: 1) { part(outcome).write(to: &$0) } }
             }
-        case .counted, .sale, .transfer, .offer, .store, .allotments, .done, .erased, .refused:
+        case .counted, .sale, .transfer, .offer, .store, .allotments, .done, .erased, .supplier,
+            .purchaseOrder, .refused:
             preconditionFailure("only the generated messages can encode an answer that isn't plain")
         }
     }
@@ -72,7 +74,8 @@ extension Answer {
             case .facts(let receipt): FieldBytes.message + receipt.bytesMax
             case .batch(let outcomes):
                 outcomes.reduce(FieldBytes.message) { $0 + FieldBytes.message + part($1).bytesMax }
-            case .counted, .sale, .transfer, .offer, .store, .allotments, .done, .erased, .refused:
+            case .counted, .sale, .transfer, .offer, .store, .allotments, .done, .erased, .supplier,
+                .purchaseOrder, .refused:
                 0
             }
         return 3 * FieldBytes.number + outcomeMax

@@ -39,6 +39,12 @@ extension CommandMethod.Declaration {
         case .bookPaidOrder: Self(32, ProtoBookPaidOrderRequest.self, ServicePath.order)
         case .setOrderPolicy: Self(33, ProtoSetOrderPolicyRequest.self, ServicePath.order)
         case .eraseRecipients: Self(34, ProtoEraseRecipientsRequest.self, ServicePath.order)
+        case .setSupplier: Self(40, member: Member.setSupplier)
+        case .createPurchaseOrder: Self(41, member: Member.createPurchaseOrder)
+        case .updatePurchaseOrder: Self(42, member: Member.updatePurchaseOrder)
+        case .receivePurchase: Self(43, member: Member.receivePurchase)
+        case .bookInvoice: Self(44, member: Member.bookInvoice)
+        case .setReorderPoints: Self(45, member: Member.setReorderPoints)
         case .expire, .returnAllotment, .setAsideFact, .reopen, .disconnectStore: nil
         }
     }
@@ -70,6 +76,12 @@ extension ProtoCommand {
         case .setOffer(let message): message
         case .atomicBatch(let message): message
         case .markPaid(let message): message
+        case .setSupplier(let message): message
+        case .createPurchaseOrder(let message): message
+        case .updatePurchaseOrder(let message): message
+        case .receivePurchase(let message): message
+        case .bookInvoice(let message): message
+        case .setReorderPoints(let message): message
         case nil: nil
         }
     }

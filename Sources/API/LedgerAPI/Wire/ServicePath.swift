@@ -25,6 +25,11 @@ package enum ServicePath {
     package static let getOrderPolicy = order("GetOrderPolicy")
     package static let exportCustomer = order("ExportCustomer")
     package static let eraseCustomer = order("EraseCustomer")
+    package static let listSuppliers = purchasing("ListSuppliers")
+    package static let listSupplierItems = purchasing("ListSupplierItems")
+    package static let listPurchaseOrders = purchasing("ListPurchaseOrders")
+    package static let listInvoices = purchasing("ListInvoices")
+    package static let listReorderPoints = purchasing("ListReorderPoints")
     package static let listStores = store("ListStores")
     package static let listConflicts = store("ListConflicts")
     package static let listQuarantined = store("ListQuarantined")
@@ -45,6 +50,7 @@ package enum ServicePath {
     static func stock(_ method: String) -> String { "/estoque.v1.StockService/\(method)" }
     static func book(_ method: String) -> String { "/estoque.v1.BookService/\(method)" }
     static func order(_ method: String) -> String { "/estoque.v1.OrderService/\(method)" }
+    static func purchasing(_ method: String) -> String { "/estoque.v1.PurchasingService/\(method)" }
     static func store(_ method: String) -> String { "/estoque.v1.StoreService/\(method)" }
     static func access(_ method: String) -> String { "/estoque.v1.AccessService/\(method)" }
     static func cluster(_ method: String) -> String { "/estoque.v1.ClusterService/\(method)" }

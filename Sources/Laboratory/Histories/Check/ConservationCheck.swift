@@ -77,7 +77,9 @@ struct ConservationCheck {
                     }
                 }
             case .version?, .refused?, nil: break
-            case .counted?, .sale?, .transfer?, .offer?, .batch?, .erased?: break
+            case .counted?, .sale?, .transfer?, .offer?, .batch?, .erased?, .supplier?,
+                .purchaseOrder?:
+                break
             case .store?, .facts?, .allotments?, .done?: break
             }
         }

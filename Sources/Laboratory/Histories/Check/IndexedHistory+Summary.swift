@@ -101,6 +101,8 @@ extension Outcome {
         case .allotments(let epoch, let views): "in epoch \(epoch): \(views)"
         case .done: "done"
         case .erased(let orders): "erased \(orders)"
+        case .supplier(let supplier): "supplier \(supplier.id)"
+        case .purchaseOrder(let order): "\(order.id) \(order.state)"
         case .batch(let outcomes): outcomes.map(\.summary).joined(separator: "; ")
         }
     }

@@ -28,7 +28,9 @@ extension Command {
         case .upsertItem, .upsertLocation, .setOffer, .receive, .adjust, .sell, .markUnavailable,
             .writeOff, .setStockPolicy, .returnGoods, .count, .reserve, .extend, .confirm, .fulfill,
             .release, .markPaid, .bookPaidOrder, .eraseRecipients, .createTransfer, .shipTransfer,
-            .receiveTransfer, .cancelTransfer, .resolveConflict, .recallAllotment:
+            .receiveTransfer, .cancelTransfer, .resolveConflict, .recallAllotment, .setSupplier,
+            .createPurchaseOrder, .updatePurchaseOrder, .receivePurchase, .bookInvoice,
+            .setReorderPoints:
             true
         case .batch(let batch): batch.commands.allSatisfy(\.isAllowedForManagers)
         default: false

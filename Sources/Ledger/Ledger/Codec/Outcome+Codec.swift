@@ -20,6 +20,8 @@ private enum OutcomeTag {
     static let allotments: UInt8 = 13
     static let done: UInt8 = 14
     static let erased: UInt8 = 15
+    static let supplier: UInt8 = 21
+    static let purchaseOrder: UInt8 = 22
 }
 
 /// Values from the enclosing record, which an encoded outcome refers to instead of repeating them.
@@ -75,6 +77,12 @@ extension [UInt8] {
             append(varint: UInt64(epoch))
             append(allotments: views)
         case .done: append(OutcomeTag.done)
+        case .supplier(let supplier):
+            append(OutcomeTag.supplier)
+            append(supplier: supplier)
+        case .purchaseOrder(let order):
+            append(OutcomeTag.purchaseOrder)
+            append(purchaseOrder: order)
         case .erased(let orders):
             append(OutcomeTag.erased)
             append(identifiers: orders)
@@ -130,6 +138,8 @@ extension ByteCursor {
         case OutcomeTag.allotments:
             return .allotments(epoch: try narrow(bytes), try allotments(bytes))
         case OutcomeTag.done: return .done
+        case OutcomeTag.supplier: return .supplier(try supplier(bytes))
+        case OutcomeTag.purchaseOrder: return .purchaseOrder(try purchaseOrder(bytes))
         case OutcomeTag.erased: return .erased(try identifiers(bytes))
         case OutcomeTag.batch where !inBatch: return .batch(try outcomes(bytes, context.time))
         default:

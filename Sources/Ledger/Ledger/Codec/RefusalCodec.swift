@@ -51,6 +51,12 @@ private enum RefusalTag: UInt8 {
     case notOverdue = 46
     case exceedsPayment = 47
     case returnExists = 48
+    case supplierNotFound = 54
+    case supplierExists = 55
+    case purchaseOrderNotFound = 56
+    case purchaseOrderState = 57
+    case exceedsOrdered = 58
+    case invoiceExists = 59
     case measuredItem = 49
     case unitFixed = 50
 }
@@ -84,6 +90,22 @@ extension [UInt8] {
             append(.exceedsPayment)
             append(money: remaining)
         case .returnExists(let id): append(.returnExists, id)
+        case .supplierNotFound(let id): append(.supplierNotFound, id)
+        case .supplierExists(let id): append(.supplierExists, id)
+        case .purchaseOrderNotFound(let id):
+            append(.purchaseOrderNotFound)
+            append(orderID: id)
+        case .purchaseOrderState(let id, let state):
+            append(.purchaseOrderState)
+            append(orderID: id)
+            append(state.rawValue)
+        case .exceedsOrdered(let sku, let allowed, let measure):
+            append(.exceedsOrdered, sku)
+            append(signed: allowed)
+            append(lineMeasure: measure)
+        case .invoiceExists(let key, let order):
+            append(.invoiceExists, key)
+            append(orderID: order)
         case .measuredItem(let sku): append(.measuredItem, sku)
         case .unitFixed(let sku): append(.unitFixed, sku)
         case .maxTTLReached(let id, let latest):
@@ -216,6 +238,18 @@ extension ByteCursor {
         case .notOverdue: return .notOverdue(try identifier(bytes))
         case .exceedsPayment: return .exceedsPayment(remaining: try money(bytes))
         case .returnExists: return .returnExists(try identifier(bytes))
+        case .supplierNotFound: return .supplierNotFound(try identifier(bytes))
+        case .supplierExists: return .supplierExists(try identifier(bytes))
+        case .purchaseOrderNotFound: return .purchaseOrderNotFound(try orderID(bytes))
+        case .purchaseOrderState:
+            return .purchaseOrderState(try orderID(bytes), try enumeration(bytes))
+        case .exceedsOrdered:
+            return .exceedsOrdered(
+                try identifier(bytes),
+                allowed: try signed(bytes),
+                try lineMeasure(bytes)
+            )
+        case .invoiceExists: return .invoiceExists(try identifier(bytes), try orderID(bytes))
         case .measuredItem: return .measuredItem(try identifier(bytes))
         case .unitFixed: return .unitFixed(try identifier(bytes))
         case .maxTTLReached:

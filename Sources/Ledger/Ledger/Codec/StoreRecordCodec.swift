@@ -14,6 +14,7 @@ extension StoreRecord: LedgerRecord {
         case lastCount = 9
         case orderPolicy = 10
         case lastErasure = 11
+        case purchasing = 17
     }
 
     public func encode(into bytes: inout [UInt8]) {
@@ -53,6 +54,9 @@ extension StoreRecord: LedgerRecord {
             bytes.append(Tag.orderPolicy.rawValue)
             bytes.append(varint: UInt64(policy.unpaidMinutes))
             bytes.append(varint: UInt64(policy.recipientDays))
+        case .purchasing(let record):
+            bytes.append(Tag.purchasing.rawValue)
+            bytes.append(purchasing: record)
         case .lastErasure(let position):
             bytes.append(Tag.lastErasure.rawValue)
             bytes.append(varint: position.rawValue)
@@ -94,6 +98,7 @@ extension StoreRecord: LedgerRecord {
                     recipientDays: try cursor.narrow(bytes)
                 )
             )
+        case .purchasing: return .purchasing(try cursor.purchasingRecord(bytes))
         case .lastErasure: return .lastErasure(Position(try cursor.varint(bytes)))
         case .lastCount: return .lastCount(try cursor.logTime(bytes))
         case .retention:

@@ -37,6 +37,12 @@ public indirect enum Command: Equatable, Sendable {
     case bookPaidOrder(BookPaidOrder)
     case setOrderPolicy(SetOrderPolicy)
     case eraseRecipients(EraseRecipients)
+    case setSupplier(SetSupplier)
+    case createPurchaseOrder(CreatePurchaseOrder)
+    case updatePurchaseOrder(UpdatePurchaseOrder)
+    case receivePurchase(ReceivePurchase)
+    case bookInvoice(BookInvoice)
+    case setReorderPoints(SetReorderPoints)
     /// A command that only nodes submit, never clients.
     case disconnectStore(DisconnectStore)
     /// Valid only inside a fact; clients can't send it as a command.
@@ -89,6 +95,12 @@ extension JournalRow {
         case bookPaidOrder = 37
         case setOrderPolicy = 38
         case eraseRecipients = 39
+        case setSupplier = 40
+        case createPurchaseOrder = 41
+        case updatePurchaseOrder = 42
+        case receivePurchase = 43
+        case bookInvoice = 44
+        case setReorderPoints = 45
     }
 }
 
@@ -131,6 +143,12 @@ extension Command {
         case .bookPaidOrder(let command): visitor.visit(command)
         case .setOrderPolicy(let command): visitor.visit(command)
         case .eraseRecipients(let command): visitor.visit(command)
+        case .setSupplier(let command): visitor.visit(command)
+        case .createPurchaseOrder(let command): visitor.visit(command)
+        case .updatePurchaseOrder(let command): visitor.visit(command)
+        case .receivePurchase(let command): visitor.visit(command)
+        case .bookInvoice(let command): visitor.visit(command)
+        case .setReorderPoints(let command): visitor.visit(command)
         case .disconnectStore(let command): visitor.visit(command)
         case .returnAllotment(let command): visitor.visit(command)
         }
@@ -175,6 +193,12 @@ extension JournalRow.Kind {
         case .bookPaidOrder: BookPaidOrder.self
         case .setOrderPolicy: SetOrderPolicy.self
         case .eraseRecipients: EraseRecipients.self
+        case .setSupplier: SetSupplier.self
+        case .createPurchaseOrder: CreatePurchaseOrder.self
+        case .updatePurchaseOrder: UpdatePurchaseOrder.self
+        case .receivePurchase: ReceivePurchase.self
+        case .bookInvoice: BookInvoice.self
+        case .setReorderPoints: SetReorderPoints.self
         case .disconnectStore: DisconnectStore.self
         case .returnAllotment: ReturnAllotment.self
         case .expire, .setAsideFact, .reopen: nil
@@ -229,6 +253,14 @@ extension LedgerRules {
         case .receiveTransfer(let command): try receiveTransfer(command, &state, &pending)
         case .cancelTransfer(let command): try cancelTransfer(command, &state, &pending)
         case .setOffer(let command): try setOffer(command, &state, &changes)
+        case .setSupplier(let command): try setSupplier(command, &state)
+        case .createPurchaseOrder(let command):
+            try createPurchaseOrder(command, &state, &pending, &changes)
+        case .updatePurchaseOrder(let command):
+            try updatePurchaseOrder(command, &state, &pending, &changes)
+        case .receivePurchase(let command): try receivePurchase(command, &state, &pending, &changes)
+        case .bookInvoice(let command): try bookInvoice(command, &state, &pending, &changes)
+        case .setReorderPoints(let command): try setReorderPoints(command, &state)
         case .batch, .returnAllotment:
             preconditionFailure("a batch or a return of an allotment must not reach this point")
         }

@@ -69,7 +69,8 @@ extension JournalRow.Kind {
             .writeOff, .setStockPolicy, .count, .batch, .registerStore, .submitFacts,
             .grantAllotment, .recallAllotment, .revokeAllotment, .returnAllotment, .replayFact,
             .setAccess, .setRetention, .disconnectStore, .expire, .setAsideFact, .setOrderPolicy,
-            .eraseRecipients:
+            .eraseRecipients, .setSupplier, .createPurchaseOrder, .updatePurchaseOrder,
+            .receivePurchase, .bookInvoice, .setReorderPoints:
             .other
         }
     }
@@ -154,7 +155,8 @@ extension Command {
             .release, .createTransfer, .shipTransfer, .receiveTransfer, .cancelTransfer,
             .registerStore, .disconnectStore, .grantAllotment, .recallAllotment, .revokeAllotment,
             .returnAllotment, .resolveConflict, .setAccess, .setRetention, .setOrderPolicy,
-            .eraseRecipients:
+            .eraseRecipients, .setSupplier, .createPurchaseOrder, .updatePurchaseOrder,
+            .receivePurchase, .bookInvoice, .setReorderPoints:
             []
         }
     }

@@ -13,6 +13,7 @@ extension LedgerRules {
         if case .confirm = command, case .reservation(let order) = outcome {
             note.document = order.orderReference
         }
+        if case .purchaseOrder(let order) = outcome { note.document = Reference(to: order.id) }
         // Older releases write this row without a reason, and all nodes must write identical rows.
         if origin.usesStoreLinks, case .setAccess(let grant) = command {
             note.reason = grant.reason

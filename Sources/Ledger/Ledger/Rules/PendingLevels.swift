@@ -19,6 +19,8 @@ struct PendingLevels {
     var reason: Reference?
     /// The reason to open a conflict for a fact that is booked although its money doesn't match its document.
     var mismatch: Refusal.Reason?
+    /// The item that `mismatch` concerns, or nil for the first item of the fact.
+    var mismatchedItem: SKU?
     private(set) var movements: [Movement] = []
     private var table = SlotTable<LevelKey>()
     /// Whether every buffered level counts as changed, even if none of its buckets has moved.

@@ -8,6 +8,7 @@ struct DocumentAudit {
     private(set) var sales: [SaleID: Sale] = [:]
     private(set) var transfers: [TransferID: Transfer] = [:]
     private(set) var offers: [OfferName: Offer] = [:]
+    private(set) var purchaseOrders: [PurchaseOrderID: PurchaseOrder] = [:]
     private var reservations: [ReservationID: Reservation] = [:]
     private var replaced: Set<ReservationID> = []
 
@@ -39,6 +40,7 @@ struct DocumentAudit {
         }
         found += followSale(row)
         found += followTransfer(row)
+        found += followPurchaseOrder(row)
         if let offer = row.offer {
             let name = OfferName(sku: offer.sku, location: offer.location)
             let before = offers.updateValue(offer, forKey: name)
@@ -79,6 +81,24 @@ struct DocumentAudit {
             ]
         }
         return []
+    }
+
+    private mutating func followPurchaseOrder(_ row: JournalRow) -> [LedgerViolation] {
+        guard let order = row.purchaseOrder else { return [] }
+        let before = purchaseOrders.updateValue(order, forKey: order.id)
+        func delta(_ part: (PurchaseOrder, PurchaseOrderLine) -> Quantity) -> Quantity {
+            func sum(_ order: PurchaseOrder) -> Quantity {
+                order.lines.reduce(0) { $0 + part(order, $1) }
+            }
+            return sum(order) - (before.map(sum) ?? 0)
+        }
+        let isBooked =
+            row.sum(\.incoming) == delta { $0.incoming($1) }
+            && row.sum(\.onHand) == delta { $1.arrived }
+            && row.sum(\.unavailable) == delta { $1.rejected }
+            && order.version == (before?.version ?? 0) + 1
+        return isBooked
+            ? [] : [LedgerViolation(invariant: 16, detail: "the movements don't match \(order.id)")]
     }
 
     private mutating func followTransfer(_ row: JournalRow) -> [LedgerViolation] {

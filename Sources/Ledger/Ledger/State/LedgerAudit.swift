@@ -20,14 +20,16 @@ public struct LedgerViolation: Equatable, Sendable, CustomStringConvertible {
 /// 3. For each reservation line, requested = open + fulfilled + released, and no term is negative.
 /// 4. Only facts and orders that were paid elsewhere take `available` below `−backorderLimit`. A conflict is open
 ///    exactly while that is the case, or while on-hand stock is negative.
-/// 5. For transfers, shipped = received + rejected + lost + in transit, and `incoming` equals the units in transit.
+/// 5. For transfers, shipped = received + rejected + lost + in transit, and `incoming` equals the units in transit
+///    plus the open units of expected purchase orders.
 /// 6. Over all locations, on hand + in transit = receipts − sales + returns ± adjustments.
 /// 7. No line has more units returned than sold.
 /// 8. A request id has one answer while answers are retained, and each store's facts occur once and without gaps.
 /// 9. No hold outlives its expiry, and the log time increases.
 /// 10. Each change has a journal row with its cause, and with a reason where one is required.
 ///
-/// It also checks the invariants of orders: refunds (13), recipients (14) and agreed prices (15).
+/// It also checks the invariants of orders: refunds (13), recipients (14) and agreed prices (15), and that of
+/// purchase orders (16).
 ///
 /// Invariant 11, equal digests at equal positions, needs two ledgers and isn't checked here. Pass the rows in the order
 /// that ``LedgerVisitor`` specifies, then call `finish()` for the violations.
@@ -44,6 +46,8 @@ public struct LedgerAudit: LedgerVisitor {
     private var sales: [Sale] = []
     private var transfers: [Transfer] = []
     private var stores = StoreAudit()
+    private var purchasing = PurchasingAudit()
+    private var purchaseOrders: [PurchaseOrder] = []
     private var journal = JournalAudit()
     private var header = LedgerHeader()
 
@@ -77,7 +81,9 @@ public struct LedgerAudit: LedgerVisitor {
     public mutating func visit(_ transfer: Transfer) { transfers.append(transfer) }
 
     public mutating func visit(_ record: StoreRecord, key: StoreRecordKey) {
-        stores.visit(record, key: key)
+        guard case .purchasing(let record) = record else { return stores.visit(record, key: key) }
+        purchasing.visit(record, key: key)
+        if case .order(let order) = record { purchaseOrders.append(order) }
     }
 
     public mutating func visit(_ row: JournalRow) {
@@ -98,7 +104,7 @@ public struct LedgerAudit: LedgerVisitor {
         checkTime()
         checkTraces()
         checkDocuments()
-        violations += stores.finish(levels)
+        violations += stores.finish(levels) + purchasing.finish()
         return violations
     }
 
@@ -188,6 +194,21 @@ public struct LedgerAudit: LedgerVisitor {
                 incoming[LevelKey(location: location, item: item), default: 0] += line.inTransit
             }
         }
+        for order in purchaseOrders {
+            for line in order.lines {
+                guard let item = itemKeys[line.sku], let location = locationKeys[order.location]
+                else {
+                    report(
+                        16,
+                        "\(order.id) refers to \(line.sku) at \(order.location), which doesn't exist"
+                    )
+                    continue
+                }
+                incoming[LevelKey(location: location, item: item), default: 0] += order.incoming(
+                    line
+                )
+            }
+        }
         for key in Set(incoming.keys).union(levels.keys).sorted() {
             let (level, sum) = (levels[key]?.incoming ?? 0, incoming[key] ?? 0)
             if level != sum { report(5, "\(key.text): incoming \(level), in transit \(sum)") }
@@ -237,6 +258,9 @@ public struct LedgerAudit: LedgerVisitor {
         }
         for transfer in transfers where known.transfers[transfer.id] != transfer {
             report(10, "transfer \(transfer.id) differs from its last journal row")
+        }
+        if purchaseOrders != known.purchaseOrders.values.sorted(by: { $0.id < $1.id }) {
+            report(10, "the purchase orders differ from their last journal rows")
         }
         for offer in offers {
             let name = DocumentAudit.OfferName(sku: offer.sku, location: offer.location)

@@ -1,4 +1,4 @@
-/// A small row that the ledger keeps about a store's agent, an access grant or a setting of the cluster.
+/// A small row that the ledger keeps about a store's agent, an access grant, a setting or purchasing.
 ///
 /// These rows are only looked up by key, so one type lets the database handle them all in the same way.
 public enum StoreRecord: Equatable, Sendable {
@@ -17,6 +17,7 @@ public enum StoreRecord: Equatable, Sendable {
     case orderPolicy(OrderPolicy)
     /// The position of the newest erasure of recipients.
     case lastErasure(Position)
+    indirect case purchasing(PurchasingRecord)
 }
 
 /// The key of a `StoreRecord`, ordered so that one store's records of the same kind are adjacent.
@@ -38,6 +39,15 @@ public struct StoreRecordKey: Hashable, Comparable, Sendable {
         case lastCount = 13
         case orderPolicy = 14
         case lastErasure = 15
+        case purchasingCounter = 16
+        case purchasingName = 17
+        case supplier = 18
+        case supplierItems = 19
+        case purchaseOrder = 20
+        case openPurchaseOrder = 21
+        case expectedDeliveries = 22
+        case invoice = 23
+        case reorderLimits = 24
     }
 
     public let kind: Kind
@@ -135,7 +145,9 @@ public struct StoreRecordKey: Hashable, Comparable, Sendable {
         switch kind {
         case .oversold, .negativeOnHand, .factConflict, .editConflict, .fork: true
         case .agent, .closedEpoch, .allotment, .fact, .quarantined, .access, .retention, .lastCount,
-            .orderPolicy, .lastErasure:
+            .orderPolicy, .lastErasure, .purchasingCounter, .purchasingName, .supplier,
+            .supplierItems, .purchaseOrder, .openPurchaseOrder, .expectedDeliveries, .invoice,
+            .reorderLimits:
             false
         }
     }

@@ -30,8 +30,11 @@ extension SQLiteLedgerState {
 }
 
 extension StoreRecord {
-    /// The size of an unreadable quarantined fact's payload, or 0 for any other record.
+    /// The approximate size of a purchase order's lines or of an unreadable fact's payload, or 0 for any other record.
     fileprivate var payloadBytes: Int {
+        if case .purchasing(.order(let order)) = self {
+            return order.lines.count * MemoryLayout<PurchaseOrderLine>.stride
+        }
         guard case .quarantined(let aside) = self, case .unknown(let unread) = aside.fact.content
         else { return 0 }
         return unread.payload.count

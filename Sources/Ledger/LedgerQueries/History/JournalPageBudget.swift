@@ -35,7 +35,8 @@ extension Outcome {
         case .refused(.insufficientStock(let shortages)): shortages.count
         case .erased(let orders): orders.count
         case .batch(let outcomes): outcomes.reduce(0) { $0 + $1.lineCount }
-        case .version, .store, .facts, .done, .refused: 0
+        case .purchaseOrder(let order): order.lines.count + order.invoices.count
+        case .version, .supplier, .store, .facts, .done, .refused: 0
         }
     }
 }

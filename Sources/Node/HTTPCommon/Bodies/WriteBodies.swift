@@ -28,6 +28,12 @@ extension ByteBuffer {
             writeStaticString(",\"offer\":")
             writeOffer(offer, measure: measures[offer.sku])
         case .version(let version): writeNumber("version", Int64(clamping: version))
+        case .supplier(let supplier):
+            writeStaticString(",\"supplier\":")
+            writeSupplier(supplier)
+        case .purchaseOrder(let order):
+            writeStaticString(",\"purchaseOrder\":")
+            writePurchaseOrder(order)
         case .done, .batch: break
         case .store, .facts, .allotments, .erased, .refused:
             preconditionFailure("no HTTP write has this kind of outcome")

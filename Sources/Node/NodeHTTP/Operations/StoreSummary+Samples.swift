@@ -48,7 +48,9 @@ extension StoreRecordKey.Kind {
         case .editConflict: "edit"
         case .fork: "fork"
         case .agent, .closedEpoch, .allotment, .fact, .quarantined, .access, .retention, .lastCount,
-            .orderPolicy, .lastErasure:
+            .orderPolicy, .lastErasure, .purchasingCounter, .purchasingName, .supplier,
+            .supplierItems, .purchaseOrder, .openPurchaseOrder, .expectedDeliveries, .invoice,
+            .reorderLimits:
             "none"
         }
     }

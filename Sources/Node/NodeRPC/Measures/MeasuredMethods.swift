@@ -24,7 +24,14 @@ enum MeasuredMethods {
                 SetOffer AtomicBatch Batch Session
                 """
             ),
-            ("LedgerService", .new, "MarkPaid"),
+            (
+                "LedgerService", .new,
+                "MarkPaid SetSupplier CreatePurchaseOrder UpdatePurchaseOrder ReceivePurchase BookInvoice SetReorderPoints"
+            ),
+            (
+                "PurchasingService", .new,
+                "ListSuppliers ListSupplierItems ListPurchaseOrders ListInvoices ListReorderPoints"
+            ),
             (
                 "StockService", .optIn,
                 "GetItem BatchGetItems GetStockLevel GetAvailability GetReservation GetSale GetTransfer GetOffer"

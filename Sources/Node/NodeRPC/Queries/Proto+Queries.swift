@@ -118,7 +118,7 @@ extension ProtoJournalEntry {
             refused = ProtoProblem(Problem(refusal, measure: measure))
         } else {
             answer = ProtoAnswer(
-                Answer(position: row.position, logTime: row.logTime, outcome: outcome)
+                Answer(position: row.position, logTime: row.logTime, outcome: outcome.withoutCosts)
             )
             if case .reservation(let order) = outcome, order.recipient != nil {
                 answer.reservation = .withRecipient(order)

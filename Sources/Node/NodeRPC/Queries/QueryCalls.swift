@@ -15,6 +15,7 @@ extension LedgerServices {
         registerTables(of: queries, in: &router)
         registerRetention(of: queries, in: &router)
         registerOrders(of: queries, in: &router)
+        registerPurchasing(in: &router)
         registerWatch(queries, in: &router)
         registerVerify(queries, in: &router)
         registerBackup(queries, in: &router)

@@ -38,7 +38,7 @@ extension LedgerRules {
                 fate.insert(.unmatched)
                 openConflict(
                     mismatch,
-                    sku: command.physicalLines.first?.sku,
+                    sku: pending.mismatchedItem ?? command.physicalLines.first?.sku,
                     units: 0,
                     mark,
                     key,

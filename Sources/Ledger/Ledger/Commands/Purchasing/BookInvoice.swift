@@ -1,0 +1,151 @@
+import Bytes
+
+/// Books a supplier's invoice, which says what is coming and what it costs, but puts nothing on hand.
+///
+/// The ledger remembers the key for good, and the supplier's code, pack size and cost of each line.
+public struct BookInvoice: Equatable, Sendable {
+    public var key: InvoiceKey
+    public var supplier: SupplierID
+    /// The location to which the goods are delivered.
+    public var location: LocationID
+    /// The order that the invoice is for, which is placed if it is a draft, or nil to create a placed order.
+    public var order: PurchaseOrderID?
+    /// The number that is printed on the invoice, or an empty string.
+    public var number: String
+    public var issued: CalendarDate?
+    /// The day on which the goods should arrive, or nil to keep the order's.
+    public var expected: CalendarDate?
+    /// The currency of the lines' costs, which must be the order's.
+    public var currency: String
+    /// The lines, of which several may name the same item.
+    public var lines: [InvoiceLine]
+    /// Whether this is the order's last invoice, so that the units that no invoice announces are cancelled.
+    public var isFinal: Bool
+
+    public init(
+        key: InvoiceKey,
+        supplier: SupplierID,
+        location: LocationID,
+        order: PurchaseOrderID? = nil,
+        number: String = "",
+        issued: CalendarDate? = nil,
+        expected: CalendarDate? = nil,
+        currency: String,
+        lines: [InvoiceLine],
+        isFinal: Bool = false
+    ) {
+        self.key = key
+        self.supplier = supplier
+        self.location = location
+        self.order = order
+        self.number = number
+        self.issued = issued
+        self.expected = expected
+        self.currency = currency
+        self.lines = lines
+        self.isFinal = isFinal
+    }
+}
+
+/// One line of an invoice, matched to an item.
+public struct InvoiceLine: Equatable, Sendable {
+    public var sku: SKU
+    /// The quantity in the item's smallest step, not in packs.
+    public var quantity: Quantity
+    /// The total cost in minor units.
+    public var cost: Int64
+    /// The supplier's code for the item, or an empty string.
+    public var code: String
+    /// The quantity in one of the units that the invoice counts, such as 12 for a case.
+    public var packSize: Quantity
+    /// The invoice's name for that unit, such as `CX`, or an empty string.
+    public var packUnit: String
+
+    public init(
+        sku: SKU,
+        quantity: Quantity,
+        cost: Int64,
+        code: String = "",
+        packSize: Quantity = 1,
+        packUnit: String = ""
+    ) {
+        self.sku = sku
+        self.quantity = quantity
+        self.cost = cost
+        self.code = code
+        self.packSize = packSize
+        self.packUnit = packUnit
+    }
+}
+
+extension BookInvoice: LedgerCommand {
+    static var journalKind: JournalRow.Kind { .bookInvoice }
+    static var scope: CommandScope { .batchable }
+    package var command: Command { .bookInvoice(self) }
+    var featureVersion: FeatureVersion { .storeLinks }
+    var reach: Set<CommandReach>? { nil }
+    var namedDocuments: [Document.Name] { [] }
+    var journalNote: JournalNote { JournalNote(document: order.map(Reference.init(to:))) }
+
+    static func allows(_ move: Movement) -> Bool { move.isOfIncoming }
+
+    func validate(_ validation: inout Validation) {
+        validation.check(name: number, "number")
+        validation.check(costCurrency: currency)
+        validation.require(!lines.isEmpty, "lines", "must not be empty")
+        guard validation.fits(lines) else { return }
+        for (index, line) in lines.enumerated() {
+            validation.check(quantity: line.quantity, "lines", index)
+            validation.check(amount: line.cost, "lines[\(index)].cost")
+            validation.check(
+                code: line.code,
+                packSize: line.packSize,
+                packUnit: line.packUnit,
+                "lines[\(index)]"
+            )
+        }
+    }
+
+    func write(to bytes: inout [UInt8]) {
+        bytes.append(identifier: key)
+        bytes.append(identifier: supplier)
+        bytes.append(identifier: location)
+        bytes.append(numberIfAny: order?.number)
+        bytes.append(text: number)
+        bytes.append(dateIfAny: issued)
+        bytes.append(dateIfAny: expected)
+        bytes.append(text: currency)
+        bytes.append(count: lines.count)
+        for line in lines {
+            bytes.append(identifier: line.sku)
+            bytes.append(signed: line.quantity)
+            bytes.append(signed: line.cost)
+            bytes.append(text: line.code)
+            bytes.append(signed: line.packSize)
+            bytes.append(text: line.packUnit)
+        }
+        bytes.append(bool: isFinal)
+    }
+
+    init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
+        key = try cursor.identifier(bytes)
+        supplier = try cursor.identifier(bytes)
+        location = try cursor.identifier(bytes)
+        order = try cursor.numberIfAny(bytes).map(PurchaseOrderID.init(number:))
+        number = try cursor.text(bytes)
+        issued = try cursor.dateIfAny(bytes)
+        expected = try cursor.dateIfAny(bytes)
+        currency = try cursor.text(bytes)
+        lines = try cursor.list(ofAtLeast: 6, bytes) { cursor throws(LedgerCodecError) in
+            InvoiceLine(
+                sku: try cursor.identifier(bytes),
+                quantity: try cursor.signed(bytes),
+                cost: try cursor.signed(bytes),
+                code: try cursor.text(bytes),
+                packSize: try cursor.signed(bytes),
+                packUnit: try cursor.text(bytes)
+            )
+        }
+        isFinal = try cursor.bool(bytes)
+    }
+}

@@ -1,0 +1,85 @@
+import Bytes
+
+/// Creates a purchase order with the next number, as a draft or already placed.
+public struct CreatePurchaseOrder: Equatable, Sendable {
+    public var supplier: SupplierID
+    /// The location to which the goods are delivered.
+    public var location: LocationID
+    /// One line for each item.
+    public var lines: [PurchaseLine]
+    /// The day on which the goods should arrive; nil lets the supplier's lead time decide when the order is placed.
+    public var expected: CalendarDate?
+    public var note: String
+    /// Whether the order is placed at once, so that its units count as incoming.
+    public var isPlaced: Bool
+
+    public init(
+        supplier: SupplierID,
+        location: LocationID,
+        lines: [PurchaseLine],
+        expected: CalendarDate? = nil,
+        note: String = "",
+        isPlaced: Bool = false
+    ) {
+        self.supplier = supplier
+        self.location = location
+        self.lines = lines
+        self.expected = expected
+        self.note = note
+        self.isPlaced = isPlaced
+    }
+}
+
+/// A quantity of one item to be ordered.
+public struct PurchaseLine: Equatable, Sendable {
+    public var sku: SKU
+    public var quantity: Quantity
+    /// The total cost in minor units, or nil to take it from the supplier's item.
+    public var cost: Int64?
+
+    public init(sku: SKU, quantity: Quantity, cost: Int64? = nil) {
+        self.sku = sku
+        self.quantity = quantity
+        self.cost = cost
+    }
+}
+
+extension CreatePurchaseOrder: LedgerCommand {
+    static var journalKind: JournalRow.Kind { .createPurchaseOrder }
+    static var scope: CommandScope { .batchable }
+    package var command: Command { .createPurchaseOrder(self) }
+    var featureVersion: FeatureVersion { .storeLinks }
+    var reach: Set<CommandReach>? { nil }
+    var namedDocuments: [Document.Name] { [] }
+    var journalNote: JournalNote { JournalNote() }
+
+    static func allows(_ move: Movement) -> Bool { move.isOfIncoming && move.incoming > 0 }
+
+    func validate(_ validation: inout Validation) {
+        validation.check(purchases: lines)
+        validation.check(name: note, "note")
+    }
+
+    func write(to bytes: inout [UInt8]) {
+        bytes.append(identifier: supplier)
+        bytes.append(identifier: location)
+        bytes.append(purchaseLines: lines)
+        bytes.append(dateIfAny: expected)
+        bytes.append(text: note)
+        bytes.append(bool: isPlaced)
+    }
+
+    init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
+        supplier = try cursor.identifier(bytes)
+        location = try cursor.identifier(bytes)
+        lines = try cursor.purchaseLines(bytes)
+        expected = try cursor.dateIfAny(bytes)
+        note = try cursor.text(bytes)
+        isPlaced = try cursor.bool(bytes)
+    }
+}
+
+extension Movement {
+    /// Whether the movement changes no bucket other than `incoming`.
+    var isOfIncoming: Bool { onHand | reserved | allotted | unavailable == 0 }
+}

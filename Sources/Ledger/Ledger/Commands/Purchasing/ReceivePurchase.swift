@@ -1,0 +1,104 @@
+import Bytes
+
+/// Records a delivery against a purchase order.
+///
+/// The effect is `on_hand += ok + rejected` and `unavailable += rejected`, and `incoming` falls by the units that were
+/// open.
+public struct ReceivePurchase: Equatable, Sendable {
+    public var order: PurchaseOrderID
+    /// The order's location, which decides who may send the command.
+    public var location: LocationID
+    /// One line for each item; an empty list means that everything open arrived undamaged.
+    public var lines: [DeliveryLine]
+    /// Whether this is the last delivery, so that the units that are still open afterwards are cancelled.
+    public var closes: Bool
+
+    public init(
+        order: PurchaseOrderID,
+        location: LocationID,
+        lines: [DeliveryLine] = [],
+        closes: Bool = false
+    ) {
+        self.order = order
+        self.location = location
+        self.lines = lines
+        self.closes = closes
+    }
+}
+
+/// The quantities of one item that a supplier delivered.
+public struct DeliveryLine: Equatable, Sendable {
+    public var sku: SKU
+    /// The quantity that arrived in sellable condition.
+    public var ok: Quantity
+    /// The quantity that arrived damaged.
+    public var rejected: Quantity
+
+    public init(sku: SKU, ok: Quantity, rejected: Quantity = 0) {
+        self.sku = sku
+        self.ok = ok
+        self.rejected = rejected
+    }
+}
+
+extension ReceivePurchase: FactCommand {
+    static var journalKind: JournalRow.Kind { .receivePurchase }
+    static var scope: CommandScope { .batchable }
+    package var command: Command { .receivePurchase(self) }
+    var featureVersion: FeatureVersion { .storeLinks }
+    var reach: Set<CommandReach>? { [.location(location)] }
+    var namedDocuments: [Document.Name] { [] }
+    var journalNote: JournalNote { JournalNote(document: Reference(to: order)) }
+    var physicalLines: [PhysicalLine] {
+        // A fact's lines are read during its validation, when the sum may still overflow.
+        lines.map { PhysicalLine(sku: $0.sku, location: location, change: $0.ok &+ $0.rejected) }
+    }
+
+    static func allows(_ move: Movement) -> Bool {
+        move.promised == 0 && move.incoming <= 0 && move.unavailable >= 0
+            && move.unavailable <= move.onHand
+    }
+
+    func validate(_ validation: inout Validation) {
+        guard validation.fits(lines) else { return }
+        for (index, line) in lines.enumerated() {
+            validation.check(count: line.ok, "lines[\(index)].ok")
+            validation.check(count: line.rejected, "lines[\(index)].rejected")
+            validation.require(
+                line.ok != 0 || line.rejected != 0,
+                "lines[\(index)]",
+                "must report at least one unit as ok or rejected"
+            )
+        }
+        validation.require(
+            Set(lines.map(\.sku)).count == lines.count,
+            "lines",
+            "must not name an item twice"
+        )
+    }
+
+    func write(to bytes: inout [UInt8]) {
+        bytes.append(orderID: order)
+        bytes.append(identifier: location)
+        bytes.append(count: lines.count)
+        for line in lines {
+            bytes.append(identifier: line.sku)
+            bytes.append(signed: line.ok)
+            bytes.append(signed: line.rejected)
+        }
+        bytes.append(bool: closes)
+    }
+
+    init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
+        order = try cursor.orderID(bytes)
+        location = try cursor.identifier(bytes)
+        lines = try cursor.list(ofAtLeast: 4, bytes) { cursor throws(LedgerCodecError) in
+            DeliveryLine(
+                sku: try cursor.identifier(bytes),
+                ok: try cursor.signed(bytes),
+                rejected: try cursor.signed(bytes)
+            )
+        }
+        closes = try cursor.bool(bytes)
+    }
+}

@@ -1,0 +1,126 @@
+import Bytes
+
+/// Creates or edits a supplier and its items; a field that is nil keeps its value.
+///
+/// A new supplier needs a name and a currency. See ``Supplier`` for the fields.
+public struct SetSupplier: Equatable, Sendable {
+    public var supplier: SupplierID
+    public var name: String?
+    public var taxID: String?
+    public var contact: String?
+    public var currency: String?
+    public var leadDays: UInt32?
+    public var tolerance: UInt32?
+    /// The items to store, which replace everything that the supplier had for their SKUs.
+    public var items: [SupplierItem]
+    /// The items that the supplier has stopped selling.
+    public var removing: [SKU]
+    /// The version that the supplier must have, where 0 means that it must not exist, or nil for any.
+    public var expectedVersion: UInt64?
+
+    public init(
+        supplier: SupplierID,
+        name: String? = nil,
+        taxID: String? = nil,
+        contact: String? = nil,
+        currency: String? = nil,
+        leadDays: UInt32? = nil,
+        tolerance: UInt32? = nil,
+        items: [SupplierItem] = [],
+        removing: [SKU] = [],
+        expectedVersion: UInt64? = nil
+    ) {
+        self.supplier = supplier
+        self.name = name
+        self.taxID = taxID
+        self.contact = contact
+        self.currency = currency
+        self.leadDays = leadDays
+        self.tolerance = tolerance
+        self.items = items
+        self.removing = removing
+        self.expectedVersion = expectedVersion
+    }
+}
+
+extension SetSupplier: LedgerCommand {
+    static var journalKind: JournalRow.Kind { .setSupplier }
+    static var scope: CommandScope { .batchable }
+    package var command: Command { .setSupplier(self) }
+    var featureVersion: FeatureVersion { .storeLinks }
+    var reach: Set<CommandReach>? { nil }
+    var namedDocuments: [Document.Name] { [] }
+    var journalNote: JournalNote { JournalNote(document: Reference(to: supplier)) }
+
+    func validate(_ validation: inout Validation) {
+        validation.require(name != "", "name", "must not be empty")
+        validation.check(name: name ?? "", "name")
+        validation.check(name: contact ?? "", "contact")
+        let tax = (taxID ?? "").utf8
+        validation.require(
+            tax.count <= 32 && tax.allSatisfy { 0x30...0x39 ~= $0 || 0x41...0x5A ~= $0 },
+            "tax_id",
+            "must be at most 32 digits and capital letters, without punctuation"
+        )
+        if let currency { validation.check(costCurrency: currency) }
+        let leadDaysMax = LedgerLimits.leadDaysMax
+        validation.require(leadDays ?? 0 <= leadDaysMax, "lead_days", "must be 0 to \(leadDaysMax)")
+        validation.require(tolerance ?? 0 <= 100, "tolerance", "must be 0 to 100 percent")
+        let fits = items.count + removing.count <= LedgerLimits.linesMax
+        validation.require(fits, "items", "must be at most \(LedgerLimits.linesMax)")
+        if fits { validateItems(&validation) }
+    }
+
+    private func validateItems(_ validation: inout Validation) {
+        var codes: Set<[UInt8]> = []
+        var counts: [SKU: Int] = [:]
+        for (index, item) in items.enumerated() {
+            validation.check(
+                code: item.code,
+                packSize: item.packSize,
+                packUnit: item.packUnit,
+                "items[\(index)]"
+            )
+            validation.check(amount: item.packCost ?? 0, "items[\(index)].pack_cost")
+            validation.require(
+                item.code.isEmpty || codes.insert(Array(item.code.utf8)).inserted,
+                "items[\(index)].code",
+                "must not be repeated"
+            )
+            counts[item.sku, default: 0] += 1
+            validation.require(
+                counts[item.sku, default: 0] <= LedgerLimits.supplierCodesMax,
+                "items[\(index)].sku",
+                "must not occur more than \(LedgerLimits.supplierCodesMax) times"
+            )
+        }
+        validation.require(
+            removing.allSatisfy { counts[$0] == nil },
+            "removing",
+            "must not name an item that is also in items"
+        )
+    }
+
+    func write(to bytes: inout [UInt8]) {
+        bytes.append(identifier: supplier)
+        for text in [name, taxID, contact, currency] { bytes.append(givenText: text) }
+        bytes.append(numberIfAny: leadDays)
+        bytes.append(numberIfAny: tolerance)
+        bytes.append(supplierItems: items)
+        bytes.append(identifiers: removing)
+        bytes.append(versionIfAny: expectedVersion)
+    }
+
+    init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
+        supplier = try cursor.identifier(bytes)
+        name = try cursor.givenText(bytes)
+        taxID = try cursor.givenText(bytes)
+        contact = try cursor.givenText(bytes)
+        currency = try cursor.givenText(bytes)
+        leadDays = try cursor.numberIfAny(bytes)
+        tolerance = try cursor.numberIfAny(bytes)
+        items = try cursor.supplierItems(bytes)
+        removing = try cursor.identifiers(bytes)
+        expectedVersion = try cursor.versionIfAny(bytes)
+    }
+}

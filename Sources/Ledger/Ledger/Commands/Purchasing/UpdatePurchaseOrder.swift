@@ -1,0 +1,86 @@
+import Bytes
+
+/// Edits, places or ends an open purchase order; a field that is nil keeps its value.
+public struct UpdatePurchaseOrder: Equatable, Sendable {
+    /// A change of the order's state, which follows the edits.
+    public enum Action: UInt8, CaseIterable, Sendable {
+        /// Places a draft, so that its units count as incoming.
+        case place = 1
+        /// Ends a placed order, and cancels the units that have not arrived.
+        case close = 2
+        /// Ends an order of which nothing has arrived.
+        case cancel = 3
+    }
+
+    public var order: PurchaseOrderID
+    /// The lines that replace all lines of a draft.
+    public var lines: [PurchaseLine]?
+    public var expected: CalendarDate?
+    public var note: String?
+    public var action: Action?
+    /// The version that the order must have, or nil for any.
+    public var expectedVersion: UInt64?
+
+    public init(
+        order: PurchaseOrderID,
+        lines: [PurchaseLine]? = nil,
+        expected: CalendarDate? = nil,
+        note: String? = nil,
+        action: Action? = nil,
+        expectedVersion: UInt64? = nil
+    ) {
+        self.order = order
+        self.lines = lines
+        self.expected = expected
+        self.note = note
+        self.action = action
+        self.expectedVersion = expectedVersion
+    }
+}
+
+extension UpdatePurchaseOrder: LedgerCommand {
+    static var journalKind: JournalRow.Kind { .updatePurchaseOrder }
+    static var scope: CommandScope { .batchable }
+    package var command: Command { .updatePurchaseOrder(self) }
+    var featureVersion: FeatureVersion { .storeLinks }
+    var reach: Set<CommandReach>? { nil }
+    var namedDocuments: [Document.Name] { [] }
+    var journalNote: JournalNote { JournalNote(document: Reference(to: order)) }
+
+    static func allows(_ move: Movement) -> Bool { move.isOfIncoming }
+
+    func validate(_ validation: inout Validation) {
+        if let lines { validation.check(purchases: lines) }
+        validation.check(name: note ?? "", "note")
+        validation.require(
+            lines != nil || expected != nil || note != nil || action != nil,
+            "action",
+            "is required unless lines, expected or note is given"
+        )
+    }
+
+    func write(to bytes: inout [UInt8]) {
+        bytes.append(orderID: order)
+        bytes.append(bool: lines != nil)
+        if let lines { bytes.append(purchaseLines: lines) }
+        bytes.append(dateIfAny: expected)
+        bytes.append(givenText: note)
+        bytes.append(bool: action != nil)
+        if let action { bytes.append(action.rawValue) }
+        bytes.append(versionIfAny: expectedVersion)
+    }
+
+    init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
+        order = try cursor.orderID(bytes)
+        if try cursor.bool(bytes) { lines = try cursor.purchaseLines(bytes) }
+        expected = try cursor.dateIfAny(bytes)
+        note = try cursor.givenText(bytes)
+        if try cursor.bool(bytes) { action = try cursor.enumeration(bytes) as Action }
+        expectedVersion = try cursor.versionIfAny(bytes)
+    }
+}
+
+extension Reference {
+    /// Creates the reference under which the journal lists the rows of a purchase order.
+    package init(to order: PurchaseOrderID) { self.init(unchecked: order.description) }
+}

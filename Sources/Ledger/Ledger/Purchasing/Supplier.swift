@@ -1,0 +1,87 @@
+/// Identifies a supplier; the client chooses it.
+public struct SupplierID: ClientIdentifier {
+    public let text: String
+    public init(unchecked text: String) { self.text = text }
+}
+
+/// A company from which goods are bought.
+public struct Supplier: Equatable, Sendable {
+    public var id: SupplierID
+    public var name: String
+    /// The tax number without punctuation, such as a CNPJ, or an empty string; no two suppliers share one.
+    public var taxID = ""
+    /// Free text that says where orders are sent.
+    public var contact = ""
+    /// The ISO 4217 code of the currency of the supplier's costs.
+    public var currency: String
+    /// The usual number of days from placing an order to its delivery.
+    public var leadDays: UInt32 = 0
+    /// The percentage by which a delivery may exceed the ordered quantity.
+    public var tolerance: UInt32 = 0
+    /// The version, which starts at 1 and increases with each ``SetSupplier``.
+    public var version: UInt64 = 0
+
+    public init(id: SupplierID, name: String, currency: String) {
+        self.id = id
+        self.name = name
+        self.currency = currency
+    }
+}
+
+/// One way in which a supplier sells an item.
+///
+/// A supplier may have several codes for an item, such as one for the piece and one for the case. The first of them
+/// prices new orders.
+public struct SupplierItem: Equatable, Sendable {
+    public var sku: SKU
+    /// The supplier's own code, or an empty string.
+    public var code: String
+    /// The quantity in one pack, in the item's smallest step.
+    public var packSize: Quantity
+    /// The supplier's name for the pack, such as `CX`, or an empty string.
+    public var packUnit: String
+    /// The cost of one pack in minor units of the supplier's currency, or nil if it is unknown.
+    public var packCost: Int64?
+
+    public init(
+        sku: SKU,
+        code: String = "",
+        packSize: Quantity = 1,
+        packUnit: String = "",
+        packCost: Int64? = nil
+    ) {
+        self.sku = sku
+        self.code = code
+        self.packSize = packSize
+        self.packUnit = packUnit
+        self.packCost = packCost
+    }
+
+    /// Returns the cost of a quantity, or nil if the cost of a pack is unknown.
+    public func cost(of quantity: Quantity) -> Int64? {
+        packCost?.cost(of: quantity, per: packSize)
+    }
+}
+
+/// The limits of suppliers, purchase orders and invoices.
+extension LedgerLimits {
+    /// The maximum length of a supplier's code for an item, in UTF-8 bytes.
+    public static let supplierCodeBytesMax = 240
+    /// The maximum length of a supplier's name for a pack, in UTF-8 bytes.
+    public static let packUnitBytesMax = 24
+    /// The maximum number of codes that one supplier has for one item.
+    public static let supplierCodesMax = 8
+    public static let leadDaysMax: UInt32 = 730
+    /// The maximum number of invoices of one purchase order.
+    public static let invoicesPerOrderMax = 100
+}
+
+extension Int64 {
+    /// Returns the cost of `part` units if `whole` units cost this amount, rounded half up and limited to the largest
+    /// price.
+    func cost(of part: Quantity, per whole: Quantity) -> Int64 {
+        guard whole > 0 else { return 0 }
+        let exact = (Int128(self) * Int128(part) + Int128(whole / 2)) / Int128(whole)
+        return Swift.min(Int64(clamping: exact), LedgerLimits.priceMax)
+    }
+}

@@ -1,0 +1,87 @@
+/// The rules for suppliers and the items that they sell.
+extension LedgerRules {
+    static func setSupplier<State: LedgerRows>(
+        _ command: SetSupplier,
+        _ state: inout State
+    ) throws(State.Failure) -> Outcome {
+        let found = try state.supplier(.supplier(command.supplier))
+        var supplier = found?.supplier ?? Supplier(id: command.supplier, name: "", currency: "")
+        if let expected = command.expectedVersion, expected != supplier.version {
+            return .refused(.versionMismatch(current: supplier.version))
+        }
+        supplier.edit(command)
+        guard !supplier.name.isEmpty else { return .refused(.supplierNotFound(supplier.id)) }
+        guard !supplier.currency.isEmpty else {
+            return .refused(.malformed("currency", "is required for a new supplier"))
+        }
+        if !supplier.taxID.isEmpty,
+            let other = try state.supplier(.taxID(supplier.taxID))?.supplier,
+            other.id != supplier.id, other.taxID == supplier.taxID
+        {
+            return .refused(.supplierExists(other.id))
+        }
+        var keys: [ItemKey] = []
+        for sku in command.items.map(\.sku) + command.removing {
+            guard let key = try state.itemKey(sku) else { return .refused(.itemNotFound(sku)) }
+            keys.append(key)
+        }
+
+        let number: UInt32
+        if let found { number = found.number } else { number = try state.takeNumber(of: .supplier) }
+        try state.setNumber(number, of: .supplier(supplier.id))
+        if !supplier.taxID.isEmpty { try state.setNumber(number, of: .taxID(supplier.taxID)) }
+        try state.setPurchasing(.supplier(supplier), key: .supplier(number))
+        for key in keys { try state.setPurchasing(nil, key: .supplierItems(number, key)) }
+        for (item, key) in zip(command.items, keys).reversed() {
+            try remember(item, key, of: number, &state)
+        }
+        return .supplier(supplier)
+    }
+
+    /// Makes `item` the first way in which a supplier sells an item, and removes its code from any other item.
+    static func remember<State: LedgerRows>(
+        _ item: SupplierItem,
+        _ key: ItemKey,
+        of supplier: UInt32,
+        _ state: inout State
+    ) throws(State.Failure) {
+        func others(_ items: [SupplierItem]) -> [SupplierItem] {
+            items.filter { !$0.code.sameBytes(as: item.code) }
+        }
+        if !item.code.isEmpty {
+            let name = PurchasingName.code(item.code, supplier: supplier)
+            if let holder = try state.number(of: name).map(ItemKey.init), holder != key {
+                let rest = others(try state.supplierItems(supplier, holder))
+                try state.setPurchasing(
+                    rest.isEmpty ? nil : .supplierItems(rest),
+                    key: .supplierItems(supplier, holder)
+                )
+            }
+            try state.setNumber(key.rawValue, of: name)
+        }
+        let older = others(try state.supplierItems(supplier, key))
+        try state.setPurchasing(
+            .supplierItems([item] + older.prefix(LedgerLimits.supplierCodesMax - 1)),
+            key: .supplierItems(supplier, key)
+        )
+    }
+}
+
+extension Supplier {
+    fileprivate mutating func edit(_ command: SetSupplier) {
+        name = command.name ?? name
+        taxID = command.taxID ?? taxID
+        contact = command.contact ?? contact
+        currency = command.currency ?? currency
+        leadDays = command.leadDays ?? leadDays
+        tolerance = command.tolerance ?? tolerance
+        version += 1
+    }
+}
+
+extension Refusal {
+    /// Returns the refusal of a field that is invalid given the ledger's state.
+    static func malformed(_ field: String, _ description: String) -> Refusal {
+        .malformed(FieldViolation(field: field, description: description))
+    }
+}
