@@ -152,10 +152,14 @@ def a_node_finds_an_item_by_any_form_of_its_barcode(cluster):
     with apart(cluster) as own:
         node = own.nodes[0]
         gum, book = new_item(node, barcodes=["042100005264"]), new_item(node, barcodes=["978-0-306-40615-7"])
+
+        def search(code):
+            return [item["sku"] for item in http_ask(node, f"/v1/items?q={urllib.parse.quote(code, safe='')}").json["items"]]
+
+        eventually(lambda: search("978-0-306-40615-7") == [book], 30, "the search has both items")
         for code, sku in [("04252614", gum), ("(01) 00042100005264 (10) A1", gum), ("https://shop.example/01/042100005264", gum),
                           ("0306406152", book), ("ISBN 0-306-40615-2", book), ("978030640615751299", book)]:
-            path = f"/v1/items?q={urllib.parse.quote(code, safe='')}"
-            eventually(lambda: [item["sku"] for item in http_ask(node, path).json["items"]] == [sku], 30, f"{code} is found")
+            assert search(code) == [sku], code
 
 
 @check

@@ -140,7 +140,7 @@ export function drawLines(lines, editor = slipEditor) {
     row.node.remove();
   }
   for (const line of lines) if (!rows.has(line)) rows.set(line, makeRow(line, editor));
-  const last = lines.findLast((line) => line.sku === editor.last());
+  const last = lines.filter((line) => line.sku === editor.last()).at(-1);
   const changed = lines.filter((line) => rows.get(line).draw(line === last));
   if (changed.includes(last)) rows.get(last).node.scrollIntoView({ block: "nearest" });
 }

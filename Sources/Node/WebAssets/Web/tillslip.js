@@ -10,31 +10,54 @@ import { known, titleOf } from "./tillshelf.js";
 import { change, hasBasket, slip, soldLine, switchTo } from "./tillstate.js";
 import { addToTransfer, isTransferOpen } from "./tilltransfer.js";
 
-/** Price and book are those of the first scan: what the customer saw, and what counting began with. */
+/** @typedef {import("./tillstate.js").Line} Line */
+
+/**
+ * Price and book are those of the first scan: what the customer saw, and what counting began with.
+ * @param {string} sku
+ * @returns {Line}
+ */
 export const newLine = (sku) => ({
   sku, title: titleOf(sku), price: known.get(sku)?.price ?? null, book: known.get(sku)?.onHand ?? 0, quantity: 0, damaged: 0, ...measureOf(known.get(sku)),
 });
 
-/** Returns the quantity of an item on the slip, where a sale has a line for each weighing. */
+/**
+ * Returns the quantity of an item on the slip, where a sale has a line for each weighing.
+ * @param {string} sku
+ */
 export const unitsOf = (sku) => slip.lines.reduce((sum, line) => sum + (line.sku === sku ? line.quantity : 0), 0);
 
+/** @param {string} sku */
 const orderLine = (sku) => slip.order.lines.find((line) => line.sku === sku);
 
-/** Returns the quantity of an item that the open order still has to hand over. */
+/**
+ * Returns the quantity of an item that the open order still has to hand over.
+ * @param {string} sku
+ */
 export const ordered = (sku) => orderLine(sku)?.quantity ?? 0;
 
-/** Returns by how much the weight that is handed over may differ from an order's line. */
+/**
+ * Returns by how much the weight that is handed over may differ from an order's line.
+ * @param {import("./tillorder.js").OpenLine} line
+ */
 export const allowance = (line) => (isMeasured(line) ? Math.floor((line.requested * (known.get(line.sku)?.tolerance ?? 0)) / 100) : 0);
 
 export const least = () => (slip.mode === "count" || slip.sale || slip.order ? 0 : 1);
 
-/** Returns the most units that the open basket accepts: what is left of a sale or an order, if it has one. */
+/**
+ * Returns the most units that the open basket accepts: what is left of a sale or an order, if it has one.
+ * @param {string} sku
+ */
 export function most(sku) {
   if (slip.order) return ordered(sku) + allowance(orderLine(sku));
   const sold = soldLine(sku);
   return sold ? Math.max(0, sold.quantity - sold.returned) : slip.sale ? 0 : quantityMax(known.get(sku));
 }
 
+/**
+ * @param {Line} line
+ * @param {number} quantity
+ */
 function fits(line, quantity) {
   const { sku, title, quantity: before } = line;
   // A line that was scanned before its receipt can be over the limit, and may then be reduced step by step.
@@ -44,19 +67,32 @@ function fits(line, quantity) {
   return false;
 }
 
-/** Returns whether the line has that quantity now. A change drops the price that a scale printed. */
+/**
+ * Returns whether the line has that quantity now. A change drops the price that a scale printed.
+ * @param {Line} line
+ * @param {number} quantity
+ * @param {"quantity" | "damaged"} field
+ */
 export function set(line, quantity, field) {
   if (quantity !== line[field] && fits(line, quantity)) change(() => Object.assign(line, { [field]: quantity, total: undefined, isWeighed: true }));
   return quantity === line[field];
 }
 
-/** A line of an order stays visible, with its agreed price. */
+/**
+ * A line of an order stays visible, with its agreed price.
+ * @param {Line} line
+ */
 export const remove = (line) => change(() => {
   if (slip.order) line.quantity = 0;
   else slip.lines = slip.lines.filter((one) => one !== line);
 });
 
-/** Puts a quantity of an item on the slip. In a sale, a `total` that a scale printed is charged as it is. */
+/**
+ * Puts a quantity of an item on the slip. In a sale, a `total` that a scale printed is charged as it is.
+ * @param {import("./tillshelf.js").Item} item
+ * @param {number} units
+ * @param {number} [total]
+ */
 export async function choose(item, units, total) {
   if (isTransferOpen()) return addToTransfer(item, units);
   if (!hasBasket()) change(() => switchTo("sell"));
@@ -85,6 +121,7 @@ export async function choose(item, units, total) {
   }
 }
 
+/** @param {string} mode */
 export function pick(mode) {
   change(() => {
     switchTo(mode);

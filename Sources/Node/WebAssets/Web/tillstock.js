@@ -23,7 +23,7 @@ export const sellable = (item) => (isOffline() ? Math.min(item.allotted, inStock
  * @param {Stock} item
  * @returns {string[]}
  */
-const withheld = (item) => [["tillUnitsDamaged", item.unavailable], ["tillUnitsReserved", item.reserved]]
+const withheld = (item) => Object.entries({ tillUnitsDamaged: item.unavailable, tillUnitsReserved: item.reserved })
   .filter(([, count]) => count > 0).map(([key, count]) => quantified(key, { count }, item));
 
 /**

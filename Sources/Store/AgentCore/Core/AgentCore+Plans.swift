@@ -83,7 +83,8 @@ extension AgentCore {
         case .book: if let refusal = try outdatedCount(request) { return refusal }
         case nil: break
         }
-        return try request.command.unusualQuantity(measure: { [measures] in measures[$0] }) {
+        let measure = { [measures] (sku: SKU) in measures[sku] }
+        return try request.command.unusualQuantity(measure: measure) {
             _ throws(Rows.Failure) in
             try shop()?.quantityBound ?? 0
         }
