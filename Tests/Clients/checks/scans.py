@@ -1,4 +1,5 @@
 """Barcodes as scanners send them, and weighed goods, through the API of a store's agent."""
+import concurrent.futures
 import contextlib
 import http.client
 import json
@@ -15,6 +16,8 @@ from checks.runner import check, eventually
 from checks.store_agent import StoreAgent
 
 SCALE_CODE = "4217"
+#: The number of connections that scan at once.
+TILLS = 20
 #: Layouts that some country has standardized, so that biip knows them too.
 LAYOUTS = {"21IIIIPPPPPPC": "dk", "27IIIIIWWWWWC": "dk", "23IIIIIIWWWWC": "fi", "22IIIIXPPPPPC": "de", "28IIIIXWWWWWC": "de"}
 UNITS = {"310": "kg", "311": "m", "314": "m2", "315": "l", "320": "lb"}
@@ -119,12 +122,12 @@ def read_by_agent(connection, code):
 
 
 @contextlib.contextmanager
-def deli(cluster, scale_code):
+def deli(cluster):
     """Runs the agent of a store with scales, once it knows their layouts and ham at 24.90 a kilo."""
     node = cluster.nodes[0]
-    ham = new_item(node, title="Ham", price=2490, unit="kg", decimals=3, scale_code=scale_code)
+    ham = new_item(node, title="Ham", price=2490, unit="kg", decimals=3, scale_code=SCALE_CODE)
     with StoreAgent(cluster, new_location(node, scale_labels=" ".join(LAYOUTS))) as agent:
-        label = with_check_digit(f"27{scale_code:0>5}00350")
+        label = with_check_digit(f"27{SCALE_CODE:0>5}00350")
         eventually(lambda: http_ask(agent, f"/v1/scans?code={label}").json["item"], 120, "the agent reads the label")
         yield agent, ham, label
 
@@ -135,16 +138,18 @@ def post(agent, path, **body):
 
 @check
 def the_agent_and_biip_agree_on_10000_generated_barcodes(cluster):
-    codes = Codes(seed=84)
-    with apart(cluster) as own, deli(own, SCALE_CODE) as (agent, _, _), \
-            contextlib.closing(http.client.HTTPConnection("127.0.0.1", agent.http_port, timeout=30)) as connection:
-        kinds = set()
-        for _ in range(10_000):
-            code, country = codes.any()
-            expected, found = read_by_biip(code, country), read_by_agent(connection, code)
-            assert found == expected, (code, found, expected)
-            kinds.update(expected)
-        assert kinds == {"gtin", "count", "expiry", "netAmount", "weight", "price"}, kinds
+    generator = Codes(seed=84)
+    codes = [generator.any() for _ in range(10_000)]
+    expected = [read_by_biip(code, country) for code, country in codes]
+    assert set().union(*expected) == {"gtin", "count", "expiry", "netAmount", "weight", "price"}
+    with apart(cluster) as own, deli(own) as (agent, _, _), concurrent.futures.ThreadPoolExecutor(TILLS) as pool:
+        def compare(first):
+            with contextlib.closing(http.client.HTTPConnection("127.0.0.1", agent.http_port, timeout=30)) as connection:
+                for (code, _), wanted in zip(codes[first::TILLS], expected[first::TILLS], strict=True):
+                    found = read_by_agent(connection, code)
+                    assert found == wanted, (code, found, wanted)
+
+        list(pool.map(compare, range(TILLS)))
 
 
 @check
@@ -164,7 +169,7 @@ def a_node_finds_an_item_by_any_form_of_its_barcode(cluster):
 
 @check
 def till_software_sees_weighed_goods_only_after_opting_in(cluster):
-    with apart(cluster) as own, deli(own, SCALE_CODE) as (agent, ham, label):
+    with apart(cluster) as own, deli(own) as (agent, ham, label):
         lines = [{"sku": ham, "quantity": 1250}]
         for path in ("/v1/receipts", "/v1/sales"):
             is_problem(post(agent, path, lines=lines), 409, "measured-item")
