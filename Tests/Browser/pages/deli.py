@@ -10,7 +10,6 @@ from playwright.sync_api import expect
 from checks import asking
 from checks.asking import line
 from checks.runner import check, eventually
-from estoque.v1 import types_pb2
 from pages.till import Scanner, agree, till_at
 from pages.tillday import DONE, REFUSED, quantity
 from pages.tillorders import assert_readable, card_of, takings
@@ -147,7 +146,8 @@ def a_deli_counter_sells_refunds_and_hands_over_by_weight_to_the_cent(shop):
         # 21.84 − 2.49 + 12.95
         expect(takings(page)).to_contain_text("Total €32.30")
         handed = deli.read(page, f"/v1/reservations/{order}")
-        assert (handed["state"], handed["lines"][0]["fulfilled"], handed["total"]["amount"]) == ("FULFILLED", 520, 1295), handed
+        assert (handed["state"], handed["lines"][0]["fulfilled"]) == ("FULFILLED", 520), handed
+        assert handed["currentTotal"][0]["amount"] == 1295 and not any(due["amount"] for due in handed["amountDue"]), handed
         assert (deli.on_hand(page, deli.ham), deli.on_hand(page, deli.cheese)) == (3976, 4612)
         assert page.request.get(f"{page.url}v1/status").json()["sinceStart"]["conflicts"] == 0
 
@@ -174,7 +174,7 @@ def the_till_receives_counts_and_ships_weighed_goods(shop):
 
         other, transfer = asking.new_location(shop.node), asking.new_name("tr")
         asking.ask(deli.node, "CreateTransfer", transfer_id=transfer, from_location_id=deli.place, to_location_id=other,
-                   lines=[types_pb2.ItemLine(sku=deli.ham, quantity=1500)])
+                   lines=[{"sku": deli.ham, "quantity": 1500}])
         page.get_by_role("radio", name="Transfers").click()
         page.get_by_role("button", name="Scan to ship").click()
         expect(page.locator(".line")).to_contain_text("1.500 kg to ship")
@@ -215,7 +215,7 @@ def the_till_warns_about_an_expired_date_and_never_links_a_label(shop):
 def the_till_lists_a_product_once_and_sells_the_chosen_variant(shop):
     place, product = asking.new_location(shop.node), asking.new_name("shirt")
     shirts = {size: asking.new_item(shop.node, title="Linen shirt", price=price, product=product, product_title="Linen shirt",
-                                    options=[types_pb2.Attribute(name="Size", value=size)])
+                                    options=[{"name": "Size", "value": size}])
               for size, price in (("S", 3900), ("M", 3900), ("XL", 4200))}
     socks = asking.new_item(shop.node, title="Socks")
     asking.ask(shop.node, "Receive", lines=[line(socks, place, 20), line(shirts["M"], place, 2), line(shirts["XL"], place, 9)])

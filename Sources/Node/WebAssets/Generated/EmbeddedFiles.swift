@@ -13456,7 +13456,7 @@ import { bound, home } from "./tillask.js";
 import { quantified, worthOf } from "./tillmeasure.js";
 import { priceOf } from "./tillmoney.js";
 import { quantityInput, readQuantity } from "./tillquantity.js";
-import { known } from "./tillshelf.js";
+import { known, priceText } from "./tillshelf.js";
 import { least, most, ordered, remove, set, unitsOf } from "./tillslip.js";
 import { isPaying, slip, soldLine } from "./tillstate.js";
 import { isOffline, saleText, sellable, stockText } from "./tillstock.js";
@@ -13488,7 +13488,7 @@ function note(line) {
   // Who counts isn't told what to find.
   if (!item || slip.mode === "count") return ["", false];
   if (slip.mode !== "sell") return [stockText(item), false];
-  return [saleText(item), unitsOf(line.sku) > sellable(item) || item.state === "ARCHIVED"];
+  return [(isMeasured(line) && line.price ? `${priceText(line)} · ` : "") + saleText(item),  unitsOf(line.sku) > sellable(item) || item.state === "ARCHIVED"];
 }
 
 /** @type {Editor} */
