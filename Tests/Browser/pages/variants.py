@@ -68,7 +68,8 @@ def variants_share_a_card_and_are_picked_with_their_stock_in_each_store(shop):
             expect(page.locator(".line")).to_contain_text("Colour: White <b> · Size: S · from Lisboa")
             page.go_back()
             page.get_by_role("link", name="All products").click()
-            expect(card).to_be_visible()
+            page.get_by_label("Size").select_option("S")
+            expect(card.get_by_role("link")).to_have_attribute("href", "/item/shirt-WS")
 
 
 @check

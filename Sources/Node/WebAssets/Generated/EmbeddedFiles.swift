@@ -935,9 +935,12 @@ function lowestPrice(entries) {
 }
 
 /** Returns the card of an item, or of a whole product if it has several variants. */
-function card(item, all = []) {
+function card(item, all, wish) {
   const isProduct = all.length > 1;
   const variants = isProduct ? [item, ...all.filter(({ sku }) => sku !== item.sku)] : [item];
+  const filtersOf = ({ options = [] }) => options.map(({ name, value }) => `${name}:${value}`).filter((one) => wish.attributes.includes(one));
+  // A search may be for one variant, by its barcode for example, so its result keeps its link.
+  const fitting = wish.text ? [item] : variants.filter((one) => filtersOf(one).length >= filtersOf(item).length);
   const titleOf = (one) => (isProduct ? productTitle(one) : one.title || one.sku);
   const entries = new Map();
   const stock = stockLine("stock", isProduct ? variantsShelf : shelf);
@@ -953,8 +956,8 @@ function card(item, all = []) {
       entries.set(entry.sku, entry);
       if (entry.price) say(price, lowestPrice(variants.map((one) => entries.get(one.sku) ?? one)));
       if (!isProduct) return stock.show(entry, isLive);
-      // The link leads to a variant that can be ordered, if there is one.
-      const offered = variants.find(({ sku }) => isOnOffer(entries.get(sku))) ?? item;
+      // The link leads to a variant that fits the filters and can be ordered, if there is one.
+      const offered = fitting.find(({ sku }) => isOnOffer(entries.get(sku))) ?? item;
       link.setAttribute("href", `/item/${segment(offered.sku)}`);
       return stock.show(variants.map(({ sku }) => entries.get(sku)), isLive);
     },
@@ -1043,7 +1046,7 @@ export function catalogue(root, wish, navigate) {
       if (isGone) return;
       token = data.nextPageToken;
       const variants = new Map(Object.entries(data.variants ?? {}));
-      const added = data.items.filter((item) => !cards.has(item.sku)).map((item) => card(item, variants.get(item.product)));
+      const added = data.items.filter((item) => !cards.has(item.sku)).map((item) => card(item, variants.get(item.product) ?? [], wish));
       for (const one of added) for (const sku of one.skus) cards.set(sku, one);
       grid.append(...added.map(({ node }) => node));
       if (isFirst) {
@@ -11871,9 +11874,9 @@ main:has(~ .certificate[data-state="old"]) .stock-mark { background: none; borde
 .stepper-step:focus-visible { background: var(--accent-soft); outline: none; }
 .stepper-value { width: 3.2rem; border: 0; text-align: center; background: none; appearance: textfield; -moz-appearance: textfield; outline: none; }
 .stepper-value::-webkit-inner-spin-button { appearance: none; }
-.stepper-value[type="text"] { width: 4.4rem; text-align: right; }
+.stepper-value[type="text"] { width: 3.9rem; text-align: right; }
 .stepper:has(:invalid) { border-color: var(--bad); }
-.stepper-unit { align-self: center; padding: 0 .35rem; color: var(--muted); }
+.stepper-unit { align-self: center; padding-left: .25rem; color: var(--muted); }
 .estimate { font-weight: 600; }
 .estimate:empty { margin-top: -.75rem; }
 .tolerance-note { margin-bottom: 1rem; }
@@ -11974,6 +11977,7 @@ h1:focus { outline: none; }
   .cart-link { order: 4; }
   .cart-count { display: none; }
   .line-amounts { gap: .5rem; }
+  .line-price { min-width: 0; }
   .line-amounts .button { padding-inline: .25rem; font-size: .875rem; }
   .actions .button { flex: 1 1 auto; }
 }
@@ -16586,7 +16590,8 @@ function stockCell(entry) {
 function stockTable(options, isOpen) {
   const across = options.reduce((most, one) => (one.choices.length > most.choices.length ? one : most));
   const columns = across.choices.filter(({ isExact }) => isExact).slice(0, COLUMNS_MAX);
-  const caption = [...options.filter((one) => one !== across).map(({ name, own }) => `${name}: ${own}`), across.name].join(" · ");
+  const fixed = options.filter((one) => one !== across).map(({ name, own }) => `${name}: ${own}`).join(", ");
+  const caption = fixed ? `${across.name} (${fixed})` : across.name;
   const frame = h("div", { class: "variant-frame", tabindex: "0", role: "group", "aria-label": t("stockByStore") }, h("p", { class: "muted" }, t("loading")));
   const refresh = gathered(async () => {
     if (!node.open) return;
@@ -16595,7 +16600,7 @@ function stockTable(options, isOpen) {
     frame.replaceChildren(h("table", {}, h("caption", {}, caption),
       h("thead", {}, h("tr", {}, h("th", { scope: "col" }, t("store")), columns.map(({ value }) => h("th", { scope: "col" }, value)))),
       h("tbody", {}, places.map((place) => h("tr", {}, h("th", { scope: "row" }, nameOf(place)), lists.map((one) => stockCell(one.get(place.location))))))));
-  });
+  }, 300);
   const node = h("details", { class: "picker variant-stock", open: isOpen, ontoggle: refresh }, h("summary", {}, t("stockByStore")), frame);
   return { node, refresh };
 }

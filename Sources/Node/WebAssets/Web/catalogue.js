@@ -49,9 +49,12 @@ function lowestPrice(entries) {
 }
 
 /** Returns the card of an item, or of a whole product if it has several variants. */
-function card(item, all = []) {
+function card(item, all, wish) {
   const isProduct = all.length > 1;
   const variants = isProduct ? [item, ...all.filter(({ sku }) => sku !== item.sku)] : [item];
+  const filtersOf = ({ options = [] }) => options.map(({ name, value }) => `${name}:${value}`).filter((one) => wish.attributes.includes(one));
+  // A search may be for one variant, by its barcode for example, so its result keeps its link.
+  const fitting = wish.text ? [item] : variants.filter((one) => filtersOf(one).length >= filtersOf(item).length);
   const titleOf = (one) => (isProduct ? productTitle(one) : one.title || one.sku);
   const entries = new Map();
   const stock = stockLine("stock", isProduct ? variantsShelf : shelf);
@@ -67,8 +70,8 @@ function card(item, all = []) {
       entries.set(entry.sku, entry);
       if (entry.price) say(price, lowestPrice(variants.map((one) => entries.get(one.sku) ?? one)));
       if (!isProduct) return stock.show(entry, isLive);
-      // The link leads to a variant that can be ordered, if there is one.
-      const offered = variants.find(({ sku }) => isOnOffer(entries.get(sku))) ?? item;
+      // The link leads to a variant that fits the filters and can be ordered, if there is one.
+      const offered = fitting.find(({ sku }) => isOnOffer(entries.get(sku))) ?? item;
       link.setAttribute("href", `/item/${segment(offered.sku)}`);
       return stock.show(variants.map(({ sku }) => entries.get(sku)), isLive);
     },
@@ -157,7 +160,7 @@ export function catalogue(root, wish, navigate) {
       if (isGone) return;
       token = data.nextPageToken;
       const variants = new Map(Object.entries(data.variants ?? {}));
-      const added = data.items.filter((item) => !cards.has(item.sku)).map((item) => card(item, variants.get(item.product)));
+      const added = data.items.filter((item) => !cards.has(item.sku)).map((item) => card(item, variants.get(item.product) ?? [], wish));
       for (const one of added) for (const sku of one.skus) cards.set(sku, one);
       grid.append(...added.map(({ node }) => node));
       if (isFirst) {

@@ -100,7 +100,8 @@ function stockCell(entry) {
 function stockTable(options, isOpen) {
   const across = options.reduce((most, one) => (one.choices.length > most.choices.length ? one : most));
   const columns = across.choices.filter(({ isExact }) => isExact).slice(0, COLUMNS_MAX);
-  const caption = [...options.filter((one) => one !== across).map(({ name, own }) => `${name}: ${own}`), across.name].join(" · ");
+  const fixed = options.filter((one) => one !== across).map(({ name, own }) => `${name}: ${own}`).join(", ");
+  const caption = fixed ? `${across.name} (${fixed})` : across.name;
   const frame = h("div", { class: "variant-frame", tabindex: "0", role: "group", "aria-label": t("stockByStore") }, h("p", { class: "muted" }, t("loading")));
   const refresh = gathered(async () => {
     if (!node.open) return;
@@ -109,7 +110,7 @@ function stockTable(options, isOpen) {
     frame.replaceChildren(h("table", {}, h("caption", {}, caption),
       h("thead", {}, h("tr", {}, h("th", { scope: "col" }, t("store")), columns.map(({ value }) => h("th", { scope: "col" }, value)))),
       h("tbody", {}, places.map((place) => h("tr", {}, h("th", { scope: "row" }, nameOf(place)), lists.map((one) => stockCell(one.get(place.location))))))));
-  });
+  }, 300);
   const node = h("details", { class: "picker variant-stock", open: isOpen, ontoggle: refresh }, h("summary", {}, t("stockByStore")), frame);
   return { node, refresh };
 }
