@@ -76,13 +76,13 @@ extension DatabaseReader {
         number << 32...number << 32 | 0xFFFF_FFFF
     }
 
-    /// Visits the records of a kind whose `place` is in a range, and returns the place at which `isFull` stopped it.
+    /// Visits the records of a kind whose `place` is in a range, and returns the place at which `hasSpace` stopped it.
     @discardableResult
     func scan(
         _ kind: StoreRecordKey.Kind,
         _ places: ClosedRange<UInt64> = allPlaces,
         newestFirst: Bool = false,
-        until isFull: () -> Bool = { false },
+        while hasSpace: @autoclosure () -> Bool = true,
         _ visit: (StoreRecordKey, PurchasingRecord) throws -> Void
     ) throws -> UInt64? {
         let statement = try prepare(
@@ -97,7 +97,7 @@ extension DatabaseReader {
         statement.bind(3, places.upperBound)
         while try statement.step() {
             let key = try StoreRecordColumns.key(statement)
-            if isFull() { return key.place }
+            guard hasSpace() else { return key.place }
             if case .purchasing(let record) = try StoreRecordColumns.record(statement, 4, key) {
                 try visit(key, record)
             }

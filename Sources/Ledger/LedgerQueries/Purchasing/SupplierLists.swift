@@ -75,7 +75,7 @@ package struct ReorderPointList: ListQuery {
             let places = only.map { $0...$0 } ?? StoreRecordKey.keyRange(location)
             guard start <= places.upperBound else { continue }
             let rest = max(start, places.lowerBound)...places.upperBound
-            let next = try reader.scan(.reorderLimits, rest, until: { context.isFull(rows) }) {
+            let next = try reader.scan(.reorderLimits, rest, while: !context.isFull(rows)) {
                 key,
                 record in
                 guard case .reorderLimits(let limits) = record,
@@ -111,7 +111,7 @@ extension ListContext {
             rest = newestFirst ? places.lowerBound...place : place...places.upperBound
         }
         var rows: [Row] = []
-        let next = try reader.scan(kind, rest, newestFirst: newestFirst, until: { isFull(rows) }) {
+        let next = try reader.scan(kind, rest, newestFirst: newestFirst, while: !isFull(rows)) {
             key,
             record in
             decodesLeft -= 1

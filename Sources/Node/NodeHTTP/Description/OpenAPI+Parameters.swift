@@ -96,6 +96,7 @@ extension OpenAPI {
             """
         case "import": "The id of an import."
         case "kind": "The kind of file: `items`, `locations`, `offers`, `stock` or `reservations`."
+        case "purchase": "A purchase order's number."
         case "conflict": "The id of a conflict."
         case "file": "The name of a file."
         default: preconditionFailure("the parameter \(name) is not described")

@@ -129,10 +129,13 @@ extension OpenAPI {
                 "reservation": ref("Reservation"),
                 "transfer": ref("Transfer"),
                 "offer": ref("Offer"),
+                "supplier": ref("Supplier"),
+                "purchaseOrder": ref("PurchaseOrder"),
                 "version": ref("Version"),
             ],
             optional: [
-                "sale", "lines", "returnedOf", "reservation", "transfer", "offer", "version",
+                "sale", "lines", "returnedOf", "reservation", "transfer", "offer", "supplier",
+                "purchaseOrder", "version",
             ]
         ),
     ]

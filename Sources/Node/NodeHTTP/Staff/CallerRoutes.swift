@@ -41,7 +41,7 @@ extension StaffRoute {
 
 /// A part of the back office that only some roles may use.
 enum StaffTask: String, CaseIterable {
-    case stock, catalogue, conflicts, erase, imports, readAccess, changeAccess, audit
+    case stock, catalogue, purchasing, conflicts, erase, imports, readAccess, changeAccess, audit
 }
 
 extension AccessGrant {
@@ -49,7 +49,7 @@ extension AccessGrant {
     func allows(_ task: StaffTask) -> Bool {
         switch task {
         case .stock, .imports: allows(.commands)
-        case .catalogue, .conflicts, .erase: allows(.commands) && scope == nil
+        case .catalogue, .purchasing, .conflicts, .erase: allows(.commands) && scope == nil
         case .readAccess, .audit: allows(.operations)
         case .changeAccess: allows(.administration)
         }

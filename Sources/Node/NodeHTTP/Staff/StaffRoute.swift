@@ -42,7 +42,8 @@ struct StaffRoute: Sendable {
     let respond: @Sendable (StaffCall) async throws(HTTPProblem) -> HTTPResponse
 
     static let all =
-        CommandRoute.all.map(StaffRoute.init) + orders + caller + access + imports + lists + reports
+        CommandRoute.all.map(StaffRoute.init) + orders + caller + access + imports + lists
+        + purchasing + reports
 
     /// The errors that any query of the ledger can have.
     static let queryProblems: [Reason] = [

@@ -2,7 +2,7 @@ import HTTPCommon
 import Ledger
 
 extension CommandRoute {
-    static let all = shops + office
+    static let all = shops + office + purchasing
 
     private static let shops: [CommandRoute] = [
         CommandRoute(

@@ -491,6 +491,30 @@ export const portuguese = {
   "Sets an item's safety stock and backorder limit at a location":
     "Define o estoque de segurança e o limite de encomendas de um item em um local",
   "A member that is omitted keeps its value.": "Um membro omitido mantém o seu valor.",
+  "Suppliers, in the order of their creation": "Fornecedores, na ordem em que foram cadastrados",
+  "The codes, packs and costs of suppliers' items": "Os códigos, embalagens e custos dos produtos dos fornecedores",
+  "Purchase orders, newest first": "Pedidos de compra, dos mais novos aos mais antigos",
+  "The invoices that were booked, newest first": "As notas fiscais lançadas, das mais novas às mais antigas",
+  "The minimums and maximums of stock levels": "Os estoques mínimos e máximos",
+  "An invoice's key.": "A chave de uma nota fiscal.",
+  "A supplier's id.": "O id de um fornecedor.",
+  "A purchase order's number. It is found in any state.": "O número de um pedido de compra. Ele é encontrado em qualquer situação.",
+  "A purchase order's number.": "O número de um pedido de compra.",
+  "Creates or edits a supplier and its items": "Cadastra ou altera um fornecedor e seus produtos",
+  "Creates a purchase order": "Cria um pedido de compra",
+  "It is a draft unless `place` is true. A line without a `cost` takes the supplier's.":
+    "É um rascunho, a menos que `place` seja verdadeiro. Uma linha sem `cost` usa o custo do fornecedor.",
+  "Edits, places, closes or cancels a purchase order": "Altera, emite, encerra ou cancela um pedido de compra",
+  "Only a draft's `lines` can be replaced.": "Só as `lines` de um rascunho podem ser substituídas.",
+  "Records a delivery against a purchase order": "Registra uma entrega de um pedido de compra",
+  "Without `lines`, everything that is open arrived. `closes` cancels what is still missing.":
+    "Sem `lines`, chegou tudo o que estava pendente. `closes` cancela o que ainda falta.",
+  "Books a supplier's invoice whose lines are matched to items":
+    "Lança uma nota fiscal de fornecedor cujas linhas já estão associadas a produtos",
+  "Without `order`, it creates a placed order. It puts nothing on hand.":
+    "Sem `order`, cria um pedido já emitido. Não dá entrada no estoque físico.",
+  "Sets the minimums and maximums of up to 1,000 stock levels": "Define até 1.000 estoques mínimos e máximos",
+  "A `maximum` of 0 removes both.": "Um `maximum` de 0 remove os dois.",
   "Cancels a transfer": "Cancela uma transferência",
   "Goods in transit return to their source.": "A mercadoria em trânsito volta à origem.",
   "Cancels an order, or some of its units": "Cancela um pedido, ou algumas das suas unidades",

@@ -1,0 +1,180 @@
+import ArgumentParser
+import CLIArguments
+import CLIOutput
+import JSON
+import Ledger
+import LedgerClient
+
+struct SupplierCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "supplier",
+        abstract: "Keep the suppliers, and the codes, packs and costs of their items.",
+        subcommands: [
+            SupplierSet.self, SupplierListing.self, SupplierItemSet.self, SupplierItemListing.self,
+        ]
+    )
+}
+
+struct SupplierSet: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "set",
+        abstract: "Create a supplier, or change the given fields.",
+        discussion:
+            #"Example: estoque supplier set leaf --name "Leaf & Co" --currency EUR --lead-days 5"#
+    )
+
+    @Argument(help: "The supplier's id.")
+    var id: SupplierID
+
+    @Option(help: "The supplier's name. A new supplier needs one.")
+    var name: String?
+
+    @Option(help: "The currency of the supplier's costs, such as BRL. A new supplier needs one.")
+    var currency: String?
+
+    @Option(
+        name: .customLong("tax-id"),
+        help: "The tax number, such as a CNPJ, by which invoices find the supplier."
+    )
+    var taxID: String?
+
+    @Option(help: "Where orders are sent, as free text.")
+    var contact: String?
+
+    @Option(help: ArgumentHelp("The usual time from an order to its delivery.", valueName: "days"))
+    var leadDays: UInt32?
+
+    @Option(
+        help: ArgumentHelp("By how much a delivery may exceed the order.", valueName: "percent")
+    )
+    var tolerance: UInt32?
+
+    @OptionGroup var write: WriteOptions
+
+    func run() async throws {
+        let payload = SetSupplier(
+            supplier: id,
+            name: name,
+            // Tax numbers are usually printed with punctuation, such as 12.345.678/0001-95.
+            taxID: taxID?.uppercased().filter { !" ./-".contains($0) },
+            contact: contact,
+            currency: currency,
+            leadDays: leadDays,
+            tolerance: tolerance
+        )
+        try await write.run(payload.command)
+    }
+}
+
+struct SupplierListing: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "list",
+        abstract: "List the suppliers.",
+        discussion: "Example: estoque supplier list"
+    )
+
+    @OptionGroup var connection: ConnectionOptions
+
+    func run() async throws {
+        let rows = try await connection.withClient { try await $0.suppliers() }
+        Report(json: ["suppliers": .array(rows.map(\.json))], tables: [.suppliers(rows)]).print(
+            as: connection.output
+        )
+    }
+}
+
+struct SupplierItemSet: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "item",
+        abstract: "Set how a supplier sells an item, or remove the item.",
+        discussion: """
+            The given fields change the item's first code, which prices new orders.
+
+            Example: estoque supplier item leaf TEA-250 --code T-25 --pack 12 --cost 30.00
+            """
+    )
+
+    @Argument(help: "The supplier's id.")
+    var supplier: SupplierID
+
+    @Argument(help: "The item's SKU.")
+    var sku: SKU
+
+    @Option(help: "The supplier's own code for the item.")
+    var code: String?
+
+    @Option(help: ArgumentHelp("The quantity in one pack (default: 1).", valueName: "quantity"))
+    var pack: TypedQuantity?
+
+    @Option(
+        help: ArgumentHelp("The cost of one pack, in the supplier's currency.", valueName: "amount")
+    )
+    var cost: String?
+
+    @Flag(help: "Remove the item, with all of its codes.")
+    var remove = false
+
+    @OptionGroup var write: WriteOptions
+
+    func validate() throws {
+        guard remove, code != nil || pack != nil || cost != nil else { return }
+        throw ValidationError("--remove can't be combined with --code, --pack or --cost")
+    }
+
+    func run() async throws {
+        if remove {
+            return try await write.run(
+                .setSupplier(SetSupplier(supplier: supplier, removing: [sku]))
+            )
+        }
+        try await write.run(reading: { client in
+            let found = try await client.knownSupplier(supplier)
+            let measures = try await client.measures(of: [sku])
+            var items = try await client.supplierItems(of: supplier).map(\.item).filter {
+                $0.sku == sku
+            }
+            var item =
+                items.isEmpty
+                ? SupplierItem(sku: sku, packSize: measures[sku].one) : items.removeFirst()
+            if let pack {
+                let size = try pack.steps(of: sku, measures, named: "--pack")
+                // The cost and the name belong to the old pack.
+                if size != item.packSize {
+                    (item.packCost, item.packUnit) = (item.cost(of: size), "")
+                }
+                item.packSize = size
+            }
+            item.code = code ?? item.code
+            if let cost { item.packCost = try minorUnits(cost, in: found.currency) }
+            return .setSupplier(
+                SetSupplier(
+                    supplier: supplier,
+                    items: [item] + items.filter { $0.code != item.code }
+                )
+            )
+        })
+    }
+}
+
+struct SupplierItemListing: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "items",
+        abstract: "List the items of one supplier or all.",
+        discussion: "Example: estoque supplier items leaf"
+    )
+
+    @Argument(help: "The supplier's id (default: all suppliers).")
+    var supplier: SupplierID?
+
+    @OptionGroup var connection: ConnectionOptions
+
+    func run() async throws {
+        let rows = try await connection.withClient { client in
+            if let supplier { _ = try await client.knownSupplier(supplier) }
+            return try await client.supplierItems(of: supplier)
+        }
+        Report(json: ["items": .array(rows.map(\.json))], tables: [.supplierItems(rows)]).print(
+            as: connection.output
+        )
+    }
+}
