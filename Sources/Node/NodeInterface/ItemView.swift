@@ -60,11 +60,12 @@ package struct ItemView: Equatable, Sendable {
 
     /// The approximate memory used by this value.
     package var memoryBytes: Int {
-        let details = item.barcodes.reduce(item.image.utf8.count) { $0 + 32 + $1.utf8.count }
+        let texts = item.image.utf8.count + item.product.utf8.count + item.productTitle.utf8.count
+        let details = item.barcodes.reduce(texts) { $0 + 32 + $1.utf8.count }
         // `LocationInfo` is shared, so it isn't counted. Use the arrays' counts, because copying changes their
         // capacity.
         let rows = MemoryLayout<LocatedLevel>.stride * levels.count + 80 * offers.count
-        return item.attributes.reduce(
+        return (item.attributes + item.options).reduce(
             192 + item.title.utf8.count + details + rows
         ) { $0 + 64 + $1.name.utf8.count + $1.value.utf8.count }
     }
@@ -115,6 +116,8 @@ package struct LocatedLevel: Equatable, Sendable {
 
     /// The part of `level.allotted` that the store's agent can return; the rest is held by tills or frozen.
     package var allotment: Quantity
+    /// The earliest day on which a purchase order should bring more.
+    package var expected: CalendarDate?
 
     package init(place: LocationInfo, level: StockLevel, allotment: Quantity = 0) {
         self.place = place

@@ -55,6 +55,7 @@ extension FakeNode {
         let color = Attribute(name: "color", value: "black")
         var stock = level("s1", onHand: 9)
         stock.level.incoming = 2
+        stock.expected = CalendarDate(days: 20_900)
         node.put("tea", attributes: [color], levels: [stock])
         node.with { state in
             state.locations = ["s1"]

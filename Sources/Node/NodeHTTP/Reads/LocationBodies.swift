@@ -55,6 +55,7 @@ extension ByteBuffer {
         writeText(",\"name\":", place.name)
         writeText(",\"kind\":", place.kind.word)
         if level.level.incoming > 0 { writeStaticString(",\"incoming\":true") }
+        if let day = level.expected { writeText(",\"expected\":", day.description) }
         // The sum increases whenever one of the records behind this entry changes, and only then.
         let version =
             view.item.version &+ level.level.version &+ place.version

@@ -1834,6 +1834,8 @@ export const portuguese = {
     "A quantidade na prateleira segundo o último registro, até 100 unidades inteiras.",
   "With `true`, the request may name items that are sold by weight, length or volume, and the response includes them. Otherwise naming one fails with MEASURED_ITEM, and responses leave them out.":
     "Com `true`, a requisição pode citar itens vendidos por peso, comprimento ou volume, e a resposta os inclui. Caso contrário, citar um deles falha com MEASURED_ITEM, e as respostas os omitem.",
+  "The earliest day on which a purchase order should bring more. It may have passed.":
+    "O primeiro dia em que um pedido de compra deve trazer mais. Ele pode já ter passado.",
   "A product's id, to list only its variants.":
     "O id de um produto, para listar só as suas variantes.",
   "With `product`, a product's variants count as one result, and `variants` lists them all.":
@@ -11402,6 +11404,8 @@ Object.assign(words.en, {
   reason_PURCHASE_ORDER_STATE: "Not possible in the purchase order’s state",
   reason_QUANTITY_OVERFLOW: "Quantity too large",
   reason_QUANTITY_UNUSUAL: "Quantity above the location’s limit",
+  reason_MEASURED_ITEM: "The program can’t handle goods sold by measure",
+  reason_UNIT_FIXED: "The unit can’t change once there has been stock",
   reason_REASON_REQUIRED: "A reason is required",
   reason_RESERVATION_CLOSED: "Reservation already confirmed or closed",
   reason_RESERVATION_EXISTS: "Reservation already exists",
@@ -11459,6 +11463,8 @@ Object.assign(words["pt-BR"], {
   reason_PURCHASE_ORDER_STATE: "A situação do pedido de compra não permite",
   reason_QUANTITY_OVERFLOW: "Quantidade grande demais",
   reason_QUANTITY_UNUSUAL: "Quantidade acima do limite do local",
+  reason_MEASURED_ITEM: "O programa não aceita produtos vendidos por medida",
+  reason_UNIT_FIXED: "A unidade não pode mudar depois de ter havido estoque",
   reason_REASON_REQUIRED: "É preciso informar o motivo",
   reason_RESERVATION_CLOSED: "Reserva já confirmada ou encerrada",
   reason_RESERVATION_EXISTS: "A reserva já existe",

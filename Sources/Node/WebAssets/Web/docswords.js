@@ -201,6 +201,8 @@ export const portuguese = {
     "A quantidade na prateleira segundo o último registro, até 100 unidades inteiras.",
   "With `true`, the request may name items that are sold by weight, length or volume, and the response includes them. Otherwise naming one fails with MEASURED_ITEM, and responses leave them out.":
     "Com `true`, a requisição pode citar itens vendidos por peso, comprimento ou volume, e a resposta os inclui. Caso contrário, citar um deles falha com MEASURED_ITEM, e as respostas os omitem.",
+  "The earliest day on which a purchase order should bring more. It may have passed.":
+    "O primeiro dia em que um pedido de compra deve trazer mais. Ele pode já ter passado.",
   "A product's id, to list only its variants.":
     "O id de um produto, para listar só as suas variantes.",
   "With `product`, a product's variants count as one result, and `variants` lists them all.":
