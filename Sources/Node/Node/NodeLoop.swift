@@ -218,6 +218,8 @@ final class NodeLoop {
         sendAndWrite()
         // Update the view before answering, so that a client can read its own write from this node.
         view.update()
+        // That client's next request may depend on a feature version that its write has just raised.
+        connections.noteFeatureVersion()
         writes.performEffects()
         admin.performEffects()
         reads.performEffects()

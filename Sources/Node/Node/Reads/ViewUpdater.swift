@@ -52,7 +52,9 @@ final class ViewUpdater {
         if place.agent != nil, level.allotted > 0 {
             located.allotment = try node.core.machine.state.agentAllotment(key)?.allotment.open ?? 0
         }
-        if level.incoming > 0 { located.expected = try node.core.machine.state.expectedDate(at: key) }
+        if level.incoming > 0 {
+            located.expected = try node.core.machine.state.expectedDate(at: key)
+        }
         return located
     }
 

@@ -48,10 +48,12 @@ extension OpenAPI {
                     "status": oneOf(stockWords),
                     "incoming": typed(
                         "boolean",
-                        "Whether more units are in transit to the location."),
+                        "Whether more units are in transit to the location."
+                    ),
                     "expected": [
                         "type": "string", "format": "date",
-                        "description": "The earliest day on which a purchase order should bring more. It may have passed.",
+                        "description":
+                            "The earliest day on which a purchase order should bring more. It may have passed.",
                     ],
                 ] + available,
                 optional: ["incoming", "expected"]
