@@ -49,10 +49,17 @@ import Testing
         .bookPaidOrder: (37, "BOOK_PAID_ORDER", .store),
         .setOrderPolicy: (38, "SET_ORDER_POLICY", .admin),
         .eraseRecipients: (39, "ERASE_RECIPIENTS", .admin),
+        .setSupplier: (40, "SET_SUPPLIER", .admin),
+        .createPurchaseOrder: (41, "CREATE_PURCHASE_ORDER", .admin),
+        .updatePurchaseOrder: (42, "UPDATE_PURCHASE_ORDER", .admin),
+        .receivePurchase: (43, "RECEIVE_PURCHASE", .store),
+        .bookInvoice: (44, "BOOK_INVOICE", .admin),
+        .setReorderPoints: (45, "SET_REORDER_POINTS", .store),
     ]
 
     static let samples: [Command] =
-        Samples.commands + Samples.storeCommands + Samples.orderCommands + [
+        Samples.commands + Samples.storeCommands + Samples.orderCommands
+        + Samples.purchasingCommands + [
             .setAccess(SetAccess(name: Actor(unchecked: "shop"), role: .reader)),
             .setRetention(SetRetention(days: 30)),
             .submitFacts(

@@ -19,7 +19,9 @@ import Testing
                 "Confirm", "Fulfill", "Release", "MarkPaid", "MarkUnavailable", "WriteOff",
                 "SetStockPolicy",
                 "Return", "Count", "CreateTransfer", "ShipTransfer", "ReceiveTransfer",
-                "CancelTransfer", "SetOffer", "AtomicBatch", "Batch", "Session",
+                "CancelTransfer", "SetOffer", "SetSupplier", "CreatePurchaseOrder",
+                "UpdatePurchaseOrder", "ReceivePurchase", "BookInvoice", "SetReorderPoints",
+                "AtomicBatch", "Batch", "Session",
             ]
         ),
         (
@@ -56,6 +58,13 @@ import Testing
             [
                 "FindSale", "BookPaidOrder", "SetOrderPolicy", "GetOrderPolicy", "ExportCustomer",
                 "EraseCustomer", "EraseRecipients",
+            ]
+        ),
+        (
+            "estoque.v1.PurchasingService",
+            [
+                "ListSuppliers", "ListSupplierItems", "ListPurchaseOrders", "ListInvoices",
+                "ListReorderPoints",
             ]
         ),
         ("grpc.health.v1.Health", ["Check", "Watch"]),

@@ -59,7 +59,7 @@ import Testing
 
     @Test func `the sample facts cover every physical command, with its journal kind number`() {
         let kinds = Samples.facts.map { FactPayload.encode($0).kind }
-        #expect(kinds == [3, 4, 5, 9, 12, 13, 15, 16, 18, 19, 30])
+        #expect(kinds == [3, 4, 5, 9, 12, 13, 15, 16, 18, 19, 30, 43])
     }
 
     @Test func `a payload with the wrong kind or version decodes as unknown, keeping its bytes`()

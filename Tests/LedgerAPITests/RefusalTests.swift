@@ -135,7 +135,7 @@ struct RefusalCase: Sendable, CustomTestStringConvertible {
                 reason: "IDEMPOTENCY_KEY_REUSED",
                 metadata: ["request_id": "r-1"]
             ),
-        ] + further + stores + orders
+        ] + further + stores + orders + purchasing
 }
 
 @Suite struct RefusalTests {

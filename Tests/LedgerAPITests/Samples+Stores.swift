@@ -126,6 +126,7 @@ extension Samples {
             rightsEpoch: 3,
             rights: [3, 1_000_000_000]
         ),
+        Fact(command: delivery.command, rightsEpoch: 3, rights: [-4]),
     ]
 
     static let agents: [StoreAgent] = [StoreAgent.State.active, .frozen].map { state in

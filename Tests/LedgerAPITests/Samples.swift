@@ -154,6 +154,7 @@ enum Samples {
 
     static let outcomes: [Outcome] =
         [.version(7), .levels(levels), .levels([]), paid, .batch([paid])] + orderOutcomes
+        + purchasingOutcomes
         + [.held, .confirmed, .fulfilled, .released, .expired].map { .reservation(held($0)) }
         + furtherOutcomes + storeOutcomes + [.batch([.version(1)] + furtherOutcomes), .batch([])]
         + [.batch([.version(0), .levels(levels), .levels([]), .reservation(held(.held))])]

@@ -11,7 +11,7 @@ import grpc
 from google.protobuf import message_factory
 
 from estoque.v1 import (access_pb2, access_pb2_grpc, books_pb2, cluster_pb2, commands_pb2, ledger_pb2, orders_pb2,
-                        reads_pb2, store_types_pb2, stores_pb2, types_pb2)
+                        purchasing_pb2, purchasing_types_pb2, reads_pb2, store_types_pb2, stores_pb2, types_pb2)
 from checks.apart import Folders, apart, fetch
 from checks.asking import ask, line, make, make_store, new_id, new_item, new_location, taken_apart
 from checks.runner import check, eventually
@@ -33,7 +33,7 @@ STREAMS = ("WatchChanges", "Verify", "Backup")
 SERVICES = [module.DESCRIPTOR.services_by_name[name] for module, name in (
     (ledger_pb2, "LedgerService"), (reads_pb2, "StockService"), (books_pb2, "BookService"),
     (stores_pb2, "StoreService"), (cluster_pb2, "ClusterService"), (access_pb2, "AccessService"),
-    (orders_pb2, "OrderService"))]
+    (purchasing_pb2, "PurchasingService"), (orders_pb2, "OrderService"))]
 
 
 def tried(kind, /, **fields):
@@ -43,6 +43,10 @@ def tried(kind, /, **fields):
 
 def tried_store(kind, /, **fields):
     return make_store(kind, validate_only=True, **fields)
+
+
+def tried_purchasing(kind, /, **fields):
+    return getattr(purchasing_types_pb2, kind + "Request")(request_id=new_id(), actor="checks", validate_only=True, **fields)
 
 
 def lines(place):
@@ -93,6 +97,20 @@ METHODS = {
     "ReceiveTransfer": (SHOP, lambda p: tried("ReceiveTransfer", transfer_id=p.incoming)),
     "CancelTransfer": (SHOP, lambda p: tried("CancelTransfer", transfer_id=p.outgoing, reason="no")),
     "SetOffer": (SHOP, lambda p: tried("SetOffer", sku=p.sku, location_id=p.location)),
+    "SetSupplier": (MANAGERS, lambda p: tried_purchasing("SetSupplier", supplier_id="none")),
+    "CreatePurchaseOrder": (MANAGERS, lambda p: tried_purchasing(
+        "CreatePurchaseOrder", supplier_id="none", location_id=p.location, lines=[{"sku": p.sku, "quantity": 1}])),
+    "UpdatePurchaseOrder": (MANAGERS, lambda p: tried_purchasing("UpdatePurchaseOrder", order="PO1", action=1)),
+    "ReceivePurchase": (SHOP, lambda p: tried_purchasing("ReceivePurchase", order="PO1", location_id=p.location)),
+    "BookInvoice": (MANAGERS, lambda p: tried_purchasing(
+        "BookInvoice", key="k", supplier_id="none", location_id=p.location, currency="EUR",
+        lines=[{"sku": p.sku, "quantity": 1, "pack_size": 1}])),
+    "SetReorderPoints": (SHOP, lambda p: tried_purchasing("SetReorderPoints", points=[{"sku": p.sku, "location_id": p.location}])),
+    "ListSuppliers": (BOOKS, lambda p: purchasing_pb2.ListSuppliersRequest()),
+    "ListSupplierItems": (BOOKS, lambda p: purchasing_pb2.ListSupplierItemsRequest()),
+    "ListPurchaseOrders": (BOOKS, lambda p: purchasing_pb2.ListPurchaseOrdersRequest()),
+    "ListInvoices": (BOOKS, lambda p: purchasing_pb2.ListInvoicesRequest()),
+    "ListReorderPoints": (BOOKS, lambda p: purchasing_pb2.ListReorderPointsRequest()),
     "AtomicBatch": (SHOP, lambda p: tried("AtomicBatch", commands=[
         commands_pb2.Command(sell=commands_pb2.SellRequest(lines=lines(p)))])),
     "Batch": (SHOP, lambda p: commands_pb2.BatchRequest(commands=[in_batch(p)])),
@@ -164,6 +182,8 @@ ROUTES = {
     "/v1/transfers/{outgoing}": BOOKS, "/v1/sales/none": BOOKS, "/v1/movements": BOOKS, "/v1/stores": BOOKS,
     "/v1/stores/{location}": BOOKS, "/v1/conflicts": BOOKS, "/v1/cluster": OPERATIONS, "/metrics": OPERATIONS,
     "/v1/stock/{location}/{sku}?as_of=1": ALL,
+    "/v1/suppliers": BOOKS, "/v1/supplier-items": BOOKS, "/v1/purchase-orders?state=all": BOOKS, "/v1/invoices?key=k": BOOKS,
+    "/v1/reorder-points?sku={sku}": BOOKS,
     "/v1/orders/none": BOOKS, "/v1/sales:find?number=none": BOOKS, "/v1/order-policy": BOOKS, "/v1/access": OPERATIONS,
 }
 
@@ -198,6 +218,13 @@ WRITES = {
     "/v1/stock-policies": (SHOP, lambda p: {"location": p.location, "sku": p.sku, "safetyStock": 1}),
     "/v1/transfers/{outgoing}/cancel": (SHOP, lambda p: {}),
     "/v1/reservations/{hold}/cancel": (SHOP, lambda p: {}),
+    "/v1/suppliers:upsert": (MANAGERS, lambda p: {"supplier": "none"}),
+    "/v1/purchase-orders": (MANAGERS, lambda p: shelf(p, supplier="none")),
+    "/v1/purchase-orders/PO1/update": (MANAGERS, lambda p: {"action": "PLACE"}),
+    "/v1/purchase-orders/PO1/receive": (SHOP, lambda p: {"location": p.location}),
+    "/v1/invoices": (MANAGERS, lambda p: {
+        "key": "k", "supplier": "none", "location": p.location, "currency": "EUR", "lines": [{"sku": p.sku, "quantity": 1, "cost": 1}]}),
+    "/v1/reorder-points": (SHOP, lambda p: {"points": [{"sku": p.sku, "location": p.location, "minimum": 0, "maximum": 0}]}),
     "/v1/batches": (SHOP, lambda p: {"writes": [{"path": "/v1/receipts", "body": shelf(p)}]}),
     "/v1/conflicts/5-100000001-0-0/resolve": (MANAGERS, lambda p: {"decision": "DISMISS", "reason": "seen"}),
     "/v1/access:grant": (ADMIN, lambda p: {"name": "x", "role": "reader"}),

@@ -123,7 +123,7 @@ def the_back_office_answers_each_role_alike_at_both_addresses(cluster):
         assert not wrong, wrong
         assert shop.of("manager").get("/v1/caller") == {
             "name": "the-manager", "role": "manager", "locations": None,
-            "may": ["stock", "catalogue", "conflicts", "erase", "imports"]}
+            "may": ["stock", "catalogue", "purchasing", "conflicts", "erase", "imports"]}
         assert shop.of("store").get("/v1/caller") == {
             "name": "the-store", "role": "store", "locations": [shop.mine.location], "may": ["stock", "imports"]}
         assert shop.of("operator").get("/v1/caller")["may"] == ["readAccess", "audit"]

@@ -35,6 +35,11 @@ TWINS = {
     "/v1/order-policy": "GetOrderPolicy", "/v1/order-policy:set": "SetOrderPolicy",
     "/v1/customers:export": "ExportCustomer", "/v1/customers:erase": "EraseCustomer",
     "/v1/stock-policies": "SetStockPolicy", "/v1/transfers/{outgoing}/cancel": "CancelTransfer", "/v1/batches": "AtomicBatch",
+    "/v1/suppliers:upsert": "SetSupplier", "/v1/purchase-orders": "CreatePurchaseOrder", "/v1/invoices": "BookInvoice",
+    "/v1/purchase-orders/PO1/update": "UpdatePurchaseOrder", "/v1/purchase-orders/PO1/receive": "ReceivePurchase",
+    "/v1/reorder-points": "SetReorderPoints", "/v1/suppliers": "ListSuppliers", "/v1/supplier-items": "ListSupplierItems",
+    "/v1/purchase-orders?state=all": "ListPurchaseOrders", "/v1/invoices?key=k": "ListInvoices",
+    "/v1/reorder-points?sku={sku}": "ListReorderPoints",
     # Unlike Release, this route is for staff only, as Fulfill is.
     "/v1/reservations/{hold}/cancel": "Fulfill",
     "/v1/conflicts/5-100000001-0-0/resolve": "ResolveConflict",

@@ -360,6 +360,6 @@ extension StoreHistory {
 extension StoreHistory {
     /// The kinds of record that this history creates; the others need feature version 9.
     static let recordKinds = StoreRecordKey.Kind.allCases.filter {
-        ![.lastCount, .orderPolicy, .lastErasure].contains($0)
+        $0.rawValue < StoreRecordKey.Kind.lastCount.rawValue
     }
 }

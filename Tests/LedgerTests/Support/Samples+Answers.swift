@@ -63,7 +63,8 @@ extension Samples {
 
     /// Returns a random outcome, which is never a batch's outcome if `inBatch` is true.
     mutating func outcome(inBatch: Bool = false) -> Outcome {
-        switch Int.random(in: 0..<(inBatch ? 11 : 13), using: &random) {
+        if random.once(in: 8) { return purchasingOutcome() }
+        return switch Int.random(in: 0..<(inBatch ? 11 : 13), using: &random) {
         case 0: .version(number())
         case 1: .levels(many { $0.view() })
         case 2: .reservation(reservation())

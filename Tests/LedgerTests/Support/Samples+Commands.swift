@@ -6,6 +6,7 @@ extension Samples {
     mutating func command(inBatch: Bool = false) -> Command {
         if !inBatch, random.once(in: 4) { return storeCommand() }
         if random.once(in: 4) { return orderCommand() }
+        if random.once(in: 6) { return purchasingCommand() }
         switch Int.random(in: 0..<(inBatch ? 20 : 22), using: &random) {
         case 0:
             var edit = UpsertItem(values: item())

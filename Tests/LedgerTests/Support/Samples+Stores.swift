@@ -213,7 +213,8 @@ extension Samples {
     }
 
     mutating func storeRecord() -> StoreRecord {
-        switch Int.random(in: 0..<10, using: &random) {
+        if random.once(in: 3) { return .purchasing(purchasingRecord()) }
+        return switch Int.random(in: 0..<10, using: &random) {
         case 9: .lastErasure(Position(number()))
         case 8:
             .orderPolicy(

@@ -40,6 +40,11 @@ package struct AgentStatistics: Equatable, Sendable {
     package var refunds = 0
     /// The number of refunds that tills refused because they exceeded the payment.
     package var refundsRefused = 0
+    package var purchases = 0
+    /// The number of deliveries against purchase orders that stores reported as facts.
+    package var deliveries = 0
+    /// The number of those deliveries that found their order ended or already received.
+    package var lateDeliveries = 0
 
     package init() {}
 
@@ -78,6 +83,9 @@ package struct AgentStatistics: Equatable, Sendable {
         unpaid += other.unpaid
         refunds += other.refunds
         refundsRefused += other.refundsRefused
+        purchases += other.purchases
+        deliveries += other.deliveries
+        lateDeliveries += other.lateDeliveries
     }
 
     /// The counters as human-readable lines.
@@ -97,6 +105,7 @@ package struct AgentStatistics: Equatable, Sendable {
             "counts     \(lateCounts) overtook a store's sales and opened a conflict",
             "orders     \(paidAtTills) paid at tills, \(paidElsewhere) paid elsewhere, \(unpaid) cancelled unpaid",
             "refunds    \(refunds) booked, \(refundsRefused) refused as too large",
+            "purchases  \(purchases) orders, \(deliveries) deliveries at stores, \(lateDeliveries) with a conflict",
             "cluster    \(revocations) revocations, \(clusterRestores) restores",
         ]
     }

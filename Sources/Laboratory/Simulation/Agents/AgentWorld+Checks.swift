@@ -85,6 +85,7 @@ extension AgentWorld {
         let found = LedgerAudit.check(cluster.state)
         guard found.isEmpty else { throw Violation(.ledger, "\(found.prefix(3))") }
         try judgeOrders()
+        countPurchases()
         let taken = try takenFacts()
         statistics.facts = taken.count
         for agent in agents {
@@ -243,6 +244,7 @@ extension Command {
         case .count(let command): command.lines.map(\.sku)
         case .shipTransfer(let command): command.lines.map(\.sku)
         case .receiveTransfer(let command): command.lines.map(\.sku)
+        case .receivePurchase(let command): command.lines.map(\.sku)
         default: []
         }
     }

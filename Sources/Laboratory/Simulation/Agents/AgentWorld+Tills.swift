@@ -30,6 +30,9 @@ extension AgentWorld {
         let sku = SimulatedCluster.sku(chance.below(plan.items))
         let quantity = Quantity(chance.number(in: 1...4))
         let line = StockLine(sku: sku, location: agent.location, quantity: quantity)
+        if chance.once(in: 10), let delivery = delivery(at: agent.location) {
+            return TillRequest(id: id, command: delivery)
+        }
         let command: Command
         switch chance.below(plan.corrects ? 14 : 10) {
         case 0: command = .receive(Receive(lines: [line]))
@@ -177,6 +180,7 @@ extension AgentWorld {
             quantity: Quantity(chance.number(in: 1...20))
         )
         try administerOrders(line)
+        buy(line)
         switch chance.below(plan.corrects ? 10 : 6) {
         case 6:
             let lost = StockLine(sku: sku, location: location, quantity: -line.quantity)
@@ -236,6 +240,7 @@ extension Command {
         case .count(let command): command.lines.map { ($0.sku, $0.counted - $0.book) }
         case .shipTransfer(let command): command.lines.map { ($0.sku, -$0.quantity) }
         case .receiveTransfer(let command): command.lines.map { ($0.sku, $0.ok + $0.rejected) }
+        case .receivePurchase(let command): command.lines.map { ($0.sku, $0.ok + $0.rejected) }
         default: []
         }
     }

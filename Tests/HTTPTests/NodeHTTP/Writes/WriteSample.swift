@@ -24,115 +24,116 @@ struct WriteSample: Sendable {
 
     static func all() -> [WriteSample] { ofShops() + ofAdmins }
 
-    static let ofAdmins = [
-        WriteSample(
-            path: "/v1/conflicts/5-100000001-0-0/resolve",
-            body: #"{"decision":"APPLY","reason":"counted"}"#,
-            command: .resolveConflict(
-                ResolveConflict(
-                    conflict: StoreRecordKey(
-                        kind: .oversold,
-                        place: 4_294_967_297,
-                        sequence: 0,
-                        line: 0
-                    ),
-                    decision: .apply,
-                    reason: "counted"
-                )
+    static let ofAdmins =
+        purchasingOfAdmins + [
+            WriteSample(
+                path: "/v1/conflicts/5-100000001-0-0/resolve",
+                body: #"{"decision":"APPLY","reason":"counted"}"#,
+                command: .resolveConflict(
+                    ResolveConflict(
+                        conflict: StoreRecordKey(
+                            kind: .oversold,
+                            place: 4_294_967_297,
+                            sequence: 0,
+                            line: 0
+                        ),
+                        decision: .apply,
+                        reason: "counted"
+                    )
+                ),
+                outcome: .done
             ),
-            outcome: .done
-        ),
-        WriteSample(
-            path: "/v1/items:upsert",
-            body: #"{"sku":"tea","state":"ARCHIVED","only":["state"],"expectedVersion":3}"#,
-            command: UpsertItem(
-                sku: "tea",
-                title: "",
-                state: .archived,
-                expectedVersion: 3,
-                fields: .state
-            ).command,
-            outcome: .version(4)
-        ),
-        WriteSample(
-            path: "/v1/locations:upsert",
-            body: #"{"location":"s1","name":"Lisbon","expectedVersion":0}"#,
-            command: UpsertLocation(id: "s1", name: "Lisbon", expectedVersion: 0).command,
-            outcome: .version(1)
-        ),
-        WriteSample(
-            path: "/v1/order-policy:set",
-            body: #"{"unpaidMinutes":90,"recipientDays":30}"#,
-            command: .setOrderPolicy(SetOrderPolicy(unpaidMinutes: 90, recipientDays: 30)),
-            outcome: .done
-        ),
-        WriteSample(
-            path: "/v1/locations:upsert",
-            body: """
-                {"location":"s1","name":"Lisbon","address":"Rua 1","coordinates":"38.7107,-9.1406",\
-                "timeZone":"Europe/Lisbon","openingHours":"Mo-Fr 09:00-19:00"}
-                """,
-            command: addressed.command,
-            outcome: .version(3)
-        ),
-        WriteSample(
-            path: "/v1/items:upsert",
-            body: """
-                {"sku":"tea","title":"Tea","attributes":{"b":"2","a":"1"},"state":"ARCHIVED",\
-                "price":{"amount":399,"currency":"EUR"}}
-                """,
-            command: .upsertItem(
-                UpsertItem(
+            WriteSample(
+                path: "/v1/items:upsert",
+                body: #"{"sku":"tea","state":"ARCHIVED","only":["state"],"expectedVersion":3}"#,
+                command: UpsertItem(
                     sku: "tea",
-                    title: "Tea",
-                    attributes: [
-                        Attribute(name: "a", value: "1"), Attribute(name: "b", value: "2"),
-                    ],
-                    price: 399,
-                    currency: "EUR",
-                    state: .archived
-                )
+                    title: "",
+                    state: .archived,
+                    expectedVersion: 3,
+                    fields: .state
+                ).command,
+                outcome: .version(4)
             ),
-            outcome: .version(3)
-        ),
-        WriteSample(
-            path: "/v1/locations:upsert",
-            body: """
-                {"location":"s1","name":"Lisbon","kind":"WAREHOUSE","priority":7,\
-                "sellsOnline":false,"state":"DRAINING"}
-                """,
-            command: .upsertLocation(
-                UpsertLocation(
-                    id: "s1",
-                    name: "Lisbon",
-                    kind: .warehouse,
-                    priority: 7,
-                    sellsOnline: false,
-                    state: .draining
-                )
+            WriteSample(
+                path: "/v1/locations:upsert",
+                body: #"{"location":"s1","name":"Lisbon","expectedVersion":0}"#,
+                command: UpsertLocation(id: "s1", name: "Lisbon", expectedVersion: 0).command,
+                outcome: .version(1)
             ),
-            outcome: .version(3)
-        ),
-        WriteSample(
-            path: "/v1/items:upsert",
-            body:
-                #"{"sku":"tea","barcodes":["96385074"],"image":"https://a.example/b","cases":["196385074=6"],"only":["barcodes","image","cases"]}"#,
-            command: details.command,
-            outcome: .version(4)
-        ),
-        WriteSample(
-            path: "/v1/locations:upsert",
-            body: #"{"location":"s1","quantityBound":500,"only":["quantityBound"]}"#,
-            command: bounded.command,
-            outcome: .version(4)
-        ),
-        WriteSample(
-            path: "/v1/locations:upsert",
-            body: #"{"location":"s1","priority":7,"only":["priority"]}"#,
-            command: UpsertLocation(id: "s1", name: "", priority: 7, fields: .priority).command,
-            outcome: .version(4)
-        ),
-    ]
+            WriteSample(
+                path: "/v1/order-policy:set",
+                body: #"{"unpaidMinutes":90,"recipientDays":30}"#,
+                command: .setOrderPolicy(SetOrderPolicy(unpaidMinutes: 90, recipientDays: 30)),
+                outcome: .done
+            ),
+            WriteSample(
+                path: "/v1/locations:upsert",
+                body: """
+                    {"location":"s1","name":"Lisbon","address":"Rua 1","coordinates":"38.7107,-9.1406",\
+                    "timeZone":"Europe/Lisbon","openingHours":"Mo-Fr 09:00-19:00"}
+                    """,
+                command: addressed.command,
+                outcome: .version(3)
+            ),
+            WriteSample(
+                path: "/v1/items:upsert",
+                body: """
+                    {"sku":"tea","title":"Tea","attributes":{"b":"2","a":"1"},"state":"ARCHIVED",\
+                    "price":{"amount":399,"currency":"EUR"}}
+                    """,
+                command: .upsertItem(
+                    UpsertItem(
+                        sku: "tea",
+                        title: "Tea",
+                        attributes: [
+                            Attribute(name: "a", value: "1"), Attribute(name: "b", value: "2"),
+                        ],
+                        price: 399,
+                        currency: "EUR",
+                        state: .archived
+                    )
+                ),
+                outcome: .version(3)
+            ),
+            WriteSample(
+                path: "/v1/locations:upsert",
+                body: """
+                    {"location":"s1","name":"Lisbon","kind":"WAREHOUSE","priority":7,\
+                    "sellsOnline":false,"state":"DRAINING"}
+                    """,
+                command: .upsertLocation(
+                    UpsertLocation(
+                        id: "s1",
+                        name: "Lisbon",
+                        kind: .warehouse,
+                        priority: 7,
+                        sellsOnline: false,
+                        state: .draining
+                    )
+                ),
+                outcome: .version(3)
+            ),
+            WriteSample(
+                path: "/v1/items:upsert",
+                body:
+                    #"{"sku":"tea","barcodes":["96385074"],"image":"https://a.example/b","cases":["196385074=6"],"only":["barcodes","image","cases"]}"#,
+                command: details.command,
+                outcome: .version(4)
+            ),
+            WriteSample(
+                path: "/v1/locations:upsert",
+                body: #"{"location":"s1","quantityBound":500,"only":["quantityBound"]}"#,
+                command: bounded.command,
+                outcome: .version(4)
+            ),
+            WriteSample(
+                path: "/v1/locations:upsert",
+                body: #"{"location":"s1","priority":7,"only":["priority"]}"#,
+                command: UpsertLocation(id: "s1", name: "", priority: 7, fields: .priority).command,
+                outcome: .version(4)
+            ),
+        ]
 
     static var bounded: UpsertLocation {
         var edit = UpsertLocation(id: "s1", name: "", fields: .quantityBound)
@@ -164,7 +165,7 @@ struct WriteSample: Sendable {
         else { return [] }
         var paid = reservation
         paid.payment = OrderPayment(reference: "pi_1", time: LogTime(microseconds: 1))
-        return [
+        return purchasingOfShops + [
             WriteSample(
                 path: "/v1/stock-policies",
                 body:

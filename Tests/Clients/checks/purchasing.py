@@ -1,0 +1,102 @@
+"""Suppliers, purchase orders and invoices, through the command line, HTTP and gRPC of real nodes."""
+import csv
+import io
+import json
+import secrets
+from typing import Any
+
+import grpc
+
+from checks.access import grant
+from checks.asking import new_id, new_item, new_location, new_name
+from checks.cluster import Cluster
+from checks.http_reads import http_ask
+from checks.order_commands import STORE, Program
+from checks.parity import AsAdmin, bearer, post, with_roles
+from checks.runner import check
+from estoque.v1 import books_pb2, books_pb2_grpc, purchasing_pb2, purchasing_pb2_grpc
+
+
+def terms(order: Any) -> list[list[Any]]:
+    return [[line[name] for name in ("ordered", "surplus", "received", "rejected", "cancelled", "open")] for line in order["lines"]]
+
+
+@check
+def a_buyer_orders_and_receives_pieces_and_kilos_on_the_command_line(cluster: Cluster) -> None:
+    estoque, supplier, ham = Program(cluster), new_name("maker"), new_name("ham")
+    tea, store = new_item(estoque.node), new_location(estoque.node)
+    estoque("item", "upsert", ham, "--title", "Ham", "--price", "30", "--currency", "EUR", "--unit", "kg")
+    estoque("supplier", "set", supplier, "--name", "Maker & Co", "--currency", "EUR", "--lead-days", "4", "--tolerance", "10")
+    estoque("supplier", "item", supplier, tea, "--code", "T 25", "--pack", "12", "--cost", "10.00")
+    estoque("supplier", "item", supplier, tea, "--cost", "11.00")
+    (item,) = estoque("supplier", "items", supplier)["items"]
+    assert (item["code"], item["packSize"], item["packCost"]) == ("T 25", 12, 1100), item
+
+    number = estoque("purchase", "create", f"{tea}=1", "--from", supplier, "--to", store)["purchaseOrder"]["order"]
+    draft = estoque("purchase", "edit", number, f"{tea}=24", f"{ham}=2,5:40.10")["purchaseOrder"]
+    assert (draft["state"], draft["totalCost"]) == ("DRAFT", 6210), draft
+    estoque("purchase", "place", number.lower(), "--expected", "2031-02-03")
+    (listed,) = estoque("purchase", "list", "--state", "expected", "--to", store)["purchaseOrders"]
+    assert (listed["order"], listed["expected"]) == (number, "2031-02-03"), listed
+
+    assert "at most 2.750 kg more" in estoque("purchase", "receive", number, f"{ham}=2.751", code=1)
+    assert "must be a whole number" in estoque("purchase", "receive", number, f"{tea}=1.5", code=2)
+    estoque("purchase", "receive", number, f"{tea}=20:1", f"{ham}=2.7")
+    assert "is PARTLY_RECEIVED" in estoque("purchase", "cancel", number, code=1)
+    estoque("purchase", "close", number)
+    closed = estoque("purchase", "get", number)["purchaseOrder"]
+    assert terms(closed) == [[24, 0, 20, 1, 3, 0], ["2.500", "0.200", "2.700", "0.000", "0.000", "0.000"]], closed
+    assert "2.700 kg" in estoque.text("purchase", "get", number)
+    assert "PURCHASE_ORDER_NOT_FOUND" in estoque("purchase", "get", "PO999999", code=1)
+
+    estoque("minmax", "set", f"{tea}=6:30", f"{ham}=0.5:3", "--at", store)
+    estoque("minmax", "set", f"{tea}=0", "--at", store)
+    assert [(one["sku"], one["minimum"]) for one in estoque("minmax", "list", "--at", store)["reorderPoints"]] == [(ham, "0.500")]
+
+
+@check
+def a_store_sees_its_own_purchase_orders_and_the_journal_shows_no_costs(cluster: Cluster) -> None:
+    with with_roles(cluster, "purchasing") as (node, admin):
+        sku, mine, theirs, token = new_item(admin), new_location(admin), new_location(admin), secrets.token_hex(16)
+        grant(admin, "shop", STORE, [mine], token)
+
+        def write(path: str, body: Any, by: str = node.token, status: int = 200) -> Any:
+            answer = post(node, path, body, {"idempotency-key": new_id(), **bearer(by)})
+            assert answer.status == status, answer.body
+            return answer.json
+
+        def read(target: str, by: str = node.token) -> Any:
+            answer = http_ask(node, f"{target}&consistency=linearizable", headers=bearer(by))
+            assert answer.status == 200, answer.body
+            return answer
+
+        write("/v1/suppliers:upsert", {"supplier": "maker", "name": "=Maker", "currency": "EUR"})
+        for location in (mine, theirs):
+            invoice = {"key": f"key-{location}", "supplier": "maker", "location": location, "currency": "EUR",
+                       "lines": [{"sku": sku, "quantity": 24, "cost": 987654, "code": "T", "packSize": 12}]}
+            write("/v1/invoices", invoice)
+        assert write("/v1/invoices", invoice, status=409)["reason"] == "INVOICE_EXISTS"
+        assert "must be a date" in write("/v1/purchase-orders/PO1/update", {"expected": "2031-02-30"}, status=400)["detail"]
+        assert write("/v1/purchase-orders/PO2/receive", {"location": mine}, token, 404)["reason"] == "PURCHASE_ORDER_NOT_FOUND"
+        received = write("/v1/purchase-orders/PO1/receive", {"location": mine, "lines": [{"sku": sku, "ok": 5}]}, token)
+
+        (order,) = read("/v1/purchase-orders?state=all", token).json["purchaseOrders"]
+        assert terms(order) == terms(received["purchaseOrder"]) == [[24, 0, 5, 0, 0, 19]], order
+        assert (order["lines"][0]["code"], order["lines"][0]["packSize"]) == ("T", 12), order
+        assert read("/v1/purchase-orders?order=PO2", token).json["purchaseOrders"] == []
+        assert [one["order"] for one in read("/v1/invoices?page_size=9", token).json["invoices"]] == ["PO1"]
+        rows = list(csv.DictReader(io.StringIO(read("/v1/purchase-orders?format=csv").body.decode("utf-8-sig"))))
+        assert [(row["order"], row["cost"], row["supplierName"]) for row in rows] == [(f"PO{n}", "9876.54", "'=Maker") for n in (2, 1)], rows
+
+        shop = purchasing_pb2_grpc.PurchasingServiceStub(grpc.intercept_channel(node.channel, AsAdmin(token)))
+        assert [one.order for one in shop.ListPurchaseOrders(purchasing_pb2.ListPurchaseOrdersRequest(), timeout=15).orders] == ["PO1"]
+
+        # Released clients read a journal row only if they know its result.
+        request = books_pb2.ListHistoryRequest(document="PO1", min_position=received["position"])
+        entries = books_pb2_grpc.BookServiceStub(admin.channel).ListHistory(request, timeout=15).entries
+        assert [(one.kind, one.answer.WhichOneof("result"), one.answer.purchase_order.order) for one in entries] == [
+            ("RECEIVE_PURCHASE", "done", "PO1"), ("BOOK_INVOICE", "done", "PO1")], entries
+        lines = [one.answer.purchase_order.lines[0] for one in entries]
+        assert not any(line.cost or line.invoiced_cost or line.due_cost for line in lines), lines
+        history = http_ask(node, "/v1/movements?document=PO1", headers=bearer(node.token)).json
+        assert len(history["entries"]) == 2 and "cost" not in json.dumps(history).lower(), history
