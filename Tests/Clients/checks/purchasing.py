@@ -86,7 +86,8 @@ def a_store_sees_its_own_purchase_orders_and_the_journal_shows_no_costs(cluster:
         assert read("/v1/purchase-orders?order=PO2", token).json["purchaseOrders"] == []
         assert [one["order"] for one in read("/v1/invoices?page_size=9", token).json["invoices"]] == ["PO1"]
         rows = list(csv.DictReader(io.StringIO(read("/v1/purchase-orders?format=csv").body.decode("utf-8-sig"))))
-        assert [(row["order"], row["cost"], row["supplierName"]) for row in rows] == [(f"PO{n}", "9876.54", "'=Maker") for n in (2, 1)], rows
+        cells = [(row["order"], row["cost"], row["supplierName"]) for row in rows]
+        assert cells == [("PO2", "9876.54", "'=Maker"), ("PO1", "9876.54", "'=Maker")], rows
 
         shop = purchasing_pb2_grpc.PurchasingServiceStub(grpc.intercept_channel(node.channel, AsAdmin(token)))
         assert [one.order for one in shop.ListPurchaseOrders(purchasing_pb2.ListPurchaseOrdersRequest(), timeout=15).orders] == ["PO1"]
