@@ -34,7 +34,8 @@ import Testing
         #expect(total.clusterRestores > 0 && total.secondAgents > 0)
         #expect(total.forks + total.outdatedDatabases > 0)
         #expect(total.doneAfterRecall > 100 && total.recallTimeouts > 0)
-        #expect(total.purchases > 0)
+        #expect(total.purchases > 0 && total.deliveries > total.lateDeliveries)
+        #expect(total.lateDeliveries > 0)
         #expect(total.paidAtTills > 0 && total.paidElsewhere > 0 && total.unpaid > 0)
         #expect(total.refunds > 0 && total.refundsRefused > 0)
     }

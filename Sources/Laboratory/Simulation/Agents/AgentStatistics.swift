@@ -41,7 +41,7 @@ package struct AgentStatistics: Equatable, Sendable {
     /// The number of refunds that tills refused because they exceeded the payment.
     package var refundsRefused = 0
     package var purchases = 0
-    /// The number of deliveries against purchase orders that stores reported as facts.
+    /// The number of deliveries against purchase orders that were reported as facts.
     package var deliveries = 0
     /// The number of those deliveries that found their order ended or already received.
     package var lateDeliveries = 0
@@ -105,7 +105,7 @@ package struct AgentStatistics: Equatable, Sendable {
             "counts     \(lateCounts) overtook a store's sales and opened a conflict",
             "orders     \(paidAtTills) paid at tills, \(paidElsewhere) paid elsewhere, \(unpaid) cancelled unpaid",
             "refunds    \(refunds) booked, \(refundsRefused) refused as too large",
-            "purchases  \(purchases) orders, \(deliveries) deliveries at stores, \(lateDeliveries) with a conflict",
+            "purchases  \(purchases) orders, \(deliveries) deliveries as facts, \(lateDeliveries) with a conflict",
             "cluster    \(revocations) revocations, \(clusterRestores) restores",
         ]
     }

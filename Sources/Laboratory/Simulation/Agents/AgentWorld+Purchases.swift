@@ -4,7 +4,7 @@ import Ledger
 extension AgentWorld {
     private static let supplier = SupplierID(unchecked: "wholesaler")
 
-    /// Lets a buyer place an order for `line`, or act on one of its store's recent orders.
+    /// Lets a buyer place an order for `line`, or act on one of its location's recent orders.
     ///
     /// The buyer doesn't know of the deliveries that a disconnected store has yet to report, so their facts may find the
     /// order closed or already received.
@@ -57,6 +57,29 @@ extension AgentWorld {
             let action: UpdatePurchaseOrder.Action = order.state == .draft ? .place : .close
             cluster.send(UpdatePurchaseOrder(order: order.id, action: action).command)
         }
+    }
+
+    /// Lets the warehouse, which has no till, report a delivery as a fact.
+    func deliverToWarehouse() {
+        let warehouse = SimulatedCluster.warehouse
+        guard let delivery = delivery(at: warehouse) else { return }
+        if cluster.agent(at: warehouse) == nil {
+            cluster.send(RegisterStore(location: warehouse, instance: Reference(unchecked: "dock")).command)
+        }
+        guard let chain = cluster.agent(at: warehouse) else { return }
+        let fact = SubmittedFact(
+            hash: FactHash(words: (chain.lastSequence + 1, 0, 0, 0)),
+            claimedTime: cluster.state.header.logTime,
+            content: .known(Fact(command: delivery))
+        )
+        let submission = SubmitFacts(
+            location: warehouse,
+            epoch: chain.epoch,
+            firstSequence: chain.lastSequence + 1,
+            previousHash: chain.lastHash,
+            facts: [fact]
+        )
+        cluster.send(submission.command)
     }
 
     /// Returns a delivery that a store scans for one of its recent orders, whatever has become of that order since.

@@ -181,6 +181,8 @@ extension AgentWorld {
         )
         try administerOrders(line)
         buy(line)
+        buy(StockLine(sku: sku, location: SimulatedCluster.warehouse, quantity: line.quantity))
+        deliverToWarehouse()
         switch chance.below(plan.corrects ? 10 : 6) {
         case 6:
             let lost = StockLine(sku: sku, location: location, quantity: -line.quantity)
