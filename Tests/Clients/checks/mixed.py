@@ -82,13 +82,6 @@ def both_programs_share_a_shelf_when_only_the_nodes_are_upgraded(cluster):
             assert agent.sell(sku, 1).status == 200
             eventually(lambda: availability(node, sku, store)["available"] == 4, 60, "the sale is booked and the allotment is shown")
 
-            # The rows of a purchase order are of kinds that the released program doesn't know, and it must follow their stock.
-            at = ("--node", f"127.0.0.1:{node.rpc_port}")
-            run(cluster, "supplier", "set", "maker", "--name", "Maker", "--currency", "EUR", *at)
-            run(cluster, "purchase", "create", f"{sku}=3", "--from", "maker", "--to", store, "--place", *at)
-            run(cluster, "purchase", "receive", "PO1", f"{sku}=0:2", "--close", *at)
-            eventually(lambda: http_ask(agent, f"/v1/items/{sku}").json["onHand"] == 6, 60, "the agent has followed the delivery")
-
             # Going offline puts a kind of row into the agent's feed that the released program doesn't know.
             assert agent.wait_for_allotment(node, sku) == 4
             eventually(lambda: availability(node, sku, store)["available"] == 4, 60, "the new allotment is shown too")
@@ -107,6 +100,13 @@ def both_programs_share_a_shelf_when_only_the_nodes_are_upgraded(cluster):
             answer = hold(node, sku, store, 3)
             assert answer.status == 201, answer.body
             assert agent.sell(sku, 1).status == 409
+
+            # The rows of a purchase order are of kinds that the released program doesn't know, and it must follow their stock.
+            at = ("--node", f"127.0.0.1:{node.rpc_port}")
+            run(cluster, "supplier", "set", "maker", "--name", "Maker", "--currency", "EUR", *at)
+            run(cluster, "purchase", "create", f"{sku}=3", "--from", "maker", "--to", store, "--place", *at)
+            run(cluster, "purchase", "receive", "PO1", f"{sku}=0:2", "--close", *at)
+            eventually(lambda: http_ask(agent, f"/v1/items/{sku}").json["onHand"] == 5, 60, "the agent has followed the delivery")
         assert run(cluster, "cluster", "verify", *node_flag(own))["isWell"]
 
 

@@ -64,7 +64,9 @@ extension AgentWorld {
         let warehouse = SimulatedCluster.warehouse
         guard let delivery = delivery(at: warehouse) else { return }
         if cluster.agent(at: warehouse) == nil {
-            cluster.send(RegisterStore(location: warehouse, instance: Reference(unchecked: "dock")).command)
+            cluster.send(
+                RegisterStore(location: warehouse, instance: Reference(unchecked: "dock")).command
+            )
         }
         guard let chain = cluster.agent(at: warehouse) else { return }
         let fact = SubmittedFact(
