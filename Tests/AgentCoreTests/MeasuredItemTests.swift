@@ -133,6 +133,17 @@ import Testing
         shop.expectHam(8_500 - grams)
     }
 
+    @Test mutating func `a paid order that weighs more shows head office the difference`() {
+        let order = shop.order([Shop.line(500, Shop.ham)])
+        shop.cluster.apply(.markPaid(MarkPaid(reservation: order, payment: Reference(unchecked: "pi"))))
+        shop.settle()
+        #expect(shop.weigh(Self.handOver(520, of: order)).receipt?.lines.map(\.total) == [1_295])
+        let handed = shop.cluster.state.reservation(order)
+        #expect(handed?.agreedTotal.map(\.amount) == [1_245])
+        #expect(handed?.currentTotal.map(\.amount) == [1_295])
+        shop.expectHam(7_980)
+    }
+
     @Test mutating func `a hand-over below the tolerance leaves the rest open`() {
         let order = shop.order([Shop.line(500, Shop.ham)])
         #expect(shop.weigh(Self.handOver(350, of: order), paying: 872).receipt != nil)

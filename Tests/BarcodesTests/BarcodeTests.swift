@@ -78,7 +78,9 @@ struct BarcodeTests {
         #expect(weighed?.item == 2 && weighed?.value == .weight(102))
         let priced = Barcode("2123400008723", layouts: Self.layouts).scaleLabel
         #expect(priced?.item == 1_234 && priced?.value == .price(872))
+        #expect(Barcode("02000002001027", layouts: Self.layouts).scaleLabel == weighed)
         #expect(Barcode("2000002001027").isInScaleRange)
+        #expect(Barcode("200002001023").isInScaleRange)
         #expect(Barcode("2000002001027").scaleLabel == nil)
         #expect(Barcode("2000002001028", layouts: Self.layouts).scaleLabel == nil)
     }

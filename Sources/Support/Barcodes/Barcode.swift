@@ -17,7 +17,7 @@ package struct Barcode: Equatable, Sendable {
     package private(set) var expiry: LabelDate?
     /// The content of a scale's label, if the text fits one of the layouts.
     package private(set) var scaleLabel: ScaleLabel?
-    /// Whether the text is an EAN-13 that begins with 2, the range in which scales print their labels.
+    /// Whether the text is an EAN-13 or a UPC-A that begins with 2, the range in which scales print their labels.
     package private(set) var isInScaleRange = false
 
     /// The two kinds of count in GS1 codes.
@@ -43,9 +43,10 @@ package struct Barcode: Equatable, Sendable {
             return
         }
         take(GTIN.readings(of: data))
-        isInScaleRange = data.count == 13 && data.first == .digit(2) && GTIN(data) != nil
-        guard isInScaleRange else { return }
-        scaleLabel = layouts.lazy.compactMap { $0.read(Array(data)) }.first
+        guard let digits = GTIN(data)?.digits else { return }
+        isInScaleRange = digits.starts(with: "02".utf8) || digits.starts(with: "002".utf8)
+        guard digits.first == .digit(0) else { return }
+        scaleLabel = layouts.lazy.compactMap { $0.read(Array(digits[1...])) }.first
     }
 
     /// Removes the three characters, such as `]E0`, with which a scanner can name the kind of symbol.

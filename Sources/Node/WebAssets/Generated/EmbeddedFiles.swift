@@ -12443,7 +12443,7 @@ fieldset { border: 0; margin: 0; padding: 0; min-width: 0; }
 .item-stock[data-level="low"] { color: var(--warn); }
 .item:focus-visible { outline-offset: -3px; }
 .product { display: grid; grid-template-columns: minmax(0, 1fr) auto; gap: .4rem .75rem; align-content: start; grid-column: 1 / -1; padding: .5rem .8rem .7rem; border: 1px solid var(--line); border-radius: 12px; background: var(--surface); }
-.variants { grid-column: 1 / -1; display: grid; gap: .4rem; grid-template-columns: repeat(auto-fill, minmax(min(100%, 7.5rem), 1fr)); }
+.variants { grid-column: 1 / -1; display: grid; gap: .4rem; grid-template-columns: repeat(auto-fill, minmax(min(100%, 6rem), 1fr)); }
 .variant { display: grid; align-content: start; min-height: 44px; padding: .3rem .6rem; border: 1px solid var(--field); border-radius: 10px; background: none; text-align: left; overflow-wrap: anywhere; cursor: pointer; }
 .variant:hover { border-color: var(--accent); }
 .variant .item-stock { text-align: left; }
