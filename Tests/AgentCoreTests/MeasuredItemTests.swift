@@ -135,7 +135,9 @@ import Testing
 
     @Test mutating func `a paid order that weighs more shows head office the difference`() {
         let order = shop.order([Shop.line(500, Shop.ham)])
-        shop.cluster.apply(.markPaid(MarkPaid(reservation: order, payment: Reference(unchecked: "pi"))))
+        shop.cluster.apply(
+            .markPaid(MarkPaid(reservation: order, payment: Reference(unchecked: "pi")))
+        )
         shop.settle()
         #expect(shop.weigh(Self.handOver(520, of: order)).receipt?.lines.map(\.total) == [1_295])
         let handed = shop.cluster.state.reservation(order)
