@@ -145,6 +145,7 @@ let node: [Target] = [
         imports: [
             "Access", "AgentCore", "Carts", "GRPCWire", "Ledger", "LedgerAPI", "LedgerDatabase",
             "LedgerQueries", "LedgerVerify", "NodeInterface", "Raft", "RaftTransport", "Replica",
+            "Reports", "SQLiteSupport",
             .nioCore, .protobuf, .serviceLifecycle,
         ]
     ),
@@ -468,6 +469,7 @@ let testing: [Target] = [
         "ReportsTests",
         imports: [
             "Ledger", "LedgerDatabase", "NodeInterface", "Reports", "SQLiteSupport", "TestSupport",
+            "LedgerVerify",
         ]
     ),
     tests(

@@ -24,6 +24,7 @@ import Testing
         .markUnavailable: (12, "MARK_UNAVAILABLE", .store),
         .writeOff: (13, "WRITE_OFF", .store),
         .setStockPolicy: (14, "SET_STOCK_POLICY", .store),
+        .setOpeningCost: (46, "SET_OPENING_COST", .admin),
         .returnGoods: (15, "RETURN", .store),
         .count: (16, "COUNT", .store),
         .createTransfer: (17, "CREATE_TRANSFER", .store),
@@ -62,6 +63,19 @@ import Testing
         + Samples.purchasingCommands + [
             .setAccess(SetAccess(name: Actor(unchecked: "shop"), role: .reader)),
             .setRetention(SetRetention(days: 30)),
+            .setOpeningCost(
+                SetOpeningCost(
+                    lines: [
+                        .init(
+                            sku: SKU(unchecked: "tea"),
+                            location: Samples.store,
+                            cost: Money(amount: 450, currency: "EUR"),
+                            per: 12
+                        )
+                    ],
+                    revalues: true
+                )
+            ),
             .submitFacts(
                 SubmitFacts(
                     location: Samples.store,

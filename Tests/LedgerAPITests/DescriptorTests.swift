@@ -17,7 +17,7 @@ import Testing
             [
                 "UpsertItem", "UpsertLocation", "Receive", "Adjust", "Sell", "Reserve", "Extend",
                 "Confirm", "Fulfill", "Release", "MarkPaid", "MarkUnavailable", "WriteOff",
-                "SetStockPolicy",
+                "SetStockPolicy", "SetOpeningCost",
                 "Return", "Count", "CreateTransfer", "ShipTransfer", "ReceiveTransfer",
                 "CancelTransfer", "SetOffer", "SetSupplier", "CreatePurchaseOrder",
                 "UpdatePurchaseOrder", "ReceivePurchase", "BookInvoice", "SetReorderPoints",
@@ -53,6 +53,7 @@ import Testing
                 "ListConflicts", "ListQuarantined", "ListAllotments", "ListStoreRows",
             ]
         ),
+        ("estoque.v1.CostService", ["GetStockValue", "GetCosts"]),
         (
             "estoque.v1.OrderService",
             [

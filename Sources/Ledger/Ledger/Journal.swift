@@ -35,6 +35,8 @@ public struct JournalRow: Equatable, Sendable {
     public var document: Reference?
     /// The id of the sale that the row created, if the client chose one; `saleID` also covers generated ids.
     public var sale: SaleID?
+    /// The changes of the stock's value, which are empty until the ledger has a cost, and which no API shows.
+    package var values: [ValueChange] = []
 
     public init(
         sequence: UInt64,

@@ -56,6 +56,7 @@ extension JournalRow {
             SaleLine(sku: view.sku, location: view.location, sold: -movement.onHand)
         }
         var sale = Sale(id: id, lines: lines, version: 1)
+        sale.costs = soldCosts
         if case .fact(let trace, actor: _, outcome: _) = cause,
             !trace.prices.isEmpty || trace.payment != nil
         {

@@ -12,6 +12,7 @@ import SQLiteSupport
 ///                    journal and its levels
 /// incoming   5       incoming equals the units in transit plus the open units of expected purchase orders
 /// purchases  16      each line of a purchase order adds up, and the lists derived from the orders match them
+/// value      17      the stock's value equals the sum of its flows; see `ValueAudit`
 /// versions   10      each version of a reservation, sale or transfer has a journal row
 /// edits      10      the version of an item, location or offer equals its number of edits
 /// identities 8       the identity index lists exactly the ids that must be found
@@ -38,6 +39,7 @@ struct LedgerCheck: VerifyVisitor {
     let extractor: IndexTermExtractor
 
     private var settings = LevelSettings()
+    private var values = ValueAudit()
     private var stores = StoreRecordCheck()
     private var purchasing = PurchasingAudit()
     /// A Bloom filter of the reservations that journal rows have replaced with other holds.
@@ -93,6 +95,10 @@ struct LedgerCheck: VerifyVisitor {
                 "facts of stores beyond \(StoreRecordCheck.epochsMax) epochs"
             )
         }
+        for found in values.finish(describe: describe) { fault(found.invariant, found.detail) }
+        if values.isOverfull {
+            report.unchecked.append("the value of each level beyond \(ValueAudit.levelsMax) levels")
+        }
         if goods != 0 {
             fault(
                 6,
@@ -130,6 +136,7 @@ struct LedgerCheck: VerifyVisitor {
     // MARK: - Stores
 
     mutating func visit(_ record: StoreRecord, key: StoreRecordKey, names: UInt64, name: String) {
+        if case .cost(let cost) = record { values.visit(cost, key: key) }
         digester.visit(record, key: key)
         if case .purchasing(let record) = record { return visit(record, key: key) }
         stores.visit(record, key: key, name: name)
@@ -209,6 +216,7 @@ struct LedgerCheck: VerifyVisitor {
                 fault(10, "journal row \(row.sequence): \(describe(movement.key)): \(detail)")
             }
         }
+        values.follow(row, describe: describe)
         stores.follow(row)
         if row.outcome?.isRefusal != true { followDocuments(row) }
         noteIdentities(of: row)

@@ -35,6 +35,7 @@ struct StoreRecordCheck {
             if key.kind == .fork, stores[key.location]?.agent.state != .frozen {
                 report(8, "\(name): its chain has forked, but it is not frozen")
             }
+        case (.cost, _): break
         case (.fact(hash: let hash, fate: _), .fact): visitFact(hash, key, name)
         case (.quarantined(let aside), .quarantined):
             let mark = aside.mark

@@ -89,6 +89,7 @@ extension VerifyWalk {
 
     private func describe(_ key: StoreRecordKey) -> String {
         if key.kind == .access { return "a list of grants" }
+        if key.kind == .costTotals { return "the totals of costs" }
         if key.kind == .retention { return "the retention setting" }
         if key.kind == .orderPolicy { return "the order policy" }
         if key.kind == .lastErasure { return "the position of the last erasure" }
@@ -105,6 +106,7 @@ extension VerifyWalk {
     ) -> UInt64 {
         if [.access, .retention, .orderPolicy, .lastErasure].contains(key.kind) { return 0 }
         if key.kind.isOfPurchasing { return 0 }
+        if key.kind == .costTotals { return 0 }
         let location = Int(key.location.rawValue)
         guard locationHashes.indices.contains(location), location > 0 else {
             visitor.fault(10, "the store record \(key) refers to an unknown location")
@@ -124,6 +126,8 @@ extension StoreRecordKey.Kind {
     /// Whether the `place` of keys of this kind is a level's key.
     fileprivate var isOfLevel: Bool {
         switch self {
+        case .levelValue, .transitValue: true
+        case .costTotals: false
         case .allotment, .oversold, .negativeOnHand, .editConflict, .lastCount: true
         case .agent, .closedEpoch, .fact, .factConflict, .fork, .quarantined, .access, .retention,
             .orderPolicy, .lastErasure, .purchasingCounter, .purchasingName, .supplier,

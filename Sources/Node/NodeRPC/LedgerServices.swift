@@ -5,6 +5,7 @@ package import Ledger
 import LedgerAPI
 package import NIOCore
 package import NodeInterface
+package import Reports
 
 /// The gRPC services of `estoque.v1` for one node: commands, reads and the cluster's status.
 ///
@@ -24,6 +25,8 @@ package struct LedgerServices: Sendable {
     let trustedProxies: TrustedProxies
     /// The destination of the audit trail and the access log.
     let requestLog: RequestLog?
+    /// The node's reports, shared with HTTP; nil for a store's agent.
+    let reports: ReportService?
 
     package init(
         node: any LedgerNode,
@@ -33,6 +36,7 @@ package struct LedgerServices: Sendable {
         carts: CartService? = nil,
         trustedProxies: TrustedProxies = TrustedProxies(),
         requestLog: RequestLog? = nil,
+        reports: ReportService? = nil,
         limits: LedgerServiceLimits = LedgerServiceLimits()
     ) {
         self.node = node
@@ -43,6 +47,7 @@ package struct LedgerServices: Sendable {
         self.carts = carts
         self.trustedProxies = trustedProxies
         self.requestLog = requestLog
+        self.reports = reports
     }
 
     /// Adds every method to `router`.

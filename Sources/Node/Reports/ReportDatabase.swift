@@ -15,6 +15,7 @@ import SQLiteSupport
 /// level       each stock level's units, and when it was last stocked, sold, changed and sold out
 /// stockout    the periods without stock that have ended
 /// ```
+/// ``CostWriter`` describes the tables about costs.
 final class ReportDatabase {
     /// The last journal row that was read, whose position and time distinguish it from the rows of another history.
     struct Cursor {
@@ -26,7 +27,7 @@ final class ReportDatabase {
     }
 
     /// The version of the tables and of the way of counting; a file of any other version is rebuilt.
-    private static let version: Int64 = 1
+    private static let version: Int64 = 3
 
     // The tables aren't STRICT, so that a sum which overflows becomes a float and is read as the largest integer.
     private static let saleColumns = """
@@ -47,6 +48,7 @@ final class ReportDatabase {
         CREATE INDEX level_out ON level (out_since) WHERE out_since IS NOT NULL;
         CREATE TABLE stockout (key INTEGER, since INTEGER, until INTEGER);
         CREATE INDEX stockout_until ON stockout (until);
+        \(CostWriter.tables)
         PRAGMA user_version = \(version);
         """
 

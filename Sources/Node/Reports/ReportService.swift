@@ -56,9 +56,15 @@ package final class ReportService: @unchecked Sendable {
                 var writer = try ReportWriter(database, ledger, stores)
                 let progress = try writer.advance(until: deadline)
                 if !progress.isCurrent { catchUp() }
+                let value: Value
+                do throws(DatabaseError) { value = try compute(reader) } catch {
+                    // A report about dropped history is refused, and is no reason to rebuild the file.
+                    guard error.code == .notKept else { throw error }
+                    return .failure(QueryFailure(reading: error))
+                }
                 return .success(
                     Report(
-                        value: try compute(reader),
+                        value: value,
                         period: reader.period,
                         waitingFor: reader.lateStores,
                         progress: progress
@@ -130,7 +136,7 @@ package final class ReportService: @unchecked Sendable {
         return opened
     }
 
-    private func run<Value: Sendable>(
+    func run<Value: Sendable>(
         _ job: @escaping @Sendable (DatabaseReader) throws(DatabaseError) -> Value
     ) async throws(QueryFailure) -> Value {
         let result: Result<Value, QueryFailure> = await withCheckedContinuation { continuation in

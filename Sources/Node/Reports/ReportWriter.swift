@@ -5,14 +5,12 @@ import SQLiteSupport
 
 /// Adds the journal's new rows to a ``ReportDatabase``.
 struct ReportWriter {
-    /// The maximum number of journal rows that are read in one transaction of the ledger's database.
-    private static let batchRows = 1_000
-
     private let database: ReportDatabase
     private let ledger: DatabaseReader
     private let stores: StoreDirectory
     /// The locations that have a row in the table `zone`.
     private var zoned: Set<LocationKey> = []
+    private var costs = CostWriter()
     private let addSale: Statement
     private let addStoreSale: Statement
     private let addRefusal: Statement
@@ -107,13 +105,14 @@ struct ReportWriter {
         through last: UInt64
     ) throws(DatabaseError) {
         guard point.sequence < last else { return }
-        let rows = try batch(point.sequence + 1...last)
+        let rows = try ledger.reportRows(point.sequence + 1...last)
         if rows.first?.sequence != point.sequence + 1 {
             guard point.sequence == 0 else { throw .dropped }
             point = try ledger.rows.cut()
             try startWithoutHistory(at: rows.first?.logTime ?? point.logTime)
         }
         for row in rows { try add(row) }
+        try costs.flush(to: database.connection)
         if let last = rows.last { point = try ledger.point(of: last.sequence) }
         try database.connection.execute(
             """
@@ -123,28 +122,9 @@ struct ReportWriter {
         )
     }
 
-    /// Reads the first rows of a range that were not dropped, from the database or from volumes.
-    private func batch(_ range: ClosedRange<UInt64>) throws(DatabaseError) -> [JournalRow] {
-        var budget = JournalPageBudget(rows: Self.batchRows)
-        guard range.lowerBound <= (try ledger.rows.cut().sequence) else {
-            return try ledger.journal(range, limit: Self.batchRows) { row in
-                budget.take(row)
-                return budget.isFull
-            }
-        }
-        var rows: [JournalRow] = []
-        let kept = try ledger.sequences(nil, in: range, newestFirst: false, limit: Self.batchRows)
-        for sequence in kept where !budget.isFull {
-            let row = try ledger.anyRow(sequence)
-            budget.take(row)
-            rows.append(row)
-        }
-        return rows
-    }
-
     /// Copies the ledger's stock levels, because stock that hasn't moved appears in none of the remaining rows.
     private func startWithoutHistory(at start: LogTime) throws(DatabaseError) {
-        let levels = try ledger.prepare("SELECT key, on_hand FROM level WHERE on_hand > 0")
+        let levels = try ledger.prepare("SELECT key, on_hand FROM level WHERE on_hand != 0")
         let insert = try database.connection.prepare(
             "INSERT INTO level VALUES (?1, ?2, \(start.seconds), 0, \(start.seconds), NULL)"
         )
@@ -153,6 +133,7 @@ struct ReportWriter {
             insert.bind(2, levels.integer(1))
             try insert.run()
         }
+        try CostWriter.copyValues(from: ledger, to: database.connection)
         try database.connection.execute("UPDATE cursor SET history_start = \(start.microseconds)")
     }
 
@@ -179,6 +160,10 @@ struct ReportWriter {
             }
         }
         try add(row.refusedDemand, at: time)
+        guard !row.values.isEmpty else { return }
+        var days: [Day] = []
+        for change in row.values { days.append(try day(of: row.logTime, at: change.key.location)) }
+        try costs.add(row, trade: trade, on: days, ledger)
     }
 
     private func add(
@@ -263,4 +248,28 @@ struct ReportWriter {
 
 extension Statement {
     fileprivate func bind(_ index: Int32, flag: Bool) { bind(index, Int64(flag ? 1 : 0)) }
+}
+
+extension DatabaseReader {
+    /// Reads the first rows of a range that were not dropped, from the database or from volumes.
+    ///
+    /// It returns few enough rows for one short transaction.
+    func reportRows(_ range: ClosedRange<UInt64>) throws(DatabaseError) -> [JournalRow] {
+        let batchRows = 1_000
+        var budget = JournalPageBudget(rows: batchRows)
+        guard range.lowerBound <= (try rows.cut().sequence) else {
+            return try journal(range, limit: batchRows) { row in
+                budget.take(row)
+                return budget.isFull
+            }
+        }
+        var found: [JournalRow] = []
+        let kept = try sequences(nil, in: range, newestFirst: false, limit: batchRows)
+        for sequence in kept where !budget.isFull {
+            let row = try anyRow(sequence)
+            budget.take(row)
+            found.append(row)
+        }
+        return found
+    }
 }

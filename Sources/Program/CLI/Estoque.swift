@@ -32,7 +32,7 @@ package struct Estoque: AsyncParsableCommand {
             SearchCommand.self, WatchCommand.self,
             StockCommand.self, ReservationCommand.self, OrderCommand.self, CustomerCommand.self,
             StoreCommand.self, ConflictCommand.self,
-            SupplierCommand.self, PurchaseCommand.self, MinMaxCommand.self,
+            SupplierCommand.self, PurchaseCommand.self, MinMaxCommand.self, CostCommand.self,
             ImportCommand.self, ExportCommand.self, BackupCommand.self, RestoreCommand.self,
             ResendCommand.self, CompareCommand.self,
             CertificateCommand.self, AccessCommand.self, RetentionCommand.self,

@@ -12,6 +12,7 @@ from google.protobuf import message_factory
 
 from estoque.v1 import (access_pb2, access_pb2_grpc, books_pb2, cluster_pb2, commands_pb2, ledger_pb2, orders_pb2,
                         purchasing_pb2, purchasing_types_pb2, reads_pb2, store_types_pb2, stores_pb2, types_pb2)
+from estoque.v1 import cost_pb2
 from checks.apart import Folders, apart, fetch
 from checks.asking import ask, line, make, make_store, new_id, new_item, new_location, taken_apart
 from checks.runner import check, eventually
@@ -29,11 +30,11 @@ AGENTS = {"admin", "store"}
 CARTS = {"admin", "manager", "store", "channel"}
 
 DENIED = (grpc.StatusCode.UNAUTHENTICATED, grpc.StatusCode.PERMISSION_DENIED)
-STREAMS = ("WatchChanges", "Verify", "Backup")
+STREAMS = ("WatchChanges", "Verify", "Backup", "GetStockValue", "GetCosts")
 SERVICES = [module.DESCRIPTOR.services_by_name[name] for module, name in (
     (ledger_pb2, "LedgerService"), (reads_pb2, "StockService"), (books_pb2, "BookService"),
     (stores_pb2, "StoreService"), (cluster_pb2, "ClusterService"), (access_pb2, "AccessService"),
-    (purchasing_pb2, "PurchasingService"), (orders_pb2, "OrderService"))]
+    (purchasing_pb2, "PurchasingService"), (orders_pb2, "OrderService"), (cost_pb2, "CostService"))]
 
 
 def tried(kind, /, **fields):
@@ -86,6 +87,10 @@ METHODS = {
     "MarkUnavailable": (SHOP, lambda p: tried("MarkUnavailable", lines=lines(p), reason="torn")),
     "WriteOff": (SHOP, lambda p: tried("WriteOff", lines=lines(p), reason="torn")),
     "SetStockPolicy": (SHOP, lambda p: tried("SetStockPolicy", sku=p.sku, location_id=p.location, safety_stock=1)),
+    "SetOpeningCost": (MANAGERS, lambda p: tried("SetOpeningCost", lines=[
+        {"sku": p.sku, "location_id": p.location, "cost": {"amount": 100, "currency": "EUR"}}])),
+    "GetStockValue": (BOOKS, lambda p: cost_pb2.GetStockValueRequest()),
+    "GetCosts": (BOOKS, lambda p: cost_pb2.GetCostsRequest()),
     "Return": (SHOP, lambda p: tried("Return", sale_id="none", lines=[
         commands_pb2.ReturnLine(sku=p.sku, sold_at_location_id=p.location, quantity=1)], disposition=1)),
     "Count": (SHOP, lambda p: tried("Count", lines=[
@@ -181,7 +186,7 @@ ROUTES = {
     "/v1/offers/{location}/{sku}": ALL, "/v1/changes:poll?wait=0": ALL, "/v1/reservations/{hold}": HOLDS,
     "/v1/transfers/{outgoing}": BOOKS, "/v1/sales/none": BOOKS, "/v1/movements": BOOKS, "/v1/stores": BOOKS,
     "/v1/stores/{location}": BOOKS, "/v1/conflicts": BOOKS, "/v1/cluster": OPERATIONS, "/metrics": OPERATIONS,
-    "/v1/stock/{location}/{sku}?as_of=1": ALL,
+    "/v1/stock/{location}/{sku}?as_of=1": ALL, "/v1/reports/stock-value": BOOKS, "/v1/reports/costs": BOOKS,
     "/v1/suppliers": BOOKS, "/v1/supplier-items": BOOKS, "/v1/purchase-orders?state=all": BOOKS, "/v1/invoices?key=k": BOOKS,
     "/v1/reorder-points?sku={sku}": BOOKS,
     "/v1/orders/none": BOOKS, "/v1/sales:find?number=none": BOOKS, "/v1/order-policy": BOOKS, "/v1/access": OPERATIONS,
@@ -215,6 +220,7 @@ WRITES = {
     "/v1/orders": (SHOP, lambda p: {"source": "market", "number": new_id(), "payment": "pi_1", "lines": [
         {"sku": p.sku, "location": p.location, "quantity": 1, "price": {"amount": 250, "currency": "EUR"}}]}),
     "/v1/order-policy:set": (ADMIN, lambda p: {"unpaidMinutes": 0, "recipientDays": 0}),
+    "/v1/opening-costs": (MANAGERS, lambda p: {"lines": [{"sku": p.sku, "location": p.location, "cost": {"amount": 100, "currency": "EUR"}}]}),
     "/v1/stock-policies": (SHOP, lambda p: {"location": p.location, "sku": p.sku, "safetyStock": 1}),
     "/v1/transfers/{outgoing}/cancel": (SHOP, lambda p: {}),
     "/v1/reservations/{hold}/cancel": (SHOP, lambda p: {}),

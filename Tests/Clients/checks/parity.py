@@ -40,6 +40,7 @@ TWINS = {
     "/v1/reorder-points": "SetReorderPoints", "/v1/suppliers": "ListSuppliers", "/v1/supplier-items": "ListSupplierItems",
     "/v1/purchase-orders?state=all": "ListPurchaseOrders", "/v1/invoices?key=k": "ListInvoices",
     "/v1/reorder-points?sku={sku}": "ListReorderPoints",
+    "/v1/opening-costs": "SetOpeningCost", "/v1/reports/stock-value": "GetStockValue", "/v1/reports/costs": "GetCosts",
     # Unlike Release, this route is for staff only, as Fulfill is.
     "/v1/reservations/{hold}/cancel": "Fulfill",
     "/v1/conflicts/5-100000001-0-0/resolve": "ResolveConflict",

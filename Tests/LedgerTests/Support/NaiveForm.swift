@@ -48,7 +48,8 @@ enum NaiveForm {
                 || command.price.map { !["EUR", "USD"].contains($0.currency) } ?? false
         case .registerStore, .submitFacts, .grantAllotment, .recallAllotment, .revokeAllotment,
             .resolveConflict, .replayFact, .returnAllotment, .setAccess, .setRetention,
-            .disconnectStore, .markPaid, .bookPaidOrder, .setOrderPolicy, .eraseRecipients,
+            .disconnectStore, .markPaid, .bookPaidOrder, .setOpeningCost, .setOrderPolicy,
+            .eraseRecipients,
             .setSupplier, .createPurchaseOrder, .updatePurchaseOrder, .receivePurchase,
             .bookInvoice, .setReorderPoints:
             preconditionFailure("stores and orders have tests of their own")

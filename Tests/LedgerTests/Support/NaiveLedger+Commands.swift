@@ -53,7 +53,8 @@ extension NaiveLedger {
         case .batch: preconditionFailure("a batch in a batch is malformed")
         case .registerStore, .submitFacts, .grantAllotment, .recallAllotment, .revokeAllotment,
             .resolveConflict, .replayFact, .returnAllotment, .setAccess, .setRetention,
-            .disconnectStore, .markPaid, .bookPaidOrder, .setOrderPolicy, .eraseRecipients,
+            .disconnectStore, .markPaid, .bookPaidOrder, .setOpeningCost, .setOrderPolicy,
+            .eraseRecipients,
             .setSupplier, .createPurchaseOrder, .updatePurchaseOrder, .receivePurchase,
             .bookInvoice, .setReorderPoints:
             preconditionFailure("stores and orders have tests of their own")

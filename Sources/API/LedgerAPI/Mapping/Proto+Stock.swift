@@ -6,13 +6,15 @@ extension ProtoReceiveRequest: CommandMessage {
         Receive(
             lines: reader.lines(lines),
             document: reader.optionalIdentifier(document, "document"),
-            really: really
+            really: really,
+            costs: reader.costs(costs, lineCount: lines.count)
         )
     }
 
     init(_ command: Receive) {
         self.init()
         really = command.really
+        costs = command.costs.enumerated().compactMap(ProtoLineCost.init)
         lines = command.lines.map(ProtoStockLine.init)
         document = command.document?.text ?? ""
     }

@@ -18,6 +18,7 @@ extension CommandMethod.Declaration {
         case .markUnavailable: Self(11, member: Member.markUnavailable)
         case .writeOff: Self(12, member: Member.writeOff)
         case .setStockPolicy: Self(13, member: Member.setStockPolicy)
+        case .setOpeningCost: Self(55, member: Member.setOpeningCost)
         case .returnGoods: Self(14, member: Member.return)
         case .count: Self(15, member: Member.count)
         case .createTransfer: Self(16, member: Member.createTransfer)
@@ -67,6 +68,7 @@ extension ProtoCommand {
         case .markUnavailable(let message): message
         case .writeOff(let message): message
         case .setStockPolicy(let message): message
+        case .setOpeningCost(let message): message
         case .return(let message): message
         case .count(let message): message
         case .createTransfer(let message): message

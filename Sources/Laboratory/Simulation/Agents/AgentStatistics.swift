@@ -33,6 +33,8 @@ package struct AgentStatistics: Equatable, Sendable {
     package var recallTimeouts = 0
     /// The number of stock counts that opened a conflict because they included sales that the ledger received later.
     package var lateCounts = 0
+    package var valuedMovements = 0
+    package var costDifferences = 0
     package var paidAtTills = 0
     package var paidElsewhere = 0
     /// The number of orders that were cancelled because they were not paid in time.
@@ -78,6 +80,8 @@ package struct AgentStatistics: Equatable, Sendable {
         doneAfterRecall += other.doneAfterRecall
         recallTimeouts += other.recallTimeouts
         lateCounts += other.lateCounts
+        valuedMovements += other.valuedMovements
+        costDifferences += other.costDifferences
         paidAtTills += other.paidAtTills
         paidElsewhere += other.paidElsewhere
         unpaid += other.unpaid
@@ -106,6 +110,7 @@ package struct AgentStatistics: Equatable, Sendable {
             "orders     \(paidAtTills) paid at tills, \(paidElsewhere) paid elsewhere, \(unpaid) cancelled unpaid",
             "refunds    \(refunds) booked, \(refundsRefused) refused as too large",
             "purchases  \(purchases) orders, \(deliveries) deliveries as facts, \(lateDeliveries) with a conflict",
+            "costs      \(valuedMovements) movements valued, \(costDifferences) differences booked",
             "cluster    \(revocations) revocations, \(clusterRestores) restores",
         ]
     }

@@ -82,6 +82,7 @@ extension AgentWorld {
 
     func judge() throws(Violation) {
         for agent in agents { try checkAllotments(of: agent) }
+        countValueChanges()
         let found = LedgerAudit.check(cluster.state)
         guard found.isEmpty else { throw Violation(.ledger, "\(found.prefix(3))") }
         try judgeOrders()

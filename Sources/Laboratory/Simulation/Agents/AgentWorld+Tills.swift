@@ -188,7 +188,7 @@ extension AgentWorld {
             let lost = StockLine(sku: sku, location: location, quantity: -line.quantity)
             cluster.send(.adjust(Adjust(lines: [lost], reason: Reference(unchecked: "LOST"))))
         case 7...: countAtHeadOffice(sku, at: location)
-        case 0, 1: cluster.send(.receive(Receive(lines: [line])))
+        case 0, 1: deliver(line)
         case 2:
             cluster.send(
                 .recallAllotment(

@@ -5,6 +5,10 @@ extension [UInt8] {
     mutating func append(sale: Sale) {
         if sale.isExtended {
             appendExtensionMark()
+            if !sale.costs.isEmpty {
+                appendExtensionMark()
+                append(costs: sale.costs)
+            }
             append(receiptIfAny: sale.receipt)
             append(refunds: sale.refunds)
         }
@@ -46,6 +50,8 @@ extension [UInt8] {
 extension ByteCursor {
     mutating func sale(_ bytes: RawSpan) throws(LedgerCodecError) -> Sale {
         let isExtended = try skipExtensionMark(bytes)
+        let hasCosts = isExtended ? try skipExtensionMark(bytes) : false
+        let costs = hasCosts ? try costs(bytes) : []
         let receipt = isExtended ? try receiptIfAny(bytes) : nil
         let refunds = isExtended ? try refunds(bytes) : []
         let id: SaleID = try identifier(bytes)
@@ -62,7 +68,8 @@ extension ByteCursor {
             return line
         }
         var sale = Sale(id: id, lines: lines, version: try varint(bytes))
-        (sale.receipt, sale.refunds) = (receipt, refunds)
+        (sale.receipt, sale.refunds, sale.costs) = (receipt, refunds, costs)
+        guard [0, lines.count].contains(costs.count) else { throw .outOfRange }
         guard sale.isExtended == isExtended else { throw .notCanonical }
         return sale
     }
@@ -114,7 +121,7 @@ extension TransferLine {
 
 extension Sale: LedgerRecord {
     /// Whether the sale has fields that releases before ``FeatureVersion/storeLinks`` can't read.
-    var isExtended: Bool { receipt != nil || !refunds.isEmpty }
+    var isExtended: Bool { receipt != nil || !refunds.isEmpty || !costs.isEmpty }
 
     public func encode(into bytes: inout [UInt8]) {
         bytes.append(Self.newestFormat)

@@ -11,14 +11,15 @@ import Bytes
 ///     fact:             trace, actor, outcome
 ///     cure:             reservation, fact mark
 /// the sale's id, if the client chose one
-/// the fact's payment, in format 2
+/// the fact's payment, in formats 2 and 4
+/// the changes of value, in formats 3 and 4
 /// ```
 /// The kind byte also identifies the cause. It has three flags: part of a batch, fact or cure, and explicit sale id.
 /// For kinds from 32 up, all three flags are set and the kind follows in a second byte. If bit 0x80 of that byte is
 /// set, a third byte holds the real flags. A one-line reservation with UUIDs takes about 140 bytes.
 extension JournalRow: LedgerRecord {
-    /// Format 2 adds the payment of a fact.
-    public static var newestFormat: UInt8 { 2 }
+    /// Format 2 adds the payment of a fact, format 3 the changes of value, and format 4 both.
+    public static var newestFormat: UInt8 { 4 }
 
     private var payment: Payment? {
         if case .fact(let trace, actor: _, outcome: _) = cause { trace.payment } else { nil }
@@ -71,6 +72,7 @@ extension JournalRow: LedgerRecord {
         }
         if let sale { bytes.append(identifier: sale) }
         if let payment { bytes.append(payment: payment) }
+        if !values.isEmpty { bytes.append(values: values) }
     }
 
     private var flags: UInt8 {
@@ -88,9 +90,9 @@ extension JournalRow: LedgerRecord {
         bytes.append(addingCapacity: FieldBytes.rowHead) {
             [
                 kind, flags, sequence, position, logTime, count = movements.count,
-                isPaid = payment != nil
+                format = (payment == nil ? 1 : 2) + (values.isEmpty ? 0 : 2) as UInt8
             ] in
-            $0.append(isPaid ? 2 : 1)
+            $0.append(format)
             if kind.rawValue <= RowFlag.kindMax {
                 $0.append(kind.rawValue | flags)
             } else {
@@ -150,13 +152,15 @@ extension JournalRow: LedgerRecord {
             guard kind == .sell else { throw .unknownKind(flags) }
             sale = try cursor.identifier(bytes)
         }
-        if bytes.unsafeLoad(as: UInt8.self) == 2 {
+        let format = bytes.unsafeLoad(as: UInt8.self)
+        if format.isMultiple(of: 2) {
             guard case .fact(var trace, let actor, let outcome) = cause else { throw .notCanonical }
             trace.payment = try cursor.payment(bytes)
             cause = .fact(trace, actor: actor, outcome: outcome)
         }
+        let values = format > 2 ? try cursor.values(bytes) : []
         try cursor.expectEnd(bytes)
-        return JournalRow(
+        var row = JournalRow(
             sequence: sequence,
             position: position,
             logTime: time,
@@ -167,6 +171,8 @@ extension JournalRow: LedgerRecord {
             document: document,
             sale: sale
         )
+        row.values = values
+        return row
     }
 }
 

@@ -3,6 +3,10 @@ import Bytes
 /// Encodes the prices, payments and refunds of orders and sales.
 extension [UInt8] {
     mutating func append(details: OrderDetails, at time: LogTime) {
+        if !details.costs.isEmpty {
+            appendExtensionMark()
+            append(costs: details.costs)
+        }
         append(details.terms.map { $0.decimals.isEmpty ? 1 : 2 } ?? 0)
         if let terms = details.terms {
             append(count: terms.prices.count)
@@ -65,6 +69,7 @@ extension ByteCursor {
         at time: LogTime
     ) throws(LedgerCodecError) -> OrderDetails {
         var details = OrderDetails()
+        if try skipExtensionMark(bytes) { details.costs = try costs(bytes) }
         let form = try form(bytes)
         if form > 0 {
             details.terms = OrderTerms(

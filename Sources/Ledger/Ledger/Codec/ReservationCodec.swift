@@ -103,6 +103,7 @@ extension ByteCursor {
             guard reservation.terms?.prices.count ?? lines.count == lines.count else {
                 throw .outOfRange
             }
+            guard [0, lines.count].contains(reservation.costs.count) else { throw .outOfRange }
         }
         return reservation
     }

@@ -15,6 +15,7 @@ extension StoreRecord: LedgerRecord {
         case orderPolicy = 10
         case lastErasure = 11
         case purchasing = 17
+        case cost = 32
     }
 
     public func encode(into bytes: inout [UInt8]) {
@@ -60,6 +61,9 @@ extension StoreRecord: LedgerRecord {
         case .lastErasure(let position):
             bytes.append(Tag.lastErasure.rawValue)
             bytes.append(varint: position.rawValue)
+        case .cost(let record):
+            bytes.append(Tag.cost.rawValue)
+            bytes.append(cost: record)
         case .lastCount(let time):
             bytes.append(Tag.lastCount.rawValue)
             bytes.append(varint: time.microseconds)
@@ -100,6 +104,7 @@ extension StoreRecord: LedgerRecord {
             )
         case .purchasing: return .purchasing(try cursor.purchasingRecord(bytes))
         case .lastErasure: return .lastErasure(Position(try cursor.varint(bytes)))
+        case .cost: return .cost(try cursor.costRecord(bytes))
         case .lastCount: return .lastCount(try cursor.logTime(bytes))
         case .retention:
             return .retention(

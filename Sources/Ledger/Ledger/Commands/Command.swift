@@ -17,6 +17,7 @@ public indirect enum Command: Equatable, Sendable {
     case markUnavailable(MarkUnavailable)
     case writeOff(WriteOff)
     case setStockPolicy(SetStockPolicy)
+    case setOpeningCost(SetOpeningCost)
     case returnGoods(ReturnGoods)
     case count(Count)
     case createTransfer(CreateTransfer)
@@ -101,6 +102,7 @@ extension JournalRow {
         case receivePurchase = 43
         case bookInvoice = 44
         case setReorderPoints = 45
+        case setOpeningCost = 46
     }
 }
 
@@ -123,6 +125,7 @@ extension Command {
         case .markUnavailable(let command): visitor.visit(command)
         case .writeOff(let command): visitor.visit(command)
         case .setStockPolicy(let command): visitor.visit(command)
+        case .setOpeningCost(let command): visitor.visit(command)
         case .returnGoods(let command): visitor.visit(command)
         case .count(let command): visitor.visit(command)
         case .createTransfer(let command): visitor.visit(command)
@@ -173,6 +176,7 @@ extension JournalRow.Kind {
         case .markUnavailable: MarkUnavailable.self
         case .writeOff: WriteOff.self
         case .setStockPolicy: SetStockPolicy.self
+        case .setOpeningCost: SetOpeningCost.self
         case .returnGoods: ReturnGoods.self
         case .count: Count.self
         case .createTransfer: CreateTransfer.self
@@ -246,6 +250,7 @@ extension LedgerRules {
         case .markUnavailable(let command): try markUnavailable(command, &state, &pending)
         case .writeOff(let command): try writeOff(command, &state, &pending)
         case .setStockPolicy(let command): try setStockPolicy(command, &state, &pending)
+        case .setOpeningCost(let command): try setOpeningCost(command, &state, &pending)
         case .returnGoods(let command): try returnGoods(command, origin, &state, &pending, &changes)
         case .count(let command): try count(command, origin, &state, &pending)
         case .createTransfer(let command): try createTransfer(command, &state)

@@ -52,6 +52,8 @@ public struct Sale: Equatable, Sendable {
     public var receipt: SaleReceipt?
     /// The returns that had an id or a refund, oldest first.
     public var refunds: [Refund] = []
+    /// The costed units of each line that were not returned, or an empty list if there are none.
+    var costs: [CostedUnits] = []
     public init(id: SaleID, lines: [SaleLine], version: UInt64) {
         self.id = id
         self.lines = lines

@@ -65,6 +65,7 @@ struct OrderDetails: Equatable, Sendable {
     var payment: OrderPayment?
     var tillPayments: [TillPayment] = []
     var refunds: [Refund] = []
+    var costs: [CostedUnits] = []
 }
 
 extension Reservation {

@@ -60,6 +60,7 @@ extension JournalRow.Kind {
     package var effect: Effect {
         switch self {
         case .reserve, .bookPaidOrder, .sell, .createTransfer, .reopen: .makesDocument
+        case .setOpeningCost: .other
         case .returnGoods: .changesSale
         case .shipTransfer, .receiveTransfer, .cancelTransfer: .changesTransfer
         case .upsertItem: .setsItem
@@ -141,6 +142,7 @@ extension Command {
         switch self {
         case .returnGoods(let command): command.namedDocuments
         case .markPaid(let command): command.namedDocuments
+        case .setOpeningCost: []
         case .bookPaidOrder(let command):
             ReservationID(command.reservation.text).map { [.reservation($0)] } ?? []
         case .batch(let batch): batch.commands.flatMap(\.returnedTo)

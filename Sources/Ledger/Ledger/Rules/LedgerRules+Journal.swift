@@ -6,6 +6,7 @@ extension LedgerRules {
         _ origin: CommandOrigin,
         _ outcome: Outcome,
         movements: consuming [Movement],
+        costs: [CostInput] = [],
         reason: Reference? = nil,
         _ state: inout State
     ) throws(State.Failure) {
@@ -22,6 +23,7 @@ extension LedgerRules {
             kind: command.kind,
             cause: origin.cause(outcome),
             movements: movements,
+            costs: costs,
             reason: reason ?? note.reason,
             document: note.document,
             sale: outcome.isRefusal ? nil : note.sale,
@@ -34,6 +36,7 @@ extension LedgerRules {
         kind: JournalRow.Kind,
         cause: consuming JournalRow.Cause,
         movements: consuming [Movement],
+        costs: [CostInput] = [],
         reason: consuming Reference? = nil,
         document: consuming Reference? = nil,
         sale: consuming SaleID? = nil,
@@ -42,7 +45,7 @@ extension LedgerRules {
         var header = state.header
         header.journalSequence += 1
         state.header = header
-        try state.append(
+        var row =
             JournalRow(
                 sequence: header.journalSequence,
                 position: header.position,
@@ -54,7 +57,10 @@ extension LedgerRules {
                 document: document,
                 sale: sale
             )
-        )
+        if !costs.isEmpty || row.movements.contains(where: { $0.onHand | $0.incoming != 0 }) {
+            try value(&row, costs, &state)
+        }
+        try state.append(row)
     }
 }
 

@@ -128,6 +128,7 @@ extension LedgerRules {
             if let refusal = try settle(&order, quantities, as: .handedOver, &state, &pending) {
                 return .refused(refusal)
             }
+            try recordCosts(in: &order, since: previous, &state)
             if let receipt, let payment = receipt.payment {
                 if order.payment != nil { pending.mismatch = .alreadyPaid }
                 order.record(

@@ -16,7 +16,8 @@ extension LedgerRules {
         switch command.origin {
         case .sale(let id):
             guard var sale = try state.sale(id) else { return .refused(.saleNotFound(id)) }
-            switch try bringBack(command, of: sale.purchase, origin, &state, &pending) {
+            switch try bringBack(command, of: sale.purchase, &sale.costs, origin, &state, &pending)
+            {
             case .refused(let refusal): return .refused(refusal)
             case .quantities(let quantities):
                 for (index, quantity) in quantities.enumerated() {
@@ -33,10 +34,17 @@ extension LedgerRules {
             guard let previous = try current(id, &state, &changes) else {
                 return .refused(.reservationNotFound(id))
             }
-            switch try bringBack(command, of: previous.purchase, origin, &state, &pending) {
+            var changed = previous
+            switch try bringBack(
+                command,
+                of: previous.purchase,
+                &changed.costs,
+                origin,
+                &state,
+                &pending
+            ) {
             case .refused(let refusal): return .refused(refusal)
             case .quantities(let quantities):
-                var changed = previous
                 for (index, quantity) in quantities.enumerated() {
                     changed.lines[index].returned += quantity
                 }
@@ -51,6 +59,7 @@ extension LedgerRules {
     private static func bringBack<State: LedgerRows>(
         _ command: ReturnGoods,
         of purchase: Purchase,
+        _ costs: inout [CostedUnits],
         _ origin: CommandOrigin,
         _ state: inout State,
         _ pending: inout PendingLevels
@@ -89,6 +98,7 @@ extension LedgerRules {
             }
             guard done else { return .refused(.quantityOverflow(line.sku, line.location)) }
         }
+        try returnCosts(&costs, of: purchase, sold: requested, to: back, &state, &pending)
         return .quantities(sums.quantities)
     }
 }

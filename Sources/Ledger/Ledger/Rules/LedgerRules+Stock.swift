@@ -7,7 +7,9 @@ extension LedgerRules {
     ) throws(State.Failure) -> Outcome {
         switch try resolve(command.lines, to: pending.purpose(.bring), &state) {
         case .refused(let refusal): return .refused(refusal)
-        case .merged(let lines): return try moveOnHand(lines, sign: 1, &state, &pending)
+        case .merged(let lines):
+            if let refusal = try purchase(command, &state, &pending) { return .refused(refusal) }
+            return try moveOnHand(lines, sign: 1, &state, &pending)
         }
     }
 

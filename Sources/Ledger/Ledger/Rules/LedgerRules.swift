@@ -218,7 +218,15 @@ public enum LedgerRules {
         if !refused { try pending.write(to: &state, &changes) }
         changes.tally.count(command.kind, outcome)
         let movements = refused ? [] : pending.changedMovements
-        try append(command, origin, outcome, movements: movements, reason: pending.reason, &state)
+        try append(
+            command,
+            origin,
+            outcome,
+            movements: movements,
+            costs: refused ? [] : pending.costs,
+            reason: pending.reason,
+            &state
+        )
     }
 }
 

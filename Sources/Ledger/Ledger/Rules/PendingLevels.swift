@@ -21,6 +21,8 @@ struct PendingLevels {
     var mismatch: Refusal.Reason?
     /// The item that `mismatch` concerns, or nil for the first item of the fact.
     var mismatchedItem: SKU?
+    /// The costs of goods that arrive, with which the journal row is valued.
+    var costs: [CostInput] = []
     private(set) var movements: [Movement] = []
     private var table = SlotTable<LevelKey>()
     /// Whether every buffered level counts as changed, even if none of its buckets has moved.

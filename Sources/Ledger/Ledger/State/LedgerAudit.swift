@@ -49,6 +49,7 @@ public struct LedgerAudit: LedgerVisitor {
     private var purchasing = PurchasingAudit()
     private var purchaseOrders: [PurchaseOrder] = []
     private var journal = JournalAudit()
+    private var values = ValueAudit()
     private var header = LedgerHeader()
 
     public init() {}
@@ -81,6 +82,7 @@ public struct LedgerAudit: LedgerVisitor {
     public mutating func visit(_ transfer: Transfer) { transfers.append(transfer) }
 
     public mutating func visit(_ record: StoreRecord, key: StoreRecordKey) {
+        if case .cost(let cost) = record { values.visit(cost, key: key) }
         guard case .purchasing(let record) = record else { return stores.visit(record, key: key) }
         purchasing.visit(record, key: key)
         if case .order(let order) = record { purchaseOrders.append(order) }
@@ -89,6 +91,7 @@ public struct LedgerAudit: LedgerVisitor {
     public mutating func visit(_ row: JournalRow) {
         journal.follow(row)
         stores.follow(row)
+        values.follow(row, describe: \.text)
     }
 
     public mutating func visit(_ header: LedgerHeader) { self.header = header }
@@ -105,7 +108,7 @@ public struct LedgerAudit: LedgerVisitor {
         checkTraces()
         checkDocuments()
         violations += stores.finish(levels) + purchasing.finish()
-        return violations
+        return violations + values.finish(describe: \.text)
     }
 
     private mutating func checkPromises() {

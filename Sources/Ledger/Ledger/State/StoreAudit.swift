@@ -23,6 +23,7 @@ struct StoreAudit {
         case (.conflict(let conflict), _) where key.isConflict: conflicts[key] = conflict
         case (.closedEpoch(let epoch), .closedEpoch): closed[key] = epoch
         case (.fact(hash: _, let fate), .fact): facts[key] = fate
+        case (.cost, _): break
         case (.quarantined, .quarantined): quarantined.insert(key)
         case (.access, .access), (.retention, .retention), (.lastCount, .lastCount),
             (.orderPolicy, .orderPolicy), (.lastErasure, .lastErasure):

@@ -12,6 +12,7 @@ public enum StoreRecord: Equatable, Sendable {
     /// One hash bucket of access grants; like `retention`, this record belongs to no store.
     case access([AccessGrant])
     case retention(Retention)
+    indirect case cost(CostRecord)
     /// The time of the last count of a level that found a difference and did not come from the store's agent.
     case lastCount(LogTime)
     case orderPolicy(OrderPolicy)
@@ -48,6 +49,9 @@ public struct StoreRecordKey: Hashable, Comparable, Sendable {
         case expectedDeliveries = 22
         case invoice = 23
         case reorderLimits = 24
+        case costTotals = 26
+        case levelValue = 27
+        case transitValue = 28
     }
 
     public let kind: Kind
@@ -143,6 +147,7 @@ public struct StoreRecordKey: Hashable, Comparable, Sendable {
     /// Whether the record under this key is a conflict.
     public var isConflict: Bool {
         switch kind {
+        case .costTotals, .levelValue, .transitValue: false
         case .oversold, .negativeOnHand, .factConflict, .editConflict, .fork: true
         case .agent, .closedEpoch, .allotment, .fact, .quarantined, .access, .retention, .lastCount,
             .orderPolicy, .lastErasure, .purchasingCounter, .purchasingName, .supplier,

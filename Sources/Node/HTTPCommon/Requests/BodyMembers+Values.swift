@@ -3,8 +3,8 @@ package import Ledger
 /// Parses the values that several request bodies share.
 extension BodyMembers {
     /// Parses `"price":{"amount":…,"currency":…}`, or returns nil if the member is null or absent.
-    package func price() throws(HTTPProblem) -> Money? {
-        guard let price = try object(ifAny: "price", allowing: ["amount", "currency"])
+    package func price(_ name: String = "price") throws(HTTPProblem) -> Money? {
+        guard let price = try object(ifAny: name, allowing: ["amount", "currency"])
         else { return nil }
         let amount = try price.integer("amount")
         guard (0...LedgerLimits.priceMax).contains(amount) else {

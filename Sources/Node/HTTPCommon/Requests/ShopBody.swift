@@ -37,14 +37,7 @@ package struct ShopBody {
                     sale: try members.identifier(ifAny: "sale")
                 )
             )
-        case .receipt:
-            .receive(
-                Receive(
-                    lines: try stockLines(),
-                    document: try document(),
-                    really: try members.flag("really")
-                )
-            )
+        case .receipt: .receive(try receipt())
         case .returnGoods: .returnGoods(try returnGoods())
         case .count:
             .count(
@@ -106,6 +99,17 @@ package struct ShopBody {
             )
         case .price: .setOffer(try offer())
         }
+    }
+
+    /// Parses a delivery, whose lines may have costs at a node.
+    private func receipt() throws(HTTPProblem) -> Receive {
+        let names: Set<String> = store == nil ? ["sku", "quantity", "cost"] : ["sku", "quantity"]
+        return Receive(
+            lines: try stockLines(names),
+            document: try document(),
+            really: try members.flag("really"),
+            costs: try lines(names).map { line throws(HTTPProblem) in try line.price("cost") }
+        )
     }
 
     package var saleMembers: Set<String> {

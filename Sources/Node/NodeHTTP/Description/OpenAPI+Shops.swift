@@ -5,7 +5,16 @@ import Ledger
 extension OpenAPI {
     static let shops: JSONValue = [
         "SaleRequest": stock(also: ["sale", "document"]),
-        "ReceiptRequest": stock(also: ["document", "really"]),
+        "ReceiptRequest": body(
+            closed(
+                [
+                    "sku": ref("SKU"), "quantity": units,
+                    "cost": ref("Price") + ["description": "The total cost of the line's units."],
+                ],
+                optional: ["cost"]
+            ),
+            also: ["document", "really"]
+        ),
         "StockRequest": stock(also: ["reason", "document"]),
         "AdjustmentRequest": body(
             closed([

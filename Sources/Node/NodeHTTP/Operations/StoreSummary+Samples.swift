@@ -50,7 +50,7 @@ extension StoreRecordKey.Kind {
         case .agent, .closedEpoch, .allotment, .fact, .quarantined, .access, .retention, .lastCount,
             .orderPolicy, .lastErasure, .purchasingCounter, .purchasingName, .supplier,
             .supplierItems, .purchaseOrder, .openPurchaseOrder, .expectedDeliveries, .invoice,
-            .reorderLimits:
+            .reorderLimits, .costTotals, .levelValue, .transitValue:
             "none"
         }
     }

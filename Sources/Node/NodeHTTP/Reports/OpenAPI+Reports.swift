@@ -88,7 +88,7 @@ extension OpenAPI {
         return closed(names + members)
     }
 
-    private static func report(_ members: JSONValue, of row: JSONValue) -> JSONValue {
+    static func report(_ members: JSONValue, of row: JSONValue) -> JSONValue {
         let common: JSONValue = [
             "rowCount": count(
                 "The number of rows in the whole report, all of which the CSV file has."

@@ -70,13 +70,13 @@ extension StaffRoute {
 
     private static let common: [StaffParameter] =
         ["location", .format] + StaffParameter.consistency
-    private static let ranking: [StaffParameter] = ["sku", "page_size"] + common
+    static let ranking: [StaffParameter] = ["sku", "page_size"] + common
     private static let days = StaffParameter(
         "days",
         "The length of the period in days. The default is 30.",
         ["type": "integer", "minimum": 1, "maximum": .integer(ReportQuery.daysMax)]
     )
-    private static let period: [StaffParameter] = [
+    static let period: [StaffParameter] = [
         .init("from", "The period's first day, instead of `days`.", OpenAPI.day),
         .init("to", "The period's last day. The default is today.", OpenAPI.day), days,
     ]

@@ -14,6 +14,7 @@ import SQLiteSupport
 extension StaffCall {
     /// Computes a report for the locations, the item and the period that the request names.
     func report<Value: Sendable>(
+        including position: Position? = nil,
         _ compute: @escaping @Sendable (ReportReader) throws(DatabaseError) -> Value
     ) async throws(HTTPProblem) -> Report<Value> {
         var selection = ReportQuery(now: LogTime(microseconds: 0))
@@ -30,7 +31,7 @@ extension StaffCall {
         }
         let (service, wantsCSV) = (try reportService, try wantsCSV)
         // Read the agents first, so that the report has at least the sales that they are said to have sent.
-        try await addAgents(to: &selection)
+        try await addAgents(to: &selection, including: position)
         let report: Report<Value>
         do { report = try await service.report(selection, compute) } catch {
             throw HTTPProblem(error)
@@ -99,13 +100,13 @@ extension StaffCall {
         }
     }
 
-    private func header(_ columns: [String]) -> [UInt8] {
+    func header(_ columns: [String]) -> [UInt8] {
         var bytes = CSVRecord.byteOrderMark
         CSVRecord.append(columns, to: &bytes)
         return bytes
     }
 
-    private var reportService: ReportService {
+    var reportService: ReportService {
         get throws(HTTPProblem) {
             guard let reports = services.reports else { throw HTTPProblem(.notReady) }
             return reports
@@ -121,8 +122,13 @@ extension StaffCall {
     }
 
     /// Sets the ledger's time and how far each agent has reported, once the database has the requested position.
-    private func addAgents(to selection: inout ReportQuery) async throws(HTTPProblem) {
-        let (queries, position) = (try queries, try await minPosition())
+    private func addAgents(
+        to selection: inout ReportQuery,
+        including wanted: Position?
+    ) async throws(HTTPProblem) {
+        let (queries, position) = (
+            try queries, [try await minPosition(), wanted].compactMap { $0 }.max()
+        )
         var token: String?
         repeat {
             let result = await withCheckedContinuation { continuation in
@@ -147,7 +153,7 @@ extension StaffCall {
 }
 
 extension Report {
-    fileprivate func response(
+    func response(
         _ members: JSONValue,
         rows: [ReportRow],
         of count: Int

@@ -2,7 +2,7 @@ import HTTPCommon
 import Ledger
 
 extension CommandRoute {
-    static let all = shops + office + purchasing
+    static let all = shops + office + purchasing + [openingCosts]
 
     private static let shops: [CommandRoute] = [
         CommandRoute(

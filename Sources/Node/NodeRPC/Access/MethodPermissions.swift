@@ -20,6 +20,8 @@ enum MethodPermissions {
             // Clients need the status to choose a node. A visitor gets only the fields that `/readyz` shows.
             ServicePath.getStatus: .goods,
             ServicePath.getReservation: .holds,
+            ServicePath.getStockValue: .books,
+            ServicePath.getCosts: .books,
             ServicePath.getSale: .books,
             ServicePath.getTransfer: .books,
             ServicePath.listHistory: .books,

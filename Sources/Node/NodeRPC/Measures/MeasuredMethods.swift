@@ -36,6 +36,8 @@ enum MeasuredMethods {
                 "StockService", .optIn,
                 "GetItem BatchGetItems GetStockLevel GetAvailability GetReservation GetSale GetTransfer GetOffer"
             ),
+            ("LedgerService", .new, "SetOpeningCost"),
+            ("CostService", .new, "GetStockValue GetCosts"),
             ("StockService", .unaffected, "GetLocation"),
             ("MeasureService", .new, "GetMeasures"),
             ("BookService", .optIn, "ListHistory GetStockAsOf SearchItems ListTable WatchChanges"),

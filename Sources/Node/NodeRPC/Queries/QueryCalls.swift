@@ -16,6 +16,7 @@ extension LedgerServices {
         registerRetention(of: queries, in: &router)
         registerOrders(of: queries, in: &router)
         registerPurchasing(in: &router)
+        registerCosts(of: queries, in: &router)
         registerWatch(queries, in: &router)
         registerVerify(queries, in: &router)
         registerBackup(queries, in: &router)

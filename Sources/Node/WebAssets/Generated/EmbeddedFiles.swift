@@ -2098,6 +2098,36 @@ export const portuguese = {
   "What each row sums up. The default is `day`.": "O que cada linha soma. O padrão é `day`.",
   "Ranks products by their net sales in this currency, instead of by units.":
     "Ordena os produtos pelas vendas líquidas nesta moeda, em vez de por unidades.",
+  "The value of stock, now or at a past moment":
+    "O valor do estoque, agora ou em um momento passado",
+  "Stock is valued at its moving average cost. The largest value comes first.":
+    "O estoque é avaliado pelo custo médio móvel. O maior valor vem primeiro.",
+  "A past log position, a time (RFC 3339), or a day, which means its end at each location.":
+    "Uma posição passada do log, um instante (RFC 3339) ou um dia, que significa o fim desse dia em cada local.",
+  "Only the stock levels that have uncosted units, with the most units first.":
+    "Só os níveis de estoque com unidades sem custo, começando pelos que têm mais.",
+  "Cost of sales, margin and shrinkage":
+    "Custo das vendas, margem e perdas",
+  "Each change of value counts on the day on which the ledger booked it. The largest margin comes first.":
+    "Cada mudança de valor conta no dia em que foi lançada. A maior margem vem primeiro.",
+  "Only the rows that have shrinkage, with the largest first.":
+    "Só as linhas com perdas, começando pela maior.",
+  "What each row sums up; a `level` is one product at one store. The default is `store`.":
+    "O que cada linha soma; um `level` é um produto em uma loja. O padrão é `store`.",
+  "Gives a cost to uncosted stock":
+    "Atribui um custo ao estoque sem custo",
+  "For admins and managers. The answer has the levels that changed. With `revalue`, units that have a cost get the new one too.":
+    "Para administradores e gerentes. A resposta traz os níveis que mudaram. Com `revalue`, as unidades que já têm custo também recebem o novo.",
+  "The number of whole units that `cost` buys. The default is 1.":
+    "O número de unidades inteiras que `cost` compra. O padrão é 1.",
+  "The value on hand and in transit before the period.":
+    "O valor em estoque e em trânsito antes do período.",
+  "The value on hand and in transit at the period's end.":
+    "O valor em estoque e em trânsito no fim do período.",
+  "The currency of all amounts. Null until the ledger has a cost.":
+    "A moeda de todos os valores. É nula até o primeiro custo ser lançado.",
+  "The total cost of the line's units.":
+    "O custo total das unidades da linha.",
   "Stock that doesn't sell": "Estoque parado",
   "The stock that has been on hand for `days` days without a sale, with the most units first.":
     "O estoque que está há `days` dias sem nenhuma venda, com as maiores quantidades primeiro.",
@@ -4179,6 +4209,330 @@ export function show(view) {
     return [rows.map(conflictCard), hasMore && notice("info", t("conflictsMore", { count: rows.length })),
       h("div", { class: "pager" }, exportLink(url("/v1/open-conflicts", parameters())))];
   }));
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "office-costs-words.js",
+text: ##"""
+// The words of the screen "Costs".
+import { addWords } from "./office-words.js";
+
+addWords({
+  costsName_value: ["Stock value", "Valor do estoque"],
+  costsName_margin: ["Margin", "Margem"],
+  costsName_shrinkage: ["Shrinkage", "Perdas"],
+  costsName_uncosted: ["Without a cost", "Sem custo"],
+  costsLead_value: ["What the stock is worth at its average cost.", "Quanto vale o estoque ao custo médio."],
+  costsLead_margin: [
+    "Net sales less the cost of the goods. A sale counts on the day on which it was booked.",
+    "Vendas líquidas menos o custo das mercadorias. Cada venda conta no dia em que foi lançada."],
+  costsLead_shrinkage: [
+    "The cost of goods that were written off, found missing or lost in transit.",
+    "O custo das mercadorias baixadas, em falta ou extraviadas no transporte."],
+  costsLead_uncosted: [
+    "Stock that is missing from the value and the margin until it gets an opening cost.",
+    "Estoque que fica fora do valor e da margem até receber um custo inicial."],
+  costsEmpty_value: ["There is no stock here", "Não há estoque aqui"],
+  costsEmpty_margin: ["Nothing with a cost moved in this period", "Nada com custo foi movimentado neste período"],
+  costsEmpty_shrinkage: ["Nothing was lost in this period", "Nada se perdeu neste período"],
+  costsEmpty_uncosted: ["All stock has a cost", "Todo o estoque tem custo"],
+  costsNoneYet: [
+    "Costs begin when you receive a purchase order or set an opening cost.",
+    "Os custos começam quando você recebe um pedido de compra ou define um custo inicial."],
+  costsBy_store: ["Location", "Local"],
+  costsBy_product: ["Product", "Produto"],
+  costsBy_level: ["Product and location", "Produto e local"],
+  costsBy_day: ["Day", "Dia"],
+  costsAsOf: ["At the end of", "No fim do dia"],
+  costsAtEndOf: ["At the end of {day}", "No fim de {day}"],
+  costsNow: ["Now", "Agora"],
+  costs_value: ["Value on hand", "Valor em estoque"],
+  costs_inTransit: ["Value in transit", "Valor em trânsito"],
+  costs_onHand: ["On hand", "Em estoque"],
+  costs_uncostedUnits: ["Without a cost", "Sem custo"],
+  costs_uncostedLevels: ["Products at locations", "Produtos em locais"],
+  costs_unitCost: ["Average cost", "Custo médio"],
+  costs_revenue: ["Net sales", "Vendas líquidas"],
+  costs_costOfSales: ["Cost of sales", "Custo das vendas"],
+  costs_margin: ["Margin", "Margem"],
+  costs_shrinkage: ["Shrinkage", "Perdas"],
+  costs_writeOffs: ["Written off", "Baixas"],
+  costs_adjustments: ["Counts and corrections", "Contagens e ajustes"],
+  costs_lostInTransit: ["Lost in transit", "Extravios"],
+  costs_opening: ["Opening costs", "Custos iniciais"],
+  costs_purchases: ["Purchases", "Compras"],
+  costs_transfers: ["Transfers", "Transferências"],
+  costs_differences: ["Cost differences", "Diferenças de custo"],
+  costs_valueBefore: ["Value at the start", "Valor no início"],
+  costs_valueAfter: ["Value at the end", "Valor no fim"],
+  costsMarginShare: ["Share of sales", "Parte das vendas"],
+  costsBalance: ["How the stock’s value changed", "Como o valor do estoque mudou"],
+  costsBalanceStep: ["Entry", "Lançamento"],
+  costsAmount: ["Amount", "Valor"],
+  costsUncostedRevenue: [
+    "The margin leaves out sales of {amount}, because their goods had no cost.",
+    "A margem não inclui vendas de {amount}, porque as mercadorias não tinham custo."],
+  costsUnpricedCost: [
+    "The margin leaves out a cost of {amount}, because those sales have no price in this currency.",
+    "A margem não inclui um custo de {amount}, porque essas vendas não têm preço nesta moeda."],
+  costsSomeUncosted: [
+    "The value leaves out stock that has no cost. Products at locations: {count}.",
+    "O valor não inclui o estoque sem custo. Produtos em locais: {count}."],
+  costsSeeUncosted: ["See which", "Ver quais"],
+  costsSet: ["Set cost", "Definir custo"],
+  costsSetLead: ["Only the units without a cost get this one.", "Só as unidades sem custo recebem este custo."],
+  costsCorrect: ["Correct cost", "Corrigir custo"],
+  costsCorrectLead: [
+    "All units on hand get this cost. Past sales keep theirs.", "Todas as unidades em estoque recebem este custo. As vendas passadas mantêm o seu."],
+  costsCost: ["Cost", "Custo"],
+  costsPer: ["For how many units", "Por quantas unidades"],
+  costsPerMeasure: ["For how many {unit}", "Por quantos {unit}"],
+  costsPerHint: ["Enter 12 if the cost is for a case of 12.", "Digite 12 se o custo for de uma caixa com 12."],
+  costsMissing: ["Enter the cost.", "Digite o custo."],
+  costsOtherCurrency: ["All costs are in {currency}. Convert this one.", "Todos os custos estão em {currency}. Converta este."],
+  costsFirstCurrency: [
+    "This is the first cost. All later costs must be in its currency.", "Este é o primeiro custo. Todos os próximos deverão estar na mesma moeda."],
+});
+
+"""##
+        ),
+        EmbeddedFile(
+name: "office-costs.js",
+text: ##"""
+// The back office's screen "Costs": the stock's value, margin, shrinkage, and the stock that has no cost yet.
+import "./office-costs-words.js";
+import { h } from "./dom.js";
+import { formatQuantity, unitSymbol } from "./measure.js";
+import { locationName, may, read, url } from "./office-data.js";
+import { dialog, field, filter, input, Invalid, locationFilter, productPicker, quantityInput, toolbar } from "./office-forms.js";
+import { button, card, emptyState, exportLink, figures, link, locationCell, notice, productCell, table, tabs } from "./office-parts.js";
+import { priceEditor } from "./office-products-fields.js";
+import { caveats, period, periodFilter } from "./office-reports.js";
+import { dayLabel, periodLabel } from "./office-reports-kinds.js";
+import { write } from "./office-write.js";
+import { money, number, t } from "./text.js";
+
+/**
+ * @typedef {import("./office-view.js").View} View
+ * @typedef {import("./office-parts.js").Column} Column
+ * @typedef {{ title: string, summary: unknown, columns: (Column | false)[] }} Content
+ */
+
+const ROWS_MAX = 100;
+const POLL_INTERVAL = 1000;
+
+/**
+ * @param {any} answer
+ * @param {number | null} amount
+ */
+const amountOf = ({ currency }, amount) => (currency && amount !== null ? money({ amount, currency }) : "–");
+
+/**
+ * Returns the columns or the figures for some amounts, of which those after the first two appear only if they aren't 0.
+ * @param {any} answer
+ * @param {string[]} names
+ */
+function amounts(answer, names) {
+  const shown = names.filter((name, index) => index < 2 || [answer.total, ...answer.rows].some((row) => row[name]));
+  return {
+    /** @type {[string, unknown][]} */
+    totals: shown.map((name) => [t(`costs_${name}`), amountOf(answer, answer.total[name])]),
+    /** @type {Column[]} */
+    columns: shown.map((name) => ({ label: t(`costs_${name}`), kind: "number", cell: (row) => amountOf(answer, row[name]) })),
+  };
+}
+
+/**
+ * Opens the dialog that gives a level an opening cost, or with `revalue` replaces its cost.
+ * @param {any} row
+ * @param {string | null} currency
+ * @param {boolean} revalue
+ */
+function editCost(row, currency, revalue) {
+  const cost = priceEditor(currency ?? "", t("costsCost"));
+  const per = quantityInput("per", { value: 1 });
+  dialog({
+    title: t(revalue ? "costsCorrect" : "costsSet"), submit: t("officeSave"),
+    lead: `${row.title || row.sku} · ${locationName(row.location)}. ${t(revalue ? "costsCorrectLead" : "costsSetLead")}`,
+    body: [cost.node, field(row.unit ? t("costsPerMeasure", { unit: unitSymbol(row) }) : t("costsPer"), per, t("costsPerHint")),
+      !currency && notice("info", t("costsFirstCurrency"))],
+    action: async () => {
+      const line = { sku: row.sku, location: row.location, cost: cost.get(), per: Number(per.value) };
+      const [amountInput, currencyInput] = cost.node.querySelectorAll("input");
+      if (!line.cost) throw new Invalid(t("costsMissing"), amountInput);
+      if (currency && line.cost.currency !== currency) throw new Invalid(t("costsOtherCurrency", { currency }), currencyInput);
+      await write("/v1/opening-costs", { lines: [line], revalue });
+      return t("officeSaved");
+    },
+  });
+}
+
+/**
+ * @param {any} answer
+ * @param {boolean} revalue
+ * @returns {Column | false}
+ */
+const editColumn = (answer, revalue) => may("catalogue") && answer.by === "level" && {
+  label: t("officeActions"), kind: "actions",
+  cell: (row) => button(t(revalue ? "costsCorrect" : "costsSet"), () => editCost(row, answer.currency, revalue), { kind: "quiet" }),
+};
+
+/**
+ * @param {string} name
+ * @returns {Column}
+ */
+const quantityColumn = (name) => ({ label: t(`costs_${name}`), kind: "number", cell: (row) => formatQuantity(row[name], row) });
+
+/** @type {Record<string, (answer: any, query: Record<string, string>) => Content>} */
+const CONTENTS = {
+  value(answer, { asOf, location, sku }) {
+    const { totals, columns } = amounts(answer, ["value", "inTransit"]);
+    const { uncostedLevels: count } = answer.total;
+    const ofItems = answer.by !== "store";
+    return {
+      title: asOf ? t("costsAtEndOf", { day: periodLabel({ from: asOf, to: asOf }) }) : t("costsNow"),
+      summary: [figures(totals), count > 0 && notice("warn", t("costsSomeUncosted", { count }),
+        link(url("/office/costs/uncosted", { location, sku }), t("costsSeeUncosted"), "button"))],
+      columns: [
+        ofItems && quantityColumn("onHand"), ofItems && count > 0 && quantityColumn("uncostedUnits"),
+        ofItems && { label: t("costs_unitCost"), kind: "number", cell: (row) => amountOf(answer, row.unitCost) },
+        ...columns, !asOf && editColumn(answer, true)],
+    };
+  },
+  margin(answer) {
+    const { totals, columns } = amounts(answer, ["revenue", "costOfSales", "margin"]);
+    const { uncostedRevenue, unpricedCost } = answer.total;
+    /** @param {any} row */
+    const share = ({ margin, revenue }) => (revenue > 0 ? number(margin / revenue, { style: "percent", maximumFractionDigits: 1 }) : "–");
+    return {
+      title: periodLabel(answer),
+      summary: [
+        figures([...totals, [t("costsMarginShare"), share(answer.total)]]),
+        uncostedRevenue !== 0 && h("p", { class: "muted small" }, t("costsUncostedRevenue", { amount: amountOf(answer, uncostedRevenue) })),
+        unpricedCost !== 0 && h("p", { class: "muted small" }, t("costsUnpricedCost", { amount: amountOf(answer, unpricedCost) })),
+        balance(answer)],
+      columns: [...columns, { label: t("costsMarginShare"), kind: "number", cell: share }],
+    };
+  },
+  shrinkage(answer) {
+    const { totals, columns } = amounts(answer, ["shrinkage", "writeOffs", "adjustments", "lostInTransit"]);
+    return { title: periodLabel(answer), summary: figures(totals), columns };
+  },
+  uncosted: (answer) => ({
+    title: t("costsNow"), summary: figures([[t("costs_uncostedLevels"), answer.total.uncostedLevels]]),
+    columns: [quantityColumn("onHand"), quantityColumn("uncostedUnits"), editColumn(answer, false)],
+  }),
+};
+
+/**
+ * Returns the sum that leads from the stock's value before the period to its value at the end.
+ * @param {any} answer
+ */
+function balance(answer) {
+  const { opening, purchases, transfers, costOfSales, shrinkage, differences } = answer.total;
+  const steps = Object.entries({ opening, purchases, transfers, costOfSales: -costOfSales, shrinkage: -shrinkage, differences });
+  const rows = [["valueBefore", answer.valueBefore], ...steps.filter(([, amount]) => amount), ["valueAfter", answer.valueAfter]];
+  return h("details", {}, h("summary", {}, t("costsBalance")), table({
+    label: t("costsBalance"), rows, key: ([name]) => name,
+    columns: [
+      { label: t("costsBalanceStep"), cell: ([name]) => t(`costs_${name}`) },
+      { label: t("costsAmount"), kind: "number", cell: ([, amount]) => amountOf(answer, amount) }],
+  }));
+}
+
+/**
+ * Returns the address of the report that a tab shows, or null if its period ends before it starts.
+ * @param {string} name
+ * @param {Record<string, string>} query
+ */
+function addressOf(name, query) {
+  const { location, sku, by, asOf } = query;
+  if (name === "value") return url("/v1/reports/stock-value", { location, sku, by, as_of: asOf });
+  if (name === "uncosted") return url("/v1/reports/stock-value", { location, sku, by: "level", filter: "uncosted" });
+  const days = period(query);
+  if ("from" in days && days.from > days.to) return null;
+  return url("/v1/reports/costs", { ...days, location, sku, by, filter: name === "shrinkage" ? name : undefined });
+}
+
+/** @param {View} view */
+function dayFilter(view) {
+  const control = input("asOf", { type: "date", value: view.query.asOf, min: "2000-01-01", max: "2999-12-31" });
+  // A date field reports every digit of a year as a change.
+  control.addEventListener("change", () => control.validity.valid && view.setQuery({ asOf: control.value }));
+  return field(t("costsAsOf"), control);
+}
+
+/**
+ * @param {string} by
+ * @returns {(Column | false)[]}
+ */
+const nameColumns = (by) => [
+  by === "day" && { label: t("reportsBy_day"), cell: (row) => dayLabel(row.day) },
+  (by === "product" || by === "level") && { label: t("officeProduct"), cell: (row) => productCell(row) },
+  (by === "store" || by === "level") && { label: t("officeLocation"), cell: (row) => locationCell(row.location) },
+];
+
+/** @param {View} view */
+export function show(view) {
+  const [name = "value"] = view.path;
+  const isKnown = Object.hasOwn(CONTENTS, name);
+  const links = () => {
+    const { days, from, to, location, sku } = view.query;
+    return tabs(t("officeScreen_costs"), Object.keys(CONTENTS).map((one) => ({
+      href: url(`/office/costs/${one}`, { days, from, to, location, sku }), label: t(`costsName_${one}`), isCurrent: one === name })));
+  };
+  view.title(t("officeScreen_costs"), { lead: isKnown && t(`costsLead_${name}`) });
+  view.add(view.live(async () => null, links, { isLive: false }));
+  if (!isKnown) {
+    view.add(emptyState(t("officeNoScreen"), t("reportsChoose")));
+    return;
+  }
+  /** @type {ReturnType<typeof setTimeout>} */
+  let timer;
+  view.onClose(() => clearTimeout(timer));
+  const reloadSoon = () => {
+    clearTimeout(timer);
+    if (!view.isClosed) timer = setTimeout(() => view.reload(), POLL_INTERVAL);
+  };
+  const load = async () => {
+    const address = addressOf(name, view.query);
+    if (!address) return null;
+    const answer = await read(address, { page_size: ROWS_MAX }).catch((failure) => {
+      // A report isn't live, so nothing else would load it once the node is back.
+      if (failure.reason === "UNREACHABLE") reloadSoon();
+      throw failure;
+    });
+    if (answer.progress < 100) reloadSoon();
+    return { address, answer };
+  };
+  /** @param {{ address: string, answer: any } | null} data */
+  const draw = (data) => {
+    if (!data) return notice("bad", t("reportsDatesReversed"));
+    const { address, answer } = data;
+    const { sku } = view.query;
+    const { title, summary, columns } = CONTENTS[name](answer, view.query);
+    const { by, rows, rowCount } = answer;
+    return [
+      Boolean(sku) && notice("plain", t("reportsOneProduct", { sku }), button(t("reportsAllProducts"), () => view.setQuery({ sku: "" }))),
+      caveats(answer),
+      answer.progress === 100 && [
+        card({ title, actions: rows.length > 0 && exportLink(address) }, summary),
+        rows.length ? card(t("reportsDetails"), table({
+          label: t(`costsName_${name}`), rows: by === "day" ? [...rows].reverse() : rows, columns: [...nameColumns(by), ...columns],
+          key: (row) => [row.day, row.sku, row.location].filter(Boolean).join("@"),
+        }), rowCount > rows.length && h("p", { class: "muted small" }, t("reportsFirstRows", { shown: rows.length, count: rowCount })))
+          : card(null, emptyState(t(`costsEmpty_${name}`), name !== "uncosted" && t(answer.currency ? "reportsEmptyHint" : "costsNoneYet")))],
+    ];
+  };
+  const hasPeriod = name === "margin" || name === "shrinkage";
+  const groupings = ["", "product", "level", ...(hasPeriod ? ["day"] : [])].map((by) => [by, t(`costsBy_${by || "store"}`)]);
+  view.add(
+    h("div", { class: "report-filters" }, toolbar(hasPeriod && periodFilter(view), name === "value" && dayFilter(view), locationFilter(view),
+      name !== "uncosted" && filter(view, "by", t("reportsBy"), groupings),
+      productPicker((item) => view.setQuery({ sku: item.sku }), t("officeProduct")))),
+    view.live(load, draw, { isLive: false }));
 }
 
 """##
@@ -7190,11 +7544,11 @@ import { decimalsOf, money, number, t } from "./text.js";
  * @param {string} [currency] The currency that is offered while there is no price.
  * @returns {Editor}
  */
-export function priceEditor(currency = "") {
+export function priceEditor(currency = "", label = t("productsPrice")) {
   const amount = input("", { inputmode: "decimal" });
   const code = input("", { maxlength: 3, autocapitalize: "characters", value: currency });
   return {
-    node: h("div", { class: "row" }, field(t("productsPrice"), amount), field(t("productsCurrency"), code)),
+    node: h("div", { class: "row" }, field(label, amount), field(t("productsCurrency"), code)),
     get() {
       if (!amount.value.trim()) return null;
       const currency = code.value.trim().toUpperCase();
@@ -7591,10 +7945,10 @@ const SECONDS_PER_DAY = 86_400;
 const calendar = (text, options) => dateFormat({ ...options, timeZone: "UTC" }).format(new Date(text));
 
 /** @param {string} day */
-const dayLabel = (day) => calendar(day, { weekday: "short", day: "numeric", month: "short" });
+export const dayLabel = (day) => calendar(day, { weekday: "short", day: "numeric", month: "short" });
 
 /** @param {{ from: string, to: string }} period */
-const periodLabel = ({ from, to }) => dateFormat({ dateStyle: "medium", timeZone: "UTC" }).formatRange(new Date(from), new Date(to));
+export const periodLabel = ({ from, to }) => dateFormat({ dateStyle: "medium", timeZone: "UTC" }).formatRange(new Date(from), new Date(to));
 
 /** @param {any} row */
 const levelKey = (row) => `${row.sku}@${row.location ?? ""}`;
@@ -7912,7 +8266,7 @@ function localDay(daysAgo) {
  * Returns a drop-down of recent periods, and the two date fields that its last option reveals.
  * @param {View} view
  */
-function periodFilter(view) {
+export function periodFilter(view) {
   const dates = ["from", "to"].map((name) => input(name, { type: "date", value: view.query[name], min: "2000-01-01", max: "2999-12-31" }));
   const fields = dates.map((control) => field(t(`reportsDate_${control.name}`), control));
   const choice = filter(view, "days", t("reportsPeriod"), [
@@ -7934,7 +8288,7 @@ function periodFilter(view) {
 }
 
 /** @param {Record<string, string>} query */
-const period = ({ days, from, to }) => (days === "dates"
+export const period = ({ days, from, to }) => (days === "dates"
   ? { from: from ?? localDay(Number(DEFAULT_DAYS) - 1), to: to ?? localDay(0) } : { days: days ?? DEFAULT_DAYS });
 
 /** @param {View} view */
@@ -7945,7 +8299,7 @@ const idleFilter = (view) => filter(view, "idle", t("reportsIdleFor"),
  * Returns the notices that say why a report's figures may be partial.
  * @param {any} answer
  */
-function caveats({ progress, waitingFor = [], historyStart, from }) {
+export function caveats({ progress, waitingFor = [], historyStart, from }) {
   const stores = waitingFor.slice(0, STORES_NAMED).map((/** @type {any} */ { name, location, knownThrough }) => (knownThrough
     ? t("reportsKnownThrough", { name: name || location, time: when(knownThrough) }) : name || location));
   if (waitingFor.length > STORES_NAMED) stores.push(t("reportsMoreStores", { count: waitingFor.length - STORES_NAMED }));
@@ -9463,6 +9817,7 @@ addWords({
   officeScreen_orders: ["Orders", "Pedidos"],
   officeScreen_stores: ["Stores", "Lojas"],
   officeScreen_conflicts: ["Conflicts", "Conflitos"],
+  officeScreen_costs: ["Costs", "Custos"],
   officeScreen_reports: ["Reports", "Relatórios"],
   officeScreen_files: ["Files", "Arquivos"],
   officeScreen_people: ["People", "Pessoas"],
@@ -9790,6 +10145,7 @@ const SCREENS = [
   { name: "stores", icon: "M2.5 8L4 3h12l1.5 5zM4 8v9h12V8M8 17v-5h4v5" },
   { name: "conflicts", icon: "M10 3l8 14H2zM10 8.5v3.5M10 14.5h.1" },
   { name: "reports", icon: "M3 3v14h14M7 13.5V10M11 13.5V5.5M15 13.5V8" },
+  { name: "costs", icon: "M2.5 5.5h15v9h-15zM10 8a2 2 0 100 4 2 2 0 000-4M5 10h.1M15 10h.1" },
   { name: "files", icon: "M5 2.5h6l4 4v11H5zM11 2.5v4h4", needs: "imports" },
   { name: "people", icon: "M10 3a3 3 0 100 6 3 3 0 000-6M4 17c0-7 12-7 12 0", needs: "readAccess" },
 ];
@@ -10508,6 +10864,7 @@ Object.assign(words.en, {
   SET_ASIDE_FACT: "fact quarantined", SET_RETENTION: "retention changed", REOPEN: "reopened for a return",
   SET_ACCESS: "access changed",
   BOOK_PAID_ORDER: "order paid elsewhere",
+  SET_OPENING_COST: "cost set",
   SET_ORDER_POLICY: "order policy changed",
   ERASE_RECIPIENTS: "customer data erased",
   SET_SUPPLIER: "supplier saved", CREATE_PURCHASE_ORDER: "purchase order created",
@@ -10679,6 +11036,7 @@ Object.assign(words["pt-BR"], {
   SET_ASIDE_FACT: "fato em quarentena", SET_RETENTION: "retenção alterada", REOPEN: "reaberto para devolução",
   SET_ACCESS: "acesso alterado",
   BOOK_PAID_ORDER: "pedido pago em outro canal",
+  SET_OPENING_COST: "custo definido",
   SET_ORDER_POLICY: "política de pedidos alterada",
   ERASE_RECIPIENTS: "dados de cliente apagados",
   SET_SUPPLIER: "fornecedor salvo", CREATE_PURCHASE_ORDER: "pedido de compra criado",

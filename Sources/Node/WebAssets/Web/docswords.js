@@ -465,6 +465,36 @@ export const portuguese = {
   "What each row sums up. The default is `day`.": "O que cada linha soma. O padrão é `day`.",
   "Ranks products by their net sales in this currency, instead of by units.":
     "Ordena os produtos pelas vendas líquidas nesta moeda, em vez de por unidades.",
+  "The value of stock, now or at a past moment":
+    "O valor do estoque, agora ou em um momento passado",
+  "Stock is valued at its moving average cost. The largest value comes first.":
+    "O estoque é avaliado pelo custo médio móvel. O maior valor vem primeiro.",
+  "A past log position, a time (RFC 3339), or a day, which means its end at each location.":
+    "Uma posição passada do log, um instante (RFC 3339) ou um dia, que significa o fim desse dia em cada local.",
+  "Only the stock levels that have uncosted units, with the most units first.":
+    "Só os níveis de estoque com unidades sem custo, começando pelos que têm mais.",
+  "Cost of sales, margin and shrinkage":
+    "Custo das vendas, margem e perdas",
+  "Each change of value counts on the day on which the ledger booked it. The largest margin comes first.":
+    "Cada mudança de valor conta no dia em que foi lançada. A maior margem vem primeiro.",
+  "Only the rows that have shrinkage, with the largest first.":
+    "Só as linhas com perdas, começando pela maior.",
+  "What each row sums up; a `level` is one product at one store. The default is `store`.":
+    "O que cada linha soma; um `level` é um produto em uma loja. O padrão é `store`.",
+  "Gives a cost to uncosted stock":
+    "Atribui um custo ao estoque sem custo",
+  "For admins and managers. The answer has the levels that changed. With `revalue`, units that have a cost get the new one too.":
+    "Para administradores e gerentes. A resposta traz os níveis que mudaram. Com `revalue`, as unidades que já têm custo também recebem o novo.",
+  "The number of whole units that `cost` buys. The default is 1.":
+    "O número de unidades inteiras que `cost` compra. O padrão é 1.",
+  "The value on hand and in transit before the period.":
+    "O valor em estoque e em trânsito antes do período.",
+  "The value on hand and in transit at the period's end.":
+    "O valor em estoque e em trânsito no fim do período.",
+  "The currency of all amounts. Null until the ledger has a cost.":
+    "A moeda de todos os valores. É nula até o primeiro custo ser lançado.",
+  "The total cost of the line's units.":
+    "O custo total das unidades da linha.",
   "Stock that doesn't sell": "Estoque parado",
   "The stock that has been on hand for `days` days without a sale, with the most units first.":
     "O estoque que está há `days` dias sem nenhuma venda, com as maiores quantidades primeiro.",

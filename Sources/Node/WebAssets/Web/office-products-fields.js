@@ -18,11 +18,11 @@ import { decimalsOf, money, number, t } from "./text.js";
  * @param {string} [currency] The currency that is offered while there is no price.
  * @returns {Editor}
  */
-export function priceEditor(currency = "") {
+export function priceEditor(currency = "", label = t("productsPrice")) {
   const amount = input("", { inputmode: "decimal" });
   const code = input("", { maxlength: 3, autocapitalize: "characters", value: currency });
   return {
-    node: h("div", { class: "row" }, field(t("productsPrice"), amount), field(t("productsCurrency"), code)),
+    node: h("div", { class: "row" }, field(label, amount), field(t("productsCurrency"), code)),
     get() {
       if (!amount.value.trim()) return null;
       const currency = code.value.trim().toUpperCase();

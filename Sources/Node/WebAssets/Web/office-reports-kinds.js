@@ -30,10 +30,10 @@ const SECONDS_PER_DAY = 86_400;
 const calendar = (text, options) => dateFormat({ ...options, timeZone: "UTC" }).format(new Date(text));
 
 /** @param {string} day */
-const dayLabel = (day) => calendar(day, { weekday: "short", day: "numeric", month: "short" });
+export const dayLabel = (day) => calendar(day, { weekday: "short", day: "numeric", month: "short" });
 
 /** @param {{ from: string, to: string }} period */
-const periodLabel = ({ from, to }) => dateFormat({ dateStyle: "medium", timeZone: "UTC" }).formatRange(new Date(from), new Date(to));
+export const periodLabel = ({ from, to }) => dateFormat({ dateStyle: "medium", timeZone: "UTC" }).formatRange(new Date(from), new Date(to));
 
 /** @param {any} row */
 const levelKey = (row) => `${row.sku}@${row.location ?? ""}`;

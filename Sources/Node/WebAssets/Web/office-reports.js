@@ -24,7 +24,7 @@ function localDay(daysAgo) {
  * Returns a drop-down of recent periods, and the two date fields that its last option reveals.
  * @param {View} view
  */
-function periodFilter(view) {
+export function periodFilter(view) {
   const dates = ["from", "to"].map((name) => input(name, { type: "date", value: view.query[name], min: "2000-01-01", max: "2999-12-31" }));
   const fields = dates.map((control) => field(t(`reportsDate_${control.name}`), control));
   const choice = filter(view, "days", t("reportsPeriod"), [
@@ -46,7 +46,7 @@ function periodFilter(view) {
 }
 
 /** @param {Record<string, string>} query */
-const period = ({ days, from, to }) => (days === "dates"
+export const period = ({ days, from, to }) => (days === "dates"
   ? { from: from ?? localDay(Number(DEFAULT_DAYS) - 1), to: to ?? localDay(0) } : { days: days ?? DEFAULT_DAYS });
 
 /** @param {View} view */
@@ -57,7 +57,7 @@ const idleFilter = (view) => filter(view, "idle", t("reportsIdleFor"),
  * Returns the notices that say why a report's figures may be partial.
  * @param {any} answer
  */
-function caveats({ progress, waitingFor = [], historyStart, from }) {
+export function caveats({ progress, waitingFor = [], historyStart, from }) {
   const stores = waitingFor.slice(0, STORES_NAMED).map((/** @type {any} */ { name, location, knownThrough }) => (knownThrough
     ? t("reportsKnownThrough", { name: name || location, time: when(knownThrough) }) : name || location));
   if (waitingFor.length > STORES_NAMED) stores.push(t("reportsMoreStores", { count: waitingFor.length - STORES_NAMED }));

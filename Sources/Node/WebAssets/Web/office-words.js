@@ -24,6 +24,7 @@ addWords({
   officeScreen_orders: ["Orders", "Pedidos"],
   officeScreen_stores: ["Stores", "Lojas"],
   officeScreen_conflicts: ["Conflicts", "Conflitos"],
+  officeScreen_costs: ["Costs", "Custos"],
   officeScreen_reports: ["Reports", "Relatórios"],
   officeScreen_files: ["Files", "Arquivos"],
   officeScreen_people: ["People", "Pessoas"],

@@ -119,16 +119,19 @@ struct StockReceive: AsyncParsableCommand {
     @Argument(help: "SKU@LOCATION=QUANTITY.", transform: Arguments.line)
     var lines: [TypedLine<StockLine>]
 
+    @OptionGroup var cost: DeliveryCostOptions
     @OptionGroup var document: DocumentOption
     @OptionGroup var confirmation: ReallyOption
     @OptionGroup var write: WriteOptions
 
     func run() async throws {
+        let costs = try cost.costs(of: lines.skus)
         try await write.run(naming: lines.skus) { measures, _ in
             Receive(
                 lines: try lines.resolved(measures),
                 document: document.document,
-                really: confirmation.really
+                really: confirmation.really,
+                costs: costs
             ).command
         } check: { request, measures, _ in
             try confirmation.confirm(request.command, measures)

@@ -123,7 +123,8 @@ package struct NodeProcess {
             authorizer: authorizer,
             carts: carts,
             trustedProxies: configuration.trustedProxies,
-            requestLog: requestLog
+            requestLog: requestLog,
+            reports: reports
         )
         let health = ServiceHealth(of: node)
         var router = try GRPCRouter(services, health, on: loops.next())

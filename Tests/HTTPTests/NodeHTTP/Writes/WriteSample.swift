@@ -167,6 +167,25 @@ struct WriteSample: Sendable {
         paid.payment = OrderPayment(reference: "pi_1", time: LogTime(microseconds: 1))
         return purchasingOfShops + [
             WriteSample(
+                path: "/v1/opening-costs",
+                body:
+                    #"{"lines":[{"sku":"tea","location":"s1","cost":{"amount":1200,"currency":"EUR"},"per":12}],"revalue":true}"#,
+                command: .setOpeningCost(
+                    SetOpeningCost(
+                        lines: [
+                            .init(
+                                sku: "tea",
+                                location: "s1",
+                                cost: Money(amount: 1_200, currency: "EUR"),
+                                per: 12
+                            )
+                        ],
+                        revalues: true
+                    )
+                ),
+                outcome: stock
+            ),
+            WriteSample(
                 path: "/v1/stock-policies",
                 body:
                     #"{"location":"s1","sku":"tea","safetyStock":2,"backorderLimit":0,"expectedVersion":5}"#,

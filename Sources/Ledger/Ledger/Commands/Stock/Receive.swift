@@ -7,10 +7,23 @@ public struct Receive: Equatable, Sendable {
     public var document: Reference?
     /// Confirms that the quantities are intended, even if they exceed ``Location/quantityBound``.
     public var really: Bool
+    /// The total cost of each line, or an empty list if no line has one.
+    public var costs: [Money?] = []
+
     public init(lines: [StockLine], document: Reference? = nil, really: Bool = false) {
         self.really = really
         self.lines = lines
         self.document = document
+    }
+
+    public init(
+        lines: [StockLine],
+        document: Reference? = nil,
+        really: Bool = false,
+        costs: [Money?]
+    ) {
+        self.init(lines: lines, document: document, really: really)
+        if costs.contains(where: { $0 != nil }) { self.costs = costs }
     }
 }
 
@@ -18,7 +31,9 @@ extension Receive: FactCommand {
     static var journalKind: JournalRow.Kind { .receive }
     static var scope: CommandScope { .batchable }
     package var command: Command { .receive(self) }
-    var featureVersion: FeatureVersion { really ? .shops : lines.featureVersion }
+    var featureVersion: FeatureVersion {
+        !costs.isEmpty ? .storeLinks : really ? .shops : lines.featureVersion
+    }
     var reach: Set<CommandReach>? { lines.locations }
     var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote(document: document) }
@@ -30,15 +45,45 @@ extension Receive: FactCommand {
         move.isOfGoods && move.onHand > 0 && move.unavailable == 0
     }
 
-    func validate(_ validation: inout Validation) { validation.check(some: lines) }
+    func keeping(_ indices: [Int]) -> Command {
+        let kept = costs.isEmpty ? [] : indices.map { costs[$0] }
+        return Receive(
+            lines: indices.map { lines[$0] },
+            document: document,
+            really: really,
+            costs: kept
+        ).command
+    }
+
+    func validate(_ validation: inout Validation) {
+        validation.check(some: lines)
+        guard !costs.isEmpty else { return }
+        validation.require(
+            costs.count == lines.count,
+            "costs",
+            "must be given for each line, or for none"
+        )
+        validation.check(costs: costs)
+    }
 
     func write(to bytes: inout [UInt8]) {
         bytes.append(stockLines: lines)
+        if !costs.isEmpty {
+            bytes.appendExtensionMark()
+            bytes.append(count: costs.count)
+            for cost in costs { bytes.append(priceIfAny: cost) }
+        }
         bytes.append(identifierIfAny: document)
     }
 
     init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
         lines = try cursor.stockLines(bytes)
+        if try cursor.skipExtensionMark(bytes) {
+            costs = try cursor.list(ofAtLeast: 1, bytes) { cursor throws(LedgerCodecError) in
+                try cursor.priceIfAny(bytes)
+            }
+            guard !costs.isEmpty else { throw .notCanonical }
+        }
         document = try cursor.identifierIfAny(bytes)
         really = options
     }

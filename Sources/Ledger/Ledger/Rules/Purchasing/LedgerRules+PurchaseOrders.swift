@@ -104,6 +104,11 @@ extension LedgerRules {
         _ pending: inout PendingLevels,
         _ changes: inout LedgerChanges
     ) throws(State.Failure) -> Outcome {
+        if before == nil,
+            let refusal = try refusal(ofCostIn: edited.currency, field: "supplier.currency", &state)
+        {
+            return .refused(refusal)
+        }
         var order = edited
         order.settleState()
         order.version += 1

@@ -54,7 +54,13 @@ extension LedgerRules {
             guard pending.add(units, to: .onHand, slot),
                 pending.add(line.rejected, to: .unavailable, slot)
             else { return .refused(.quantityOverflow(line.sku, order.location)) }
-            _ = order.lines[index].deliver(ok: line.ok, rejected: line.rejected)
+            if let cost = order.lines[index].deliver(ok: line.ok, rejected: line.rejected) {
+                pending.purchase(
+                    units,
+                    at: key,
+                    costing: Money(amount: cost, currency: order.currency)
+                )
+            }
         }
         if command.closes { order.end() }
         return try save(order, replacing: before, &state, &pending, &changes)

@@ -119,6 +119,7 @@ extension LedgerRules {
                 outcome: booked.outcome
             ),
             movements: pending.changedMovements,
+            costs: pending.costs,
             reason: booked.reason,
             document: booked.document,
             sale: booked.sale,

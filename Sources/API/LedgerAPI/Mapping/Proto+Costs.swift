@@ -1,0 +1,60 @@
+import Ledger
+import SwiftProtobuf
+
+extension ProtoSetOpeningCostRequest: CommandMessage {
+    func payload(_ reader: inout FieldReader) -> SetOpeningCost {
+        let lines = self.lines.enumerated().map { index, line in
+            if !line.hasCost { reader.refuse("lines[\(index)].cost", ViolationText.missing) }
+            return SetOpeningCost.Line(
+                sku: reader.identifier(line.sku, "lines[\(index)].sku"),
+                location: reader.identifier(line.locationID, "lines[\(index)].location_id"),
+                cost: Money(line.cost),
+                per: line.per == 0 ? 1 : line.per
+            )
+        }
+        return SetOpeningCost(
+            lines: lines,
+            revalues: revalue,
+            document: reader.optionalIdentifier(document, "document")
+        )
+    }
+
+    init(_ command: SetOpeningCost) {
+        self.init()
+        lines = command.lines.map { line in
+            var proto = ProtoOpeningCostLine()
+            proto.sku = line.sku.text
+            proto.locationID = line.location.text
+            proto.cost = ProtoMoney(line.cost)
+            proto.per = line.per
+            return proto
+        }
+        revalue = command.revalues
+        document = command.document?.text ?? ""
+    }
+}
+
+extension ProtoLineCost {
+    init?(_ index: Int, _ cost: Money?) {
+        guard let cost else { return nil }
+        self.init()
+        line = UInt32(index)
+        self.cost = ProtoMoney(cost)
+    }
+}
+
+extension FieldReader {
+    /// Returns the cost of each of a delivery's lines, or an empty list if none has one.
+    mutating func costs(_ protos: [ProtoLineCost], lineCount: Int) -> [Money?] {
+        guard !protos.isEmpty else { return [] }
+        var costs = [Money?](repeating: nil, count: lineCount)
+        for (index, proto) in protos.enumerated() {
+            guard proto.line < lineCount, costs[Int(proto.line)] == nil else {
+                refuse("costs[\(index)].line", "must be the index of a line that has no cost yet")
+                continue
+            }
+            costs[Int(proto.line)] = Money(proto.cost)
+        }
+        return costs
+    }
+}

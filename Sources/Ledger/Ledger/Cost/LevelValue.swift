@@ -1,0 +1,140 @@
+/// A number of units together with their total cost, in minor units of the ledger's cost currency.
+package struct CostedUnits: Equatable, Sendable {
+    package var units: Quantity
+    package var amount: Int64
+
+    package init(units: Quantity = 0, amount: Int64 = 0) {
+        self.units = units
+        self.amount = amount
+    }
+
+    static prefix func - (lot: Self) -> Self { Self(units: -lot.units, amount: -lot.amount) }
+
+    mutating func add(_ other: CostedUnits) {
+        units += other.units
+        amount = Int64(cappedValue: Int128(amount) + Int128(other.amount))
+    }
+
+    /// Removes `quantity` of `total` units, of which these are the costed ones, and returns the costed part.
+    ///
+    /// The uncosted units go first. The last costed unit takes the remaining amount, so rounding loses nothing.
+    mutating func take(_ quantity: Quantity, of total: Quantity) -> CostedUnits {
+        let costed = min(units, quantity - max(0, total - units))
+        guard costed > 0 else { return CostedUnits() }
+        let part = CostedUnits(units: costed, amount: amount.share(costed, of: units))
+        units -= part.units
+        amount -= part.amount
+        return part
+    }
+
+    /// Returns another number of units at the same cost for each.
+    func scaled(to quantity: Quantity) -> CostedUnits {
+        CostedUnits(units: quantity, amount: amount.share(quantity, of: units))
+    }
+}
+
+/// The value of one stock level's goods.
+package struct StockValue: Equatable, Sendable {
+    /// The largest amount of a level or a movement, which leaves room for their sums in 64 bits.
+    package static let amountMax: Int64 = 1_000_000_000_000_000_000
+
+    /// The units on hand that have a cost; the rest of the units on hand are uncosted.
+    package var units: Quantity = 0
+    /// The value of those units, which is negative while they are.
+    package var amount: Int64 = 0
+    /// The value of the goods that transfers are bringing to the level.
+    package var inTransit: Int64 = 0
+
+    package init() {}
+
+    package var total: Int64 { amount + inTransit }
+}
+
+/// The moving average cost of one stock level.
+///
+/// Invariants: a level without an average has no costed units. A level with one has no negative uncosted units, and
+/// has negative costed units only if it has no uncosted ones. The amount never has the opposite sign of the units.
+public struct LevelValue: Equatable, Sendable {
+    package var value = StockValue()
+    /// The cost after the last arrival that had one, which prices units that are missing or arrive without a cost.
+    package var average: CostedUnits?
+
+    package init() {}
+
+    /// Removes units from a level that has `onHand`, and returns the costed ones among them.
+    mutating func remove(_ quantity: Quantity, onHand: Quantity) -> CostedUnits {
+        guard let average else { return CostedUnits() }
+        var stock = CostedUnits(units: value.units, amount: value.amount)
+        let present = min(quantity, max(0, onHand))
+        var taken = stock.take(present, of: onHand)
+        taken.add(average.scaled(to: quantity - present))
+        taken.amount = min(taken.amount, value.amount + StockValue.amountMax)
+        value.units -= taken.units
+        value.amount -= taken.amount
+        return taken
+    }
+
+    /// Adds units, of which `lot` are the costed ones, to a level that has `onHand`, and returns the difference.
+    ///
+    /// Units that make up for negative stock have left already, at an assumed cost. The difference is that assumed
+    /// cost less their real one, so the past is never rewritten.
+    mutating func add(
+        _ quantity: Quantity,
+        costing lot: CostedUnits,
+        onHand: Quantity,
+        updatesAverage: Bool = true
+    ) -> Int64 {
+        // Units that were missing before the first cost left at no cost.
+        if average == nil, lot.units > 0 { value.units = min(0, onHand) }
+        let hadStock = value.units > 0
+        let missing = max(0, -value.units)
+        let filledUncosted = min(missing, quantity - lot.units)
+        let filledCosted = min(missing - filledUncosted, lot.units)
+        let assumed = (-value.amount).share(filledUncosted + filledCosted, of: missing)
+        let difference = assumed - lot.amount.share(filledCosted, of: lot.units)
+        let exact = value.amount + lot.amount + difference
+        value.units += filledUncosted + lot.units
+        value.amount = min(exact, StockValue.amountMax)
+        if updatesAverage, lot.units > 0 {
+            average = hadStock ? CostedUnits(units: value.units, amount: value.amount) : lot
+        }
+        return difference - (exact - value.amount)
+    }
+
+    /// Whether an opening cost would change the level, which has `onHand` units.
+    func lacksCost(onHand: Quantity) -> Bool { average == nil || onHand != value.units }
+
+    /// Values the uncosted units of a level that has `onHand` at `cost`, and returns them.
+    mutating func open(at cost: CostedUnits, onHand: Quantity) -> CostedUnits {
+        let hadStock = value.units > 0
+        var opened = cost.scaled(to: onHand - value.units)
+        opened.amount = min(opened.amount, StockValue.amountMax - value.amount)
+        value.units = onHand
+        value.amount += opened.amount
+        average = hadStock ? CostedUnits(units: value.units, amount: value.amount) : cost
+        return opened
+    }
+
+    /// Values all costed units at `cost`, and returns the difference.
+    mutating func revalue(at cost: CostedUnits) -> Int64 {
+        let before = value.amount
+        value.amount = cost.scaled(to: value.units).amount
+        average = cost
+        return value.amount - before
+    }
+}
+
+extension Int64 {
+    /// Returns `self × part ÷ whole`, rounded half away from zero, or 0 unless `whole` is positive.
+    package func share(_ part: Quantity, of whole: Quantity) -> Int64 {
+        guard whole > 0 else { return 0 }
+        let product = Int128(self) * Int128(part)
+        let half = Int128(whole / 2) * product.signum()
+        return Int64(cappedValue: (product + half) / Int128(whole))
+    }
+
+    fileprivate init(cappedValue exact: Int128) {
+        let limit = Int128(StockValue.amountMax)
+        self.init(Swift.max(-limit, Swift.min(exact, limit)))
+    }
+}

@@ -1,0 +1,164 @@
+import Bytes
+
+/// Gives a cost to the uncosted units of stock levels, or corrects the cost of all their units.
+///
+/// A level whose units all have a cost is left as it is, so repeating the command is harmless.
+public struct SetOpeningCost: Equatable, Sendable {
+    public struct Line: Equatable, Sendable {
+        public var sku: SKU
+        public var location: LocationID
+        /// The cost of `per` whole units.
+        public var cost: Money
+        /// The number of whole units that `cost` buys, which allows a unit cost with a fraction of a cent.
+        public var per: Quantity
+
+        public init(sku: SKU, location: LocationID, cost: Money, per: Quantity = 1) {
+            self.sku = sku
+            self.location = location
+            self.cost = cost
+            self.per = per
+        }
+    }
+
+    public var lines: [Line]
+    /// Whether units that have a cost get the new one too, which books a difference.
+    public var revalues: Bool
+    /// A reference to a related document in another system.
+    public var document: Reference?
+
+    public init(lines: [Line], revalues: Bool = false, document: Reference? = nil) {
+        self.lines = lines
+        self.revalues = revalues
+        self.document = document
+    }
+}
+
+extension SetOpeningCost: LedgerCommand {
+    static var journalKind: JournalRow.Kind { .setOpeningCost }
+    static var scope: CommandScope { .batchable }
+    package var command: Command { .setOpeningCost(self) }
+    var featureVersion: FeatureVersion { .storeLinks }
+    var reach: Set<CommandReach>? { nil }
+    var namedDocuments: [Document.Name] { [] }
+    var journalNote: JournalNote { JournalNote(document: document) }
+
+    func validate(_ validation: inout Validation) {
+        validation.require(!lines.isEmpty, "lines", "must not be empty")
+        guard validation.fits(lines) else { return }
+        validation.check(costs: lines.map(\.cost))
+        var named: Set<LineName> = []
+        for (index, line) in lines.enumerated() {
+            validation.require(
+                (1...LedgerLimits.quantityMax).contains(line.per),
+                "lines[\(index)].per",
+                "must be 1 to \(LedgerLimits.quantityMax)"
+            )
+            validation.require(
+                named.insert(LineName(sku: line.sku, location: line.location)).inserted,
+                "lines[\(index)]",
+                "must not repeat the item and location of an earlier line"
+            )
+        }
+    }
+
+    func write(to bytes: inout [UInt8]) {
+        bytes.append(count: lines.count)
+        for line in lines {
+            bytes.append(identifier: line.sku)
+            bytes.append(identifier: line.location)
+            bytes.append(money: line.cost)
+            bytes.append(signed: line.per)
+        }
+        bytes.append(bool: revalues)
+        bytes.append(identifierIfAny: document)
+    }
+
+    init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
+        lines = try cursor.list(ofAtLeast: 7, bytes) { cursor throws(LedgerCodecError) in
+            Line(
+                sku: try cursor.identifier(bytes),
+                location: try cursor.identifier(bytes),
+                cost: try cursor.money(bytes),
+                per: try cursor.signed(bytes)
+            )
+        }
+        revalues = try cursor.bool(bytes)
+        document = try cursor.identifierIfAny(bytes)
+    }
+}
+
+extension Validation {
+    /// Validates the costs of a command's lines, which must have one currency.
+    mutating func check(costs: [Money?]) {
+        var currency: String?
+        for case (let index, let cost?) in costs.enumerated() {
+            check(price: cost, "lines[\(index)].cost")
+            require(
+                cost.currency == currency ?? cost.currency,
+                "lines[\(index)].cost.currency",
+                "must be the same in all lines"
+            )
+            currency = currency ?? cost.currency
+        }
+    }
+}
+
+extension LedgerRules {
+    /// Chooses the levels that get a cost, and returns them.
+    static func setOpeningCost<State: LedgerRows>(
+        _ command: SetOpeningCost,
+        _ state: inout State,
+        _ pending: inout PendingLevels
+    ) throws(State.Failure) -> Outcome {
+        if let refusal = try refusal(ofCosts: command.lines.map(\.cost), &state) {
+            return .refused(refusal)
+        }
+        let named = command.lines.map { StockLine(sku: $0.sku, location: $0.location, quantity: 0) }
+        let levels: [MergedLine]
+        switch try resolve(named, to: .correct, &state) {
+        case .refused(let refusal): return .refused(refusal)
+        case .merged(let merged): levels = merged
+        }
+        var views: [LevelView] = []
+        for (line, key) in zip(command.lines, levels.map(\.key)) {
+            let level = try state.level(key)
+            let value = try state.levelValue(key) ?? LevelValue()
+            guard command.revalues || value.lacksCost(onHand: level.onHand) else { continue }
+            let units = state.measure(of: line.sku).steps(wholeUnits: line.per)
+            pending.costs.append(
+                CostInput(
+                    key: key,
+                    lot: CostedUnits(units: units, amount: line.cost.amount),
+                    currency: line.cost.currency,
+                    revalues: command.revalues
+                )
+            )
+            views.append(LevelView(sku: line.sku, location: line.location, level: level))
+        }
+        return .levels(views)
+    }
+
+    /// Passes on the costs of a delivery's lines, or returns the refusal of their currency.
+    static func purchase<State: LedgerRows>(
+        _ command: Receive,
+        _ state: inout State,
+        _ pending: inout PendingLevels
+    ) throws(State.Failure) -> Refusal? {
+        for case (let line, let cost?) in zip(command.lines, command.costs) {
+            let key = try levelKey(line.sku, line.location, &state)
+            pending.purchase(line.quantity, at: key, costing: cost)
+        }
+        return pending.isFact ? nil : try refusal(ofCosts: command.costs, &state)
+    }
+
+    private static func refusal<State: LedgerRows>(
+        ofCosts costs: [Money?],
+        _ state: inout State
+    ) throws(State.Failure) -> Refusal? {
+        for case (let index, let cost?) in costs.enumerated() {
+            let field = "lines[\(index)].cost.currency"
+            return try refusal(ofCostIn: cost.currency, field: field, &state)
+        }
+        return nil
+    }
+}

@@ -1,0 +1,174 @@
+import Ledger
+import LedgerDatabase
+import SQLiteSupport
+
+/// What the journal rows of one day did to one stock level or location, with one number for each ``Column``.
+struct CostSums: Equatable {
+    /// The columns of the tables `cost` and `store_cost`; a flow is negative if value left the stock.
+    enum Column: Int, CaseIterable {
+        case onHand, units, amount, inTransit
+        case opening, purchases, sales, transfers, writeOffs, adjustments, lostInTransit,
+            differences
+        case revenue, uncostedRevenue, unpricedCost
+
+        init(_ flow: ValueFlow) {
+            self =
+                switch flow {
+                case .opening: .opening
+                case .purchase: .purchases
+                case .sale, .customerReturn: .sales
+                case .transfer: .transfers
+                case .writeOff: .writeOffs
+                case .adjustment: .adjustments
+                case .lossInTransit: .lostInTransit
+                }
+        }
+    }
+
+    private var numbers = SIMD16<Int64>()
+
+    init() {}
+
+    /// Reads the sums from a row of `cost` or `store_cost`.
+    init(_ row: Statement) {
+        for column in Column.allCases { self[column] = row.integer(Int32(3 + column.rawValue)) }
+    }
+
+    /// Creates the sums of one change, without its flow.
+    init(_ change: ValueChange) {
+        self[.units] = change.after.units - change.before.units
+        self[.amount] = change.after.amount - change.before.amount
+        self[.inTransit] = change.after.inTransit - change.before.inTransit
+        self[.differences] = change.difference
+    }
+
+    subscript(column: Column) -> Int64 {
+        get { numbers[column.rawValue] }
+        set { numbers[column.rawValue] = newValue }
+    }
+
+    mutating func add(_ other: CostSums) { numbers &+= other.numbers }
+}
+
+/// Adds the journal's changes of value to a ``ReportDatabase``.
+///
+/// A change counts on the day on which the ledger booked it, so a past day's figures never change.
+///
+/// ```
+/// cost         the changes and flows of value by day, location and item, from the ledger's first cost on
+/// store_cost   the same for all items together, as item 0
+/// level_value  each stock level's costed units and value
+/// ```
+struct CostWriter {
+    private struct Slot: Hashable {
+        let day: Day
+        let key: LevelKey
+    }
+
+    private static let columns = CostSums.Column.allCases.map { "\($0)" }
+    private static let costColumns = """
+        (day INTEGER, location INTEGER, item INTEGER, \(columns.map { "\($0) INTEGER" }.joined(separator: ", ")),
+        PRIMARY KEY (day, location, item)) WITHOUT ROWID
+        """
+    static let tables = """
+        CREATE TABLE cost \(costColumns);
+        CREATE TABLE store_cost \(costColumns);
+        CREATE TABLE level_value (key INTEGER PRIMARY KEY, units INTEGER, amount INTEGER, in_transit INTEGER);
+        """
+
+    private var sums: [Slot: CostSums] = [:]
+    private var values: [LevelKey: StockValue] = [:]
+    private var currency: String?
+
+    /// Adds a row that has changes of value; `days` has the row's day at the location of each change.
+    mutating func add(
+        _ row: JournalRow,
+        trade: [TradeLine],
+        on days: [Day],
+        _ ledger: DatabaseReader
+    ) throws(DatabaseError) {
+        if currency == nil { currency = try ledger.costCurrency() }
+        let moves = Dictionary(row.movements.map { ($0.key, $0.onHand) }) { first, _ in first }
+        let takings = Dictionary(trade.map { ($0.key, $0.takings) }) { first, _ in first }
+        let flow = CostSums.Column(row.valueFlow)
+        for (change, day) in zip(row.values, days) {
+            var added = CostSums(change)
+            added[.onHand] = moves[change.key] ?? 0
+            added[flow] = change.flow.amount
+            if flow == .sales, let sold = takings[change.key], sold.currency == currency {
+                added[.revenue] = sold.net.share(abs(change.flow.units), of: abs(added[.onHand]))
+                added[.uncostedRevenue] = sold.net &- added[.revenue]
+            } else if flow == .sales {
+                added[.unpricedCost] = -change.flow.amount
+            }
+            for item in [change.key.item, .all] {
+                let key = LevelKey(location: change.key.location, item: item)
+                sums[Slot(day: day, key: key), default: CostSums()].add(added)
+            }
+            if change.after != change.before { values[change.key] = change.after }
+        }
+    }
+
+    /// Writes what was added since the last call.
+    mutating func flush(to connection: Connection) throws(DatabaseError) {
+        guard !sums.isEmpty else { return }
+        let update = Self.columns.map { "\($0) = \($0) + excluded.\($0)" }.joined(separator: ", ")
+        let rest =
+            "VALUES (?, ?, ?\(String(repeating: ", ?", count: Self.columns.count))) ON CONFLICT DO UPDATE SET \(update)"
+        let addCost = try connection.prepare("INSERT INTO cost \(rest)")
+        let addStoreCost = try connection.prepare("INSERT INTO store_cost \(rest)")
+        for (slot, added) in sums {
+            let statement = slot.key.item == .all ? addStoreCost : addCost
+            statement.bind(1, slot.day)
+            statement.bind(2, slot.key.location.rawValue)
+            statement.bind(3, slot.key.item.rawValue)
+            for column in CostSums.Column.allCases {
+                statement.bind(Int32(4 + column.rawValue), added[column])
+            }
+            try statement.run()
+        }
+        let setValue = try connection.prepare(Self.setValue)
+        for (key, value) in values { try Self.set(value, key, with: setValue) }
+        (sums, values) = ([:], [:])
+    }
+
+    /// Copies the ledger's values, because a level that hasn't moved appears in no row after the dropped ones.
+    static func copyValues(
+        from ledger: DatabaseReader,
+        to connection: Connection
+    ) throws(DatabaseError) {
+        let setValue = try connection.prepare(setValue)
+        let kind = StoreRecordKey.Kind.levelValue.rawValue
+        let places = try ledger.prepare("SELECT place FROM store_record WHERE kind = \(kind)")
+        while try places.step() {
+            let key = LevelKey(rawValue: places.unsigned(0))
+            if case .cost(.level(let level))? = try ledger.rows.storeRecord(.levelValue(key)) {
+                try set(level.value, key, with: setValue)
+            }
+        }
+    }
+
+    private static let setValue = "INSERT OR REPLACE INTO level_value VALUES (?1, ?2, ?3, ?4)"
+
+    private static func set(
+        _ value: StockValue,
+        _ key: LevelKey,
+        with statement: Statement
+    ) throws(DatabaseError) {
+        statement.bind(1, key.rawValue)
+        statement.bind(2, value.units)
+        statement.bind(3, value.amount)
+        statement.bind(4, value.inTransit)
+        try statement.run()
+    }
+}
+
+extension DatabaseReader {
+    /// Returns the currency of all costs, or nil until the first cost is booked.
+    func costCurrency() throws(DatabaseError) -> String? {
+        guard case .cost(.totals(let totals))? = try rows.storeRecord(.costTotals) else {
+            return nil
+        }
+        return totals.currency
+    }
+}

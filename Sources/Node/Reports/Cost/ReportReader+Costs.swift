@@ -1,0 +1,95 @@
+package import Ledger
+import LedgerDatabase
+package import SQLiteSupport
+
+/// The flows of value in a period, with the stock's value on hand and in transit before and after it.
+package struct PeriodCosts: Sendable {
+    package var ranking: CostRanking<CostFigures>
+    package var valueBefore: Int64
+    package var valueAfter: Int64
+}
+
+/// The report about the cost of sales, margin and shrinkage.
+extension ReportReader {
+    /// Returns the period's figures: for each day in order, or else with the largest margin first.
+    ///
+    /// With `onlyShrinkage`, it has only the rows with shrinkage, largest first.
+    package func costs(
+        by grouping: CostGrouping,
+        onlyShrinkage: Bool
+    ) throws(DatabaseError) -> PeriodCosts {
+        var days = period.map { _ in CostSums() }
+        var groups: [LevelKey: CostSums] = [:]
+        var total = CostSums()
+        let within = "day BETWEEN \(period.lowerBound) AND \(period.upperBound)"
+        try forEachCost(where: within, ofEachItem: grouping.hasItem) { day, key, sums in
+            // A damaged file can return rows outside the range.
+            guard period.contains(day) else { return }
+            total.add(sums)
+            days[Int(day - period.lowerBound)].add(sums)
+            groups[grouping.key(of: key), default: CostSums()].add(sums)
+        }
+        var ranking = CostRanking<CostFigures>(currency: try costCurrency())
+        ranking.total = CostFigures(total)
+        if grouping == .day {
+            let all = LevelKey(location: .unnamed, item: .all)
+            ranking.rows = zip(period, days).map {
+                .init(key: all, day: $0, figures: CostFigures($1))
+            }
+        } else {
+            ranking.rows = groups.map { .init(key: $0.key, figures: CostFigures($0.value)) }
+            ranking.rows.removeAll {
+                onlyShrinkage ? !$0.figures.hasShrinkage : $0.figures == CostFigures()
+            }
+            ranking.rank { onlyShrinkage ? $0.shrinkage : $0.margin }
+        }
+        let after = try valueAfterPeriod()
+        return PeriodCosts(
+            ranking: ranking,
+            valueBefore: after &- total[.amount] &- total[.inTransit],
+            valueAfter: after
+        )
+    }
+
+    private func valueAfterPeriod() throws(DatabaseError) -> Int64 {
+        var value: Int64 = 0
+        try database.forEachRow(
+            "SELECT amount + in_transit FROM level_value WHERE \(levelSelection)"
+        ) {
+            value &+= $0.integer(0)
+        }
+        try forEachCost(where: "day > \(period.upperBound)", ofEachItem: false) { _, _, later in
+            value &-= later[.amount] &+ later[.inTransit]
+        }
+        return value
+    }
+
+    func costCurrency() throws(DatabaseError) -> String? {
+        try ledger.snapshot { (ledger) throws(DatabaseError) in try ledger.costCurrency() }
+    }
+
+    func forEachCost(
+        where condition: String,
+        ofEachItem: Bool,
+        _ body: (Day, LevelKey, CostSums) -> Void
+    ) throws(DatabaseError) {
+        let table = ofEachItem || item != nil ? "cost" : "store_cost"
+        try database.forEachRow("SELECT * FROM \(table) WHERE \(condition) AND \(selection())") {
+            body($0.integer(0), $0.levelKey(at: 1), CostSums($0))
+        }
+    }
+}
+
+extension CostFigures {
+    fileprivate init(_ sums: CostSums) {
+        self.init()
+        (opening, purchases, transfers) = (sums[.opening], sums[.purchases], sums[.transfers])
+        (costOfSales, differences) = (0 &- sums[.sales], sums[.differences])
+        (writeOffs, adjustments) = (0 &- sums[.writeOffs], 0 &- sums[.adjustments])
+        lostInTransit = 0 &- sums[.lostInTransit]
+        (revenue, uncostedRevenue) = (sums[.revenue], sums[.uncostedRevenue])
+        unpricedCost = sums[.unpricedCost]
+    }
+
+    fileprivate var hasShrinkage: Bool { writeOffs | adjustments | lostInTransit != 0 }
+}

@@ -1,0 +1,213 @@
+import ArgumentParser
+import CLIArguments
+import CLIOutput
+import JSON
+import Ledger
+import LedgerClient
+import ProcessSupport
+
+struct CostCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "cost",
+        abstract: "Give stock a cost, and show its value, the margin and the shrinkage.",
+        subcommands: [
+            CostSet.self, CostValue.self, CostUncosted.self, CostMargin.self, CostShrinkage.self,
+        ]
+    )
+}
+
+struct CostSet: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "set",
+        abstract: "Give an opening cost to stock that has none.",
+        discussion: """
+            Only uncosted units get the cost, so repeating the command is harmless. The ledger's first cost fixes the \
+            currency of all its costs.
+
+            Example: estoque cost set TEA-250@store-7=2.10 MUG-1@store-7=3.00 --currency EUR
+            """
+    )
+
+    @Argument(help: "SKU@LOCATION=COST, with the cost of one piece, kilogram or other whole unit.")
+    var lines: [String]
+
+    @Option(help: "The currency of the costs, such as EUR.", transform: Arguments.currency)
+    var currency: String
+
+    @Option(
+        help: ArgumentHelp(
+            "The number of whole units that each cost buys, such as a case of 12.",
+            valueName: "units"
+        )
+    )
+    var per: Quantity = 1
+
+    @Flag(
+        help: "Also replace the cost of units that have one, and book the change as a difference."
+    )
+    var revalue = false
+
+    @OptionGroup var document: DocumentOption
+    @OptionGroup var write: WriteOptions
+
+    func run() async throws {
+        let lines = try lines.map { text in
+            let form = "SKU@LOCATION=COST, such as TEA-250@store-7=2.10"
+            let (name, cost) = try Arguments.cost(text, currency: currency, form: form)
+            guard let level = try Arguments.level(name) else {
+                throw ValidationError("'\(Printable.text(text))' must be \(form)")
+            }
+            return SetOpeningCost.Line(
+                sku: level.sku,
+                location: level.location,
+                cost: cost,
+                per: per
+            )
+        }
+        let request = try write.request { _ in
+            .setOpeningCost(
+                SetOpeningCost(lines: lines, revalues: revalue, document: document.document)
+            )
+        }
+        let answer = try await write.send(request)
+        var report = Report(answer, to: request)
+        if case .levels(let changed) = answer.outcome, changed.count < lines.count {
+            report.notes.append(
+                "\(lines.count - changed.count) of \(lines.count) levels had a cost for all units already; to replace it, add --revalue"
+            )
+        }
+        report.print(as: write.connection.output)
+    }
+}
+
+/// The options with which a delivery states its costs.
+struct DeliveryCostOptions: ParsableArguments {
+    @Option(
+        name: .customLong("cost"),
+        help: ArgumentHelp(
+            "The total cost of an item's line. Repeat it for each item.",
+            valueName: "sku=amount"
+        )
+    )
+    var costs: [String] = []
+
+    @Option(help: "The currency of the costs, such as EUR.", transform: Arguments.currency)
+    var currency: String?
+
+    /// Returns the cost of each line, given the lines' items.
+    func costs(of skus: [SKU]) throws -> [Money?] {
+        var found = [Money?](repeating: nil, count: skus.count)
+        for text in costs {
+            guard let currency else { throw ValidationError("--cost needs --currency") }
+            let (name, cost) = try Arguments.cost(
+                text,
+                currency: currency,
+                form: "SKU=AMOUNT, such as TEA-250=84.00"
+            )
+            let lines = skus.indices.filter { skus[$0].text == name }
+            guard lines.count == 1, found[lines[0]] == nil else {
+                throw ValidationError(
+                    "'\(Printable.text(text))': give one --cost for an item that is in exactly one line"
+                )
+            }
+            found[lines[0]] = cost
+        }
+        return found
+    }
+}
+
+extension Arguments {
+    /// Parses `NAME=AMOUNT`.
+    fileprivate static func cost(
+        _ text: String,
+        currency: String,
+        form: String
+    ) throws -> (name: Substring, cost: Money) {
+        let shown = "'\(Printable.text(text))'"
+        guard let equals = text.lastIndex(of: "=") else {
+            throw ValidationError("\(shown) must be \(form)")
+        }
+        let amount = String(text[text.index(after: equals)...])
+        return (text[..<equals], try money(amount, currency, named: "\(shown): the cost"))
+    }
+}
+
+struct CostValue: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "value",
+        abstract: "Show the value of stock, now or at a past moment.",
+        discussion: "Example: estoque cost value --by level --at store-7 --as-of 2026-12-31 --csv"
+    )
+
+    @Option(help: "What each row sums up: store, product or level.", transform: CostGrouping.parsed)
+    var by = CostGrouping.store
+
+    @Option(
+        help: ArgumentHelp(
+            "A log position, a time, or a day, which means its end at each location.",
+            valueName: "moment"
+        ),
+        transform: ValueMoment.parsed
+    )
+    var asOf: ValueMoment?
+
+    @OptionGroup var options: CostReportOptions
+
+    func run() async throws {
+        guard by != .day else { throw ValidationError("--by must be store, product or level") }
+        let report = try await options.read(by: by) { try await $0.stockValue($1, asOf: asOf, $2) }
+        options.print(report, by: by)
+    }
+}
+
+struct CostUncosted: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "uncosted",
+        abstract: "Show the stock that has no cost yet, with the most units first.",
+        discussion: "Example: estoque cost uncosted --at store-7"
+    )
+
+    @OptionGroup var options: CostReportOptions
+
+    func run() async throws {
+        let report = try await options.read(by: .level) {
+            try await $0.stockValue($1, onlyUncosted: true, $2)
+        }
+        options.print(report, by: .level)
+    }
+}
+
+struct CostMargin: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "margin",
+        abstract: "Show the revenue, the cost of sales and the margin of a period.",
+        discussion: "Example: estoque cost margin --by product --from 2026-11-01 --to 2026-11-30"
+    )
+
+    @OptionGroup var period: CostPeriodOptions
+
+    func run() async throws {
+        try await period.run(
+            onlyShrinkage: false,
+            showing: ["revenue", "costOfSales", "margin", "uncostedRevenue", "unpricedCost"]
+        )
+    }
+}
+
+struct CostShrinkage: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "shrinkage",
+        abstract:
+            "Show the value that was written off, found missing or lost in transit in a period.",
+        discussion: "Example: estoque cost shrinkage --by level --at store-7"
+    )
+
+    @OptionGroup var period: CostPeriodOptions
+
+    func run() async throws {
+        try await period.run(
+            onlyShrinkage: true,
+            showing: ["shrinkage", "writeOffs", "adjustments", "lostInTransit"]
+        )
+    }
+}
