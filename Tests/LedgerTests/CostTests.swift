@@ -41,7 +41,9 @@ extension Scene {
     fileprivate var lastChange: ValueChange? { state.journal.flatMap(\.values).last }
 }
 
-/// Moving average cost. The scene starts with ten uncosted apples and ten uncosted pears in the north.
+/// Moving average cost.
+///
+/// The scene starts with ten uncosted apples and ten uncosted pears in the north.
 @Suite struct CostTests {
     var scene = Scene.shop()
 

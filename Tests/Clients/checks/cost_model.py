@@ -64,8 +64,8 @@ class Level:
                 self.stock.costed, self.stock.uncosted = self.stock.uncosted, 0
         elif filling.units:
             assumed = cents(Fraction(self.stock.value * filling.units, self.stock.costed))
-            self.stock.merge(Goods(0, filling.units, -assumed))
-            self.sums["differences"] += -assumed - filling.value
+            self.stock.merge(Goods(0, filling.units, assumed))
+            self.sums["differences"] += assumed - filling.value
         self.stock.merge(arriving)
         if goods.costed and not is_estimate:
             source = self.stock if had_stock else goods

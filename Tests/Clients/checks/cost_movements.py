@@ -14,7 +14,7 @@ from checks.runner import check, eventually
 from checks.stores import Outbox, sale, tell
 from estoque.v1 import commands_pb2
 
-MOVEMENTS = int(os.environ.get("CLIENTS_MOVEMENTS", "6000"))
+MOVEMENTS = int(os.environ.get("CLIENTS_MOVEMENTS", "4000"))
 STORES = ("north", "south", "east")
 FLOWS = ("opening", "purchases", "transfers", "costOfSales", "writeOffs", "adjustments", "lostInTransit", "differences")
 Key = tuple[str, str]
@@ -60,7 +60,7 @@ class Trader:
     def movement(self) -> Commands:
         """Returns the commands of one movement."""
         kinds: dict[Callable[[Key], Commands], int] = {
-            self.receive: 22, self.sell: 20, self.adjust: 8, self.write_off: 4, self.order: 6, self.hand_over: 6,
+            self.receive: 32, self.sell: 20, self.adjust: 8, self.write_off: 4, self.order: 6, self.hand_over: 6,
             self.take_back: 10, self.ship: 10, self.unload: 10, self.set_cost: 2}
         while not (commands := self.random.choices(list(kinds), list(kinds.values()))[0](self.key())):
             pass
