@@ -29,11 +29,11 @@ class StoreAgent:
         self.location = location
         self.data = cluster.nodes[0].directory / new_name(location)
         self.reserved = reserve_ports(2)
-        rpc_port, self.http_port = (one.getsockname()[1] for one in self.reserved)
+        self.rpc_port, self.http_port = (one.getsockname()[1] for one in self.reserved)
         nodes = ",".join(f"127.0.0.1:{port}" for port in ports or [node.rpc_port for node in cluster.nodes])
         self.command = [
             binary or cluster.binary, "store", "run", "--location", location, "--data", self.data, "--node", nodes,
-            "--rpc-address", f"127.0.0.1:{rpc_port}", "--http-address", f"127.0.0.1:{self.http_port}"]
+            "--rpc-address", f"127.0.0.1:{self.rpc_port}", "--http-address", f"127.0.0.1:{self.http_port}"]
 
     def __enter__(self):
         self.start()

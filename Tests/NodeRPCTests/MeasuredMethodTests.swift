@@ -1,0 +1,91 @@
+import Ledger
+import LedgerAPI
+import SwiftProtobuf
+import Testing
+
+@testable import NodeRPC
+
+/// Checks the descriptors of all methods, so that a new method or field can't show 1.250 kg as 1,250 pieces.
+@Suite struct MeasuredMethodTests {
+    private typealias Field = Google_Protobuf_FieldDescriptorProto
+
+    private static let cheese = SKU(unchecked: "cheese")
+    private static let measures = Measures([cheese: Measure(unit: "kg", decimals: 3)])
+
+    /// The name of each method's response, by the method's path.
+    private var responses: [String: String] = [:]
+    private var fields: [String: [Field]] = [:]
+
+    init() throws {
+        let set = try Google_Protobuf_FileDescriptorSet(
+            serializedBytes: Descriptors.fileDescriptorSet
+        )
+        for file in set.file where file.package == "estoque.v1" {
+            for message in file.messageType { fields[".estoque.v1.\(message.name)"] = message.field }
+            for service in file.service {
+                for method in service.method {
+                    responses["/estoque.v1.\(service.name)/\(method.name)"] = method.outputType
+                }
+            }
+        }
+    }
+
+    /// Returns an encoded message for each place in a type that can hold a line, with one line about cheese there.
+    private func samples(of type: String, inside: [String] = []) -> [(path: String, bytes: [UInt8])] {
+        // A shortage and an item state their own measures.
+        guard !inside.contains(type), ![".estoque.v1.Shortage", ".estoque.v1.Item"].contains(type)
+        else { return [] }
+        let fields = fields[type] ?? []
+        if let sku = fields.first(where: { $0.name == "sku" }) {
+            let hasQuantity = fields.contains { $0.type == .int64 || $0.name == "change" }
+            return hasQuantity ? [("", Self.encode(sku, Array("cheese".utf8)))] : []
+        }
+        return fields.flatMap { field in
+            samples(of: field.typeName, inside: inside + [type]).map {
+                (".\(field.name)\($0.path)", Self.encode(field, $0.bytes))
+            }
+        }
+    }
+
+    private static func encode(_ field: Field, _ bytes: [UInt8]) -> [UInt8] {
+        func varint(_ number: Int) -> [UInt8] {
+            number < 128 ? [UInt8(number)] : [UInt8(number % 128 + 128)] + varint(number / 128)
+        }
+        return varint(Int(field.number) << 3 | 2) + varint(bytes.count) + bytes
+    }
+
+    @Test func `each method has a decision about measured items`() {
+        let undecided = Set(responses.keys).symmetricDifference(MeasuredMethods.rules.keys)
+        #expect(undecided.isEmpty, "add these methods to MeasuredMethods, or remove them")
+    }
+
+    @Test func `a method that is declared unaffected returns no quantities`() {
+        for (path, type) in responses
+        where MeasuredMethods.rules[path] == .unaffected && type != ".estoque.v1.Answer" {
+            #expect(samples(of: type).map(\.path) == [], "\(path)")
+        }
+    }
+
+    @Test func `each line that a released method can return is labelled, or hidden`() throws {
+        let types = responses.filter { MeasuredMethods.rules[$0.key] == .optIn }.values
+        // The node encodes these itself, from answers and journal entries.
+        let envelopes = ["SessionResponse", "BatchResponse", "WatchChangesResponse"]
+        var count = 0
+        for type in Set(types) where !envelopes.contains(where: type.hasSuffix) {
+            let name = "Proto" + type.dropFirst(".estoque.v1.".count)
+            let found = _typeByName("9LedgerAPI\(name.count)\(name)V") as? any Message.Type
+            for sample in samples(of: type) {
+                let decoded = try #require(found).init(serializedBytes: sample.bytes)
+                var message = try #require(decoded as? any MeasuredMessage, "\(type)")
+                message.label(with: Self.measures)
+                #expect(message.statedMeasures == Self.measures, "\(type)\(sample.path)")
+                // The rows of the journal are hidden one by one.
+                guard !type.hasSuffix("ListHistoryResponse") else { continue }
+                let hider = LineVisitor(.hide { Self.measures[$0] }, in: &message)
+                #expect(hider.soleHiddenItem == Self.cheese, "\(type)\(sample.path)")
+                count += 1
+            }
+        }
+        #expect(count >= 20)
+    }
+}
