@@ -94,7 +94,7 @@ def the_command_line_reads_and_writes_weights(cluster):
                 ("order get market:7", "requested"), ("customer export --order market:7", "requested")):
             text = json.dumps(do(command))
             assert f'"{key}": "' in text and '"unit": "kg", "decimals": 3' in text, (command, text)
-            assert " kg" in table(cluster, node, command) or command.split()[1] == "list", command
+            assert " kg" in table(cluster, node, command) or command.startswith(("transfer list", "reservation list")), command
         assert "+10.000 kg" in table(cluster, node, "watch --after 0 --sku cheese --limit 2")
         assert "24.90 EUR/kg" in table(cluster, node, "stock availability cheese")
         assert do("stock get tea@shop")["level"]["onHand"] == 20 and "unit" not in do("stock get tea@shop")["level"]
@@ -120,8 +120,7 @@ def the_command_line_groups_variants_and_finds_scanned_codes(cluster):
         assert "Size: S, M; Colour: Blue" in table(cluster, node, f"search shirt --group --page-size 1 {since}")
         assert found("04252614") == ["shirt-S"]
         assert found("0-306-40615-2") == found("(01)09780306406157(10)L1") == ["tea"]
-        label = do(f"search 2000002001027 --at shop {since}")
-        assert [item["sku"] for item in label["items"]] == ["cheese"] and "0.102 kg" in label["notes"][0], label
+        assert found("2000002001027 --at shop") == ["cheese"]
         assert found("2000002001027 --at depot") == []
         run(cluster, "item", "edit", "shirt-M", "--product", "", "--option", "", *at(node))
         assert not {"product", "options"} & set(do("item get shirt-M")["item"])

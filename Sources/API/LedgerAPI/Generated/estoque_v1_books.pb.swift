@@ -457,7 +457,8 @@ package nonisolated struct ProtoSearchItemsRequest: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Words that the title must contain; the last one may be a prefix. If empty, any title matches.
+  /// Words that the title must contain; the last one may be a prefix. If empty, any title matches. A scanned
+  /// barcode finds its item.
   package var text: String = String()
 
   package var skuPrefix: String = String()
@@ -476,6 +477,9 @@ package nonisolated struct ProtoSearchItemsRequest: Sendable {
 
   /// Counts each product once towards page_size, and returns all of its variants together, up to 250.
   package var groupProducts: Bool = false
+
+  /// A location's scale_labels, with which the text can also be a label of its scales.
+  package var scaleLabels: String = String()
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -1675,7 +1679,7 @@ nonisolated extension ProtoGetStockAsOfResponse: SwiftProtobuf.Message, SwiftPro
 
 nonisolated extension ProtoSearchItemsRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".SearchItemsRequest"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}text\0\u{3}sku_prefix\0\u{3}include_archived\0\u{3}page_size\0\u{3}page_token\0\u{3}min_position\0\u{1}product\0\u{3}group_products\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}text\0\u{3}sku_prefix\0\u{3}include_archived\0\u{3}page_size\0\u{3}page_token\0\u{3}min_position\0\u{1}product\0\u{3}group_products\0\u{3}scale_labels\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1691,6 +1695,7 @@ nonisolated extension ProtoSearchItemsRequest: SwiftProtobuf.Message, SwiftProto
       case 6: try { try decoder.decodeSingularUInt64Field(value: &self.minPosition) }()
       case 7: try { try decoder.decodeSingularStringField(value: &self.product) }()
       case 8: try { try decoder.decodeSingularBoolField(value: &self.groupProducts) }()
+      case 9: try { try decoder.decodeSingularStringField(value: &self.scaleLabels) }()
       default: break
       }
     }
@@ -1721,6 +1726,9 @@ nonisolated extension ProtoSearchItemsRequest: SwiftProtobuf.Message, SwiftProto
     if self.groupProducts != false {
       try visitor.visitSingularBoolField(value: self.groupProducts, fieldNumber: 8)
     }
+    if !self.scaleLabels.isEmpty {
+      try visitor.visitSingularStringField(value: self.scaleLabels, fieldNumber: 9)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -1733,6 +1741,7 @@ nonisolated extension ProtoSearchItemsRequest: SwiftProtobuf.Message, SwiftProto
     if lhs.minPosition != rhs.minPosition {return false}
     if lhs.product != rhs.product {return false}
     if lhs.groupProducts != rhs.groupProducts {return false}
+    if lhs.scaleLabels != rhs.scaleLabels {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

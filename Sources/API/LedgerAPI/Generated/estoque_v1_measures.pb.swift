@@ -25,7 +25,7 @@ package nonisolated struct ProtoGetMeasuresRequest: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// At most 10,000 SKUs. If empty, a node returns all measured items, and an agent refuses the request.
+  /// At most 10,000 SKUs. If empty, all measured items are returned.
   package var skus: [String] = []
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()

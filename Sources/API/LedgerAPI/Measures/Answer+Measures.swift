@@ -36,7 +36,8 @@ extension Answer {
 
     /// Returns the answer with the measures of its items, for a caller that has opted in to them.
     package func labelled(_ measure: @escaping (SKU) -> Measure) -> Answer {
-        guard mayHaveMeasuredItem(measure) else { return self }
+        // An answer that an agent has forwarded has its measures already.
+        guard measures.isEmpty, mayHaveMeasuredItem(measure) else { return self }
         var answer = self
         if case .refused(let refusal) = outcome {
             answer.outcome = .refused(refusal.measured(by: measure))

@@ -71,6 +71,7 @@ extension EstoqueClient {
         includeArchived: Bool,
         product: String? = nil,
         groupsProducts: Bool = false,
+        scaleLabels: String = "",
         page: PageRequest
     ) async throws(EstoqueError) -> ReadResult<Page<Item>> {
         var query = ProtoSearchItemsRequest()
@@ -79,6 +80,7 @@ extension EstoqueClient {
         query.includeArchived = includeArchived
         query.product = product ?? ""
         query.groupProducts = groupsProducts
+        query.scaleLabels = scaleLabels
         let rows = \ProtoSearchItemsResponse.items
         var found = try await list(ServicePath.searchItems, query, page, rows, Item.init)
         // Nodes of releases up to 0.2.0 ignore the field, and have no variants.

@@ -22,7 +22,7 @@ extension EstoqueClient {
         return measures
     }
 
-    /// Returns the measures of all measured items, which only a node can do.
+    /// Returns the measures of all measured items.
     public func allMeasures(timeout: Duration? = nil) async throws(EstoqueError) -> Measures {
         try await askForMeasures([], timeout)
     }

@@ -43,6 +43,8 @@ package struct ItemSearch: Equatable, Sendable {
     package var product: String?
     /// Whether each product appears once, as its first matching variant, and ``ItemPage/variants`` has the rest.
     package var groupsProducts = false
+    /// The masks with which the text is also read as the label of a scale, separated by spaces.
+    package var scaleLabels = ""
 
     package init(
         text: String? = nil,

@@ -26,7 +26,7 @@ package struct ItemSearcher {
         }
         return try reader.runQuery {
             let position = try reader.header().ledger.position
-            if let item = try item(withCode: query.text), item.sku.text.hasPrefix(prefix),
+            if let item = try item(withCode: query.text) ?? item(labelled: query), item.sku.text.hasPrefix(prefix),
                 query.includes(item)
             {
                 var page = ItemPage(items: [item], nextPageToken: nil)
@@ -45,6 +45,14 @@ package struct ItemSearcher {
             if query.wantsFacets { page.facets = try facets(query, words, at: position) }
             return (page, position)
         }
+    }
+
+    private func item(labelled query: ItemSearch) throws(DatabaseError) -> Item? {
+        guard let text = query.text, !query.scaleLabels.isEmpty,
+            let label = Barcode(text, layouts: ScaleLayout.list(query.scaleLabels)).scaleLabel,
+            let key = try reader.rows.laterFields?.holder(of: ItemCode(scaleCode: "\(label.item)"))
+        else { return nil }
+        return try reader.rows.item(key)
     }
 
     private func item(withCode text: String?) throws(DatabaseError) -> Item? {

@@ -75,11 +75,10 @@ extension LedgerServices {
     func registerMeasures(in router: inout GRPCRouter) {
         register(ServicePath.getMeasures, ProtoGetMeasuresRequest.self, in: &router) {
             (request, call) throws(InvalidRequest) in
-            let least = node.isStoreAgent ? 1 : 0
-            let skus = try skus(request.skus, least...APILimits.skusPerMeasuresQueryMax)
-            // A node only has to catch up. An agent fills its directory with the items that it reads.
+            let skus = try skus(request.skus, 0...APILimits.skusPerMeasuresQueryMax)
+            // The read has no items, and only brings the directory up to date.
             node.find(
-                .items(node.isStoreAgent ? skus : []),
+                .items([]),
                 consistency: node.isStoreAgent ? .stale : .linearizable,
                 deadline: deadline(of: call),
                 completion: reply(to: call) {

@@ -47,6 +47,7 @@ extension ItemSearch {
         )
         product = proto.product.isEmpty ? nil : proto.product
         groupsProducts = proto.groupProducts
+        scaleLabels = proto.scaleLabels
     }
 }
 

@@ -1,6 +1,5 @@
 import AgentCore
 package import Ledger
-import LedgerAPI
 package import NIOCore
 package import NodeInterface
 
@@ -13,8 +12,8 @@ extension TillNode {
         completion: @escaping @Sendable (Int, SubmitResult) -> Void
     ) {
         for (index, request) in requests.enumerated() {
-            let reply = { @Sendable [eventLoop] (result: SubmitResult) in
-                eventLoop.execute { completion(index, result) }
+            let reply = { @Sendable [self] (result: SubmitResult) in
+                complete { completion(index, result) }
             }
             guard let tillRequest = till(request) else {
                 let isBegun = begin { reply((try? await self.send(request, deadline)) ?? .unknown) }
@@ -77,7 +76,9 @@ extension TillNode {
         case .returnAllotment: return nil
         default: guard command.isPhysical else { return nil }
         }
-        return TillRequest(id: request.id, command: command)
+        var tillRequest = TillRequest(id: request.id, command: command)
+        tillRequest.handlesMeasured = request.handlesMeasured
+        return tillRequest
     }
 
     private func send(
@@ -88,23 +89,11 @@ extension TillNode {
         remember(status)
         let left = deadline - .now()
         guard !status.isCutOff, left > .zero else { return .noLeader }
-        let result = await forward(request, .nanoseconds(left.nanoseconds))
-        if case .answered(let answer) = result {
-            for (sku, measure) in answer.measures.bySKU { measures.set(measure, of: sku) }
-        }
-        return result
+        return await forward(request, .nanoseconds(left.nanoseconds))
     }
 
     /// Wraps an outcome in an answer that carries the agent's last known cluster position and time.
     private func answer(_ outcome: Outcome) async throws(AgentStopped) -> Answer {
-        switch outcome {
-        case .reservation(let order): try await learnMeasures(of: order.lines.map(\.sku))
-        case .sale(let sale): try await learnMeasures(of: sale.lines.map(\.sku))
-        case .transfer(let transfer): try await learnMeasures(of: transfer.lines.map(\.sku))
-        case .offer(let offer): try await learnMeasures(of: [offer.sku])
-        case .refused(let refusal): try await learnMeasures(of: refusal.itemsWithQuantities)
-        default: break
-        }
         let status = try await tillService.status()
         remember(status)
         return Answer(
@@ -172,7 +161,7 @@ extension TillNode {
     private func levels(_ receipt: TillReceipt) async throws(AgentStopped) -> [LevelView] {
         var views: [LevelView] = []
         for line in receipt.lines {
-            guard let stock = try await stock(line.sku) else { continue }
+            guard let stock = try await tillService.stock(line.sku) else { continue }
             var level = StockLevel(of: stock)
             level.onHand = line.onHand
             views.append(LevelView(sku: line.sku, location: tillService.location, level: level))

@@ -16,7 +16,7 @@ extension TillNode {
         read(consistency, completion) { tillService throws(AgentStopped) in
             var views: [ItemView?] = []
             for sku in skus {
-                guard let stock = try await self.stock(sku) else {
+                guard let stock = try await tillService.stock(sku) else {
                     views.append(nil)
                     continue
                 }
@@ -38,26 +38,19 @@ extension TillNode {
         switch lookup.name {
         case .reservation(let id):
             read(consistency, completion) { tillService throws(AgentStopped) in
-                let order = try await tillService.pickUp(id)
-                try await self.learnMeasures(of: order?.lines.map(\.sku))
-                return order as? Row
+                try await tillService.pickUp(id) as? Row
             }
         case .sale(let id):
             read(consistency, completion) { tillService throws(AgentStopped) in
-                let sale = try await tillService.sale(id)
-                try await self.learnMeasures(of: sale?.lines.map(\.sku))
-                return sale as? Row
+                try await tillService.sale(id) as? Row
             }
         case .transfer(let id):
             read(consistency, completion) { tillService throws(AgentStopped) in
-                let transfer = try await tillService.transfer(id)
-                try await self.learnMeasures(of: transfer?.lines.map(\.sku))
-                return transfer as? Row
+                try await tillService.transfer(id) as? Row
             }
         case .offer(let sku, tillService.location):
             read(consistency, completion) { tillService throws(AgentStopped) in
-                try await self.learnMeasures(of: [sku])
-                return try await tillService.offer(sku) as? Row
+                try await tillService.offer(sku) as? Row
             }
         case .level(let sku, let location):
             let isOwn = location == tillService.location
@@ -67,14 +60,14 @@ extension TillNode {
                     result.flatMap { isOwn || $0.value == nil ? result : .failure(.noQuorum) }
                 )
             } _: { tillService throws(AgentStopped) in
-                try await self.stock(sku).map { LevelLookupResult.level(StockLevel(of: $0)) }
+                try await tillService.stock(sku).map { LevelLookupResult.level(StockLevel(of: $0)) }
                     as? Row
             }
         case .items(let skus):
             read(consistency, completion) { tillService throws(AgentStopped) in
                 var items: [Item] = []
                 for sku in skus {
-                    if let stock = try await self.stock(sku) { items.append(stock.item) }
+                    if let stock = try await tillService.stock(sku) { items.append(stock.item) }
                 }
                 return items as? Row
             }
@@ -91,7 +84,7 @@ extension TillNode {
     ) {
         let isBegun = begin { [self] in
             let result = await result(consistency, body)
-            eventLoop.execute { completion(result) }
+            complete { completion(result) }
         }
         if !isBegun { eventLoop.execute { completion(.failure(.overloaded)) } }
     }

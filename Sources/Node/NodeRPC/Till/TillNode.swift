@@ -17,7 +17,7 @@ package final class TillNode: LedgerNode, Service {
     typealias Job = @Sendable () async -> Void
 
     package let eventLoop: any EventLoop
-    /// The measured items among those that tills have read or moved; each result's items are added before it is sent.
+    /// The measured items of the agent's mirror, as of the last result that was sent to a till.
     package let measures = MeasureDirectory()
     let tillService: any TillService
     let forward: Forward
@@ -84,16 +84,12 @@ package final class TillNode: LedgerNode, Service {
         return true
     }
 
-    /// Updates the directory with these items' measures, from the agent's mirror.
-    func learnMeasures(of skus: [SKU]?) async throws(AgentStopped) {
-        for sku in skus ?? [] { _ = try await stock(sku) }
-    }
-
-    /// Reads an item from the agent's mirror, and updates the directory with its measure.
-    func stock(_ sku: SKU) async throws(AgentStopped) -> AgentStock? {
-        let stock = try await tillService.stock(sku)
-        if let stock { measures.set(stock.item.measure, of: sku) }
-        return stock
+    /// Runs a completion on the event loop, once the directory has every item that its result can mention.
+    func complete(_ completion: @escaping @Sendable () -> Void) {
+        eventLoop.execute { [self] in
+            measures.replace(with: tillService.measuredItems)
+            completion()
+        }
     }
 
     /// Caches the agent's status for the synchronous `status` property.

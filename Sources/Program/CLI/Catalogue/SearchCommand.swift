@@ -1,5 +1,5 @@
 import ArgumentParser
-import CLIOutput
+import CLIArguments
 import Ledger
 import LedgerClient
 
@@ -23,18 +23,27 @@ struct SearchCommand: AsyncParsableCommand {
     )
     var skuPrefix: String?
 
+    @Option(
+        name: .customLong("at"),
+        help: ArgumentHelp("Also recognize the labels of this store's scales.", valueName: "location")
+    )
+    var location: LocationID?
+
     @OptionGroup var selection: ItemSelection
 
     @OptionGroup var page: PageOptions
 
     func run() async throws {
         try await page.run { client, request in
-            try await client.searchItems(
+            var scaleLabels = ""
+            if let location { scaleLabels = try await client.location(location).value.scaleLabels }
+            return try await client.searchItems(
                 words.isEmpty ? nil : words.joined(separator: " "),
                 skuPrefix: skuPrefix,
                 includeArchived: selection.archived,
                 product: selection.product,
                 groupsProducts: selection.group,
+                scaleLabels: scaleLabels,
                 page: request
             )
         } report: { items in
