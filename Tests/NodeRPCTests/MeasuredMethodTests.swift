@@ -21,7 +21,9 @@ import Testing
             serializedBytes: Descriptors.fileDescriptorSet
         )
         for file in set.file where file.package == "estoque.v1" {
-            for message in file.messageType { fields[".estoque.v1.\(message.name)"] = message.field }
+            for message in file.messageType {
+                fields[".estoque.v1.\(message.name)"] = message.field
+            }
             for service in file.service {
                 for method in service.method {
                     responses["/estoque.v1.\(service.name)/\(method.name)"] = method.outputType
@@ -31,7 +33,8 @@ import Testing
     }
 
     /// Returns an encoded message for each place in a type that can hold a line, with one line about cheese there.
-    private func samples(of type: String, inside: [String] = []) -> [(path: String, bytes: [UInt8])] {
+    private func samples(of type: String, inside: [String] = []) -> [(path: String, bytes: [UInt8])]
+    {
         // A shortage and an item state their own measures.
         guard !inside.contains(type), ![".estoque.v1.Shortage", ".estoque.v1.Item"].contains(type)
         else { return [] }

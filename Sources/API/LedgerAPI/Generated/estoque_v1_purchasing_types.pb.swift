@@ -184,7 +184,7 @@ package nonisolated struct ProtoPurchaseOrderLine: Sendable {
   /// Empty for an item that is sold by the piece.
   package var unit: String = String()
 
-  package var decimals: UInt32 = 0
+  package var decimals: Int32 = 0
 
   package var ordered: Int64 = 0
 
@@ -888,7 +888,7 @@ nonisolated extension ProtoPurchaseOrderLine: SwiftProtobuf.Message, SwiftProtob
       switch fieldNumber {
       case 1: try { try decoder.decodeSingularStringField(value: &self.sku) }()
       case 2: try { try decoder.decodeSingularStringField(value: &self.unit) }()
-      case 3: try { try decoder.decodeSingularUInt32Field(value: &self.decimals) }()
+      case 3: try { try decoder.decodeSingularInt32Field(value: &self.decimals) }()
       case 4: try { try decoder.decodeSingularInt64Field(value: &self.ordered) }()
       case 5: try { try decoder.decodeSingularInt64Field(value: &self.surplus) }()
       case 6: try { try decoder.decodeSingularInt64Field(value: &self.received) }()
@@ -916,7 +916,7 @@ nonisolated extension ProtoPurchaseOrderLine: SwiftProtobuf.Message, SwiftProtob
       try visitor.visitSingularStringField(value: self.unit, fieldNumber: 2)
     }
     if self.decimals != 0 {
-      try visitor.visitSingularUInt32Field(value: self.decimals, fieldNumber: 3)
+      try visitor.visitSingularInt32Field(value: self.decimals, fieldNumber: 3)
     }
     if self.ordered != 0 {
       try visitor.visitSingularInt64Field(value: self.ordered, fieldNumber: 4)

@@ -9,6 +9,7 @@ extension ProtoMovement: MeasuredLine {}
 extension ProtoAvailability: MeasuredLine {}
 extension ProtoAllotment: MeasuredLine {}
 extension ProtoConflict: MeasuredLine {}
+extension ProtoPurchaseOrderLine: MeasuredLine {}
 extension ProtoItemMeasure: MeasuredLine {}
 
 extension ProtoReservation: MeasuredMessage {
@@ -31,6 +32,7 @@ extension ProtoTransfer: MeasuredMessage {
 
 extension ProtoAnswer: MeasuredMessage {
     package mutating func visitLines(_ visitor: inout LineVisitor) {
+        if hasPurchaseOrder { visitor.visit(&purchaseOrder.lines) }
         switch result {
         case .levels?: visitor.visit(&levels.levels)
         case .reservation?: visitor.visit(&reservation)

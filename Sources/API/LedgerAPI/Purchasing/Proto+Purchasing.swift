@@ -118,7 +118,7 @@ extension ProtoPurchaseOrderLine {
         self.init()
         sku = line.sku.text
         unit = line.measure.unit
-        decimals = UInt32(line.measure.decimals)
+        decimals = Int32(line.measure.decimals)
         ordered = line.ordered
         surplus = line.surplus
         received = line.received
@@ -136,7 +136,7 @@ extension PurchaseOrderLine {
     fileprivate init?(_ proto: ProtoPurchaseOrderLine) {
         guard let sku = SKU(proto.sku) else { return nil }
         self.init(sku: sku, ordered: proto.ordered, cost: proto.hasCost ? proto.cost : nil)
-        measure = Measure(sentUnit: proto.unit, decimals: proto.decimals)
+        measure = Measure(unit: proto.unit, decimals: Int(proto.decimals))
         surplus = proto.surplus
         received = proto.received
         rejected = proto.rejected

@@ -26,7 +26,8 @@ package struct ItemSearcher {
         }
         return try reader.runQuery {
             let position = try reader.header().ledger.position
-            if let item = try item(withCode: query.text) ?? item(labelled: query), item.sku.text.hasPrefix(prefix),
+            if let item = try item(withCode: query.text) ?? item(labelled: query),
+                item.sku.text.hasPrefix(prefix),
                 query.includes(item)
             {
                 var page = ItemPage(items: [item], nextPageToken: nil)

@@ -25,7 +25,10 @@ struct SearchCommand: AsyncParsableCommand {
 
     @Option(
         name: .customLong("at"),
-        help: ArgumentHelp("Also recognize the labels of this store's scales.", valueName: "location")
+        help: ArgumentHelp(
+            "Also recognize the labels of this store's scales.",
+            valueName: "location"
+        )
     )
     var location: LocationID?
 
