@@ -206,13 +206,13 @@ extension Scene {
         for id in [TransferID.haul, .other] {
             scene.run(
                 .receive(.line(most)),
-                .receive(.line(most)),
                 .create(as: id, .of(most)),
                 .ship(id)
             )
         }
         #expect(try scene.worth(at: .south)[2] == StockValue.amountMax)
         scene.run(.arrive(), .cancel(.other), .sell(as: .sale, .line(most)))
+        scene.run(.open(at: LedgerLimits.priceMax, revalues: true))
         for _ in 1...5 { scene.run(.adjust(.line(-most))) }
         #expect(try scene.worth()[1] == -StockValue.amountMax)
         scene.run(.back(.back(most)), .open(at: 1, revalues: true), .buy(.line(most), for: 0))

@@ -4303,6 +4303,7 @@ name: "office-costs.js",
 text: ##"""
 // The back office's screen "Costs": the stock's value, margin, shrinkage, and the stock that has no cost yet.
 import "./office-costs-words.js";
+import "./office-products-words.js";
 import { h } from "./dom.js";
 import { formatQuantity, unitSymbol } from "./measure.js";
 import { locationName, may, read, url } from "./office-data.js";
@@ -4346,11 +4347,12 @@ function amounts(answer, names) {
 
 /**
  * Opens the dialog that gives a level an opening cost, or with `revalue` replaces its cost.
+ * @param {View} view
  * @param {any} row
  * @param {string | null} currency
  * @param {boolean} revalue
  */
-function editCost(row, currency, revalue) {
+function editCost(view, row, currency, revalue) {
   const cost = priceEditor(currency ?? "", t("costsCost"));
   const per = quantityInput("per", { value: 1 });
   dialog({
@@ -4364,19 +4366,21 @@ function editCost(row, currency, revalue) {
       if (!line.cost) throw new Invalid(t("costsMissing"), amountInput);
       if (currency && line.cost.currency !== currency) throw new Invalid(t("costsOtherCurrency", { currency }), currencyInput);
       await write("/v1/opening-costs", { lines: [line], revalue });
+      view.reload();
       return t("officeSaved");
     },
   });
 }
 
 /**
+ * @param {View} view
  * @param {any} answer
  * @param {boolean} revalue
  * @returns {Column | false}
  */
-const editColumn = (answer, revalue) => may("catalogue") && answer.by === "level" && {
+const editColumn = (view, answer, revalue) => may("catalogue") && answer.by === "level" && {
   label: t("officeActions"), kind: "actions",
-  cell: (row) => button(t(revalue ? "costsCorrect" : "costsSet"), () => editCost(row, answer.currency, revalue), { kind: "quiet" }),
+  cell: (row) => button(t(revalue ? "costsCorrect" : "costsSet"), () => editCost(view, row, answer.currency, revalue), { kind: "quiet" }),
 };
 
 /**
@@ -4385,9 +4389,10 @@ const editColumn = (answer, revalue) => may("catalogue") && answer.by === "level
  */
 const quantityColumn = (name) => ({ label: t(`costs_${name}`), kind: "number", cell: (row) => formatQuantity(row[name], row) });
 
-/** @type {Record<string, (answer: any, query: Record<string, string>) => Content>} */
+/** @type {Record<string, (answer: any, view: View) => Content>} */
 const CONTENTS = {
-  value(answer, { asOf, location, sku }) {
+  value(answer, view) {
+    const { asOf, location, sku } = view.query;
     const { totals, columns } = amounts(answer, ["value", "inTransit"]);
     const { uncostedLevels: count } = answer.total;
     const ofItems = answer.by !== "store";
@@ -4398,7 +4403,7 @@ const CONTENTS = {
       columns: [
         ofItems && quantityColumn("onHand"), ofItems && count > 0 && quantityColumn("uncostedUnits"),
         ofItems && { label: t("costs_unitCost"), kind: "number", cell: (row) => amountOf(answer, row.unitCost) },
-        ...columns, !asOf && editColumn(answer, true)],
+        ...columns, !asOf && editColumn(view, answer, true)],
     };
   },
   margin(answer) {
@@ -4420,9 +4425,9 @@ const CONTENTS = {
     const { totals, columns } = amounts(answer, ["shrinkage", "writeOffs", "adjustments", "lostInTransit"]);
     return { title: periodLabel(answer), summary: figures(totals), columns };
   },
-  uncosted: (answer) => ({
+  uncosted: (answer, view) => ({
     title: t("costsNow"), summary: figures([[t("costs_uncostedLevels"), answer.total.uncostedLevels]]),
-    columns: [quantityColumn("onHand"), quantityColumn("uncostedUnits"), editColumn(answer, false)],
+    columns: [quantityColumn("onHand"), quantityColumn("uncostedUnits"), editColumn(view, answer, false)],
   }),
 };
 
@@ -4512,7 +4517,7 @@ export function show(view) {
     if (!data) return notice("bad", t("reportsDatesReversed"));
     const { address, answer } = data;
     const { sku } = view.query;
-    const { title, summary, columns } = CONTENTS[name](answer, view.query);
+    const { title, summary, columns } = CONTENTS[name](answer, view);
     const { by, rows, rowCount } = answer;
     return [
       Boolean(sku) && notice("plain", t("reportsOneProduct", { sku }), button(t("reportsAllProducts"), () => view.setQuery({ sku: "" }))),
