@@ -196,11 +196,13 @@ public enum LedgerRules {
         if !origin.handlesMeasured, let sku = try measuredItem(in: command, &state) {
             return .refused(.measuredItem(sku))
         }
-        let unusual = try command.unusualQuantity(measure: { state.measure(of: $0) }) {
-            id throws(State.Failure) in
-            guard let key = try state.locationKey(id) else { return 0 }
-            return try state.location(key)?.quantityBound ?? 0
-        }
+        let unusual = try command.unusualQuantity(
+            measure: { state.measure(of: $0) },
+            { id throws(State.Failure) in
+                guard let key = try state.locationKey(id) else { return 0 }
+                return try state.location(key)?.quantityBound ?? 0
+            }
+        )
         if let unusual { return .refused(unusual) }
         return try execute(command, origin, &state, &pending, &changes)
     }

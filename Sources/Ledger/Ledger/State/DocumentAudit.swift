@@ -21,6 +21,7 @@ struct DocumentAudit {
             let prices = reservation.terms?.prices ?? []
             if let agreed = before?.terms?.prices,
                 !agreed.elementsEqual(prices, by: { $0 == nil || $0 == $1 })
+                    || before?.terms?.decimals != reservation.terms?.decimals
             {
                 found.append(LedgerViolation(invariant: 15, detail: "an agreed price has changed"))
             }

@@ -155,6 +155,10 @@ extension LedgerRules {
             break
         case (.unknownItem, .apply), (.unmatched, .apply):
             guard let sku = conflict.sku else { return .refused(.conflictStands(command.conflict)) }
+            // A store that didn't know the item counted pieces, which are not steps of a unit.
+            guard conflict.kind != .unknownItem || !state.measure(of: sku).isMeasured else {
+                return .refused(.conflictStands(command.conflict))
+            }
             let line = StockLine(
                 sku: sku,
                 location: conflict.location,
