@@ -43,6 +43,10 @@ import Testing
         #expect(2 * all.commandsRefusedByRule < all.commandsAnswered)
     }
 
+    @Test func `simulations with weighed items hand over other weights than were ordered`() {
+        #expect(checkSome { $0.clients.weighs && $0.opensWithoutFaults }.weighedHandOvers > 0)
+    }
+
     /// Uses different seeds in each run, and reports a failure with the seed that reproduces it.
     @Test(arguments: [3, 5])
     func `the cluster simulation violates no invariant with random seeds`(nodes: Int) {

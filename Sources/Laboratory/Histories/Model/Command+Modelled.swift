@@ -7,7 +7,7 @@ extension Command {
     /// that it never passes a history that it hasn't fully examined.
     var isModelled: Bool {
         switch self {
-        case .upsertItem(let command): command.fields.isEmpty
+        case .upsertItem(let command): command.fields.isEmpty && command.unit.isEmpty
         case .upsertLocation(let command): command.fields.isEmpty
         case .sell(let command): command.sale == nil
         case .reserve(let command):

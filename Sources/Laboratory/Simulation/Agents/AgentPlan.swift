@@ -33,6 +33,8 @@ struct AgentPlan: Sendable {
     var repeatedPermille: Int
     /// Whether the run includes corrections: counts, adjustments, damaged goods and price edits.
     var corrects: Bool
+    /// Whether every other item is sold by weight.
+    var weighs = false
     var settings: AgentSettings
     var onlineShare: UInt8
     /// How often all feeds advance in a many-store run, or nil to advance them after every log entry.

@@ -47,6 +47,9 @@ package struct AgentStatistics: Equatable, Sendable {
     package var deliveries = 0
     /// The number of those deliveries that found their order ended or already received.
     package var lateDeliveries = 0
+    package var weighedSales = 0
+    /// The number of hand-overs at tills that weighed more than was ordered.
+    package var heavierHandOvers = 0
 
     package init() {}
 
@@ -90,6 +93,8 @@ package struct AgentStatistics: Equatable, Sendable {
         purchases += other.purchases
         deliveries += other.deliveries
         lateDeliveries += other.lateDeliveries
+        weighedSales += other.weighedSales
+        heavierHandOvers += other.heavierHandOvers
     }
 
     /// The counters as human-readable lines.
@@ -111,6 +116,7 @@ package struct AgentStatistics: Equatable, Sendable {
             "refunds    \(refunds) booked, \(refundsRefused) refused as too large",
             "purchases  \(purchases) orders, \(deliveries) deliveries as facts, \(lateDeliveries) with a conflict",
             "costs      \(valuedMovements) movements valued, \(costDifferences) differences booked",
+            "weights    \(weighedSales) sales, \(heavierHandOvers) hand-overs heavier than ordered",
             "cluster    \(revocations) revocations, \(clusterRestores) restores",
         ]
     }

@@ -87,6 +87,7 @@ extension AgentWorld {
         guard found.isEmpty else { throw Violation(.ledger, "\(found.prefix(3))") }
         try judgeOrders()
         countPurchases()
+        if plan.weighs { try judgeWeights() }
         let taken = try takenFacts()
         statistics.facts = taken.count
         for agent in agents {

@@ -61,19 +61,21 @@ extension AgentWorld {
         switch request.command {
         case .sell(let sale):
             request.prices = sale.lines.map { ItemPrice(sku: $0.sku, price: Self.price) }
-            amount = sale.lines.reduce(0) { $0 + $1.quantity * Self.price.amount }
-        case .returnGoods: amount = Self.price.amount * chance.pick([1, 1, 3])
+            amount = sale.lines.reduce(0) { $0 + total(of: $1.quantity, $1.sku, at: Self.price) }
+        case .returnGoods(let goods): amount = total(of: chance.pick([1, 1, 3]), goods.lines[0].sku, at: Self.price)
         case .fulfill(var pickUp):
             guard let order = cluster.state.reservation(pickUp.reservation),
                 let price = order.terms?.prices[0]
             else { return request }
             let line = order.lines[0]
+            let isWeighed = cluster.state.measure(of: line.sku).isMeasured
+            let quantity = isWeighed ? max(1, line.requested + chance.pick([-1, 0, 1])) : 1
             pickUp.lines = [
-                StockLine(sku: line.sku, location: pickUp.lines[0].location, quantity: 1)
+                StockLine(sku: line.sku, location: pickUp.lines[0].location, quantity: quantity)
             ]
             pickUp.releasesRest = chance.once(in: 2)
             request.command = .fulfill(pickUp)
-            amount = price.amount
+            amount = total(of: quantity, line.sku, at: price)
         default: return request
         }
         request.payment = Payment(
@@ -82,6 +84,31 @@ extension AgentWorld {
             tenders: [Payment.Part(label: Payment.cash, amount: amount)]
         )
         return request
+    }
+
+    private func total(of quantity: Quantity, _ sku: SKU, at price: Money) -> Int64 {
+        cluster.state.measure(of: sku).total(of: quantity, at: price.amount)
+    }
+
+    /// Checks that no agent's fact was quarantined, and that each weighed sale was charged its rounded total.
+    func judgeWeights() throws(Violation) {
+        for row in cluster.state.journal {
+            guard case .fact(let trace, actor: _, outcome: _) = row.cause else { continue }
+            guard !trace.fate.contains(.quarantined) else {
+                throw Violation(.ledger, "a fact was quarantined: \(trace.mark)")
+            }
+            if row.kind == .fulfill, row.movements.contains(where: { $0.onHand < $0.reserved }) {
+                statistics.heavierHandOvers += 1
+            }
+            guard let sale = row.madeSale, let receipt = sale.receipt else { continue }
+            for (index, (line, price)) in zip(sale.lines, receipt.prices).enumerated() {
+                let charged = receipt.total(ofLine: index, quantity: line.sold)?.amount
+                guard charged == total(of: line.sold, line.sku, at: price) else {
+                    throw Violation(.ledger, "\(line) at \(price) has the receipt \(receipt)")
+                }
+            }
+            if !receipt.totals.isEmpty { statistics.weighedSales += 1 }
+        }
     }
 
     /// Checks that exactly the recipients that were never erased are stored, and counts what happened to orders.

@@ -12,7 +12,9 @@ extension AgentWorld {
         guard !open.isEmpty else { return }
         let agent = chance.pick(open)
         lastRequest += 1
-        let request = addingPayment(to: request(at: agent))
+        var request = addingPayment(to: request(at: agent))
+        // A few tills run software that knows only pieces.
+        request.handlesMeasured = plan.weighs && !chance.once(in: 16)
         try submit(request, at: agent)
         // An impatient till sends its request twice.
         if chance.once(in: 20) { try submit(request, at: agent) }
@@ -48,6 +50,16 @@ extension AgentWorld {
         case 2 where !orders.isEmpty:
             let order = chance.pick(orders)
             command = .fulfill(Fulfill(reservation: order, lines: [line]))
+        case 3 where plan.weighs:
+            // Random pick-ups rarely name an open line, and so would rarely use the tolerance.
+            let waiting = orders.lazy.compactMap(cluster.state.reservation).last {
+                $0.isOpen && $0.lines[0].location == agent.location
+            }
+            command =
+                waiting.map { order in
+                    let weight = StockLine(sku: order.lines[0].sku, location: agent.location, quantity: quantity)
+                    return .fulfill(Fulfill(reservation: order.id, lines: [weight]))
+                } ?? .sell(Sell(lines: [line]))
         case 10:
             let counted = Quantity(chance.number(in: 0...40))
             command = .count(

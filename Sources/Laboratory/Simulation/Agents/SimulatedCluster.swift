@@ -50,11 +50,13 @@ struct SimulatedCluster {
         send(.upsertLocation(UpsertLocation(id: Self.warehouse, name: "Warehouse")))
         for index in 0..<plan.items {
             let sku = Self.sku(index)
-            send(
-                .upsertItem(
-                    UpsertItem(sku: sku, title: "Item \(index)", price: 99, currency: "EUR")
-                )
-            )
+            var edit = UpsertItem(sku: sku, title: "Item \(index)", price: 99, currency: "EUR")
+            if plan.weighs, index.isMultiple(of: 2) {
+                edit.measure = Measure(unit: "kg", decimals: 1)
+                // A heavier hand-over may exceed the store's allotment, which only some plans allow.
+                edit.tolerance = plan.corrects ? 50 : 0
+            }
+            send(edit.command)
             for store in 0..<plan.stores {
                 let line = StockLine(
                     sku: sku,
@@ -77,7 +79,9 @@ struct SimulatedCluster {
         requests += 1
         // The time keeps ids unique even after a restore has reset the counter.
         let id = RequestID(unchecked: "centre-\(requests)-\(time)")
-        return Request(id: id, actor: Actor(unchecked: "centre"), command: command)
+        var request = Request(id: id, actor: Actor(unchecked: "centre"), command: command)
+        request.handlesMeasured = state.hasMeasuredItems
+        return request
     }
 
     mutating func answer(

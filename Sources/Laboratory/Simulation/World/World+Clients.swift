@@ -101,6 +101,7 @@ extension World {
         // A real log has requests with and without this flag, since nodes set it only once they know the feature
         // version.
         request.movesUnchangedLines = command.replacesHold && number.isMultiple(of: 2)
+        request.handlesMeasured = plan.clients.weighs && !clients[number].lastRequest.isMultiple(of: 16)
         return ClientIntent(request, requestedAt: now)
     }
 
@@ -151,7 +152,7 @@ extension World {
             clientPool.hint = Int(attempt.slot)
             clients[number].seen = max(clients[number].seen, answer.position)
             clients[number].remember(operation.intent)
-            count(answer)
+            count(answer, to: operation.intent.request?.command)
             finish(number, .answered(answer))
         case .boundary:
             finish(number, nil)
@@ -221,9 +222,12 @@ extension World {
         }
     }
 
-    private func count(_ answer: Answer) {
+    private func count(_ answer: Answer, to command: Command?) {
         statistics.commandsAnswered += 1
         if answer.replayed { statistics.commandsReplayed += 1 }
         if case .refused = answer.outcome { statistics.commandsRefusedByRule += 1 }
+        if case .fulfill(let handOver) = command, !handOver.lines.isEmpty, case .reservation = answer.outcome {
+            statistics.weighedHandOvers += 1
+        }
     }
 }

@@ -67,6 +67,8 @@ final class World {
         if options.knownBug == nil {
             var apart = Chance(seed: ~options.seed)
             plan.drawApart(&apart)
+            // The search for a linearization has no model of weighing, so most runs do without it.
+            plan.clients.weighs = apart.once(in: 8)
         }
         self.options = options
         self.plan = plan

@@ -5,6 +5,7 @@ import Ledger
 struct CommandSource: Sendable {
     let skus: [SKU]
     let places: [LocationID]
+    private let weighs: Bool
     private let owners = (1...3).map {
         Owner(kind: .customer, reference: Reference(unchecked: "customer-\($0)"))
     }
@@ -12,6 +13,7 @@ struct CommandSource: Sendable {
     private let reason = Reference(unchecked: "damaged")
 
     init(_ plan: SwarmPlan.ClientPlan) {
+        weighs = plan.weighs
         skus = (1...plan.skus).map { SKU(unchecked: "sku-\($0)") }
         places = (1...plan.locations).map { LocationID(unchecked: "place-\($0)") }
     }
@@ -19,12 +21,18 @@ struct CommandSource: Sendable {
     /// Returns the commands that create the catalogue and the initial stock, with extra units for `burst` holds.
     func opening(burst: Int) -> [Command] {
         let units = Quantity(20 + 4 * burst / (skus.count * places.count))
-        return skus.map { .upsertItem(UpsertItem(sku: $0, title: $0.text)) }
+        return skus.map(item)
             + places.map { .upsertLocation(UpsertLocation(id: $0, name: $0.text)) }
             + skus.map { sku in
                 let lines = places.map { StockLine(sku: sku, location: $0, quantity: units) }
                 return .receive(Receive(lines: lines))
             }
+    }
+
+    private func item(_ sku: SKU) -> Command {
+        var edit = UpsertItem(sku: sku, title: sku.text)
+        if weighs { (edit.unit, edit.decimals, edit.tolerance) = ("kg", 1, 50) }
+        return edit.command
     }
 
     func command(_ client: inout SimulatedClient, _ chance: inout Chance) -> Command {
@@ -45,10 +53,18 @@ struct CommandSource: Sendable {
         case 2..<10: return .receive(Receive(lines: lines(&chance)))
         case 10..<12: return .adjust(adjustment(&chance))
         case 12..<17: return .sell(Sell(lines: lines(&chance)))
-        case 17..<28: return .reserve(reserve(&client, &chance))
+        case 17..<28:
+            let hold = reserve(&client, &chance)
+            client.lastLines = hold.lines
+            return .reserve(hold)
         case 28..<30:
             return .extend(Extend(reservation: known(client, &chance), ttl: ttl(&chance)))
         case 30..<34: return .confirm(Confirm(reservation: known(client, &chance)))
+        case 34..<37 where weighs:
+            let lines = client.lastLines.map { line in
+                StockLine(sku: line.sku, location: line.location, quantity: max(1, line.quantity + chance.pick([-1, 1, 2])))
+            }
+            return .fulfill(Fulfill(reservation: client.reservations.last ?? known(client, &chance), lines: lines))
         case 34..<37: return .fulfill(Fulfill(reservation: known(client, &chance)))
         default:
             return .release(Release(reservation: known(client, &chance), reason: reason))

@@ -28,6 +28,8 @@ struct SimulatedClient: Sendable {
     var seen = Position(0)
     /// The reservations that the client requested recently.
     var reservations: [ReservationID] = []
+    /// The lines of the last reservation that the client requested.
+    var lastLines: [StockLine] = []
     /// Recently answered requests, which the client may send again to test idempotency.
     var answered: [ClientIntent] = []
 

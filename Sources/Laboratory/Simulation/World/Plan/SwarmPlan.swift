@@ -66,6 +66,8 @@ struct SwarmPlan: Sendable {
         var lossPermille: Int
         /// The share of requests that go to the node that answered last, in thousandths.
         var leaderFirstPermille: Int
+        /// Whether the items are sold by weight, and handed over at other weights than were ordered.
+        var weighs = false
     }
 
     struct ReplicaPlan: Sendable {

@@ -50,6 +50,8 @@ package struct RunStatistics: Hashable, Sendable {
 
     package var commandsAnswered = 0
     package var commandsRefusedByRule = 0
+    /// The number of hand-overs that were accepted at another weight than was ordered.
+    package var weighedHandOvers = 0
     package var commandsReplayed = 0
     package var commandsNotApplied = 0
     package var commandsUnknown = 0
@@ -78,7 +80,7 @@ package struct RunStatistics: Hashable, Sendable {
             \.messagesRepeated, \.commandsAnswered, \.commandsRefusedByRule, \.commandsReplayed,
             \.commandsNotApplied, \.commandsUnknown, \.staleReads, \.boundedReads, \.sessionReads,
             \.linearizableReads, \.readsFailed, \.entriesCommitted, \.undecidedHistories,
-            \.turnsDuringBursts, \.answersLookedUp, \.bulkWrites,
+            \.turnsDuringBursts, \.answersLookedUp, \.bulkWrites, \.weighedHandOvers,
         ]
     }
 
@@ -113,7 +115,7 @@ package struct RunStatistics: Hashable, Sendable {
             """
             commands   \(commandsAnswered) answered (\(commandsRefusedByRule) refused by a rule, \(commandsReplayed) \
             replayed), \(commandsNotApplied) not applied, \(commandsUnknown) unknown; \(turnsDuringBursts) turns with \
-            a backlog of due holds
+            a backlog of due holds; \(weighedHandOvers) weighed hand-overs
             """,
             "reads      \(staleReads) stale, \(boundedReads) bounded, \(sessionReads) session, "
                 + "\(linearizableReads) linearizable, \(readsFailed) failed; "
