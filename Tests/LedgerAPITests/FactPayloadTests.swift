@@ -39,6 +39,20 @@ import Testing
         return proto.wireBytes
     }
 
+    @Test func `weights and line totals survive in a version that older nodes quarantine`() {
+        var random = SplitMix(seed: 1)
+        for _ in 0..<200 {
+            let quantity = Quantity.random(in: 1...LedgerLimits.quantityMax, using: &random)
+            let line = StockLine(sku: Samples.sku, location: Samples.store, quantity: quantity)
+            var fact = Fact(command: .sell(Sell(lines: [line], sale: Samples.saleID)), prices: [Samples.euros])
+            fact.handlesMeasured = true
+            fact.totals = [.random(in: 0...LedgerLimits.priceMax, using: &random)]
+            let written = FactPayload.encode(fact, occurredAt: time)
+            #expect(decode(written.bytes, kind: written.kind, version: 4) == .known(fact))
+            expectUnread(written.bytes, kind: written.kind, version: 1)
+        }
+    }
+
     @Test(arguments: Samples.facts)
     func `a fact of every kind decodes to what was encoded`(fact: Fact) throws {
         let written = FactPayload.encode(fact, occurredAt: time)

@@ -83,9 +83,14 @@ extension Samples {
             order {
                 $0.tillPayments = [TillPayment(receipt: document, amount: euros, listAmount: 2_600)]
             },
+            order {
+                $0.terms = OrderTerms(prices: [euros, euros], total: [euros])
+                $0.terms?.decimals = [3, 0]
+            },
             order { $0.refunds = refunds },
             sale { $0.receipt = SaleReceipt(prices: [euros], payment: nil) },
             sale { $0.receipt = SaleReceipt(prices: [], payment: tillPayment) },
+            sale { $0.receipt = SaleReceipt(prices: [euros], payment: nil, totals: [0]) },
             sale { $0.refunds = refunds },
             .erased([reservation]),
         ]
@@ -118,5 +123,7 @@ extension RefusalCase {
             reason: "RETURN_EXISTS",
             metadata: ["return_id": "note-12"]
         ),
+        .init(refusal: .measuredItem(Samples.sku), code: 9, reason: "MEASURED_ITEM", metadata: ["sku": Samples.sku.text]),
+        .init(refusal: .unitFixed(Samples.sku), code: 9, reason: "UNIT_FIXED", metadata: ["sku": Samples.sku.text]),
     ]
 }

@@ -144,7 +144,7 @@ extension Samples {
             version: number()
         )
         sale.receipt = maybe {
-            SaleReceipt(prices: $0.many { $0.amount() }, payment: $0.maybe { $0.tillPayment() })
+            SaleReceipt(prices: $0.many { $0.amount() }, payment: $0.maybe { $0.tillPayment() }, totals: $0.many { $0.quantity() })
         }
         sale.refunds = refunds()
         return sale

@@ -3,7 +3,7 @@ import TestSupport
 
 extension Samples {
     mutating func item() -> Item {
-        Item(
+        var item = Item(
             sku: identifier(),
             title: text(),
             attributes: many { $0.attribute() },
@@ -12,6 +12,12 @@ extension Samples {
             state: random.pick([.active, .archived]),
             version: number()
         )
+        guard random.once(in: 3) else { return item }
+        (item.unit, item.product, item.productTitle, item.scaleCode) = (text(), text(), text(), text())
+        item.decimals = Int32(truncatingIfNeeded: quantity())
+        item.tolerance = Int32(truncatingIfNeeded: quantity())
+        item.options = many { $0.attribute() }
+        return item
     }
 
     mutating func location() -> Location {
@@ -31,7 +37,8 @@ extension Samples {
         case 0: return LedgerEntry(stamp: time(), content: .tick)
         case 1: return LedgerEntry(stamp: time(), content: .boundary(token: number()))
         default:
-            let request = Request(id: identifier(), actor: identifier(), command: command())
+            var request = Request(id: identifier(), actor: identifier(), command: command())
+            request.handlesMeasured = random.once(in: 4)
             return .request(request, stamp: time())
         }
     }

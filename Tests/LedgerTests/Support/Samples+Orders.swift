@@ -59,6 +59,10 @@ extension Samples {
                 isExpired: samples.random.once(in: 2)
             )
         }
+        if random.once(in: 2) {
+            let decimals = order.lines.map { _ in random.pick(Array(0...Measure.decimalsMax)) }
+            order.terms?.decimals = decimals
+        }
         order.tillPayments =
             maybe {
                 [
@@ -130,12 +134,14 @@ extension Samples {
     }
 
     mutating func orderRefusal() -> Refusal {
-        switch Int.random(in: 0..<6, using: &random) {
+        switch Int.random(in: 0..<8, using: &random) {
         case 0: .priceChanged(identifier(), linePrices())
         case 1: .notOverdue(identifier())
         case 2: .exceedsPayment(remaining: amount())
         case 3: .returnExists(identifier())
         case 4: .alreadyPaid(identifier(), identifier())
+        case 5: .measuredItem(identifier())
+        case 6: .unitFixed(identifier())
         default: .reservationNotConfirmed(identifier())
         }
     }

@@ -101,12 +101,15 @@ extension Samples {
         if random.once(in: 5) {
             command = .returnAllotment(ReturnAllotment(lines: many { $0.line() }))
         }
-        return Fact(
+        var fact = Fact(
             command: command,
             rightsEpoch: epoch(),
             rights: many { $0.quantity() },
             prices: many { Money(amount: $0.quantity(), currency: $0.text()) }
         )
+        fact.handlesMeasured = random.once(in: 3)
+        if fact.handlesMeasured { fact.totals = many { $0.quantity() } }
+        return fact
     }
 
     private mutating func wanted() -> ItemLine {
@@ -140,7 +143,8 @@ extension Samples {
             hash: hash(),
             claimedTime: time(),
             prices: many { Money(amount: $0.quantity(), currency: $0.text()) },
-            fate: fate()
+            fate: fate(),
+            totals: many { $0.quantity() }
         )
     }
 

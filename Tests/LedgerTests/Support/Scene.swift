@@ -10,6 +10,8 @@ struct Scene {
     var changes = LedgerChanges()
     /// Whether requests follow the rules of `FeatureVersion.storeLinks`.
     var usesStoreLinks = false
+    /// Whether requests opt in to measured items.
+    var handlesMeasured = false
     private var lastRequest = 0
 
     /// Returns a scene with two items, two locations, and ten apples in the north.
@@ -37,11 +39,12 @@ struct Scene {
     @discardableResult
     mutating func send(_ command: Command, id: String? = nil) -> Answer {
         lastRequest += 1
-        let request = Request(
+        var request = Request(
             id: RequestID(unchecked: id ?? "request-\(lastRequest)"),
             actor: Actor(unchecked: "till"),
             command: command
         )
+        request.handlesMeasured = handlesMeasured
         return send(request)
     }
 

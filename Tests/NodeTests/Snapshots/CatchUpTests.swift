@@ -32,6 +32,7 @@ import Testing
             let last = try await cluster.node(away).status.logLast
             await cluster.stop(away)
 
+            try await cluster.commit(.weighedItem("ham"), at: leader)
             try await cluster.fill(8_000, at: leader, item: "coffee")
             try await eventually("the log has been compacted beyond what the node has") {
                 try await cluster.node(leader).status.logFirst > last
@@ -43,6 +44,8 @@ import Testing
                 $0 == 1
             }
             try await cluster.waitForMetric("estoque_snapshots_taken_total", of: leader) { $0 == 1 }
+
+            #expect(try await cluster.node(away).measures[SKU(unchecked: "ham")].unit == "kg")
 
             // The node now works like any other member, and can restart from the installed snapshot.
             try await cluster.fill(500, at: away, item: "cocoa")

@@ -142,7 +142,7 @@ actor NodeCluster {
     }
 
     @discardableResult
-    private func commit(_ request: Request, at id: NodeID) async throws -> Answer {
+    func commit(_ request: Request, at id: NodeID) async throws -> Answer {
         let node = try node(id)
         return try await eventually("an answer to \(request.id)") {
             await submit(request, to: node, within: .seconds(30)).answer
