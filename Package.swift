@@ -114,7 +114,7 @@ let node: [Target] = [
     module(
         "Reports",
         in: "Sources/Node",
-        imports: ["Ledger", "LedgerDatabase", "LedgerQueries", "NodeInterface", "SQLiteSupport"]
+        imports: ["Ledger", "LedgerAPI", "LedgerDatabase", "LedgerQueries", "NodeInterface", "Reordering", "SQLiteSupport"]
     ),
     module(
         "Carts",
@@ -468,7 +468,7 @@ let testing: [Target] = [
     tests(
         "ReportsTests",
         imports: [
-            "Ledger", "LedgerDatabase", "NodeInterface", "Reports", "SQLiteSupport", "TestSupport",
+            "Ledger", "LedgerAPI", "LedgerDatabase", "NodeInterface", "Reports", "SQLiteSupport", "TestSupport",
             "LedgerVerify",
         ]
     ),

@@ -57,7 +57,8 @@ def draw(points: list[Point]) -> str:
         parts.append(f'<polyline points="{line}" stroke="{colour}"/>')
         parts += [f'<circle cx="{x(point.value)}" cy="{y(point.fill)}" r="3.5" fill="{colour}"/>' for point in own]
         left, top = WIDTH - 220, HEIGHT - BOTTOM - 54 + 18 * index
-        parts.append(f'<polyline points="{left},{top} {left + 24},{top}" stroke="{colour}"/><text x="{left + 30}" y="{top + 4}">{title}</text>')
+        parts.append(f'<polyline points="{left},{top} {left + 24},{top}" stroke="{colour}"/>')
+        parts.append(f'<text x="{left + 30}" y="{top + 4}">{title}</text>')
     return "\n".join([*parts, "</svg>"]) + "\n"
 
 

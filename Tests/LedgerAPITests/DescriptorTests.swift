@@ -68,6 +68,7 @@ import Testing
                 "ListReorderPoints",
             ]
         ),
+        ("estoque.v1.ReorderService", ["ListSuggestions", "GetMinimums"]),
         ("grpc.health.v1.Health", ["Check", "Watch"]),
         ("grpc.reflection.v1.ServerReflection", ["ServerReflectionInfo"]),
         ("grpc.reflection.v1alpha.ServerReflection", ["ServerReflectionInfo"]),

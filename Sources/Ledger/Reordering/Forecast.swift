@@ -39,6 +39,7 @@ package struct SalesHistory: Equatable, Sendable {
         return Forecast(
             dailyDemand: mean,
             variance: max(0, squares / days - mean * mean),
+            sold: Int64(exactly: units) ?? .max,
             daysInStock: days
         )
     }
@@ -49,7 +50,8 @@ package struct Forecast: Equatable, Sendable {
     package var dailyDemand: Double
     /// The variance of one day's demand.
     package var variance: Double
-    /// The number of days on which the forecast is based.
+    /// The forecast rests on these units, which were sold in `daysInStock` days.
+    package var sold: Int64
     package var daysInStock: Double
 
     /// Returns the minimum that lasts until a delivery at the goal's service level, and the maximum that adds its cover.

@@ -12,7 +12,7 @@ import SQLiteSupport
 /// sale        the takings by day, location, item and currency
 /// store_sale  the same for all items together, as item 0, so that most reports read few rows
 /// refusal     the refused requests by day, location (0 for none) and item (0 for all)
-/// level       each stock level's units, and when it was last stocked, sold, changed and sold out
+/// level       each stock level's units, when it first moved, and when it was last stocked, sold, changed and sold out
 /// stockout    the periods without stock that have ended
 /// ```
 /// ``CostWriter`` describes the tables about costs.
@@ -27,7 +27,7 @@ final class ReportDatabase {
     }
 
     /// The version of the tables and of the way of counting; a file of any other version is rebuilt.
-    private static let version: Int64 = 3
+    private static let version: Int64 = 4
 
     // The tables aren't STRICT, so that a sum which overflows becomes a float and is read as the largest integer.
     private static let saleColumns = """
@@ -44,10 +44,11 @@ final class ReportDatabase {
         CREATE TABLE refusal (day INTEGER, location INTEGER, item INTEGER, requests INTEGER, units INTEGER,
             PRIMARY KEY (day, location, item)) WITHOUT ROWID;
         CREATE TABLE level (key INTEGER PRIMARY KEY, on_hand INTEGER, stocked INTEGER, sold INTEGER,
-            changed INTEGER, out_since INTEGER);
+            changed INTEGER, out_since INTEGER, first INTEGER);
         CREATE INDEX level_out ON level (out_since) WHERE out_since IS NOT NULL;
         CREATE TABLE stockout (key INTEGER, since INTEGER, until INTEGER);
         CREATE INDEX stockout_until ON stockout (until);
+        CREATE INDEX stockout_level ON stockout (key, until);
         \(CostWriter.tables)
         PRAGMA user_version = \(version);
         """

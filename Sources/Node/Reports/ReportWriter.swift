@@ -40,10 +40,10 @@ struct ReportWriter {
         // A late fact can't make a level run out before a change that is already booked, so `changed` never falls.
         setLevel = try connection.prepare(
             """
-            INSERT INTO level VALUES (?1, ?2, ?3, iif(?5, ?3, 0), ?3, iif(?6, ?3, NULL))
+            INSERT INTO level VALUES (?1, ?2, ?3, iif(?5, ?3, 0), ?3, iif(?6, ?3, NULL), ?3)
             ON CONFLICT DO UPDATE SET on_hand = ?2, stocked = iif(?4, max(changed, ?3), stocked),
             sold = iif(?5, max(sold, ?3), sold), changed = max(changed, ?3),
-            out_since = iif(?6, max(changed, ?3), iif(?7, NULL, out_since))
+            out_since = iif(?6, max(changed, ?3), iif(?7, NULL, out_since)), first = min(first, ?3)
             """
         )
         endStockout = try connection.prepare(
@@ -126,8 +126,9 @@ struct ReportWriter {
     private func startWithoutHistory(at start: LogTime) throws(DatabaseError) {
         let levels = try ledger.prepare("SELECT key, on_hand FROM level WHERE on_hand != 0")
         let insert = try database.connection.prepare(
-            "INSERT INTO level VALUES (?1, ?2, \(start.seconds), 0, \(start.seconds), NULL)"
+            "INSERT INTO level VALUES (?1, ?2, ?3, 0, ?3, NULL, ?3)"
         )
+        insert.bind(3, start.seconds)
         while try levels.step() {
             insert.bind(1, levels.integer(0))
             insert.bind(2, levels.integer(1))

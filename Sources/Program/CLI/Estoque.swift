@@ -33,6 +33,7 @@ package struct Estoque: AsyncParsableCommand {
             StockCommand.self, ReservationCommand.self, OrderCommand.self, CustomerCommand.self,
             StoreCommand.self, ConflictCommand.self,
             SupplierCommand.self, PurchaseCommand.self, MinMaxCommand.self, CostCommand.self,
+            ReorderCommand.self,
             ImportCommand.self, ExportCommand.self, BackupCommand.self, RestoreCommand.self,
             ResendCommand.self, CompareCommand.self,
             CertificateCommand.self, AccessCommand.self, RetentionCommand.self,

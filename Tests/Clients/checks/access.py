@@ -12,7 +12,7 @@ from google.protobuf import message_factory
 
 from estoque.v1 import (access_pb2, access_pb2_grpc, books_pb2, cluster_pb2, commands_pb2, ledger_pb2, orders_pb2,
                         purchasing_pb2, purchasing_types_pb2, reads_pb2, store_types_pb2, stores_pb2, types_pb2)
-from estoque.v1 import cost_pb2, measures_pb2
+from estoque.v1 import cost_pb2, measures_pb2, reordering_pb2
 from checks.apart import Folders, apart, fetch
 from checks.asking import ask, line, make, make_store, new_id, new_item, new_location, taken_apart
 from checks.runner import check, eventually
@@ -35,7 +35,7 @@ SERVICES = [module.DESCRIPTOR.services_by_name[name] for module, name in (
     (ledger_pb2, "LedgerService"), (reads_pb2, "StockService"), (books_pb2, "BookService"),
     (stores_pb2, "StoreService"), (cluster_pb2, "ClusterService"), (access_pb2, "AccessService"),
     (purchasing_pb2, "PurchasingService"), (orders_pb2, "OrderService"), (cost_pb2, "CostService"),
-    (measures_pb2, "MeasureService"))]
+    (measures_pb2, "MeasureService"), (reordering_pb2, "ReorderService"))]
 
 
 def tried(kind, /, **fields):

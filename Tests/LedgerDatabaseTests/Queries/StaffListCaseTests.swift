@@ -51,6 +51,32 @@ struct StaffListCaseTests {
         )
     }
 
+    @Test func `a level's minimum decides whether it is low`() throws {
+        var shop = try OrderShop()
+        func filters(minimum: Quantity) throws -> [LevelFilter] {
+            let point = ReorderPoint(
+                sku: OrderShop.lamp,
+                location: OrderShop.place,
+                minimum: minimum,
+                maximum: 2 * minimum
+            )
+            try shop.send(.setReorderPoints(SetReorderPoints(points: [point])))
+            try shop.twin.settle()
+            return try LevelFilter.allCases.filter {
+                try !shop.reader.all(LevelList(filter: $0)).isEmpty
+            }
+        }
+        try shop.send(.sell(Sell(lines: line(99_950))))
+        #expect(try filters(minimum: 49) == [.inStock])
+        #expect(try filters(minimum: 50) == [.low, .atMinimum, .inStock])
+        try shop.send(.sell(Sell(lines: line(47))))
+        #expect(try filters(minimum: 2) == [.inStock])
+        // Without a minimum, three units are low.
+        #expect(try filters(minimum: 0) == [.low, .inStock])
+        try shop.send(.sell(Sell(lines: line(3))))
+        #expect(try filters(minimum: 2) == [.atMinimum, .soldOut])
+    }
+
     @Test
     func
         `a transfer is overdue after three days without a change, and a store is silent after a minute`()

@@ -15,7 +15,8 @@ struct StaffListTests {
         let isSold = !row.item.isArchived && row.site.location.state != .closed
         return switch filter {
         case nil: true
-        case .low: isSold && units > 0 && (units <= 5 || units <= level.safetyStock)
+        case .low: isSold && units > 0 && units <= row.limits?.minimum ?? max(5, level.safetyStock)
+        case .atMinimum: isSold && units <= row.limits?.minimum ?? .min
         case .soldOut: isSold && units <= 0
         case .negative: level.onHand < 0
         case .inStock: units > 0

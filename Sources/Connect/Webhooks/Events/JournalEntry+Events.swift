@@ -1,6 +1,7 @@
 import CLIOutput
 import JSON
 import Ledger
+import LedgerAPI
 import LedgerClient
 
 /// Derives events from the journal, which serves as the outbox of every endpoint.
@@ -11,10 +12,36 @@ extension JournalEntry {
         return document.map { SKU(unchecked: $0.text) }
     }
 
-    /// Returns the row's events; `items` has the current state of ``editedItem``.
-    func events(items: [SKU: Item]) -> [WebhookEvent] {
+    /// The levels whose sellable units this row lowered, and which may thus have reached their minimum.
+    var loweredLevels: [LevelIdentifiers] { movements.filter { $0.change.sellable < 0 }.map(\.level) }
+
+    /// Returns the row's events, given the current state of ``editedItem`` and the minimums of ``loweredLevels``.
+    func events(items: [SKU: Item], minimums: [LevelIdentifiers: Quantity] = [:]) -> [WebhookEvent] {
         orderEvents + [priceEvent(items)].compactMap(\.self)
             + movements.enumerated().compactMap { stockEvent($1, index: $0) }
+            + movements.enumerated().compactMap { lowEvent($1, index: $0, minimums[$1.level]) }
+    }
+
+    /// Returns the event for a movement that starts above the minimum and ends at or below it.
+    private func lowEvent(_ movement: Movement, index: Int, _ minimum: Quantity?) -> WebhookEvent? {
+        let after = movement.balance.sellable
+        guard let minimum, after <= minimum, after - movement.change.sellable > minimum else {
+            return nil
+        }
+        let measure = measures[movement.sku]
+        let data: JSONValue = [
+            "sku": .string(movement.sku.text), "location": .string(movement.location.text),
+            "sellable": measure.json(after), "minimum": measure.json(minimum),
+            "incoming": measure.json(movement.balance.incoming), "cause": .string(kind),
+        ]
+        // The subject differs from that of `stock.changed`, so that in the mode `latest` neither replaces the other.
+        return event(
+            .stockLow,
+            suffix: "low\(index)",
+            about: "\(movement.location) \(movement.sku) low",
+            at: [movement.location],
+            data + measure.members
+        )
     }
 
     private func stockEvent(_ movement: Movement, index: Int) -> WebhookEvent? {
@@ -128,6 +155,14 @@ extension JournalEntry {
             data: data + stamp
         )
     }
+}
+
+extension JournalEntry.Movement {
+    fileprivate var level: LevelIdentifiers { LevelIdentifiers(sku, at: location) }
+}
+
+extension JournalEntry.Buckets {
+    fileprivate var sellable: Quantity { onHand - reserved - unavailable }
 }
 
 extension Reservation {

@@ -25,6 +25,8 @@ struct JournalReader: Sendable {
     private let nodes: [NodeAddress]
     private let filter: EventFilter
     private var failures = 0
+    /// A position that includes every minimum that was set in the rows read so far, or nil before the first batch.
+    private var minimumsPosition: Position?
 
     /// A node whose state may be older than this is cut off, and another may have newer rows.
     private static let stalenessMillisecondsMax: UInt64 = 5_000
@@ -48,7 +50,7 @@ struct JournalReader: Sendable {
     /// Returns the position that the cluster has reached.
     mutating func present() async throws -> JournalCursor { try await read(after: nil).cursor }
 
-    private func read(after cursor: JournalCursor?, at node: NodeAddress) async throws -> Batch {
+    private mutating func read(after cursor: JournalCursor?, at node: NodeAddress) async throws -> Batch {
         let status: ProtoGetStatusResponse =
             try await client.ask(ServicePath.getStatus, ProtoGetStatusRequest(), of: node)
         guard status.hasStalenessMs, status.stalenessMs < Self.stalenessMillisecondsMax else {
@@ -61,6 +63,7 @@ struct JournalReader: Sendable {
         )
         guard var cursor else { return Batch(events: [], cursor: present, hasMore: false) }
         guard (cursor.cluster, cursor.ledger) == (present.cluster, present.ledger) else {
+            minimumsPosition = nil
             // A restore keeps the ledger's identity, and what was written since then can still be delivered.
             var next = present
             if cursor.ledger == present.ledger {
@@ -71,9 +74,10 @@ struct JournalReader: Sendable {
         do throws(EstoqueError) {
             let (entries, position) = try await changes(after: cursor.position, at: node)
             let items = try await editedItems(in: entries, at: position)
+            let minimums = try await minimums(for: entries, through: position)
             cursor.position = max(cursor.position, position)
             return Batch(
-                events: entries.flatMap { $0.events(items: items) }.filter(filter.accepts),
+                events: entries.flatMap { $0.events(items: items, minimums: minimums) }.filter(filter.accepts),
                 cursor: cursor,
                 hasMore: !entries.isEmpty && position < present.position
             )
@@ -98,6 +102,27 @@ struct JournalReader: Sendable {
             return false
         }
         return message.withLock { $0 }
+    }
+
+    /// Returns the minimums of the levels that the entries lowered.
+    ///
+    /// It doesn't require the batch's own position, because waiting for the node's database would delay every event.
+    private mutating func minimums(
+        for entries: [JournalEntry],
+        through position: Position
+    ) async throws(EstoqueError) -> [LevelIdentifiers: Quantity] {
+        guard filter.types.contains(.stockLow) else { return [:] }
+        let edit = entries.last { $0.kind == JournalRow.Kind.setReorderPoints.word }
+        let required = max(minimumsPosition ?? position, edit?.position ?? Position(0))
+        minimumsPosition = required
+        do {
+            let levels = Array(Set(entries.flatMap(\.loweredLevels)))
+            return try await client.minimums(of: levels, minPosition: required)
+        } catch {
+            // While a node of an older release is in the cluster, no minimum can be set.
+            guard error.code == .unimplemented else { throw error }
+            return [:]
+        }
     }
 
     private func editedItems(

@@ -5,6 +5,7 @@ import Ledger
 /// The `type` of an event's body.
 enum EventType: String, CaseIterable, Sendable {
     case stockChanged = "stock.changed"
+    case stockLow = "stock.low"
     case orderConfirmed = "order.confirmed"
     case orderPaid = "order.paid"
     case orderFulfilled = "order.fulfilled"

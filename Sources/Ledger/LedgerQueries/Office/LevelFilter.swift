@@ -3,8 +3,10 @@ import LedgerDatabase
 
 /// Selects stock levels by their sellable units.
 package enum LevelFilter: String, CaseIterable, Sendable {
-    /// Some units are left, but no more than ``lowMax`` or the safety stock.
+    /// Some units are left, but no more than the level's minimum, or without one, ``lowMax`` or the safety stock.
     case low
+    /// The level has a minimum and has reached it, whether or not any units are left.
+    case atMinimum = "at_minimum"
     case soldOut = "sold_out"
     /// The units on hand are below zero, which only a count can fix.
     case negative
@@ -13,9 +15,10 @@ package enum LevelFilter: String, CaseIterable, Sendable {
     /// The largest quantity that is low without a safety stock.
     package static let lowMax: Quantity = 5
 
-    package func matches(_ level: StockLevel) -> Bool {
+    package func matches(_ level: StockLevel, minimum: Quantity? = nil) -> Bool {
         switch self {
-        case .low: level.sellable > 0 && level.sellable <= max(Self.lowMax, level.safetyStock)
+        case .low: level.sellable > 0 && level.sellable <= minimum ?? max(Self.lowMax, level.safetyStock)
+        case .atMinimum: minimum.map { level.sellable <= $0 } ?? false
         case .soldOut: level.sellable <= 0
         case .negative: level.onHand < 0
         case .inStock: level.sellable > 0
@@ -23,23 +26,27 @@ package enum LevelFilter: String, CaseIterable, Sendable {
     }
 
     /// Whether the filter finds goods to reorder, and so skips archived items and closed locations.
-    var findsShortages: Bool { self == .low || self == .soldOut }
+    var findsShortages: Bool { usesMinimum || self == .soldOut }
+
+    var usesMinimum: Bool { self == .low || self == .atMinimum }
 
     /// The SQL from the table's name to the first condition, for the rows that have to be scanned.
     var source: String {
         switch self {
         case .soldOut, .negative: "level INDEXED BY level_sold_out WHERE \(Schema.isSoldOut)"
         case .low, .inStock: "level WHERE 1"
+        case .atMinimum: "\(ReorderPointScan.keys) WHERE 1"
         }
     }
 
-    /// The SQL condition that selects the matches among the rows of ``source``.
+    /// The SQL condition that selects the matches among the rows of ``source``, except by their minimum.
     var condition: String {
         let sellable = "on_hand - reserved - unavailable"
         let isActive =
             "(SELECT state FROM item WHERE item.key = level.key & 4294967295) = \(Item.State.active.rawValue)"
         return switch self {
         case .low: "\(sellable) BETWEEN 1 AND max(\(Self.lowMax), safety_stock) AND \(isActive)"
+        case .atMinimum: "0"
         case .soldOut: isActive
         case .negative: "on_hand < 0"
         case .inStock: "\(sellable) > 0"

@@ -12,6 +12,8 @@ package struct LevelList: ListQuery {
         /// The level's location, without its agent if the level is a past one.
         package var site: Site
         package var level: StockLevel
+        /// The minimum and maximum, which are nil for a past level.
+        package var limits: ReorderLimits?
     }
 
     /// The number of decoded records that the lookup of a past level counts as, because it searches the journal index.
@@ -64,11 +66,13 @@ package struct LevelList: ListQuery {
             } else {
                 try context.reader.level(key)
             }
-        guard let level, filter?.matches(level) ?? true else { return nil }
+        let limits = end == nil ? try context.reader.reorderLimits(key) : nil
+        guard let level, filter?.matches(level, minimum: limits?.minimum) ?? true else { return nil }
         var row = Row(
             item: try context.label(key.item),
             site: try context.site(key.location),
-            level: level
+            level: level,
+            limits: limits
         )
         if end != nil { row.site.agent = nil }
         let isDiscontinued = row.item.isArchived || row.site.location.state == .closed
@@ -139,6 +143,8 @@ private struct LevelScan {
     private let context: ListContext
     private let boundary: Statement
     private let matches: Statement
+    /// The scan of the minimums, if the filter depends on them.
+    private let points: ReorderPointScan?
     private let pending: [LocationKey: [LevelKey]]
 
     init(_ filter: LevelFilter?, from first: LevelKey, _ context: ListContext) throws(DatabaseError)
@@ -151,12 +157,13 @@ private struct LevelScan {
         matches = try context.reader.prepare(
             "SELECT key FROM \(rows) AND \(filter?.condition ?? "1")"
         )
+        points = filter?.usesMinimum == true ? try ReorderPointScan(context.reader) : nil
         var keys: [LevelKey] = []
         if let filter, let lowest = context.locations.first, let highest = context.locations.last {
             let start = StoreRecordKey.keyRange(min(max(lowest, first.location), highest))
                 .lowerBound
             let end = StoreRecordKey.keyRange(highest).upperBound
-            keys = try context.reader.overlay().keys(in: start...end, where: filter.matches)
+            keys = try context.reader.overlay().keys(in: start...end) { filter.matches($0) }
         }
         pending = Dictionary(grouping: keys, by: \.location)
     }
@@ -177,7 +184,13 @@ private struct LevelScan {
         matches.bind(1, start.rawValue)
         matches.bind(2, last)
         let changed = (pending[start.location] ?? []).filter { $0 >= start && $0.rawValue <= last }
-        let keys = Set(try matches.keys().map(LevelKey.init(rawValue:)) + changed).sorted()
+        var minimums: [(key: LevelKey, minimum: Quantity)] = []
+        try points?.forEach(in: start.rawValue...last) { minimums.append(($0, $1.minimum)) }
+        var found = try matches.keys().map(LevelKey.init(rawValue:))
+        for (key, minimum) in minimums where try context.reader.level(key).sellable <= minimum {
+            found.append(key)
+        }
+        let keys = Set(found + changed).sorted()
         return (keys, scanned, last < end ? LevelKey(rawValue: last + 1) : nil)
     }
 }

@@ -1,6 +1,6 @@
 package import Ledger
-import LedgerDatabase
-import SQLiteSupport
+package import LedgerDatabase
+package import SQLiteSupport
 
 /// Lists the transfers from or to the list's locations that are not archived yet, newest first.
 ///
@@ -25,7 +25,7 @@ package struct TransferList: ListQuery {
 
     package static let overdueAfter = Milliseconds(3 * 86_400_000)
     /// The maximum number of closed transfers that a reader remembers.
-    private static let rememberedMax = 1 << 20
+    fileprivate static let rememberedMax = 1 << 20
 
     package var state: State
     /// The only transfer to list, whatever its state.
@@ -102,5 +102,22 @@ package struct TransferList: ListQuery {
             isOverdue: Self.isOverdue(transfer, times, at: context.now),
             titles: try transfer.lines.map { try context.title($0.sku) }
         )
+    }
+}
+
+extension DatabaseReader {
+    /// Calls `body` with each transfer that ``TransferList`` lists as open.
+    /// - Precondition: A read transaction is open.
+    package func forEachOpenTransfer(_ body: (Transfer) -> Void) throws(DatabaseError) {
+        let statement = try prepare(
+            "SELECT sequence FROM journal INDEXED BY journal_transfer WHERE kind = \(Schema.transferKind)"
+        )
+        if closedTransfers.count >= TransferList.rememberedMax { closedTransfers = [] }
+        for key in try statement.keys() where !closedTransfers.contains(key) {
+            guard let created = try journalRow(key),
+                case .transfer(let transfer)? = try rows.newest(madeBy: created)?.document
+            else { continue }
+            if transfer.isOpen { body(transfer) } else { closedTransfers.insert(key) }
+        }
     }
 }

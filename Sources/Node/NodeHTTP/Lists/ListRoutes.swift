@@ -43,7 +43,7 @@ extension StaffRoute {
                 "sku", search, "as_of",
                 choice(
                     "filter",
-                    "Which levels to list. `low` means 1 to 5 sellable units, or up to the safety stock.",
+                    "Which levels to list. `low` means from 1 sellable unit up to the level's minimum, or without one, up to 5 or the safety stock. `at_minimum` means at or below a stored minimum.",
                     LevelFilter.allCases.map(\.rawValue)
                 ),
             ],
@@ -223,6 +223,7 @@ extension OpenAPI {
         "silentStores": part(ListTable.locations.schemaName),
         "orders": part(ListTable.orders.schemaName),
         "overdueTransfers": part(ListTable.transfers.schemaName),
+        "atMinimum": part(ListTable.levels.schemaName),
         "soldOut": part(ListTable.levels.schemaName), "time": ref("Time"),
     ])
 

@@ -50,7 +50,7 @@ extension ListTable<LevelList.Row> {
             ListColumn("archived", .flag) { $0.item.isArchived },
             ListColumn("location", .text) { $0.site.location.id.text },
             ListColumn("locationName", .text) { $0.site.location.name },
-            ListColumn("status", .word(statuses.map(\.rawValue))) { status(of: $0.level).rawValue },
+            ListColumn("status", .word(statuses.map(\.rawValue))) { status(of: $0).rawValue },
             ListColumn("sellable", .integer, aboutSellable) { $0.level.sellable },
             ListColumn("onHand", .integer) { $0.level.onHand },
             ListColumn("reserved", .integer) { $0.level.reserved },
@@ -59,6 +59,8 @@ extension ListTable<LevelList.Row> {
             ListColumn("incoming", .integer) { $0.level.incoming },
             ListColumn("safetyStock", .integer) { $0.level.safetyStock },
             ListColumn("backorderLimit", .integer) { $0.level.backorderLimit },
+            ListColumn("minimum", .optional(.integer)) { $0.limits?.minimum },
+            ListColumn("maximum", .optional(.integer)) { $0.limits?.maximum },
             ListColumn("available", .integer) { $0.level.available },
             ListColumn("version", .integer) { Int64(clamping: $0.level.version) },
             ListColumn(
@@ -74,9 +76,9 @@ extension ListTable<LevelList.Row> {
 
     private static let statuses: [Availability.Status] = [.inStock, .lowStock, .outOfStock]
 
-    private static func status(of level: StockLevel) -> Availability.Status {
-        LevelFilter.soldOut.matches(level)
-            ? .outOfStock : LevelFilter.low.matches(level) ? .lowStock : .inStock
+    private static func status(of row: Row) -> Availability.Status {
+        if LevelFilter.soldOut.matches(row.level) { return .outOfStock }
+        return LevelFilter.low.matches(row.level, minimum: row.limits?.minimum) ? .lowStock : .inStock
     }
 }
 

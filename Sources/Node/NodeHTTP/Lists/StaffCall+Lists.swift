@@ -65,6 +65,7 @@ extension StaffCall {
             "silentStores": try await part(LocationList(isSilentOnly: true), .locations),
             "orders": try await part(OrderList(.open), .orders),
             "overdueTransfers": try await part(TransferList(.overdue), .transfers),
+            "atMinimum": try await part(LevelList(filter: .atMinimum), .levels),
             "soldOut": try await part(LevelList(filter: .soldOut), .levels),
         ]
         var body = ByteBuffer()

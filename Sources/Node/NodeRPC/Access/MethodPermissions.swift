@@ -34,6 +34,8 @@ enum MethodPermissions {
             // The handler also requires a role that may send the erasure's command.
             ServicePath.eraseCustomer: .books,
             ServicePath.exportCustomer: .operations,
+            ServicePath.listSuggestions: .books,
+            ServicePath.getMinimums: .books,
             ServicePath.listStores: .books,
             ServicePath.listConflicts: .books,
             ServicePath.listQuarantined: .books,

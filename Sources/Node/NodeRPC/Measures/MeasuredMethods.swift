@@ -39,6 +39,7 @@ enum MeasuredMethods {
             ("LedgerService", .new, "SetOpeningCost"),
             ("CostService", .new, "GetStockValue GetCosts"),
             ("StockService", .unaffected, "GetLocation"),
+            ("ReorderService", .new, "ListSuggestions GetMinimums"),
             ("MeasureService", .new, "GetMeasures"),
             ("BookService", .optIn, "ListHistory GetStockAsOf SearchItems ListTable WatchChanges"),
             ("BookService", .unaffected, "Verify Backup ReadVolume SetRetention GetRetention"),

@@ -2053,8 +2053,8 @@ export const portuguese = {
   "Stock levels, now or at a past moment": "Níveis de estoque, agora ou em um momento passado",
   "Use `sku` for one item at all locations, and `location` for all items at one location.":
     "Use `sku` para um item em todos os locais, e `location` para todos os itens de um local.",
-  "Which levels to list. `low` means 1 to 5 sellable units, or up to the safety stock.":
-    "Quais níveis listar. `low` significa de 1 a 5 unidades vendáveis, ou até o estoque de segurança.",
+  "Which levels to list. `low` means from 1 sellable unit up to the level's minimum, or without one, up to 5 or the safety stock. `at_minimum` means at or below a stored minimum.":
+    "Quais níveis listar. `low` significa de 1 unidade vendável até o mínimo do nível ou, sem ele, até 5 ou o estoque de segurança. `at_minimum` significa no mínimo definido ou abaixo dele.",
   "An item's total stock at evenly spaced times": "O estoque total de um item em intervalos iguais",
   "The points come in one page, oldest first. An item at many locations gets fewer points.":
     "Os pontos vêm em uma só página, a partir do mais antigo. Um item em muitos locais tem menos pontos.",
@@ -2087,6 +2087,18 @@ export const portuguese = {
   "Back office": "Retaguarda",
   "Lists, reports, access and files. Any node answers authenticated callers, or at its staff address. A store sees only its own locations.":
     "Listas, relatórios, acessos e arquivos. Qualquer nó responde a quem se autentica, ou no endereço da equipe. Uma loja vê só os seus locais.",
+
+  // Reordering.
+
+  "Suggested minimums, maximums, transfers and purchases": "Mínimos, máximos, transferências e compras sugeridos",
+  "The rows are ordered by item and then by location. A short or empty page need not be the last.":
+    "As linhas vêm por item e depois por local. Uma página curta ou vazia pode não ser a última.",
+  "Which levels to list: those that need a refill (the default), those whose suggested minimum or maximum differs from the stored one, or all.":
+    "Quais níveis listar: os que precisam de reposição (o padrão), aqueles cujo mínimo ou máximo sugerido difere do definido, ou todos.",
+  "The intended chance, in percent, that a suggested minimum lasts until the delivery. The default is 95.":
+    "A chance desejada, em porcentagem, de que um mínimo sugerido dure até a entrega. O padrão é 95.",
+  "The days of demand between a suggested minimum and maximum. The default is 14.":
+    "Os dias de demanda entre o mínimo e o máximo sugeridos. O padrão é 14.",
 
   // Reports.
 
@@ -7916,6 +7928,343 @@ export function show(view) {
 """##
         ),
         EmbeddedFile(
+name: "office-reorder-actions.js",
+text: ##"""
+// The writes of the screen "Reordering": drafts, and minimums and maximums.
+import { segment, uuid } from "./api.js";
+import { h } from "./dom.js";
+import { isMeasured, parseQuantity, quantityText, unitSymbol } from "./measure.js";
+import { isMine, locationName, may } from "./office-data.js";
+import { dialog, field, input, Invalid } from "./office-forms.js";
+import { failureText, toast } from "./office-parts.js";
+import { write } from "./office-write.js";
+import { t } from "./text.js";
+
+/** @typedef {import("./office-view.js").View} View */
+
+/** @type {Map<string, string>} The ids of transfers that may have been created, so that a second click repeats the same request. */
+const transferIDs = new Map();
+let isWriting = false;
+
+/** @param {any} row */
+export const isChanged = ({ stored, suggested }) => Boolean(suggested)
+  && (suggested.minimum !== (stored?.minimum ?? 0) || suggested.maximum !== (stored?.maximum ?? 0));
+
+/**
+ * Returns the parts of a suggestion that the caller may draft; a store's staff can't buy, or take another store's goods.
+ * @param {any} row
+ * @returns {{ from?: string, supplier?: string, quantity: number }[]}
+ */
+const refills = (row) => [
+  ...row.transfers.filter((/** @type {any} */ { from }) => isMine(from)),
+  ...(row.purchase && row.supplier && may("purchasing") ? [{ supplier: row.supplier, quantity: row.purchase }] : []),
+];
+
+/** @param {any} row */
+export const canDraft = (row) => refills(row).length > 0;
+
+/**
+ * Runs a button's writes unless others are in flight, and then reloads the list.
+ * @param {View} view
+ * @param {MouseEvent} event
+ * @param {() => Promise<void>} work
+ */
+async function act(view, { currentTarget }, work) {
+  if (isWriting || !(currentTarget instanceof HTMLElement)) return;
+  isWriting = true;
+  currentTarget.ariaDisabled = "true";
+  await work().catch((failure) => toast(failureText(failure)));
+  await view.reload();
+  currentTarget.ariaDisabled = null;
+  isWriting = false;
+}
+
+/**
+ * Creates one draft for each pair of a source and a location, and passes the links of those that were created.
+ * @param {View} view
+ * @param {any[]} rows
+ * @param {MouseEvent} event
+ * @param {(drafts: string[][]) => void} onDrafted
+ */
+export function draft(view, rows, event, onDrafted) {
+  /** @type {Map<string, { from?: string, supplier?: string, location: string, lines: object[] }>} */
+  const documents = new Map();
+  for (const row of rows) {
+    for (const { quantity, ...source } of refills(row)) {
+      const key = JSON.stringify([source, row.location]);
+      if (!documents.has(key)) documents.set(key, { ...source, location: row.location, lines: [] });
+      documents.get(key).lines.push({ sku: row.sku, quantity });
+    }
+  }
+  return act(view, event, async () => {
+    const drafts = [];
+    for (const { from, supplier, location, lines } of documents.values()) {
+      if (supplier) {
+        const { purchaseOrder: { order } } = await write("/v1/purchase-orders", { supplier, location, lines });
+        drafts.push([`/office/purchases/${segment(order)}`, `${order} → ${locationName(location)}`]);
+      } else {
+        const key = JSON.stringify([from, location, lines]);
+        if (!transferIDs.has(key)) transferIDs.set(key, `R-${uuid().slice(0, 8).toUpperCase()}`);
+        const transfer = transferIDs.get(key);
+        await write("/v1/transfers", { transfer, from, to: location, lines });
+        transferIDs.delete(key);
+        drafts.push([`/office/transfers/${transfer}`, `${locationName(from)} → ${locationName(location)}`]);
+      }
+      onDrafted(drafts);
+    }
+  });
+}
+
+/**
+ * Stores the rows' suggested minimums and maximums.
+ * @param {View} view
+ * @param {any[]} rows
+ * @param {MouseEvent} event
+ */
+export const accept = (view, rows, event) => act(view, event, async () => {
+  await write("/v1/reorder-points", { points: rows.map(({ sku, location, suggested }) => ({ sku, location, ...suggested })) });
+  toast(t("officeSaved"));
+});
+
+/**
+ * Opens the form for a level's minimum and maximum.
+ * @param {View} view
+ * @param {any} row
+ */
+export function editBounds(view, row) {
+  const current = row.stored ?? row.suggested;
+  const [minimum, maximum] = ["minimum", "maximum"].map((name) => input(name, {
+    inputmode: isMeasured(row) ? "decimal" : "numeric", required: true, value: current ? quantityText(current[name], row) : "" }));
+  /** @param {HTMLInputElement} control */
+  const parse = (control) => {
+    const quantity = parseQuantity(control.value, row);
+    if (Number.isNaN(quantity)) throw new Invalid(t("reorderNotAQuantity", { example: quantityText(0, row) }), control);
+    return quantity;
+  };
+  const unit = isMeasured(row) ? ` (${unitSymbol(row)})` : "";
+  dialog({
+    title: t("reorderEditTitle"), lead: `${row.title || row.sku} · ${locationName(row.location)}`, submit: t("officeSave"),
+    body: [h("div", { class: "row" }, field(t("reorderMinimum") + unit, minimum), field(t("reorderMaximum") + unit, maximum)),
+      h("p", { class: "muted small" }, t("reorderEditHint"))],
+    action: async () => {
+      const point = { sku: row.sku, location: row.location, minimum: parse(minimum), maximum: parse(maximum) };
+      if (point.maximum < point.minimum) throw new Invalid(t("reorderMaximumTooLow"), maximum);
+      await write("/v1/reorder-points", { points: [point] });
+      await view.reload();
+      return t("officeSaved");
+    },
+  });
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "office-reorder-words.js",
+text: ##"""
+// The words of the screen "Reordering".
+import { addWords } from "./office-words.js";
+
+addWords({
+  reorderIntro: [
+    "What has reached its minimum, and where to get more. A draft moves no goods until you ship or order it.",
+    "O que chegou ao mínimo e de onde repor. Um rascunho não movimenta nada até você enviar ou fazer o pedido."],
+  reorderBoundsIntro: [
+    "Stock is refilled from its minimum to its maximum. Where you have set none, the suggested ones apply.",
+    "O estoque é reposto do mínimo até o máximo. Onde você não definiu nenhum, valem os sugeridos."],
+  reorderTab_: ["To refill", "A repor"],
+  reorderTab_changed: ["Suggested minimums", "Mínimos sugeridos"],
+  reorderTab_all: ["All products", "Todos os produtos"],
+  reorderNone_: ["Nothing needs refilling", "Nada precisa de reposição"],
+  reorderNone_changed: ["No new suggestions", "Nenhuma sugestão nova"],
+  reorderNone_all: ["No stock yet", "Ainda não há estoque"],
+  reorderNoneHint_: [
+    "A product appears here when its stock, with all that is coming, reaches its minimum.",
+    "Um produto aparece aqui quando o estoque, somado ao que está a caminho, chega ao mínimo."],
+  reorderNoneHint_changed: [
+    "A minimum is suggested once a location has sold a product for a week.",
+    "Um mínimo é sugerido depois que um local vende o produto por uma semana."],
+  reorderNoneHint_all: ["A product appears here after its first delivery.", "Um produto aparece aqui depois da primeira entrega."],
+  reorderPreparing: ["Adding up the sales … {progress}%", "Somando as vendas … {progress}%"],
+  reorderWaiting: [
+    { one: "{count} store hasn’t reported its latest sales, so it may need more.", other: "{count} stores haven’t reported their latest sales, so they may need more." },
+    { one: "{count} loja ainda não enviou as últimas vendas e pode precisar de mais.", other: "{count} lojas ainda não enviaram as últimas vendas e podem precisar de mais." }],
+  reorderServiceLevel: ["Service level", "Nível de serviço"],
+  reorderCover: ["A refill lasts", "Uma reposição dura"],
+  reorderDays: [{ one: "{count} day", other: "{count} days" }, { one: "{count} dia", other: "{count} dias" }],
+  reorderOnlyProduct: ["Only {sku} is shown.", "Apenas {sku} é mostrado."],
+  reorderAllProducts: ["Show all", "Mostrar todos"],
+  reorderSellable: ["For sale", "À venda"],
+  reorderLow: ["Low", "Baixo"],
+  reorderBounds: ["Minimum / maximum", "Mínimo / máximo"],
+  reorderSuggested: ["Suggested", "Sugerido"],
+  reorderSuggestion: ["Suggestion", "Sugestão"],
+  reorderTooFewSales: ["Too few sales", "Poucas vendas"],
+  reorderBasis: ["{sold} sold in {days} with stock and a lead time of {lead}", "venda de {sold} em {days} com estoque e prazo de entrega de {lead}"],
+  reorderStock: ["{sellable} for sale", "{sellable} à venda"],
+  reorderStockComing: ["{sellable} for sale and {planned} coming", "{sellable} à venda e {planned} a caminho"],
+  reorderStockLeaving: ["{sellable} for sale and {planned} to ship", "{sellable} à venda e {planned} a enviar"],
+  reorderWhy: ["With {stock}, stock has reached the minimum of {minimum}, so {steps}.", "Com {stock}, o estoque chegou ao mínimo de {minimum}, então {steps}."],
+  reorderWhySuggested: [
+    "With {stock}, stock has reached the suggested minimum of {minimum} ({basis}), so {steps}.",
+    "Com {stock}, o estoque chegou ao mínimo sugerido de {minimum} ({basis}), então {steps}."],
+  reorderTransfer: ["transfer {quantity} from {from}", "transfira {quantity} de {from}"],
+  reorderBuy: ["buy {quantity} from {from}", "compre {quantity} de {from}"],
+  reorderBuyLater: ["buy {quantity} once it has a supplier", "compre {quantity} quando houver um fornecedor"],
+  reorderDraft: ["Create draft", "Criar rascunho"],
+  reorderDraftAll: ["Create all drafts", "Criar todos os rascunhos"],
+  reorderDrafted: [
+    { one: "{count} draft was created.", other: "{count} drafts were created." }, { one: "{count} rascunho foi criado.", other: "{count} rascunhos foram criados." }],
+  reorderAccept: ["Accept", "Aceitar"],
+  reorderAcceptAll: ["Accept all", "Aceitar todos"],
+  reorderOnThisPage: ["{count} suggestions on this page", "{count} sugestões nesta página"],
+  reorderEdit: ["Edit", "Editar"],
+  reorderEditTitle: ["Minimum and maximum", "Mínimo e máximo"],
+  reorderEditHint: ["Set both to 0 to follow the suggested ones.", "Defina os dois como 0 para seguir os sugeridos."],
+  reorderMinimum: ["Minimum", "Mínimo"],
+  reorderMaximum: ["Maximum", "Máximo"],
+  reorderNotAQuantity: ["Enter a quantity of {example} or more, with no further decimal places.", "Informe uma quantidade de {example} ou mais, sem outras casas decimais."],
+  reorderMaximumTooLow: ["The maximum must be at least the minimum.", "O máximo não pode ser menor que o mínimo."],
+});
+
+"""##
+        ),
+        EmbeddedFile(
+name: "office-reorder.js",
+text: ##"""
+// The screen "Reordering": what is low, the drafts that would refill it, and each level's minimum and maximum.
+import "./office-reorder-words.js";
+import { h } from "./dom.js";
+import { formatQuantity } from "./measure.js";
+import { locationName, may, read, url } from "./office-data.js";
+import { filter, locationFilter, productPicker, toolbar } from "./office-forms.js";
+import { badge, button, card, emptyState, link, locationCell, notice, productCell, tabs } from "./office-parts.js";
+import { accept, canDraft, draft, editBounds, isChanged } from "./office-reorder-actions.js";
+import { currentLanguage, t } from "./text.js";
+
+/** @typedef {import("./office-view.js").View} View */
+
+/** @param {unknown} text */
+const note = (text) => h("span", { class: "muted small" }, text);
+
+/** @param {any} row */
+const basis = (row) => t("reorderBasis", {
+  sold: formatQuantity(row.sold, row), days: t("reorderDays", { count: row.daysInStock }), lead: t("reorderDays", { count: row.leadDays }) });
+
+/**
+ * Says why a level needs its refills, as the row's `reason` does in English.
+ * @param {any} row
+ * @param {Map<string, string>} suppliers The names by id.
+ */
+function reason(row, suppliers) {
+  /** @param {number} quantity */
+  const text = (quantity) => formatQuantity(quantity, row);
+  const steps = row.transfers.map((/** @type {any} */ { from, quantity }) => t("reorderTransfer", { quantity: text(quantity), from: locationName(from) }));
+  if (row.purchase) steps.push(t(row.supplier ? "reorderBuy" : "reorderBuyLater", { quantity: text(row.purchase), from: suppliers.get(row.supplier) ?? row.supplier }));
+  const planned = row.incoming + row.drafted;
+  const stockKey = planned === 0 ? "reorderStock" : planned > 0 ? "reorderStockComing" : "reorderStockLeaving";
+  return t(row.stored ? "reorderWhy" : "reorderWhySuggested", {
+    stock: t(stockKey, { sellable: text(row.sellable), planned: text(Math.abs(planned)) }),
+    minimum: text((row.stored ?? row.suggested).minimum), basis: basis(row), steps: new Intl.ListFormat(currentLanguage()).format(steps),
+  });
+}
+
+/**
+ * @param {any} row
+ * @param {{ minimum: number, maximum: number } | null} bounds
+ */
+const range = (row, bounds) => (bounds ? `${formatQuantity(bounds.minimum, row)}\u00a0/\u00a0${formatQuantity(bounds.maximum, row)}` : "–");
+
+/**
+ * @param {View} view
+ * @param {Map<string, string>} suppliers
+ * @param {(drafts: string[][]) => void} onDrafted
+ * @returns {import("./office-parts.js").Column[]}
+ */
+function columns(view, suppliers, onDrafted) {
+  const isRefills = !view.query.filter;
+  return [
+    { label: t("officeProduct"), cell: (row) => productCell(row) },
+    { label: t("officeLocation"), cell: (row) => locationCell(row.location) },
+    !isRefills && { label: t("reorderSellable"), kind: "number", cell: (row) => h("span", { class: "sellable" },
+      row.stored && row.sellable <= row.stored.minimum && badge("warn", t("reorderLow")), formatQuantity(row.sellable, row)) },
+    { label: t("reorderBounds"), kind: "number", cell: (row) => range(row, isRefills ? row.stored ?? row.suggested : row.stored) },
+    { label: t(isRefills ? "reorderSuggestion" : "reorderSuggested"), cell: (row) => (isRefills ? reason(row, suppliers)
+      : h("div", { class: "named" }, row.suggested && h("strong", {}, range(row, row.suggested)), note(row.suggested ? basis(row) : t("reorderTooFewSales")))) },
+    may("stock") && { label: t("officeActions"), kind: "actions", cell: (row) => h("div", { class: "actions" },
+      isRefills && canDraft(row) && button(t("reorderDraft"), (event) => draft(view, [row], event, onDrafted)),
+      !isRefills && isChanged(row) && button(t("reorderAccept"), (event) => accept(view, [row], event)),
+      button(t("reorderEdit"), () => editBounds(view, row), { kind: "quiet" })) },
+  ];
+}
+
+/**
+ * Returns the buttons that act on all rows of the page.
+ * @param {View} view
+ * @param {any} page
+ * @param {(drafts: string[][]) => void} onDrafted
+ */
+function pageActions(view, { suggestions, waitingFor }, onDrafted) {
+  const rows = may("stock") ? suggestions.filter(view.query.filter ? isChanged : canDraft) : [];
+  return [
+    waitingFor.length > 0 && notice("warn", t("reorderWaiting", { count: waitingFor.length })),
+    rows.length > 1 && h("div", { class: "actions" }, view.query.filter
+      ? button(t("reorderAcceptAll"), (event) => accept(view, rows, event), { kind: "primary" })
+      : button(t("reorderDraftAll"), (event) => draft(view, rows, event, onDrafted), { kind: "primary" }), note(t("reorderOnThisPage", { count: rows.length }))),
+  ];
+}
+
+/**
+ * Waits until the node has added up all sales, which suggestions need.
+ * @param {View} view
+ */
+async function waitForReports(view) {
+  const status = h("p", { class: "muted loading" });
+  while (!view.isClosed) {
+    const { progress } = await read("/v1/reports/today");
+    if (progress === 100) break;
+    status.textContent = t("reorderPreparing", { progress });
+    view.add(status);
+    await new Promise((resume) => setTimeout(resume, 500));
+  }
+  status.remove();
+}
+
+/** @param {View} view */
+export async function show(view) {
+  const shown = view.query.filter;
+  view.title(t("officeScreen_reorder"), { lead: t(shown ? "reorderBoundsIntro" : "reorderIntro") });
+  await waitForReports(view);
+  const { suppliers } = await read("/v1/suppliers", { page_size: 500 });
+  const names = new Map(suppliers.map((/** @type {any} */ { supplier, name }) => [supplier, name]));
+  const created = h("div", { role: "status" });
+  /** @param {string[][]} drafts Each has a path and a label. */
+  const onDrafted = (drafts) => created.replaceChildren(notice("good", t("reorderDrafted", { count: drafts.length }), ...drafts.map(([path, label]) => link(path, label, "button"))));
+  const parts = view.live(async () => view.query, (query) => [
+    tabs(t("officeScreen_reorder"), ["", "changed", "all"].map((name) => ({
+      href: url("/office/reorder", { ...query, filter: name }), label: t(`reorderTab_${name}`), isCurrent: name === (shown ?? "") }))),
+    query.sku && notice("info", t("reorderOnlyProduct", { sku: query.sku }), button(t("reorderAllProducts"), () => view.setQuery({ sku: "" }))),
+  ], { isLive: false });
+  const levels = ["", "50", "80", "90", "98", "99"].sort((one, other) => Number(one || 95) - Number(other || 95));
+  const covers = ["7", "", "28", "56"];
+  view.add(parts, created, card(null,
+    toolbar(locationFilter(view),
+      filter(view, "service_level", t("reorderServiceLevel"), levels.map((level) => [level, `${level || 95}%`])),
+      filter(view, "cover_days", t("reorderCover"), covers.map((days) => [days, t("reorderDays", { count: Number(days || 14) })])),
+      productPicker(({ sku }) => view.setQuery({ sku }))),
+    view.list({
+      path: "/v1/reorder-suggestions", member: "suggestions", label: t("officeScreen_reorder"), key: (row) => `${row.location} ${row.sku}`,
+      parameters: () => Object.fromEntries(["filter", "location", "sku", "service_level", "cover_days"].map((name) => [name, view.query[name]])),
+      // A buyer's click must order what the row showed, so sales don't redraw the list.
+      isLive: false,
+      columns: () => columns(view, names, onDrafted),
+      above: (page) => pageActions(view, page, onDrafted),
+      empty: () => emptyState(t(`reorderNone_${shown ?? ""}`), t(`reorderNoneHint_${shown ?? ""}`)),
+    })));
+}
+
+"""##
+        ),
+        EmbeddedFile(
 name: "office-reports-kinds.js",
 text: ##"""
 // The five reports: for each, its route, its chart and its table.
@@ -9050,6 +9399,7 @@ addWords({
   todayTask_silentStores: ["Silent stores", "Lojas sem conexão"],
   todayTask_orders: ["Orders waiting", "Pedidos em espera"],
   todayTask_overdueTransfers: ["Overdue transfers", "Transferências atrasadas"],
+  todayTask_atMinimum: ["At the minimum", "No estoque mínimo"],
   todayTask_soldOut: ["Sold out", "Esgotados"],
   todayWhy_conflicts: ["A store’s records disagree with the chain’s.", "Os registros de uma loja divergem dos da rede."],
   todayWhy_silentStores: [
@@ -9057,13 +9407,17 @@ addWords({
     "As últimas vendas delas ainda não chegaram. Peça à loja que confira a conexão."],
   todayWhy_orders: ["Pick the goods, then ship them or hand them over.", "Separe os produtos e depois envie ou entregue."],
   todayWhy_overdueTransfers: ["Nothing has happened for three days. Ship, receive or cancel them.", "Nada aconteceu em três dias. Envie, receba ou cancele."],
+  todayWhy_atMinimum: ["These have reached the minimum that was set for them.", "Estes produtos chegaram ao mínimo definido para eles."],
   todayWhy_soldOut: ["Receive a delivery, or transfer units from another location.", "Receba uma entrega ou transfira unidades de outro local."],
   todayStep_conflicts: ["Resolve", "Resolver"],
   todayStep_silentStores: ["Check", "Conferir"],
   todayStep_orders: ["Prepare", "Preparar"],
   todayStep_overdueTransfers: ["Follow up", "Acompanhar"],
+  todayStep_atMinimum: ["Reorder", "Ver reposição"],
   todayStep_soldOut: ["Restock", "Repor"],
   todayLastSeen: ["last seen {time}", "último contato {time}"],
+  todayOfMinimum: ["{sellable} left, minimum {minimum}", "saldo {sellable}, mínimo {minimum}"],
+  todayComing: ["{quantity} on the way", "{quantity} a caminho"],
   todayIncoming: ["{count} on the way", "{count} a caminho"],
   todaySales: ["Today’s sales", "Vendas de hoje"],
   todaySalesHint: ["Live, by each store’s own clock.", "Ao vivo, pelo horário de cada loja."],
@@ -9097,6 +9451,7 @@ import "./office-conflicts-words.js";
 import "./office-today-words.js";
 import { segment } from "./api.js";
 import { h } from "./dom.js";
+import { formatQuantity } from "./measure.js";
 import { shareBar } from "./office-chart.js";
 import { allLocations, locationName, may, read, url } from "./office-data.js";
 import { ago, badge, card, emptyState, figures, link, locationCell, notice, table } from "./office-parts.js";
@@ -9121,6 +9476,10 @@ const TASKS = [
     `/office/orders/${segment(order.reservation)}`, [order.order ?? order.reservation, order.recipientName].filter(Boolean).join(" · "), ago(order.createdAt)] },
   { name: "overdueTransfers", tone: "warn", href: "/office/transfers?filter=overdue", row: (transfer) => [
     `/office/transfers/${segment(transfer.transfer)}`, `${locationName(transfer.from)} → ${locationName(transfer.to)}`, ago(transfer.changedAt)] },
+  { name: "atMinimum", tone: "warn", href: "/office/reorder", row: (level) => [
+    url("/office/reorder", { filter: "all", sku: level.sku }), level.title || level.sku,
+    [locationName(level.location), t("todayOfMinimum", { sellable: formatQuantity(level.sellable, level), minimum: formatQuantity(level.minimum, level) }),
+      level.incoming > 0 && t("todayComing", { quantity: formatQuantity(level.incoming, level) })].filter(Boolean).join(" · ")] },
   { name: "soldOut", tone: "warn", href: "/office/stock?filter=sold_out", row: (level) => [
     `/office/stock/product/${segment(level.sku)}`, level.title || level.sku,
     [locationName(level.location), level.incoming > 0 && t("todayIncoming", { count: level.incoming })].filter(Boolean).join(" · ")] },
@@ -9817,6 +10176,7 @@ addWords({
   officeScreen_today: ["Today", "Hoje"],
   officeScreen_products: ["Products", "Produtos"],
   officeScreen_stock: ["Stock", "Estoque"],
+  officeScreen_reorder: ["Reordering", "Reposição"],
   officeScreen_transfers: ["Transfers", "Transferências"],
   officeScreen_counts: ["Counts", "Contagens"],
   officeScreen_orders: ["Orders", "Pedidos"],
@@ -10144,6 +10504,7 @@ const SCREENS = [
   { name: "today", icon: "M3 10l7-6.5 7 6.5M5 8.5V16h10V8.5" },
   { name: "products", icon: "M3 3h6.5l7.5 7.5-6.5 6.5L3 9.5zM6.5 6.5h.1" },
   { name: "stock", icon: "M10 2.5l7 3.5v8l-7 3.5-7-3.5V6zM3 6l7 3.5L17 6M10 9.5v8" },
+  { name: "reorder", icon: "M16.5 10a6.5 6.5 0 11-2-4.7M15 2.5v3.5h-3.5M10 7.5v5M7.5 10h5" },
   { name: "transfers", icon: "M3 6.5h13M13 3l3.5 3.5L13 10M17 13.5H4M7 10l-3.5 3.5L7 17" },
   { name: "counts", icon: "M4 3h12v14H4zM7 10l2 2 4-4.5" },
   { name: "orders", icon: "M4 7h12l1 10H3zM7 9V6a3 3 0 016 0v3" },

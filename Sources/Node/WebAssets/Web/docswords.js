@@ -420,8 +420,8 @@ export const portuguese = {
   "Stock levels, now or at a past moment": "Níveis de estoque, agora ou em um momento passado",
   "Use `sku` for one item at all locations, and `location` for all items at one location.":
     "Use `sku` para um item em todos os locais, e `location` para todos os itens de um local.",
-  "Which levels to list. `low` means 1 to 5 sellable units, or up to the safety stock.":
-    "Quais níveis listar. `low` significa de 1 a 5 unidades vendáveis, ou até o estoque de segurança.",
+  "Which levels to list. `low` means from 1 sellable unit up to the level's minimum, or without one, up to 5 or the safety stock. `at_minimum` means at or below a stored minimum.":
+    "Quais níveis listar. `low` significa de 1 unidade vendável até o mínimo do nível ou, sem ele, até 5 ou o estoque de segurança. `at_minimum` significa no mínimo definido ou abaixo dele.",
   "An item's total stock at evenly spaced times": "O estoque total de um item em intervalos iguais",
   "The points come in one page, oldest first. An item at many locations gets fewer points.":
     "Os pontos vêm em uma só página, a partir do mais antigo. Um item em muitos locais tem menos pontos.",
@@ -454,6 +454,18 @@ export const portuguese = {
   "Back office": "Retaguarda",
   "Lists, reports, access and files. Any node answers authenticated callers, or at its staff address. A store sees only its own locations.":
     "Listas, relatórios, acessos e arquivos. Qualquer nó responde a quem se autentica, ou no endereço da equipe. Uma loja vê só os seus locais.",
+
+  // Reordering.
+
+  "Suggested minimums, maximums, transfers and purchases": "Mínimos, máximos, transferências e compras sugeridos",
+  "The rows are ordered by item and then by location. A short or empty page need not be the last.":
+    "As linhas vêm por item e depois por local. Uma página curta ou vazia pode não ser a última.",
+  "Which levels to list: those that need a refill (the default), those whose suggested minimum or maximum differs from the stored one, or all.":
+    "Quais níveis listar: os que precisam de reposição (o padrão), aqueles cujo mínimo ou máximo sugerido difere do definido, ou todos.",
+  "The intended chance, in percent, that a suggested minimum lasts until the delivery. The default is 95.":
+    "A chance desejada, em porcentagem, de que um mínimo sugerido dure até a entrega. O padrão é 95.",
+  "The days of demand between a suggested minimum and maximum. The default is 14.":
+    "Os dias de demanda entre o mínimo e o máximo sugeridos. O padrão é 14.",
 
   // Reports.
 

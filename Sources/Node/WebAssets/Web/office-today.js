@@ -3,6 +3,7 @@ import "./office-conflicts-words.js";
 import "./office-today-words.js";
 import { segment } from "./api.js";
 import { h } from "./dom.js";
+import { formatQuantity } from "./measure.js";
 import { shareBar } from "./office-chart.js";
 import { allLocations, locationName, may, read, url } from "./office-data.js";
 import { ago, badge, card, emptyState, figures, link, locationCell, notice, table } from "./office-parts.js";
@@ -27,6 +28,10 @@ const TASKS = [
     `/office/orders/${segment(order.reservation)}`, [order.order ?? order.reservation, order.recipientName].filter(Boolean).join(" · "), ago(order.createdAt)] },
   { name: "overdueTransfers", tone: "warn", href: "/office/transfers?filter=overdue", row: (transfer) => [
     `/office/transfers/${segment(transfer.transfer)}`, `${locationName(transfer.from)} → ${locationName(transfer.to)}`, ago(transfer.changedAt)] },
+  { name: "atMinimum", tone: "warn", href: "/office/reorder", row: (level) => [
+    url("/office/reorder", { filter: "all", sku: level.sku }), level.title || level.sku,
+    [locationName(level.location), t("todayOfMinimum", { sellable: formatQuantity(level.sellable, level), minimum: formatQuantity(level.minimum, level) }),
+      level.incoming > 0 && t("todayComing", { quantity: formatQuantity(level.incoming, level) })].filter(Boolean).join(" · ")] },
   { name: "soldOut", tone: "warn", href: "/office/stock?filter=sold_out", row: (level) => [
     `/office/stock/product/${segment(level.sku)}`, level.title || level.sku,
     [locationName(level.location), level.incoming > 0 && t("todayIncoming", { count: level.incoming })].filter(Boolean).join(" · ")] },

@@ -19,6 +19,7 @@ addWords({
   officeScreen_today: ["Today", "Hoje"],
   officeScreen_products: ["Products", "Produtos"],
   officeScreen_stock: ["Stock", "Estoque"],
+  officeScreen_reorder: ["Reordering", "Reposição"],
   officeScreen_transfers: ["Transfers", "Transferências"],
   officeScreen_counts: ["Counts", "Contagens"],
   officeScreen_orders: ["Orders", "Pedidos"],

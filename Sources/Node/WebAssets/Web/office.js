@@ -16,6 +16,7 @@ const SCREENS = [
   { name: "today", icon: "M3 10l7-6.5 7 6.5M5 8.5V16h10V8.5" },
   { name: "products", icon: "M3 3h6.5l7.5 7.5-6.5 6.5L3 9.5zM6.5 6.5h.1" },
   { name: "stock", icon: "M10 2.5l7 3.5v8l-7 3.5-7-3.5V6zM3 6l7 3.5L17 6M10 9.5v8" },
+  { name: "reorder", icon: "M16.5 10a6.5 6.5 0 11-2-4.7M15 2.5v3.5h-3.5M10 7.5v5M7.5 10h5" },
   { name: "transfers", icon: "M3 6.5h13M13 3l3.5 3.5L13 10M17 13.5H4M7 10l-3.5 3.5L7 17" },
   { name: "counts", icon: "M4 3h12v14H4zM7 10l2 2 4-4.5" },
   { name: "orders", icon: "M4 7h12l1 10H3zM7 9V6a3 3 0 016 0v3" },

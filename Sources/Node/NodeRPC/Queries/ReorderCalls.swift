@@ -1,0 +1,110 @@
+import GRPCWire
+import Ledger
+import LedgerAPI
+import LedgerQueries
+import NIOCore
+import NodeInterface
+import Reports
+import SQLiteSupport
+
+/// The methods of the ReorderService.
+extension LedgerServices {
+    func registerReordering(in router: inout GRPCRouter) {
+        guard let lists = node as? any ListService, let reports else { return }
+        register(ServicePath.listSuggestions, ProtoListSuggestionsRequest.self, in: &router) {
+            (request, call) throws(InvalidRequest) in
+            try listSuggestions(request, lists, reports, for: call)
+        }
+        register(ServicePath.getMinimums, ProtoGetMinimumsRequest.self, in: &router) {
+            (request, call) throws(InvalidRequest) in
+            try getMinimums(request, lists, for: call)
+        }
+    }
+
+    private func listSuggestions(
+        _ request: ProtoListSuggestionsRequest,
+        _ lists: any ListService,
+        _ reports: ReportService,
+        for call: GRPCServerCall
+    ) throws(InvalidRequest) {
+        let (location, viewer) = (try optionalLocation(request.locationID), viewer(of: call))
+        if let location, let viewer, !viewer.reaches(location) {
+            return call.fail(GRPCStatus(.outOfScope(viewer)))
+        }
+        let sku: SKU? = request.sku.isEmpty ? nil : try identifier(request.sku, "sku")
+        guard request.pageSize <= ReorderSuggestion.pageSizeMax else {
+            throw InvalidRequest(field: "page_size", "must be 1 to \(ReorderSuggestion.pageSizeMax)")
+        }
+        let filters = ReorderSuggestion.Filter.allCases
+        guard let filter = filters.first(where: { .init($0) == request.filter }) else {
+            throw InvalidRequest(field: "filter", "\(request.filter.rawValue) is not a known filter")
+        }
+        let (handle, deadline) = (call.handle, deadline(of: call))
+        Task {
+            do throws(QueryFailure) {
+                let reorder = try ReorderQuery(
+                    filter,
+                    serviceLevel: request.serviceLevel == 0 ? nil : Int(request.serviceLevel),
+                    coverDays: request.coverDays == 0 ? nil : Int64(request.coverDays),
+                    size: request.pageSize == 0
+                        ? HistoryQuery.pageSizeDefault : Int(request.pageSize),
+                    token: request.pageToken.isEmpty ? nil : request.pageToken
+                )
+                // This empty read waits for the position, and gives the ledger's time and the stamp.
+                let read = try await lists.page(
+                    of: MinimumLookup([]),
+                    PageRequest(size: 1),
+                    minPosition: Position(optional: request.minPosition),
+                    deadline: deadline
+                ).get()
+                var selection = ReportQuery(now: read.value.time)
+                (selection.locations, selection.sku) = (location.map { [$0] } ?? viewer?.scope, sku)
+                let report = try await reports.report(selection) { (reader) throws(DatabaseError) in
+                    try reader.suggestions(reorder)
+                }
+                if let message = report.incompleteness {
+                    var problem = Problem.notReady(retryDelay: limits.retryDelay)
+                    problem.message = message
+                    return handle.fail(GRPCStatus(problem))
+                }
+                var response = ProtoListSuggestionsResponse()
+                response.suggestions = report.value.rows.map(ProtoReorderSuggestion.init)
+                response.nextPageToken = report.value.nextPageToken ?? ""
+                response.stamp = ProtoReadStamp(read.stamp)
+                handle.run { [bytes = response.wireBytes] in $0.respond(bytes) }
+            } catch {
+                handle.fail(GRPCStatus(problem(error)))
+            }
+        }
+    }
+
+    private func getMinimums(
+        _ request: ProtoGetMinimumsRequest,
+        _ lists: any ListService,
+        for call: GRPCServerCall
+    ) throws(InvalidRequest) {
+        guard request.levels.count <= LevelIdentifiers.perRequestMax else {
+            throw InvalidRequest(field: "levels", "must be at most \(LevelIdentifiers.perRequestMax)")
+        }
+        let levels = try request.levels.map { (level) throws(InvalidRequest) -> (SKU, LocationID) in
+            (
+                try identifier(level.sku, "levels.sku"),
+                try identifier(level.locationID, "levels.location_id")
+            )
+        }
+        let page = PageRequest(scope: viewer(of: call)?.scope, size: 1)
+        let respond = reply(to: call) { (read: Stamped<ListPage<Quantity?>>) in
+            var response = ProtoGetMinimumsResponse()
+            for (index, minimum) in read.value.rows.enumerated() {
+                response.minimums[UInt32(index)] = minimum
+            }
+            response.stamp = ProtoReadStamp(read.stamp)
+            return response
+        }
+        let (position, deadline) = (Position(optional: request.minPosition), deadline(of: call))
+        Task {
+            let lookup = MinimumLookup(levels)
+            respond(await lists.page(of: lookup, page, minPosition: position, deadline: deadline))
+        }
+    }
+}
