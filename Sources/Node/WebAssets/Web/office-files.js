@@ -3,6 +3,7 @@ import "./office-files-words.js";
 import { segment } from "./api.js";
 import { h } from "./dom.js";
 import { may, read, url } from "./office-data.js";
+import { dropzone } from "./office-dropzone.js";
 import { importFailure, phaseBadge, showImport } from "./office-files-import.js";
 import { field, locationFilter, select, toolbar } from "./office-forms.js";
 import { card, link, notice, table, when } from "./office-parts.js";
@@ -37,10 +38,8 @@ function upload(view) {
   });
   describe();
   const status = h("div", { class: "complaint", role: "alert" });
-  /** @param {File | undefined} file */
+  /** @param {File} file */
   const send = async (file) => {
-    if (!file || chooser.disabled) return;
-    chooser.disabled = true;
     status.replaceChildren(notice("info", t("importSending", { name: file.name })));
     try {
       const job = await writeImport(url("/v1/imports", { kind: kind.value, name: file.name }), file, UPLOAD_TIMEOUT);
@@ -48,18 +47,8 @@ function upload(view) {
     } catch (failure) {
       status.replaceChildren(notice("bad", importFailure(failure)));
     }
-    chooser.disabled = false;
-    chooser.value = "";
   };
-  const chooser = h("input", { type: "file", class: "hidden", accept: ".csv,.tsv,.txt,.xlsx,.gz,.xz", onchange: () => send(chooser.files[0]) });
-  /** @param {DragEvent} event */
-  const drag = (event) => {
-    event.preventDefault();
-    zone.toggleAttribute("data-over", event.type === "dragover");
-    if (event.type === "drop") send(event.dataTransfer.files[0]);
-  };
-  const zone = h("label", { class: "dropzone", ondragover: drag, ondragleave: drag, ondrop: drag },
-    h("strong", {}, t("importChoose")), h("span", { class: "muted small" }, t("filesFormats")), chooser);
+  const zone = dropzone({ accept: ".csv,.tsv,.txt,.xlsx,.gz,.xz", label: t("importChoose"), hint: t("filesFormats") }, send);
   return card({ title: t("importTitle"), lead: t("importLead") }, kindField, h("div", { class: "actions" }, template), zone, status);
 }
 

@@ -1,0 +1,193 @@
+// One invoice before it is booked. The node matches its lines again after each answer, and the page only shows the result.
+import { post } from "./api.js";
+import { h } from "./dom.js";
+import { formatQuantity } from "./measure.js";
+import { costText, dayText, decimalField, orderLink } from "./office-buying.js";
+import { myLocations } from "./office-data.js";
+import { checkbox, dialog, field, form, Invalid, locationOptions, productPicker, select } from "./office-forms.js";
+import { productName } from "./office-lines.js";
+import { badge, button, card, facts, failureText, notice, table, toast } from "./office-parts.js";
+import { go } from "./office-view.js";
+import { write } from "./office-write.js";
+import { currentLanguage, named, number, t } from "./text.js";
+
+/**
+ * @typedef {{ line: number, sku?: string, packSize?: number, skip?: boolean }} Answer
+ * @typedef {{ supplier?: string, location?: string, order?: string, answers?: Answer[] }} Choices
+ */
+
+const BYTES_MAX = 4 << 20;
+const TIMEOUT = 60_000;
+
+/**
+ * @param {File} file
+ * @returns {Promise<string>}
+ */
+const base64 = (file) => new Promise((resolve, reject) => {
+  const reader = Object.assign(new FileReader(), { onload: () => resolve(String(reader.result).split(",")[1] ?? ""), onerror: reject });
+  reader.readAsDataURL(file);
+});
+
+/** @param {any} line */
+const isOpen = (line) => !line.skipped && line.quantity === null;
+
+/** @param {any} line */
+const soldText = (line) => `${number(line.count, { maximumFractionDigits: 4 })} ${line.countUnit}`;
+
+/**
+ * Asks which product a line is, and how much of it one invoiced unit holds.
+ * @param {any} line
+ * @param {(answer: Answer) => Promise<any>} send Returns the line as the node matches it with this answer.
+ */
+function askAbout(line, send) {
+  const chosen = h("div", { class: "fields" });
+  /** @type {{ sku: string, pack: ReturnType<typeof decimalField> } | undefined} */
+  let product;
+  /** @param {any} item */
+  const choose = (item) => {
+    const pack = decimalField(null, item);
+    product = { sku: item.sku, pack };
+    chosen.replaceChildren(productName(item), field(t(item.unit ? "invoiceAmountIn" : "invoiceUnitsIn", { pack: line.countUnit, unit: item.unit }),
+      pack.control, t("invoicePackHint")));
+  };
+  const picker = productPicker(choose);
+  if (line.sku) choose(line);
+  const skip = () => send({ line: line.line, skip: true }).then(() => node.close(), (failure) => toast(failureText(failure)));
+  const node = dialog({
+    title: line.description, lead: [line.code, line.gtin, soldText(line)].filter(Boolean).join(" · "), body: [picker, chosen],
+    submit: t("invoiceMatch"), actions: button(t("invoiceSkip"), skip),
+    action: async () => {
+      if (!product) throw new Invalid(t("buyChooseProduct"), picker.querySelector("input"));
+      const packSize = product.pack.get() ?? undefined;
+      if (packSize === 0) throw new Invalid(t("buyAboveZero"), product.pack.control);
+      const matched = await send({ line: line.line, sku: product.sku, packSize });
+      if (isOpen(matched)) throw new Invalid(t(packSize ? "invoiceNotWhole" : "invoiceNeedsPack", { pack: line.countUnit, count: soldText(line) }), product.pack.control);
+    },
+  });
+  node.classList.add("growing");
+}
+
+/**
+ * @param {any} invoice
+ * @param {(answer: Answer) => Promise<any>} send
+ */
+const linesTable = ({ lines, currency }, send) => table({
+  label: t("invoiceLines"), key: (line) => `line-${line.line}`, rows: [...lines.filter(isOpen), ...lines.filter((/** @type {any} */ line) => !isOpen(line))],
+  columns: [
+    { label: t("invoiceLine"), cell: (line) => h("div", { class: "named" }, `${line.line}. ${line.description}`, h("span", { class: "muted small" }, line.code)) },
+    { label: t("purchaseInvoiced"), kind: "number", cell: soldText },
+    { label: t("officeProduct"), cell: (line) => (line.sku ? productName(line) : "–") },
+    { label: t("officeStatus"), cell: (line) => (line.skipped ? badge("plain", t("invoiceSkipped"))
+      : isOpen(line) ? badge("warn", t(line.sku ? "invoiceWhichPack" : "invoiceWhichProduct")) : badge("good", t(`invoiceBy_${line.matchedBy}`))) },
+    { label: t("officeQuantity"), kind: "number", cell: (line) => (line.quantity === null ? "–" : formatQuantity(line.quantity, line)) },
+    { label: t("purchaseLineCost"), kind: "number", cell: (line) => costText(line.cost, currency) },
+    { label: t("officeActions"), kind: "actions", cell: (line) => button(t(isOpen(line) ? "invoiceMatch" : "invoiceChange"), () => askAbout(line, send), { kind: isOpen(line) ? "" : "quiet" }) },
+  ],
+});
+
+/**
+ * Books the invoice as the node has matched it, after storing its supplier if that is new or lacks its tax id.
+ * @param {any} invoice
+ * @param {boolean} isFinal
+ * @returns {Promise<string>} The number of the invoice's order.
+ */
+async function book({ key, number: invoiceNumber, issued, expected, currency, supplier, supplierChange, location, order, lines }, isFinal) {
+  if (supplierChange) await write("/v1/suppliers:upsert", supplierChange);
+  const { purchaseOrder } = await write("/v1/invoices", {
+    key, number: invoiceNumber, issued, expected: expected ?? undefined, currency, supplier, location, order: order === "new" ? undefined : order, final: isFinal,
+    lines: lines.filter((/** @type {any} */ line) => !line.skipped).map((/** @type {any} */ line) => (
+      { sku: line.sku, quantity: line.quantity, cost: line.cost, code: line.code, packSize: line.packSize, packUnit: line.countUnit })),
+  });
+  return purchaseOrder.order;
+}
+
+/**
+ * Shows an invoice's review in `place`, or returns a notice that says why the file can't be booked.
+ * @param {import("./office-view.js").View} view
+ * @param {File} file
+ * @param {any[]} sellers
+ * @param {HTMLElement} place
+ * @returns {Promise<HTMLElement | undefined>}
+ */
+export async function reviewInvoice(view, file, sellers, place) {
+  if (file.size > BYTES_MAX) return notice("bad", `${file.name}: ${t("invoiceRefused_FILE_TOO_LARGE")}`);
+  const xml = await base64(file);
+  /** @type {Choices} */
+  let choices = { order: view.query.order, answers: [] };
+  let { invoice, refusal } = (await post("/v1/invoices:check", { xml, ...choices }, TIMEOUT)).data;
+  if (refusal) {
+    const text = currentLanguage() === "en" ? `${refusal.message}.` : named(`invoiceRefused_${refusal.reason}`);
+    return notice("bad", `${file.name}: ${text}`);
+  }
+  if (invoice.bookedTo) return notice("warn", [t("invoiceBookedBefore", invoice), " ", orderLink(invoice.bookedTo)]);
+  const isFinal = checkbox(t("invoiceFinal"), { name: "final" });
+
+  /** @param {Choices} changes */
+  async function check(changes) {
+    const next = { ...choices, ...changes };
+    choices = next;
+    const { data } = await post("/v1/invoices:check", { xml, ...next }, TIMEOUT);
+    // The answer to an earlier choice may arrive after that to a later one.
+    if (next !== choices) return;
+    if (data.refusal) throw new Invalid(named(`invoiceRefused_${data.refusal.reason}`));
+    ({ invoice } = data);
+    view.hasUnsavedChanges = () => choices.answers.length > 0;
+    draw();
+  }
+
+  /** @param {Answer} answer */
+  async function send(answer) {
+    await check({ answers: [...choices.answers.filter(({ line }) => line !== answer.line), answer] });
+    return invoice.lines[answer.line - 1];
+  }
+
+  /**
+   * @param {"supplier" | "location" | "order"} name
+   * @param {string} label
+   * @param {string[][]} options
+   */
+  function choice(name, label, options) {
+    const onchange = async () => {
+      // An order belongs to one supplier and one location.
+      await check({ order: undefined, [name]: control.value || undefined }).catch((failure) => {
+        toast(failure instanceof Invalid ? failure.message : failureText(failure));
+        draw();
+      });
+      /** @type {HTMLElement} */ (place.querySelector(`[name="${name}"]`)).focus();
+    };
+    const control = select(name, invoice[name] ? options : [["", t("buyChoose")], ...options], { value: invoice[name], required: true, onchange });
+    return field(label, control);
+  }
+
+  function draw() {
+    const { currency, lines } = invoice;
+    const open = lines.filter(isOpen).length;
+    const known = sellers.map(({ supplier, name }) => [supplier, name]);
+    const orders = [...new Set([...invoice.openOrders, invoice.order])].filter((order) => order && order !== "new");
+    const isNew = !sellers.some(({ taxId }) => taxId === invoice.supplierTaxId);
+    place.replaceChildren(card(t("invoiceTitle", invoice), form({
+      submit: t("invoiceBook"),
+      body: [
+        facts([[t("invoiceIssued"), dayText(invoice.issued)], [t("supplierTaxId"), invoice.supplierTaxId], [t("buyTotal"), costText(invoice.total, currency)]]),
+        invoice.warnings.map((/** @type {string} */ warning) => notice("warn", t(`invoiceWarning_${warning}`))),
+        h("div", { class: "row" },
+          isNew && choice("supplier", t("buySupplier"), [[invoice.supplierTaxId, t("supplierNew")], ...known]),
+          choice("location", t("purchaseDeliverTo"), locationOptions(myLocations())),
+          choice("order", t("purchaseName"), [...orders.map((order) => [order, order]), ["new", t("invoiceNewOrder")]])),
+        invoice.order !== null && invoice.order !== "new" && isFinal,
+        open > 0 && notice("warn", t("invoiceOpenLines", { count: open })), linesTable(invoice, send), h("p", { class: "muted" }, t("invoiceBookHint")),
+      ],
+      action: async (values) => {
+        if (open) throw new Invalid(t("invoiceOpenLines", { count: open }), place.querySelector("tbody button"));
+        if (lines.every((/** @type {any} */ line) => line.skipped)) throw new Invalid(t("invoiceAllSkipped"));
+        if (values.location !== invoice.location || values.order !== invoice.order) throw new Invalid(t("officeBusy"));
+        const order = await book(invoice, Boolean(values.final));
+        view.hasUnsavedChanges = () => false;
+        go(`/office/purchases/${order}`);
+        return t("invoiceBooked");
+      },
+    })));
+  }
+
+  draw();
+}
