@@ -67,7 +67,7 @@ extension Estoque {
                 // Without this, a closed pipe (as in `estoque … | head`) would kill a command halfway through.
                 signal(SIGPIPE, SIG_IGN)
             }
-            var command = try root.parseAsRoot(arguments)
+            var command = try root.parseAsRoot(ImportInvoice.completing(arguments))
             if var command = command as? any AsyncParsableCommand {
                 try await command.run()
             } else {

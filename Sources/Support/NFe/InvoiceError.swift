@@ -16,6 +16,7 @@ package struct InvoiceError: Error, Equatable, Sendable, CustomStringConvertible
         case correction = "CORRECTION_INVOICE"
         case inbound = "INBOUND_INVOICE"
         case ownInvoice = "OWN_INVOICE"
+        case choiceRefused = "CHOICE_REFUSED"
     }
 
     package let reason: Reason

@@ -66,7 +66,7 @@ enum OpenAPI {
                 "requestBody": ["required": true, "content": ["application/json": media(body)]]
             ]
         }
-        if operation.route.takesFile {
+        if operation.route.takesFile, operation.body == nil {
             let file: JSONValue = ["application/octet-stream": ["schema": ["type": "string"]]]
             result += ["requestBody": ["required": true, "content": file]]
         }

@@ -28,6 +28,9 @@ const base64 = (file) => new Promise((resolve, reject) => {
   reader.readAsDataURL(file);
 });
 
+/** @param {{ reason: string, message: string }} refusal The node's message is in English, and names the invoice or field. */
+const refusalText = ({ reason, message }) => (currentLanguage() === "en" ? `${message}.` : named(`invoiceRefused_${reason}`));
+
 /** @param {any} line */
 const isOpen = (line) => !line.skipped && line.quantity === null;
 
@@ -86,22 +89,6 @@ const linesTable = ({ lines, currency }, send) => table({
 });
 
 /**
- * Books the invoice as the node has matched it, after storing its supplier if that is new or lacks its tax id.
- * @param {any} invoice
- * @param {boolean} isFinal
- * @returns {Promise<string>} The number of the invoice's order.
- */
-async function book({ key, number: invoiceNumber, issued, expected, currency, supplier, supplierChange, location, order, lines }, isFinal) {
-  if (supplierChange) await write("/v1/suppliers:upsert", supplierChange);
-  const { purchaseOrder } = await write("/v1/invoices", {
-    key, number: invoiceNumber, issued, expected: expected ?? undefined, currency, supplier, location, order: order === "new" ? undefined : order, final: isFinal,
-    lines: lines.filter((/** @type {any} */ line) => !line.skipped).map((/** @type {any} */ line) => (
-      { sku: line.sku, quantity: line.quantity, cost: line.cost, code: line.code, packSize: line.packSize, packUnit: line.countUnit })),
-  });
-  return purchaseOrder.order;
-}
-
-/**
  * Shows an invoice's review in `place`, or returns a notice that says why the file can't be booked.
  * @param {import("./office-view.js").View} view
  * @param {File} file
@@ -115,21 +102,18 @@ export async function reviewInvoice(view, file, sellers, place) {
   /** @type {Choices} */
   let choices = { order: view.query.order, answers: [] };
   let { invoice, refusal } = (await post("/v1/invoices:check", { xml, ...choices }, TIMEOUT)).data;
-  if (refusal) {
-    const text = currentLanguage() === "en" ? `${refusal.message}.` : named(`invoiceRefused_${refusal.reason}`);
-    return notice("bad", `${file.name}: ${text}`);
-  }
+  if (refusal) return notice("bad", `${file.name}: ${refusalText(refusal)}`);
   if (invoice.bookedTo) return notice("warn", [t("invoiceBookedBefore", invoice), " ", orderLink(invoice.bookedTo)]);
   const isFinal = checkbox(t("invoiceFinal"), { name: "final" });
 
   /** @param {Choices} changes */
   async function check(changes) {
     const next = { ...choices, ...changes };
+    // What is booked must be what the page shows, so the form waits for the node.
+    place.inert = true;
+    const { data } = await post("/v1/invoices:check", { xml, ...next }, TIMEOUT).finally(() => { place.inert = false; });
+    if (data.refusal) throw new Invalid(refusalText(data.refusal));
     choices = next;
-    const { data } = await post("/v1/invoices:check", { xml, ...next }, TIMEOUT);
-    // The answer to an earlier choice may arrive after that to a later one.
-    if (next !== choices) return;
-    if (data.refusal) throw new Invalid(named(`invoiceRefused_${data.refusal.reason}`));
     ({ invoice } = data);
     view.hasUnsavedChanges = () => choices.answers.length > 0;
     draw();
@@ -180,11 +164,10 @@ export async function reviewInvoice(view, file, sellers, place) {
       action: async (values) => {
         if (open) throw new Invalid(t("invoiceOpenLines", { count: open }), place.querySelector("tbody button"));
         if (lines.every((/** @type {any} */ line) => line.skipped)) throw new Invalid(t("invoiceAllSkipped"));
-        if (values.location !== invoice.location || values.order !== invoice.order) throw new Invalid(t("officeBusy"));
-        const order = await book(invoice, Boolean(values.final));
+        const { order, bookedBefore } = await write("/v1/invoices:import", { xml, ...choices, final: Boolean(values.final) });
         view.hasUnsavedChanges = () => false;
         go(`/office/purchases/${order}`);
-        return t("invoiceBooked");
+        return bookedBefore ? `${t("invoiceBookedBefore", invoice)} ${order}.` : t("invoiceBooked");
       },
     })));
   }

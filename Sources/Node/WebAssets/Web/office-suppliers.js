@@ -28,7 +28,7 @@ function editSupplier(known) {
       field(t("supplierContact"), input("contact", { maxlength: 200, value: known?.contact })),
       h("div", { class: "row" },
         field(t("supplierCurrency"), input("currency", { required: true, pattern: "[A-Za-z]{3}", maxlength: 3, placeholder: "BRL", value: known?.currency })),
-        field(t("supplierLeadDays"), quantityInput("leadDays", { min: 0, max: 365, value: known?.leadDays ?? 7 }))),
+        field(t("supplierLeadDays"), quantityInput("leadDays", { min: 0, max: 730, value: known?.leadDays ?? 7 }))),
       field(t("supplierTolerance"), quantityInput("tolerance", { min: 0, max: 100, value: known?.tolerance ?? 0 }), t("supplierToleranceHint")),
     ],
     action: async ({ name, taxId, contact, currency, leadDays, tolerance }) => {
@@ -52,7 +52,7 @@ function editSupplier(known) {
 async function replaceEntry(supplier, sku, old, entry) {
   const { rows } = await readRows("/v1/supplier-items", "items", { supplier, consistency: "linearizable" }, Infinity);
   const others = rows.filter((row) => row.sku === sku && row.code !== old?.code && row.code !== /** @type {any} */ (entry)?.code)
-    .map(({ code, packSize, packUnit, packCost }) => ({ sku, code, packSize, packUnit: packUnit || undefined, packCost: packCost ?? undefined }));
+    .map(({ code, packSize, packCost }) => ({ sku, code, packSize, packCost: packCost ?? undefined }));
   const items = entry ? [entry, ...others] : others;
   await write("/v1/suppliers:upsert", items.length ? { supplier, items } : { supplier, removing: [sku] });
 }
@@ -83,7 +83,7 @@ function editItem({ supplier, currency }, known) {
       if (!product) throw new Invalid(t("buyChooseProduct"), picker.querySelector("input"));
       const { sku, pack } = product;
       if (!pack.get()) throw new Invalid(t("buyAboveZero"), pack.control);
-      await replaceEntry(supplier, sku, known, { sku, code, packSize: pack.get(), packUnit: known?.packUnit || undefined, packCost: cost.get() ?? undefined });
+      await replaceEntry(supplier, sku, known, { sku, code, packSize: pack.get(), packCost: cost.get() ?? undefined });
       return t("officeSaved");
     },
   }).classList.add("growing");

@@ -9,7 +9,7 @@ import Tabular
 struct ImportCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "import",
-        abstract: "Import items, locations and stock from CSV files or workbooks.",
+        abstract: "Import items, locations and stock from CSV files or workbooks, or an invoice from its XML file.",
         discussion: """
             Files can be imported as spreadsheets save them: workbooks (.xlsx), or text separated by commas, \
             semicolons or tabs. Text may be UTF-8, UTF-16 or Windows-1252, may use decimal points or commas, and may \
@@ -30,7 +30,7 @@ struct ImportCommand: AsyncParsableCommand {
             """,
         subcommands: [
             ImportItems.self, ImportLocations.self, ImportOffers.self, ImportStock.self,
-            ImportReservations.self, ImportOnlineRetail.self,
+            ImportReservations.self, ImportInvoice.self, ImportOnlineRetail.self,
         ]
     )
 }

@@ -1,0 +1,100 @@
+import CLIOutput
+import Invoices
+import JSON
+import Ledger
+import NFe
+
+/// How far `estoque import invoice` got, by the names that its JSON shows.
+enum InvoiceOutcome: String {
+    case needsAnswers, ready, booked, bookedBefore
+}
+
+extension Report {
+    init(_ review: InvoiceReview, _ outcome: InvoiceOutcome) {
+        let table = Table(
+            of: review.lines,
+            .right("LINE") { Table.Cell("\($0.line.number)") },
+            .left("CODE") { Table.Cell($0.line.code) },
+            .left("DESCRIPTION") { Table.Cell(String($0.line.description.prefix(36))) },
+            .right("INVOICED") { Table.Cell("\($0.line.sold.text) \($0.line.sold.unit)") },
+            .left("SKU") { $0.isSkipped ? "-" : $0.item.map { Table.Cell($0.sku.text) } ?? Table.Cell("?", .warning) },
+            .left("BY") { Table.Cell($0.isSkipped ? "left out" : $0.basis?.rawValue.lowercased() ?? "") },
+            .right("QUANTITY") { match in
+                guard let item = match.item, let quantity = match.quantity else {
+                    return match.isSkipped ? "-" : Table.Cell("?", .warning)
+                }
+                return Table.Cell(item.measure.label(quantity))
+            },
+            .right("COST") { Table.Cell(Price(amount: $0.line.cost, currency: NFe.currency).text) }
+        )
+        let json = review.json { $1.isMeasured ? .string($1.text($0)) : .integer($0) }
+        self.init(
+            json: ["outcome": .string(outcome.rawValue), "invoice": json],
+            tables: review.lines.isEmpty ? [] : [table],
+            notes: review.warnings.map(\.text) + review.summary(outcome)
+        )
+    }
+}
+
+extension InvoiceReview {
+    /// The number of open lines that get a sentence of their own; the table marks all of them.
+    private static let questionsShown = 20
+
+    fileprivate func summary(_ outcome: InvoiceOutcome) -> [String] {
+        let place = location?.text ?? ""
+        let number = bookedTo?.description ?? ""
+        switch outcome {
+        case .bookedBefore: return ["Nothing was changed: \(invoice.name) is already booked, to order \(number)."]
+        case .booked:
+            return (isNewSupplier ? ["Created supplier \(supplier)."] : []) + [
+                "Booked \(invoice.name) to order \(number) at \(place)."
+            ] + (warnings.contains(.orderClosed) ? [] : ["When the goods arrive, run: estoque purchase receive \(number)"])
+        case .ready:
+            let target = if case .existing(let id) = order { "order \(id)" } else { "a new order" }
+            return (isNewSupplier ? ["Supplier \(supplier) would be created."] : []) + [
+                "Nothing was changed: \(invoice.name) would be booked to \(target) at \(place)."
+            ]
+        case .needsAnswers:
+            guard !questions.isEmpty else { return ["Nothing was booked, because all lines are left out."] }
+            return ["Nothing was booked: \(invoice.name) needs answers. Repeat the command with them."] + questions
+        }
+    }
+
+    private var questions: [String] {
+        var questions: [String] = []
+        if location == nil {
+            questions.append(
+                "  No single location has the tax id \(invoice.recipientTaxID ?? "of the recipient"): add --at LOCATION"
+            )
+        }
+        if order == nil {
+            let options = openOrders.map { "--order \($0)" }.joined(separator: ", ")
+            questions.append("  The supplier has open orders: add \(options) or --order new")
+        }
+        let open = lines.filter(\.isOpen)
+        for match in open.prefix(Self.questionsShown) {
+            let (number, sold) = (match.line.number, match.line.sold)
+            questions.append(
+                match.item.map {
+                    "  Line \(number): how much \($0.sku) is in one \(sold.unit)? Add --pack \(number)=SIZE, so that \(sold.text) × SIZE is a valid quantity"
+                } ?? "  Line \(number) matches no item: add --match \(number)=SKU or --skip \(number)"
+            )
+        }
+        if open.count > Self.questionsShown {
+            questions.append("  \(open.count - Self.questionsShown) more lines have a ? in the table")
+        }
+        return questions
+    }
+}
+
+extension InvoiceReview.Warning {
+    fileprivate var text: String {
+        switch self {
+        case .totalDiffers:
+            "Warning: the lines don't add up to the invoice's total. The difference is not part of any item's cost."
+        case .otherRecipient: "Warning: the invoice is addressed to a tax id that isn't this location's."
+        case .orderClosed:
+            "Warning: the order is closed, so the invoice is only recorded. No more goods are expected."
+        }
+    }
+}
