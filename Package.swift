@@ -57,6 +57,7 @@ let replication: [Target] = [
 
 /// The rules of the stock ledger, and its database.
 let ledger: [Target] = [
+    module("Invoices", in: "Sources/Ledger", imports: ["JSON", "Ledger", "NFe"]),
     module("Ledger", in: "Sources/Ledger", imports: ["Barcodes", "Bytes"]),
     module(
         "LedgerDatabase",
@@ -167,10 +168,7 @@ let node: [Target] = [
         "NodeHTTP",
         in: "Sources/Node",
         imports: [
-            "Access", "CSVText", "Carts", "ChangeFeed", "HTTPCommon", "HTTPSupport", "JSON",
-            "Ledger", "LedgerAPI", "LedgerQueries", "NetSupport", "NodeInterface", "Raft",
-            "Replica", "Reports", "SQLiteSupport", "WebAssets", .logging, .nioCore, .nioHTTP1,
-            .nioPosix, .serviceLifecycle,
+            "Access", "Bytes", "CSVText", "Carts", "ChangeFeed", "HTTPCommon", "HTTPSupport", "Invoices", "JSON", "Ledger", "LedgerAPI", "LedgerQueries", "NFe", "NetSupport", "NodeInterface", "Raft", "Replica", "Reports", "SQLiteSupport", "WebAssets", .logging, .nioCore, .nioHTTP1, .nioPosix, .serviceLifecycle,
         ]
     ),
 ]
@@ -256,11 +254,7 @@ let program: [Target] = [
         "CLI",
         in: "Sources/Program",
         imports: [
-            "Backup", "CLIArguments", "CLIOutput", "CProgram", "CSVText", "ImportExport", "JSON",
-            "Ledger",
-            "LedgerAPI", "LedgerClient", "LedgerDatabase", "LedgerVerify", "Node", "ProcessSupport",
-            "Raft", "RaftTransport", "SQLiteSupport", "SecureWire", "Server", "StoreAgent",
-            "Tabular", "Threads", .argumentParser, .logging, .nioPosix, .system,
+            "Backup", "CLIArguments", "CLIOutput", "CProgram", "CSVText", "ImportExport", "Invoices", "JSON", "Ledger", "LedgerAPI", "LedgerClient", "LedgerDatabase", "LedgerVerify", "NFe", "Node", "ProcessSupport", "Raft", "RaftTransport", "SQLiteSupport", "SecureWire", "Server", "StoreAgent", "Tabular", "Threads", .argumentParser, .logging, .nioPosix, .system,
         ]
     ),
     executable("estoque", in: "Sources/Program", imports: ["CLI"]),
@@ -412,7 +406,7 @@ let testing: [Target] = [
         ]
     ),
     tests("HistoriesTests", imports: ["Histories", "Ledger", "TestSupport"]),
-    tests("InvoicesTests", imports: ["NFe", "TestSupport"]),
+    tests("InvoicesTests", imports: ["Invoices", "Ledger", "NFe", "TestSupport"]),
     tests("LedgerAPITests", imports: ["Ledger", "LedgerAPI", "TestSupport", .protobuf]),
     tests(
         "LedgerClientTests",

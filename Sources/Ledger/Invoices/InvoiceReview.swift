@@ -59,10 +59,10 @@ package struct InvoiceReview: Sendable {
             return nil
         }
         let matched = lines.compactMap { match -> InvoiceLine? in
-            guard let item = match.item, let quantity = match.quantity, let size = match.packSize
+            guard let item = match.item, let quantity = match.quantity, let pack = match.pack
             else { return nil }
             let (cost, code) = (match.line.cost, match.line.code)
-            return InvoiceLine(sku: item.sku, quantity: quantity, cost: cost, code: code, packSize: size)
+            return InvoiceLine(sku: item.sku, quantity: quantity, cost: cost, code: code, packSize: pack.size, packUnit: pack.unit)
         }
         guard !matched.isEmpty else { return nil }
         var booking = BookInvoice(

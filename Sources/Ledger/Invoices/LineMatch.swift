@@ -10,14 +10,20 @@ package struct LineMatch: Equatable, Sendable {
         case answer = "ANSWER"
     }
 
+    struct Pack: Equatable {
+        var size: Quantity
+        /// The name that the supplier's invoices give this pack.
+        var unit: String
+    }
+
     package let line: NFe.Line
     package var item: Item?
     package var basis: Basis?
     package var isSkipped = false
     /// The line's quantity in the item's smallest step, or nil if the user must say what one invoiced unit holds.
     package private(set) var quantity: Quantity?
-    /// The pack size that the ledger should remember for the supplier's code.
-    package private(set) var packSize: Quantity?
+    /// The pack that the ledger should remember for the supplier's code.
+    private(set) var pack: Pack?
 
     init(_ line: NFe.Line) { self.line = line }
 
@@ -32,18 +38,17 @@ package struct LineMatch: Equatable, Sendable {
     /// `listed` has the supplier's entries for the item, and `answered` is a pack size that the user gave.
     mutating func count(listed: [SupplierItem], answered: Quantity?) {
         guard let item else { return }
-        let one = item.measure.one
-        if let answered {
-            (quantity, packSize) = (Self.quantity(of: line.sold, each: answered), answered)
-        } else if let taxed = taxedQuantity(of: item), line.sold.amount > 0 {
-            quantity = taxed
-            let sold = Int128(line.sold.amount)
-            packSize = max(1, Quantity(clamping: (Int128(taxed) * Int128(NFe.Count.one) + sold / 2) / sold))
-        } else if let size = sizeOfUnit(of: item, listed.first { $0.code == line.code }) {
-            quantity = Self.quantity(of: line.sold, each: size)
+        let (sold, one) = (line.sold, item.measure.one)
+        let entry = listed.first { $0.code == line.code } ?? listed.first { $0.code.isEmpty }
+        if answered == nil, sold.amount > 0, let taxed = taxedQuantity(of: item) {
+            let size = Self.rounded(Int128(taxed) * Int128(NFe.Count.one), over: sold.amount)
+            (quantity, pack) = (taxed, Pack(size: max(1, Quantity(clamping: size)), unit: sold.unit))
+        } else if let size = answered ?? sizeOfUnit(of: item, entry) {
+            (quantity, pack) = (Self.quantity(of: sold, each: size), Pack(size: size, unit: sold.unit))
             // An invoice in single units doesn't change the pack in which the item is ordered.
-            let ordered = listed.first { $0.code == line.code } ?? listed.first { $0.code.isEmpty }
-            packSize = size == one && line.cost > 0 ? ordered?.packSize ?? one : size
+            if let entry, size == one, entry.packUnit != sold.unit, Self.isUnit(sold.unit, of: item) {
+                pack = Pack(size: entry.packSize, unit: entry.packUnit)
+            }
         }
     }
 
@@ -53,30 +58,32 @@ package struct LineMatch: Equatable, Sendable {
     private func taxedQuantity(of item: Item) -> Quantity? {
         let (sold, taxed) = (line.sold, line.taxed)
         guard Self.isUnit(taxed.unit, of: item) else { return nil }
-        let code = taxed.gtin.map(ItemCode.init)
-        guard code.map({ item.has($0) && item.units(of: $0) == 1 }) ?? (sold.gtin == nil) || taxed.gtin == sold.gtin
-        else { return nil }
-        // Many suppliers copy the count of cases into the field for pieces.
-        guard taxed.amount != sold.amount || item.measure.isMeasured else { return nil }
-        guard !Self.isUnit(sold.unit, of: item) || taxed.gtin != sold.gtin else { return nil }
+        if let code = taxed.gtin.map(ItemCode.init), taxed.gtin != sold.gtin {
+            // Another product's barcode means that the item is the pack, as a six-pack is of cans.
+            guard item.has(code), item.units(of: code) == 1 else { return nil }
+        } else if Self.isUnit(sold.unit, of: item) {
+            return nil
+        }
+        // Many suppliers copy the count of cases into the field for the unit of taxation.
+        guard taxed.amount != sold.amount else { return nil }
         return Self.quantity(of: taxed, each: item.measure.one)
     }
 
     /// Returns the quantity in one invoiced unit, or nil if neither the catalogue nor an earlier answer gives it.
-    private func sizeOfUnit(of item: Item, _ remembered: SupplierItem?) -> Quantity? {
-        let one = item.measure.one
-        if let units = line.sold.gtin.map({ item.units(of: ItemCode($0)) }), units > 1 {
+    private func sizeOfUnit(of item: Item, _ entry: SupplierItem?) -> Quantity? {
+        let (sold, one) = (line.sold, item.measure.one)
+        if let entry, entry.packUnit == sold.unit { return entry.packSize }
+        if let units = sold.gtin.map({ item.units(of: ItemCode($0)) }), units > 1 {
             return item.measure.steps(wholeUnits: units)
         }
-        guard Self.isUnit(line.sold.unit, of: item) else { return remembered?.packSize }
-        guard let remembered, remembered.packSize != one, !item.measure.isMeasured else { return one }
-        // "1 UN" of something that comes in packs may be a piece or a pack. The two prices differ by the pack size, so
-        // the nearer one decides.
-        guard let packCost = remembered.packCost, packCost > 0, line.cost > 0, line.sold.amount > 0
-        else { return nil }
-        let unitCost = Double(line.cost) * Double(NFe.Count.one) / Double(line.sold.amount)
-        return unitCost * Double(remembered.packSize).squareRoot() > Double(packCost)
-            ? remembered.packSize : one
+        if Self.isUnit(sold.unit, of: item) { return one }
+        // A pack that was entered by hand has no unit, and is taken for the supplier's case.
+        guard let entry, entry.packUnit.isEmpty, entry.packSize > one else { return nil }
+        return entry.packSize
+    }
+
+    private static func rounded(_ value: Int128, over divisor: Int64) -> Int128 {
+        (value + Int128(divisor / 2)) / Int128(divisor)
     }
 
     private static func isUnit(_ name: String, of item: Item) -> Bool {
@@ -87,9 +94,9 @@ package struct LineMatch: Equatable, Sendable {
     ///
     /// A count has four decimals, so a third of a dozen is 0.3333; an error that this rounding explains is accepted.
     private static func quantity(of count: NFe.Count, each size: Quantity) -> Quantity? {
-        let (exact, scale) = (Int128(count.amount) * Int128(size), Int128(NFe.Count.one))
-        let steps = (exact + scale / 2) / scale
-        guard abs(steps * scale - exact) < size, steps > 0 else { return nil }
+        let exact = Int128(count.amount) * Int128(size)
+        let steps = rounded(exact, over: NFe.Count.one)
+        guard abs(steps * Int128(NFe.Count.one) - exact) < size, steps > 0 else { return nil }
         return Quantity(exactly: steps)
     }
 }

@@ -92,7 +92,7 @@ extension StaffCall {
         guard let command = review.command else {
             throw .invalid("answers", "are incomplete; send the same body to /v1/invoices:check")
         }
-        let booking = Ledger.Request(id: .mint(), actor: actor, command: command)
+        let booking = Ledger.Request(id: .random(), actor: actor, command: command)
         try booking.check()
         let answer = try await node.submit(booking, .now() + limits.writeTimeout).acceptedAnswer()
         return .json([

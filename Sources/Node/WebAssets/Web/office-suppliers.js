@@ -52,7 +52,7 @@ function editSupplier(known) {
 async function replaceEntry(supplier, sku, old, entry) {
   const { rows } = await readRows("/v1/supplier-items", "items", { supplier, consistency: "linearizable" }, Infinity);
   const others = rows.filter((row) => row.sku === sku && row.code !== old?.code && row.code !== /** @type {any} */ (entry)?.code)
-    .map(({ code, packSize, packCost }) => ({ sku, code, packSize, packCost: packCost ?? undefined }));
+    .map(({ code, packSize, packUnit, packCost }) => ({ sku, code, packSize, packUnit, packCost: packCost ?? undefined }));
   const items = entry ? [entry, ...others] : others;
   await write("/v1/suppliers:upsert", items.length ? { supplier, items } : { supplier, removing: [sku] });
 }
@@ -83,7 +83,9 @@ function editItem({ supplier, currency }, known) {
       if (!product) throw new Invalid(t("buyChooseProduct"), picker.querySelector("input"));
       const { sku, pack } = product;
       if (!pack.get()) throw new Invalid(t("buyAboveZero"), pack.control);
-      await replaceEntry(supplier, sku, known, { sku, code, packSize: pack.get(), packCost: cost.get() ?? undefined });
+      // The name that invoices gave the pack doesn't describe a pack of another size.
+      const packUnit = pack.get() === known?.packSize ? known.packUnit : undefined;
+      await replaceEntry(supplier, sku, known, { sku, code, packSize: pack.get(), packUnit, packCost: cost.get() ?? undefined });
       return t("officeSaved");
     },
   }).classList.add("growing");
