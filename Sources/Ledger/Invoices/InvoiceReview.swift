@@ -127,8 +127,7 @@ package struct InvoiceReview: Sendable {
                 supplier: id,
                 name: invoice.supplierName,
                 taxID: taxID,
-                currency: NFe.currency,
-                expectedVersion: 0
+                currency: NFe.currency
             )
             return
         }

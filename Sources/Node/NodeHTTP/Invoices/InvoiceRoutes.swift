@@ -86,15 +86,23 @@ extension StaffCall {
 
     fileprivate func importInvoice() async throws(HTTPProblem) -> HTTPResponse {
         let review = try await reviewInvoice().mapError { HTTPProblem.invalid("xml", "can't be booked: \($0)") }.get()
-        if let order = review.bookedTo {
-            return .json(["order": .string(order.description), "bookedBefore": true, "position": .null])
+        func bookedBefore(to order: PurchaseOrderID) -> HTTPResponse {
+            .json(["order": .string(order.description), "bookedBefore": true, "position": .null])
         }
+        if let order = review.bookedTo { return bookedBefore(to: order) }
         guard let command = review.command else {
             throw .invalid("answers", "are incomplete; send the same body to /v1/invoices:check")
         }
         let booking = Ledger.Request(id: .random(), actor: actor, command: command)
         try booking.check()
-        let answer = try await node.submit(booking, .now() + limits.writeTimeout).acceptedAnswer()
+        let result = await node.submit(booking, .now() + limits.writeTimeout)
+        if case .answered(let answer) = result, case .refused(var refusal) = answer.outcome {
+            if case .batchRefused(_, let cause) = refusal { refusal = cause }
+            // A repeated request can overtake the first one between the review and the write.
+            if case .invoiceExists(_, let order) = refusal { return bookedBefore(to: order) }
+            throw HTTPProblem(refusal)
+        }
+        let answer = try result.acceptedAnswer()
         return .json([
             "order": .text(answer.outcome.invoicedOrder?.id.description), "bookedBefore": false,
             "position": .number(answer.position.rawValue),
