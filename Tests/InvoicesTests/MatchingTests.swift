@@ -173,11 +173,13 @@ private struct Chain: InvoiceSource {
         #expect(chosen.location == praia && chosen.warnings.isEmpty)
     }
 
-    @Test mutating func `an unknown supplier is created, unless the user names an existing one`() async throws {
+    @Test mutating func `an unknown supplier is created, unless the user or the order names one`() async throws {
         chain.sellers[0].taxID = ""
         let aurora = chain.sellers[0].id
         let created = try await chain.review(coffee)
         #expect(created.isNewSupplier && created.supplier.text == "11222333000181")
+        chain.order(1, .closed)
+        #expect(try await chain.review(.init(more: "<xPed>PO1</xPed>")).supplier == aurora)
         guard case .batch(let batch)? = try await chain.review(coffee, choosing: { $0.supplier = aurora }).command
         else {
             Issue.record("the supplier doesn't get its tax id")

@@ -89,15 +89,16 @@ package struct InvoiceReview: Sendable {
                 "\(invoice.name) was issued by your own location \(own.id); book it as a transfer"
             )
         }
+        let suppliers = try await source.suppliers()
         var attached: PurchaseOrder?
-        if case .existing(let id) = choices.order {
+        switch choices.order {
+        case .existing(let id)?:
             attached = try await source.order(id)
             guard attached != nil else { throw refused("there is no purchase order \(id)") }
+        case .new?: break
+        case nil: attached = try await namedOrder(choices, suppliers, in: source)
         }
-        try findSupplier(among: try await source.suppliers(), choices.supplier ?? attached?.supplier)
-        if choices.order == nil {
-            attached = try await namedOrder(at: choices.location, in: source)
-        }
+        try findSupplier(among: suppliers, choices.supplier ?? attached?.supplier)
         try findLocation(among: locations, choices.location ?? attached?.location)
         if !isNewSupplier {
             openOrders = try await source.openOrders(of: supplier).filter { $0.location == location }.map(\.id)
@@ -144,14 +145,19 @@ package struct InvoiceReview: Sendable {
 
     /// Returns the order that the invoice names, if it names exactly one, and that one can take it.
     private func namedOrder(
-        at chosen: LocationID?,
+        _ choices: InvoiceChoices,
+        _ suppliers: [Supplier],
         in source: any InvoiceSource
     ) async throws -> PurchaseOrder? {
         let named = Set(invoice.orders.compactMap { PurchaseOrderID($0.uppercased()) })
         guard named.count == 1, let id = named.first, let order = try await source.order(id),
-            order.supplier == supplier, order.state != .cancelled, chosen ?? order.location == order.location
+            order.state != .cancelled, choices.location ?? order.location == order.location
         else { return nil }
-        return order
+        // If no supplier has the issuer's tax id, the order's supplier is the issuer unless it has another one.
+        let issuer =
+            suppliers.first { $0.taxID == invoice.supplierTaxID }?.id ?? choices.supplier
+            ?? suppliers.first { $0.id == order.supplier && $0.taxID.isEmpty }?.id
+        return order.supplier == issuer ? order : nil
     }
 
     private mutating func findLocation(among locations: [Location], _ chosen: LocationID?) throws {

@@ -58,7 +58,7 @@ package struct LineMatch: Equatable, Sendable {
     private func taxedQuantity(of item: Item) -> Quantity? {
         let (sold, taxed) = (line.sold, line.taxed)
         guard Self.isUnit(taxed.unit, of: item) else { return nil }
-        if let code = taxed.gtin.map(ItemCode.init), taxed.gtin != sold.gtin {
+        if let code = taxed.gtin.map({ ItemCode($0) }), taxed.gtin != sold.gtin {
             // Another product's barcode means that the item is the pack, as a six-pack is of cans.
             guard item.has(code), item.units(of: code) == 1 else { return nil }
         } else if Self.isUnit(sold.unit, of: item) {

@@ -100,7 +100,7 @@ extension StaffCall {
         }
     }
 
-    private func page<Query: ListQuery>(
+    func page<Query: ListQuery>(
         of list: Query,
         size: Int,
         token: String?,

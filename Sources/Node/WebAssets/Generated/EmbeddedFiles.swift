@@ -2219,6 +2219,12 @@ export const portuguese = {
     "`access` (o padrão) lista concessões e revogações. `all` lista todas as mudanças, exceto vendas, carrinhos e mensagens dos agentes.",
   "Only the changes that this caller made.": "Só as mudanças feitas por este usuário.",
   "Only the changes to this name or document.": "Só as mudanças neste nome ou documento.",
+  "Reads an NF-e, and matches its lines to items": "Lê uma NF-e e vincula seus itens aos produtos",
+  "For admins and managers. Nothing changes. Repeat the request with answers until `ready` is true.":
+    "Para administradores e gerentes. Nada muda. Repita a requisição com as respostas até que `ready` seja verdadeiro.",
+  "Books an NF-e whose check is ready": "Lança uma NF-e cuja verificação está pronta",
+  "For admins and managers. The request is safe to repeat, because an invoice is booked only once.":
+    "Para administradores e gerentes. É seguro repetir a requisição, pois uma nota é lançada só uma vez.",
   "The caller's imports, newest first": "As importações de quem chama, da mais recente à mais antiga",
   "An admin sees everybody's imports. Each node has its own.":
     "Um administrador vê as importações de todos. Cada nó tem as suas.",
@@ -3826,6 +3832,204 @@ export function table(caption, columns, rows, right = []) {
 """##
         ),
         EmbeddedFile(
+name: "office-buying-words.js",
+text: ##"""
+// The words of the back office's screens "Purchases" and "Suppliers".
+import { addWords } from "./office-words.js";
+
+addWords({
+  buySupplier: ["Supplier", "Fornecedor"],
+  buyProducts: ["Products", "Produtos"],
+  buyTotal: ["Total", "Total"],
+  buyEdit: ["Edit", "Editar"],
+  buyChoose: ["Choose…", "Escolha…"],
+  buyChooseProduct: ["Search for a product and choose it.", "Busque um produto e escolha-o."],
+  buyAboveZero: ["Enter a quantity above zero.", "Informe uma quantidade maior que zero."],
+  buyBadNumber: ["Enter a number such as {example}.", "Informe um número como {example}."],
+  invoiceImport: ["Import invoice", "Importar nota fiscal"],
+
+  suppliersNone: ["No suppliers yet", "Nenhum fornecedor ainda"],
+  suppliersNoneHint: [
+    "Add a supplier first. Importing an invoice adds its supplier too.",
+    "Cadastre primeiro um fornecedor. Importar uma nota fiscal também cadastra o fornecedor."],
+  supplierNew: ["New supplier", "Novo fornecedor"],
+  supplierEdit: ["Edit supplier", "Editar fornecedor"],
+  supplierId: ["ID", "Código"],
+  supplierName: ["Name", "Nome"],
+  supplierTaxId: ["Tax ID", "CNPJ ou CPF"],
+  supplierTaxIdHint: ["Invoices find their supplier by this number.", "As notas fiscais encontram o fornecedor por este número."],
+  supplierContact: ["Contact", "Contato"],
+  supplierCurrency: ["Currency", "Moeda"],
+  supplierLeadDays: ["Days to deliver", "Prazo em dias"],
+  supplierTolerance: ["Surplus accepted (%)", "Excedente aceito (%)"],
+  supplierToleranceHint: ["A delivery may exceed the order by this much.", "Uma entrega pode passar do pedido até este limite."],
+  supplierAddItem: ["Add a product", "Adicionar um produto"],
+  supplierEditItem: ["Edit the supplier’s product", "Editar o produto do fornecedor"],
+  supplierRemoveItem: ["Remove {title}", "Remover {title}"],
+  supplierRemoveText: ["Existing orders don’t change.", "Os pedidos existentes não mudam."],
+  supplierCode: ["Supplier’s code", "Código no fornecedor"],
+  supplierCodeHint: ["As it appears on invoices.", "Como aparece nas notas fiscais."],
+  supplierPack: ["Pack size", "Quantidade por embalagem"],
+  supplierPackIn: ["Pack size ({unit})", "Quantidade por embalagem ({unit})"],
+  supplierPackCost: ["Cost of a pack", "Custo da embalagem"],
+  supplierNoItems: ["No products yet", "Nenhum produto ainda"],
+  supplierNoItemsHint: [
+    "Add what this supplier sells, so that orders get its packs and costs.",
+    "Adicione o que este fornecedor vende, para que os pedidos usem suas embalagens e custos."],
+
+  purchasesShow: ["Show", "Mostrar"],
+  purchases_open: ["Open", "Abertos"],
+  purchases_draft: ["Drafts", "Rascunhos"],
+  purchases_expected: ["On the way", "A caminho"],
+  purchases_closed: ["Finished", "Encerrados"],
+  purchases_all: ["All", "Todos"],
+  purchasesAllSuppliers: ["All suppliers", "Todos os fornecedores"],
+  purchasesNone: ["No purchase orders here", "Nenhum pedido de compra aqui"],
+  purchasesNoneHint: [
+    "A purchase order brings goods from a supplier to a store or warehouse.",
+    "Um pedido de compra traz mercadorias de um fornecedor para uma loja ou depósito."],
+  purchase_DRAFT: ["Draft", "Rascunho"],
+  purchase_ORDERED: ["Ordered", "Pedido feito"],
+  purchase_PARTLY_RECEIVED: ["Partly received", "Recebido em parte"],
+  purchase_CLOSED: ["Closed", "Encerrado"],
+  purchase_CANCELLED: ["Cancelled", "Cancelado"],
+  purchaseLate: ["Late", "Atrasado"],
+  purchaseName: ["Purchase order", "Pedido de compra"],
+  purchaseTitle: ["Purchase order {order}", "Pedido de compra {order}"],
+  purchaseDeliverTo: ["Deliver to", "Entregar em"],
+  purchaseExpected: ["Expected on", "Previsão de entrega"],
+  purchaseExpectedHint: ["If empty, the supplier’s usual time.", "Se vazio, o prazo habitual do fornecedor."],
+  purchaseCreatedAt: ["Created", "Criado em"],
+  purchaseNote: ["Note", "Observação"],
+  purchaseOrdered: ["Ordered", "Pedido"],
+  purchaseInvoiced: ["Invoiced", "Faturado"],
+  purchaseGood: ["Received", "Recebido"],
+  purchaseDamaged: ["Damaged", "Avariado"],
+  purchaseSurplus: ["Surplus", "Excedente"],
+  purchaseCancelled: ["Cancelled", "Cancelado"],
+  purchaseOpen: ["Still to come", "Falta chegar"],
+  purchaseLineCost: ["Total cost", "Custo total"],
+  purchaseInvoicedCost: ["Invoiced cost", "Custo faturado"],
+  purchaseNew: ["New purchase order", "Novo pedido de compra"],
+  purchaseNewHint: ["A draft changes no stock, and you can still edit it.", "Um rascunho não muda o estoque e ainda pode ser editado."],
+  purchaseNoLines: ["Search for the products that you want to buy.", "Busque os produtos que você quer comprar."],
+  purchaseCreate: ["Create draft", "Criar rascunho"],
+  purchaseCreated: ["Draft created.", "Rascunho criado."],
+  purchaseEditTitle: ["Edit order {order}", "Editar o pedido {order}"],
+  purchasePrint: ["Print", "Imprimir"],
+  purchaseBack: ["Back", "Voltar"],
+  purchaseDo_PLACE: ["Place order", "Fazer o pedido"],
+  purchaseTitle_PLACE: ["Place order {order}", "Fazer o pedido {order}"],
+  purchaseText_PLACE: [
+    "Its goods then count as on the way, and its lines can’t be edited. Print the order and send it to the supplier yourself.",
+    "As mercadorias passam a contar como a caminho, e os itens não podem mais ser editados. Imprima o pedido e envie-o ao fornecedor."],
+  purchaseDone_PLACE: ["Order placed.", "Pedido feito."],
+  purchaseDo_CLOSE: ["Close order", "Encerrar pedido"],
+  purchaseTitle_CLOSE: ["Close order {order}", "Encerrar o pedido {order}"],
+  purchaseText_CLOSE: [
+    "What hasn’t arrived is cancelled. This can’t be undone.",
+    "O que não chegou é cancelado. Não é possível desfazer."],
+  purchaseDone_CLOSE: ["Order closed.", "Pedido encerrado."],
+  purchaseDo_CANCEL: ["Cancel order", "Cancelar pedido"],
+  purchaseTitle_CANCEL: ["Cancel order {order}", "Cancelar o pedido {order}"],
+  purchaseText_CANCEL: [
+    "This can’t be undone. Estoque doesn’t notify the supplier.",
+    "Não é possível desfazer. O Estoque não avisa o fornecedor."],
+  purchaseDone_CANCEL: ["Order cancelled.", "Pedido cancelado."],
+  purchaseReceive: ["Receive", "Receber"],
+  purchaseReceiveTitle: ["Receive order {order}", "Receber o pedido {order}"],
+  purchaseReceiveText: [
+    "Enter what has arrived at {store}, with damaged goods in their own column. A surplus of up to {percent}% is accepted.",
+    "Informe o que chegou em {store}, com as avarias na coluna própria. É aceito um excedente de até {percent}%."],
+  purchaseCloses: ["Nothing more will come: close the order", "Nada mais vai chegar: encerrar o pedido"],
+  purchaseTooMuch: [
+    "{title}: the order allows at most {allowed} more. Receive the excess under Stock, or send it back.",
+    "{title}: o pedido permite no máximo mais {allowed}. Receba o excesso em Estoque ou devolva-o."],
+  purchaseReceived: ["Goods received.", "Mercadorias recebidas."],
+});
+
+"""##
+        ),
+        EmbeddedFile(
+name: "office-buying.js",
+text: ##"""
+// What the screens "Purchases", "Suppliers" and "Invoices" share: fields for amounts, and links to their records.
+import "./office-buying-words.js";
+import { segment } from "./api.js";
+import { h } from "./dom.js";
+import { formatQuantity, isMeasured, parseQuantity, quantityText, unitSymbol } from "./measure.js";
+import { readRows } from "./office-data.js";
+import { input, Invalid } from "./office-forms.js";
+import { link } from "./office-parts.js";
+import { dateFormat, decimalsOf, money, t } from "./text.js";
+
+/** @typedef {import("./measure.js").Measured} Measured */
+
+const SUPPLIERS_MAX = 5000;
+
+/**
+ * Returns a field for a number with a fixed number of decimals, such as a weight or a cost.
+ * `get` returns it in its smallest step, or null if the field is empty, or throws `Invalid`.
+ * @param {number | null | undefined} value
+ * @param {Measured} measure
+ * @param {Record<string, unknown>} [attributes]
+ */
+export function decimalField(value, measure, attributes) {
+  const control = input("", { inputmode: measure?.decimals ? "decimal" : "numeric", class: "decimal", ...attributes });
+  /** @param {number | null | undefined} next */
+  const set = (next) => { control.value = next === null || next === undefined ? "" : quantityText(next, measure); };
+  const get = () => {
+    if (!control.value.trim()) return null;
+    const parsed = parseQuantity(control.value, measure);
+    if (Number.isNaN(parsed)) throw new Invalid(t("buyBadNumber", { example: quantityText(1250, measure) }), control);
+    return parsed;
+  };
+  set(value);
+  return { control, get, set, node: isMeasured(measure) ? h("span", { class: "with-unit" }, control, unitSymbol(measure)) : control };
+}
+
+/**
+ * @param {number | null | undefined} amount
+ * @param {string} currency
+ * @param {Record<string, unknown>} [attributes]
+ */
+export const costField = (amount, currency, attributes) => decimalField(amount, { decimals: decimalsOf(currency) }, attributes);
+
+/**
+ * @param {number | null | undefined} amount
+ * @param {string} currency
+ */
+export const costText = (amount, currency) => (amount === null || amount === undefined ? "–" : money({ amount, currency }));
+
+/**
+ * Returns a column that shows one of a line's quantities in the line's unit.
+ * @param {string} key The key of the column's label.
+ * @param {string} member
+ * @returns {import("./office-parts.js").Column}
+ */
+export const quantityColumn = (key, member) => ({ label: t(key), kind: "number", cell: (line) => formatQuantity(line[member], line) });
+
+/** @param {string | null} day A date without a time, which is the same day in every time zone. */
+export const dayText = (day) => (day ? dateFormat({ dateStyle: "medium", timeZone: "UTC" }).format(new Date(day)) : "–");
+
+/** @param {string} order */
+export const orderLink = (order) => link(`/office/purchases/${segment(order)}`, order);
+
+/**
+ * @param {string} supplier
+ * @param {string} [name]
+ */
+export const supplierLink = (supplier, name) => link(`/office/suppliers/${segment(supplier)}`, name || supplier);
+
+/** Returns all suppliers, by name. */
+export async function readSuppliers() {
+  const { rows } = await readRows("/v1/suppliers", "suppliers", {}, SUPPLIERS_MAX);
+  return rows.sort((one, other) => one.name.localeCompare(other.name));
+}
+
+"""##
+        ),
+        EmbeddedFile(
 name: "office-catalogue.css",
 text: ##"""
 /* What only the screens Today, Products and Stock need. */
@@ -5126,6 +5330,51 @@ text: ##"""
 .count-sheet tr:has(input:not(:placeholder-shown)) > th::after { content: " ✓"; color: var(--good); }
 .count-sheet tbody th > .named { display: inline-grid; }
 
+/* The screens Purchases, Invoices and Suppliers. */
+.office .table input.decimal { width: 6.5rem; max-width: 100%; text-align: right; }
+.with-unit { display: inline-flex; align-items: center; gap: .35rem; max-width: 100%; }
+.states { display: flex; flex-wrap: wrap; gap: .5rem; }
+.review:empty { display: none; }
+@media print {
+  [data-screen="purchases"] .card { padding: 0; border: 0; }
+  [data-screen="purchases"] a { color: inherit; text-decoration: none; }
+  [data-screen="purchases"] tr { break-inside: avoid; }
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "office-dropzone.js",
+text: ##"""
+// A place on which the user drops a file, or clicks to choose one.
+import { h } from "./dom.js";
+
+/**
+ * Returns a drop zone that takes one file at a time.
+ * @param {{ accept: string, label: string, hint: string }} content
+ * @param {(file: File) => Promise<void>} take
+ */
+export function dropzone({ accept, label, hint }, take) {
+  /** @param {File | undefined} file */
+  const send = async (file) => {
+    if (!file || chooser.disabled) return;
+    chooser.disabled = true;
+    await take(file);
+    chooser.disabled = false;
+    chooser.value = "";
+  };
+  const chooser = h("input", { type: "file", class: "hidden", accept, onchange: () => send(chooser.files[0]) });
+  /** @param {DragEvent} event */
+  const drag = (event) => {
+    event.preventDefault();
+    zone.toggleAttribute("data-over", event.type === "dragover");
+    if (event.type === "drop") send(event.dataTransfer.files[0]);
+  };
+  const zone = h("label", { class: "dropzone", ondragover: drag, ondragleave: drag, ondrop: drag },
+    h("strong", {}, label), h("span", { class: "muted small" }, hint), chooser);
+  return zone;
+}
+
 """##
         ),
         EmbeddedFile(
@@ -5598,6 +5847,7 @@ import "./office-files-words.js";
 import { segment } from "./api.js";
 import { h } from "./dom.js";
 import { may, read, url } from "./office-data.js";
+import { dropzone } from "./office-dropzone.js";
 import { importFailure, phaseBadge, showImport } from "./office-files-import.js";
 import { field, locationFilter, select, toolbar } from "./office-forms.js";
 import { card, link, notice, table, when } from "./office-parts.js";
@@ -5632,10 +5882,8 @@ function upload(view) {
   });
   describe();
   const status = h("div", { class: "complaint", role: "alert" });
-  /** @param {File | undefined} file */
+  /** @param {File} file */
   const send = async (file) => {
-    if (!file || chooser.disabled) return;
-    chooser.disabled = true;
     status.replaceChildren(notice("info", t("importSending", { name: file.name })));
     try {
       const job = await writeImport(url("/v1/imports", { kind: kind.value, name: file.name }), file, UPLOAD_TIMEOUT);
@@ -5643,18 +5891,8 @@ function upload(view) {
     } catch (failure) {
       status.replaceChildren(notice("bad", importFailure(failure)));
     }
-    chooser.disabled = false;
-    chooser.value = "";
   };
-  const chooser = h("input", { type: "file", class: "hidden", accept: ".csv,.tsv,.txt,.xlsx,.gz,.xz", onchange: () => send(chooser.files[0]) });
-  /** @param {DragEvent} event */
-  const drag = (event) => {
-    event.preventDefault();
-    zone.toggleAttribute("data-over", event.type === "dragover");
-    if (event.type === "drop") send(event.dataTransfer.files[0]);
-  };
-  const zone = h("label", { class: "dropzone", ondragover: drag, ondragleave: drag, ondrop: drag },
-    h("strong", {}, t("importChoose")), h("span", { class: "muted small" }, t("filesFormats")), chooser);
+  const zone = dropzone({ accept: ".csv,.tsv,.txt,.xlsx,.gz,.xz", label: t("importChoose"), hint: t("filesFormats") }, send);
   return card({ title: t("importTitle"), lead: t("importLead") }, kindField, h("div", { class: "actions" }, template), zone, status);
 }
 
@@ -5948,6 +6186,322 @@ export function dialog({ title, lead, isWide, body, submit, action, isDangerous,
   document.body.append(node);
   node.showModal();
   return node;
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "office-invoices-review.js",
+text: ##"""
+// One invoice before it is booked. The node matches its lines again after each answer, and the page only shows the result.
+import { post } from "./api.js";
+import { h } from "./dom.js";
+import { formatQuantity } from "./measure.js";
+import { costText, dayText, decimalField, orderLink } from "./office-buying.js";
+import { myLocations } from "./office-data.js";
+import { checkbox, dialog, field, form, Invalid, locationOptions, productPicker, select } from "./office-forms.js";
+import { productName } from "./office-lines.js";
+import { badge, button, card, facts, failureText, notice, table, toast } from "./office-parts.js";
+import { go } from "./office-view.js";
+import { write } from "./office-write.js";
+import { currentLanguage, named, number, t } from "./text.js";
+
+/**
+ * @typedef {{ line: number, sku?: string, packSize?: number, skip?: boolean }} Answer
+ * @typedef {{ supplier?: string, location?: string, order?: string, answers?: Answer[] }} Choices
+ */
+
+const BYTES_MAX = 4 << 20;
+const TIMEOUT = 60_000;
+
+/**
+ * @param {File} file
+ * @returns {Promise<string>}
+ */
+const base64 = (file) => new Promise((resolve, reject) => {
+  const reader = Object.assign(new FileReader(), { onload: () => resolve(String(reader.result).split(",")[1] ?? ""), onerror: reject });
+  reader.readAsDataURL(file);
+});
+
+/** @param {{ reason: string, message: string }} refusal The node's message is in English, and names the invoice or field. */
+const refusalText = ({ reason, message }) => (currentLanguage() === "en" ? `${message}.` : named(`invoiceRefused_${reason}`));
+
+/** @param {any} line */
+const isOpen = (line) => !line.skipped && line.quantity === null;
+
+/** @param {any} line */
+const soldText = (line) => `${number(line.count, { maximumFractionDigits: 4 })} ${line.countUnit}`;
+
+/**
+ * Asks which product a line is, and how much of it one invoiced unit holds.
+ * @param {any} line
+ * @param {(answer: Answer) => Promise<any>} send Returns the line as the node matches it with this answer.
+ */
+function askAbout(line, send) {
+  const chosen = h("div", { class: "fields" });
+  /** @type {{ sku: string, pack: ReturnType<typeof decimalField> } | undefined} */
+  let product;
+  /** @param {any} item */
+  const choose = (item) => {
+    const pack = decimalField(null, item);
+    product = { sku: item.sku, pack };
+    chosen.replaceChildren(productName(item), field(t(item.unit ? "invoiceAmountIn" : "invoiceUnitsIn", { pack: line.countUnit, unit: item.unit }),
+      pack.control, t("invoicePackHint")));
+  };
+  const picker = productPicker(choose);
+  if (line.sku) choose(line);
+  const skip = () => send({ line: line.line, skip: true }).then(() => node.close(), (failure) => toast(failureText(failure)));
+  const node = dialog({
+    title: line.description, lead: [line.code, line.gtin, soldText(line)].filter(Boolean).join(" · "), body: [picker, chosen],
+    submit: t("invoiceMatch"), actions: button(t("invoiceSkip"), skip),
+    action: async () => {
+      if (!product) throw new Invalid(t("buyChooseProduct"), picker.querySelector("input"));
+      const packSize = product.pack.get() ?? undefined;
+      if (packSize === 0) throw new Invalid(t("buyAboveZero"), product.pack.control);
+      const matched = await send({ line: line.line, sku: product.sku, packSize });
+      if (isOpen(matched)) throw new Invalid(t(packSize ? "invoiceNotWhole" : "invoiceNeedsPack", { pack: line.countUnit, count: soldText(line) }), product.pack.control);
+    },
+  });
+  node.classList.add("growing");
+}
+
+/**
+ * @param {any} invoice
+ * @param {(answer: Answer) => Promise<any>} send
+ */
+const linesTable = ({ lines, currency }, send) => table({
+  label: t("invoiceLines"), key: (line) => `line-${line.line}`, rows: [...lines.filter(isOpen), ...lines.filter((/** @type {any} */ line) => !isOpen(line))],
+  columns: [
+    { label: t("invoiceLine"), cell: (line) => h("div", { class: "named" }, `${line.line}. ${line.description}`, h("span", { class: "muted small" }, line.code)) },
+    { label: t("purchaseInvoiced"), kind: "number", cell: soldText },
+    { label: t("officeProduct"), cell: (line) => (line.sku ? productName(line) : "–") },
+    { label: t("officeStatus"), cell: (line) => (line.skipped ? badge("plain", t("invoiceSkipped"))
+      : isOpen(line) ? badge("warn", t(line.sku ? "invoiceWhichPack" : "invoiceWhichProduct")) : badge("good", t(`invoiceBy_${line.matchedBy}`))) },
+    { label: t("officeQuantity"), kind: "number", cell: (line) => (line.quantity === null ? "–" : formatQuantity(line.quantity, line)) },
+    { label: t("purchaseLineCost"), kind: "number", cell: (line) => costText(line.cost, currency) },
+    { label: t("officeActions"), kind: "actions", cell: (line) => button(t(isOpen(line) ? "invoiceMatch" : "invoiceChange"), () => askAbout(line, send), { kind: isOpen(line) ? "" : "quiet" }) },
+  ],
+});
+
+/**
+ * Shows an invoice's review in `place`, or returns a notice that says why the file can't be booked.
+ * @param {import("./office-view.js").View} view
+ * @param {File} file
+ * @param {any[]} sellers
+ * @param {HTMLElement} place
+ * @returns {Promise<HTMLElement | undefined>}
+ */
+export async function reviewInvoice(view, file, sellers, place) {
+  if (file.size > BYTES_MAX) return notice("bad", `${file.name}: ${t("invoiceRefused_FILE_TOO_LARGE")}`);
+  const xml = await base64(file);
+  /** @type {Choices} */
+  let choices = { order: view.query.order, answers: [] };
+  let { invoice, refusal } = (await post("/v1/invoices:check", { xml, ...choices }, TIMEOUT)).data;
+  if (refusal) return notice("bad", `${file.name}: ${refusalText(refusal)}`);
+  if (invoice.bookedTo) return notice("warn", [t("invoiceBookedBefore", invoice), " ", orderLink(invoice.bookedTo)]);
+  const isFinal = checkbox(t("invoiceFinal"), { name: "final" });
+
+  /** @param {Choices} changes */
+  async function check(changes) {
+    const next = { ...choices, ...changes };
+    // What is booked must be what the page shows, so the form waits for the node.
+    place.inert = true;
+    const { data } = await post("/v1/invoices:check", { xml, ...next }, TIMEOUT).finally(() => { place.inert = false; });
+    if (data.refusal) throw new Invalid(refusalText(data.refusal));
+    choices = next;
+    ({ invoice } = data);
+    view.hasUnsavedChanges = () => choices.answers.length > 0;
+    draw();
+  }
+
+  /** @param {Answer} answer */
+  async function send(answer) {
+    await check({ answers: [...choices.answers.filter(({ line }) => line !== answer.line), answer] });
+    return invoice.lines[answer.line - 1];
+  }
+
+  /**
+   * @param {"supplier" | "location" | "order"} name
+   * @param {string} label
+   * @param {string[][]} options
+   */
+  function choice(name, label, options) {
+    const onchange = async () => {
+      // An order belongs to one supplier and one location.
+      await check({ order: undefined, [name]: control.value || undefined }).catch((failure) => {
+        toast(failure instanceof Invalid ? failure.message : failureText(failure));
+        draw();
+      });
+      /** @type {HTMLElement} */ (place.querySelector(`[name="${name}"]`)).focus();
+    };
+    const control = select(name, invoice[name] ? options : [["", t("buyChoose")], ...options], { value: invoice[name], required: true, onchange });
+    return field(label, control);
+  }
+
+  function draw() {
+    const { currency, lines } = invoice;
+    const open = lines.filter(isOpen).length;
+    const known = sellers.map(({ supplier, name }) => [supplier, name]);
+    const orders = [...new Set([...invoice.openOrders, invoice.order])].filter((order) => order && order !== "new");
+    const isNew = !sellers.some(({ taxId }) => taxId === invoice.supplierTaxId);
+    place.replaceChildren(card(t("invoiceTitle", invoice), form({
+      submit: t("invoiceBook"),
+      body: [
+        facts([[t("invoiceIssued"), dayText(invoice.issued)], [t("supplierTaxId"), invoice.supplierTaxId], [t("buyTotal"), costText(invoice.total, currency)]]),
+        invoice.warnings.map((/** @type {string} */ warning) => notice("warn", t(`invoiceWarning_${warning}`))),
+        h("div", { class: "row" },
+          isNew && choice("supplier", t("buySupplier"), [[invoice.supplierTaxId, t("supplierNew")], ...known]),
+          choice("location", t("purchaseDeliverTo"), locationOptions(myLocations())),
+          choice("order", t("purchaseName"), [...orders.map((order) => [order, order]), ["new", t("invoiceNewOrder")]])),
+        invoice.order !== null && invoice.order !== "new" && isFinal,
+        open > 0 && notice("warn", t("invoiceOpenLines", { count: open })), linesTable(invoice, send), h("p", { class: "muted" }, t("invoiceBookHint")),
+      ],
+      action: async (values) => {
+        if (open) throw new Invalid(t("invoiceOpenLines", { count: open }), place.querySelector("tbody button"));
+        if (lines.every((/** @type {any} */ line) => line.skipped)) throw new Invalid(t("invoiceAllSkipped"));
+        const { order, bookedBefore } = await write("/v1/invoices:import", { xml, ...choices, final: Boolean(values.final) });
+        view.hasUnsavedChanges = () => false;
+        go(`/office/purchases/${order}`);
+        return bookedBefore ? `${t("invoiceBookedBefore", invoice)} ${order}.` : t("invoiceBooked");
+      },
+    })));
+  }
+
+  draw();
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "office-invoices-words.js",
+text: ##"""
+// The words of the back office's screen "Invoices".
+import { addWords } from "./office-words.js";
+
+addWords({
+  invoiceDrop: ["Choose an invoice, or drop it here", "Escolha uma nota fiscal ou solte-a aqui"],
+  invoiceDropHint: ["The XML file of an NF-e. Nothing changes until you book it.", "O arquivo XML da NF-e. Nada muda até você lançar a nota."],
+  invoiceForOrder: ["For purchase order {order}", "Para o pedido de compra {order}"],
+  invoiceReading: ["Reading {name} …", "Lendo {name} …"],
+  invoicesBooked: ["Booked invoices", "Notas lançadas"],
+  invoicesNone: ["No invoices here", "Nenhuma nota fiscal aqui"],
+  invoiceName: ["Invoice", "Nota fiscal"],
+  invoiceTitle: ["Invoice {number} of {supplierName}", "Nota fiscal {number} de {supplierName}"],
+  invoiceIssued: ["Issued on", "Emitida em"],
+  invoiceNewOrder: ["New purchase order", "Novo pedido de compra"],
+  invoiceFinal: [
+    "This is the order’s last invoice: cancel what wasn’t invoiced",
+    "Esta é a última nota do pedido: cancelar o que não foi faturado"],
+  invoiceLines: ["Lines of the invoice", "Itens da nota"],
+  invoiceLine: ["On the invoice", "Na nota"],
+  invoiceBy_GTIN: ["By barcode", "Pelo GTIN"],
+  invoiceBy_CODE: ["By supplier’s code", "Pelo código"],
+  invoiceBy_ANSWER: ["Your answer", "Sua resposta"],
+  invoiceWhichProduct: ["Which product?", "Qual produto?"],
+  invoiceWhichPack: ["How many in a pack?", "Quantos por embalagem?"],
+  invoiceSkipped: ["Left out", "Ignorado"],
+  invoiceSkip: ["Leave out", "Ignorar"],
+  invoiceMatch: ["Match", "Vincular"],
+  invoiceChange: ["Change", "Alterar"],
+  invoiceUnitsIn: ["Units in one {pack}", "Unidades em 1 {pack}"],
+  invoiceAmountIn: ["Amount in one {pack} ({unit})", "Quantidade em 1 {pack} ({unit})"],
+  invoicePackHint: [
+    "Leave it empty if the invoice already counts in your unit. Your answer is remembered for this supplier.",
+    "Deixe vazio se a nota já usa a sua unidade. A resposta fica salva para este fornecedor."],
+  invoiceNeedsPack: ["The invoice doesn’t say how much one {pack} holds. Enter it.", "A nota não diz quanto há em 1 {pack}. Informe a quantidade."],
+  invoiceNotWhole: [
+    "With this pack size, {count} is not a quantity that the product can have.",
+    "Com esta embalagem, {count} não dá uma quantidade possível para o produto."],
+  invoiceOpenLines: [
+    { one: "{count} line needs your answer.", other: "{count} lines need your answer." },
+    { one: "{count} item precisa da sua resposta.", other: "{count} itens precisam da sua resposta." }],
+  invoiceAllSkipped: ["All lines are left out, so there is nothing to book.", "Todos os itens foram ignorados, então não há o que lançar."],
+  invoiceBook: ["Book invoice", "Lançar a nota"],
+  invoiceBookHint: [
+    "The goods then count as on the way. Stock on hand rises only when they are received.",
+    "As mercadorias passam a contar como a caminho. O estoque físico só aumenta no recebimento."],
+  invoiceBooked: ["Invoice booked.", "Nota lançada."],
+  invoiceBookedBefore: [
+    "Invoice {number} of {supplierName} is already booked, to order",
+    "A nota fiscal {number} de {supplierName} já foi lançada, no pedido"],
+  invoiceWarning_TOTAL_DIFFERS: [
+    "The lines don’t add up to the invoice’s total. The difference won’t be part of any product’s cost.",
+    "A soma dos itens difere do total da nota. A diferença não entra no custo de nenhum produto."],
+  invoiceWarning_OTHER_RECIPIENT: [
+    "The invoice is addressed to a tax ID that isn’t this location’s.",
+    "A nota é destinada a um CNPJ que não é o deste local."],
+  invoiceWarning_ORDER_CLOSED: [
+    "The order is closed, so the invoice is only recorded: no more goods are expected, and costs don’t change.",
+    "O pedido está encerrado, então a nota é apenas registrada: nada mais é esperado, e os custos não mudam."],
+  invoiceRefused_FILE_TOO_LARGE: ["the file is too large for an invoice.", "o arquivo é grande demais para uma nota fiscal."],
+  invoiceRefused_FILE_TOO_DEEP: ["the file is nested too deeply for an invoice.", "o arquivo tem níveis demais para uma nota fiscal."],
+  invoiceRefused_NOT_XML: ["this is not valid XML. Use the invoice’s XML file, not its PDF.", "não é um XML válido. Use o XML da nota, não o DANFE em PDF."],
+  invoiceRefused_HAS_DTD: ["the file has a DTD. Ask the supplier for the original.", "o arquivo tem uma DTD. Peça o XML original ao fornecedor."],
+  invoiceRefused_NOT_AN_INVOICE: ["the file holds no NF-e.", "o arquivo não contém uma NF-e."],
+  invoiceRefused_OTHER_VERSION: ["only version 4.00 can be read.", "só é possível ler a versão 4.00 da NF-e."],
+  invoiceRefused_INVALID_FIELD: [
+    "a field is missing or damaged. Ask the supplier for the original.",
+    "um campo está ausente ou danificado. Peça o XML original ao fornecedor."],
+  invoiceRefused_TEST_INVOICE: ["this is a test without fiscal value.", "é uma nota de homologação, sem valor fiscal. Peça a nota de produção."],
+  invoiceRefused_NOT_AUTHORIZED: ["this invoice is not authorized.", "a nota não está autorizada. Peça o XML com o protocolo de autorização."],
+  invoiceRefused_CONSUMER_RECEIPT: ["this is a consumer’s receipt (NFC-e).", "é uma NFC-e. Peça uma NF-e ou crie um pedido de compra."],
+  invoiceRefused_RETURN_INVOICE: ["this is a return of goods.", "é uma nota de devolução. Lance-a como devolução ou ajuste."],
+  invoiceRefused_CORRECTION_INVOICE: ["this only corrects another invoice.", "é uma nota complementar, de ajuste, de crédito ou de débito. Importe a nota original."],
+  invoiceRefused_INBOUND_INVOICE: ["this records goods that its issuer received.", "é uma nota de entrada do próprio emitente. Crie um pedido de compra."],
+  invoiceRefused_OWN_INVOICE: ["one of your own locations issued this. Use a transfer.", "a nota foi emitida por um dos seus locais. Use uma transferência."],
+  invoiceRefused_CHOICE_REFUSED: [
+    "The order, supplier or location doesn’t fit this invoice.",
+    "O pedido, o fornecedor ou o local não combina com esta nota."],
+});
+
+"""##
+        ),
+        EmbeddedFile(
+name: "office-invoices.js",
+text: ##"""
+// The back office's screen "Invoices": the place to drop an NF-e file, and the list of booked invoices.
+import "./office-invoices-words.js";
+import { h } from "./dom.js";
+import { costText, dayText, orderLink, readSuppliers, supplierLink } from "./office-buying.js";
+import { locationName, may } from "./office-data.js";
+import { dropzone } from "./office-dropzone.js";
+import { locationFilter, toolbar } from "./office-forms.js";
+import { reviewInvoice } from "./office-invoices-review.js";
+import { card, emptyState, failureText, notice } from "./office-parts.js";
+import { t } from "./text.js";
+
+/** @typedef {import("./office-view.js").View} View */
+
+/** @param {View} view */
+export async function show(view) {
+  const { order } = view.query;
+  view.title(t("officeScreen_invoices"), { lead: order && t("invoiceForOrder", { order }) });
+  const sellers = await readSuppliers();
+  const names = new Map(sellers.map(({ supplier, name }) => [supplier, name]));
+  const review = h("div", { class: "review" });
+  const status = h("div", { class: "complaint", role: "alert" });
+  /** @param {File} file */
+  const open = async (file) => {
+    if (!view.mayLeave()) return;
+    view.hasUnsavedChanges = () => false;
+    review.replaceChildren();
+    status.replaceChildren(notice("info", t("invoiceReading", { name: file.name })));
+    const refusal = await reviewInvoice(view, file, sellers, review).catch((failure) => notice("bad", failureText(failure)));
+    status.replaceChildren(refusal ?? "");
+  };
+  view.add(may("catalogue") && card(null, dropzone({ accept: ".xml", label: t("invoiceDrop"), hint: t("invoiceDropHint") }, open), status), review,
+    card(t("invoicesBooked"), toolbar(locationFilter(view)), view.list({
+      path: "/v1/invoices", parameters: () => ({ location: view.query.location }), member: "invoices", label: t("invoicesBooked"), key: (row) => row.key,
+      columns: [
+        { label: t("invoiceName"), cell: (row) => h("div", { class: "named" }, row.number, h("span", { class: "muted small" }, row.key)) },
+        { label: t("buySupplier"), cell: (row) => supplierLink(row.supplier, names.get(row.supplier)) },
+        { label: t("purchaseName"), cell: (row) => orderLink(row.order) },
+        { label: t("officeLocation"), cell: (row) => locationName(row.location) },
+        { label: t("invoiceIssued"), cell: (row) => dayText(row.issued) },
+        { label: t("buyTotal"), kind: "number", cell: (row) => costText(row.total, row.currency) },
+      ],
+      empty: () => emptyState(t("invoicesNone")),
+    })));
 }
 
 """##
@@ -7928,6 +8482,368 @@ export function show(view) {
 """##
         ),
         EmbeddedFile(
+name: "office-purchases-actions.js",
+text: ##"""
+// The buttons of a purchase order: place, receive, close and cancel.
+import { segment } from "./api.js";
+import { formatQuantity, measureOf } from "./measure.js";
+import { decimalField, quantityColumn } from "./office-buying.js";
+import { isMine, locationName, may, url } from "./office-data.js";
+import { checkbox, dialog, Invalid } from "./office-forms.js";
+import { productName, titleOf } from "./office-lines.js";
+import { button, link, table } from "./office-parts.js";
+import { editOrder } from "./office-purchases-draft.js";
+import { write } from "./office-write.js";
+import { t } from "./text.js";
+
+/**
+ * Asks for confirmation, and then changes the order's state.
+ * @param {any} order
+ * @param {"PLACE" | "CLOSE" | "CANCEL"} action
+ */
+const confirmAction = (order, action) => dialog({
+  title: t(`purchaseTitle_${action}`, order), lead: t(`purchaseText_${action}`), submit: t(`purchaseDo_${action}`),
+  isDangerous: action !== "PLACE", dismiss: t("purchaseBack"),
+  action: async () => {
+    await write(`/v1/purchase-orders/${segment(order.order)}/update`, { action, expectedVersion: order.version });
+    return t(`purchaseDone_${action}`);
+  },
+});
+
+/** @param {any} line */
+const arrived = (line) => line.received + line.rejected;
+
+/** @param {any} order */
+function receive(order) {
+  const rows = order.lines.map((/** @type {any} */ line) => {
+    /** @param {string} key */
+    const attributes = (key) => ({ placeholder: "0", "aria-label": t("linesField", { column: t(key), title: titleOf(line) }) });
+    // An invoice says what is on its way, which may be a part of the order.
+    const announced = order.invoices.length ? Math.min(line.open, Math.max(0, line.invoiced - arrived(line))) : line.open;
+    return { ...line, good: decimalField(announced || null, measureOf(line), attributes("purchaseGood")),
+      damaged: decimalField(null, measureOf(line), attributes("purchaseDamaged")) };
+  });
+  dialog({
+    title: t("purchaseReceiveTitle", order), isWide: true, submit: t("purchaseReceive"),
+    lead: t("purchaseReceiveText", { store: locationName(order.location), percent: order.tolerance }),
+    body: [table({ label: t("buyProducts"), rows, columns: [
+      { label: t("officeProduct"), cell: productName }, quantityColumn("purchaseOpen", "open"),
+      { label: t("purchaseGood"), kind: "number", cell: (row) => row.good.node },
+      { label: t("purchaseDamaged"), kind: "number", cell: (row) => row.damaged.node },
+    ] }), checkbox(t("purchaseCloses"), { name: "closes" })],
+    action: async ({ closes }) => {
+      const lines = rows.map((/** @type {any} */ row) => ({ sku: row.sku, ok: row.good.get() ?? 0, rejected: row.damaged.get() ?? 0 }))
+        .filter((/** @type {any} */ line) => line.ok + line.rejected > 0);
+      if (!lines.length) throw new Invalid(t("linesNothing"), rows[0].good.control);
+      await write(`/v1/purchase-orders/${segment(order.order)}/receive`, { location: order.location, lines, closes: Boolean(closes) })
+        .catch((failure) => {
+          const row = failure.reason === "EXCEEDS_ORDERED" && rows.find((/** @type {any} */ one) => one.sku === failure.problem.sku);
+          if (!row) throw failure;
+          const allowed = formatQuantity(Number(failure.problem.limit), row);
+          throw new Invalid(t("purchaseTooMuch", { title: titleOf(row), allowed }), row.good.control);
+        });
+      return t("purchaseReceived");
+    },
+  });
+}
+
+/**
+ * Returns the buttons that the order's state and the caller's role allow.
+ * @param {any} order
+ */
+export function orderActions(order) {
+  const buys = may("catalogue");
+  const isDraft = order.state === "DRAFT";
+  const isExpected = order.state === "ORDERED" || order.state === "PARTLY_RECEIVED";
+  const ending = order.state === "PARTLY_RECEIVED" ? "CLOSE" : "CANCEL";
+  return [
+    buys && isDraft && button(t("purchaseDo_PLACE"), () => confirmAction(order, "PLACE"), { kind: "primary" }),
+    isExpected && may("stock") && isMine(order.location) && button(t("purchaseReceive"), () => receive(order), { kind: "primary" }),
+    buys && (isExpected || order.state === "CLOSED") && order.currency === "BRL"
+      && link(url("/office/invoices", { order: order.order }), t("invoiceImport"), "button"),
+    buys && (isDraft || isExpected) && [
+      button(t("buyEdit"), () => editOrder(order)), button(t(`purchaseDo_${ending}`), () => confirmAction(order, ending))],
+    button(t("purchasePrint"), () => print()),
+  ];
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "office-purchases-draft.js",
+text: ##"""
+// The form that creates a purchase order, or changes a draft.
+import { segment } from "./api.js";
+import { h } from "./dom.js";
+import { measureOf, parseQuantity, wholeUnit } from "./measure.js";
+import { costField, decimalField, readSuppliers } from "./office-buying.js";
+import { myLocations, readRows } from "./office-data.js";
+import { dialog, field, input, Invalid, locationOptions, productPicker, select } from "./office-forms.js";
+import { productName, titleOf } from "./office-lines.js";
+import { button, link, table } from "./office-parts.js";
+import { go } from "./office-view.js";
+import { write } from "./office-write.js";
+import { t } from "./text.js";
+
+/**
+ * @typedef {object} Line
+ * @property {any} item
+ * @property {ReturnType<typeof decimalField>} quantity
+ * @property {ReturnType<typeof decimalField>} cost
+ * @property {number} pack The quantity that one more scan adds.
+ */
+
+/**
+ * Returns the fields of a line, whose cost follows its quantity until the user types a cost.
+ * @param {any} item
+ * @param {string} currency
+ * @param {{ quantity: number, cost: number | null, pack: number }} start
+ * @returns {Line}
+ */
+function lineFields(item, currency, start) {
+  /** @param {string} key */
+  const label = (key) => t("linesField", { column: t(key), title: titleOf(item) });
+  let follows = start.cost !== null;
+  const cost = costField(start.cost, currency, { "aria-label": label("purchaseLineCost"), oninput: () => { follows = false; } });
+  const quantity = decimalField(start.quantity, measureOf(item), { required: true, "aria-label": label("officeQuantity"), oninput: () => {
+    const units = parseQuantity(quantity.control.value, item);
+    if (!follows || Number.isNaN(units)) return;
+    const whole = BigInt(start.quantity);
+    cost.set(Number((BigInt(start.cost) * BigInt(units) + whole / 2n) / whole));
+  } });
+  return { item, quantity, cost, pack: start.pack };
+}
+
+/**
+ * Returns the editable lines of an order. `entered` returns them for the API, or throws `Invalid`.
+ * @param {{ supplier: string, currency: string }} seller
+ * @param {any[]} given
+ */
+function linesEditor({ supplier, currency }, given) {
+  // Without the supplier's products, a line starts at one unit, and the ledger fills in its cost.
+  const offers = readRows("/v1/supplier-items", "items", { supplier }, Infinity).then(({ rows }) => rows, () => /** @type {any[]} */ ([]));
+  /** @type {Map<string, Line>} */
+  const lines = new Map(given.map((line) => [line.sku, lineFields(line, currency, { quantity: line.ordered, cost: line.cost, pack: line.packSize })]));
+  const listed = h("div");
+
+  /** @param {string} sku */
+  function remove(sku) {
+    lines.delete(sku);
+    draw();
+    picker.querySelector("input").focus();
+  }
+
+  function draw() {
+    listed.replaceChildren(lines.size ? table({
+      label: t("buyProducts"), rows: [...lines.values()], key: ({ item }) => item.sku,
+      columns: [
+        { label: t("officeProduct"), cell: ({ item }) => productName(item) },
+        { label: t("officeQuantity"), kind: "number", cell: ({ quantity }) => quantity.node },
+        { label: `${t("purchaseLineCost")} (${currency})`, kind: "number", cell: ({ cost }) => cost.node },
+        { label: t("officeActions"), kind: "actions", cell: ({ item }) => button(t("officeRemove"), () => remove(item.sku),
+          { kind: "quiet", "aria-label": t("supplierRemoveItem", { title: titleOf(item) }) }) },
+      ],
+    }) : h("p", { class: "muted" }, t("purchaseNoLines")));
+  }
+
+  /** @param {any} item */
+  async function add(item) {
+    const offer = (await offers).find(({ sku }) => sku === item.sku);
+    const known = lines.get(item.sku);
+    if (known) {
+      known.quantity.set((parseQuantity(known.quantity.control.value, item) || 0) + known.pack);
+      known.quantity.control.dispatchEvent(new Event("input"));
+      return;
+    }
+    const pack = offer?.packSize ?? wholeUnit(item);
+    lines.set(item.sku, lineFields(item, currency, { quantity: pack, cost: offer?.packCost ?? null, pack }));
+    draw();
+  }
+
+  const picker = productPicker(add, t("supplierAddItem"));
+  draw();
+  const entered = () => {
+    if (!lines.size) throw new Invalid(t("buyChooseProduct"), picker.querySelector("input"));
+    return [...lines.values()].map(({ item, quantity, cost }) => {
+      if (!quantity.get()) throw new Invalid(t("buyAboveZero"), quantity.control);
+      return { sku: item.sku, quantity: quantity.get(), cost: cost.get() ?? undefined };
+    });
+  };
+  return { nodes: [picker, listed], entered, items: () => [...lines.values()].map(({ item }) => item), add };
+}
+
+/** @param {{ expected?: string | null, note?: string }} order */
+const dateAndNote = ({ expected, note }) => h("div", { class: "row" },
+  field(t("purchaseExpected"), input("expected", { type: "date", value: expected }), expected ? "" : t("purchaseExpectedHint")),
+  field(t("purchaseNote"), input("note", { maxlength: 200, value: note })));
+
+/**
+ * Opens the form of an order's date and note, and of its lines while it is a draft.
+ * @param {any} order
+ */
+export function editOrder(order) {
+  const lines = order.state === "DRAFT" && linesEditor(order, order.lines);
+  dialog({
+    title: t("purchaseEditTitle", order), isWide: Boolean(lines), submit: t("officeSave"), body: [lines && lines.nodes, dateAndNote(order)],
+    action: async ({ expected, note }) => {
+      await write(`/v1/purchase-orders/${segment(order.order)}/update`, {
+        lines: lines ? lines.entered() : undefined, expected: expected || undefined, note, expectedVersion: order.version });
+      return t("officeSaved");
+    },
+  }).classList.add("growing");
+}
+
+/** @param {{ supplier?: string, location?: string }} given The values with which the form starts. */
+export async function newOrder(given) {
+  const sellers = await readSuppliers();
+  if (!sellers.length) {
+    dialog({ title: t("purchaseNew"), lead: t("suppliersNoneHint"), actions: link("/office/suppliers", t("officeScreen_suppliers"), "button primary") });
+    return;
+  }
+  /**
+   * @param {string} name
+   * @param {string[][]} options
+   * @param {string} [value]
+   */
+  const choice = (name, options, value) => select(name, options.length === 1 ? options : [["", t("buyChoose")], ...options], { required: true, value });
+  const supplier = choice("supplier", sellers.map((one) => [one.supplier, one.name]), given.supplier);
+  const place = choice("location", locationOptions(myLocations().filter(({ state }) => state !== "CLOSED")), given.location);
+  const shown = h("div", { class: "fields" });
+  /** @type {ReturnType<typeof linesEditor> | undefined} */
+  let lines;
+  // Another supplier has other packs and costs, so only the products carry over.
+  const restart = () => {
+    const seller = sellers.find((one) => one.supplier === supplier.value);
+    if (!seller) return;
+    const items = lines?.items() ?? [];
+    lines = linesEditor(seller, []);
+    items.forEach(lines.add);
+    shown.replaceChildren(...lines.nodes);
+  };
+  supplier.addEventListener("change", restart);
+  restart();
+  dialog({
+    title: t("purchaseNew"), lead: t("purchaseNewHint"), isWide: true, submit: t("purchaseCreate"),
+    body: [h("div", { class: "row" }, field(t("buySupplier"), supplier), field(t("purchaseDeliverTo"), place)), shown, dateAndNote({})],
+    action: async (values) => {
+      const { purchaseOrder } = await write("/v1/purchase-orders", {
+        supplier: values.supplier, location: values.location, lines: lines.entered(), expected: values.expected || undefined, note: values.note });
+      go(`/office/purchases/${purchaseOrder.order}`);
+      return t("purchaseCreated");
+    },
+  }).classList.add("growing");
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "office-purchases.js",
+text: ##"""
+// The back office's screen "Purchases": the list of purchase orders, and one order as it is shown and printed.
+import { h } from "./dom.js";
+import { costText, dayText, orderLink, quantityColumn, readSuppliers, supplierLink } from "./office-buying.js";
+import { locationName, may, read, session } from "./office-data.js";
+import { filter, locationFilter, toolbar } from "./office-forms.js";
+import { badge, button, card, emptyState, facts, failureText, locationCell, productCell, table, toast, when } from "./office-parts.js";
+import { orderActions } from "./office-purchases-actions.js";
+import { newOrder } from "./office-purchases-draft.js";
+import { t } from "./text.js";
+
+/** @typedef {import("./office-view.js").View} View */
+
+const FILTERS = ["draft", "expected", "closed", "all"];
+/** @type {Record<string, import("./office-parts.js").Tone>} */
+const TONES = { ORDERED: "info", PARTLY_RECEIVED: "info", CLOSED: "good" };
+
+/** @param {any} order */
+function status({ state, expected }) {
+  const isLate = TONES[state] === "info" && expected !== null && new Date(`${expected}T23:59:59`) < new Date();
+  return h("div", { class: "states" }, badge(TONES[state] ?? "plain", t(`purchase_${state}`)), isLate && badge("warn", t("purchaseLate")));
+}
+
+/**
+ * @param {any} order
+ * @param {any[]} invoices
+ */
+function details(order, invoices) {
+  const { lines, currency } = order;
+  const { address, taxId } = /** @type {any} */ (session.locations.get(order.location) ?? {});
+  /**
+   * Returns a column unless it is zero in every line, so that a new order prints as the supplier needs it.
+   * @param {string} key
+   * @param {string} member
+   */
+  const optional = (key, member) => lines.some((/** @type {any} */ line) => line[member]) && quantityColumn(key, member);
+  const hasChanged = lines.some((/** @type {any} */ line) => line.open !== line.ordered);
+  return [
+    card(null, facts([
+      [t("officeStatus"), status(order)],
+      [t("buySupplier"), supplierLink(order.supplier, order.supplierName)],
+      [t("purchaseDeliverTo"), h("div", { class: "named" }, locationCell(order.location),
+        [address, taxId].filter(Boolean).map((text) => h("span", { class: "muted small" }, text)))],
+      [t("purchaseExpected"), dayText(order.expected)],
+      [t("purchaseCreatedAt"), when(order.created)],
+      [t("buyTotal"), costText(order.totalCost, currency)],
+      order.note && [t("purchaseNote"), order.note],
+      invoices.length > 0 && [t("officeScreen_invoices"), invoices.map(({ number, key }) => number || key).join(", ")],
+    ])),
+    card({ title: t("buyProducts"), actions: orderActions(order) }, table({
+      label: t("buyProducts"), rows: lines, key: (line) => line.sku,
+      columns: [
+        { label: t("officeProduct"), cell: (line) => productCell(line) },
+        lines.some((/** @type {any} */ line) => line.code) && { label: t("supplierCode"), cell: (line) => line.code || "–" },
+        quantityColumn("purchaseOrdered", "ordered"), optional("purchaseInvoiced", "invoiced"), optional("purchaseGood", "received"),
+        optional("purchaseDamaged", "rejected"), optional("purchaseSurplus", "surplus"), optional("purchaseCancelled", "cancelled"),
+        hasChanged && quantityColumn("purchaseOpen", "open"),
+        { label: t("purchaseLineCost"), kind: "number", cell: (line) => costText(line.cost, currency) },
+        invoices.length > 0 && { label: t("purchaseInvoicedCost"), kind: "number", cell: (line) => costText(line.invoicedCost, currency) },
+      ],
+    })),
+  ];
+}
+
+/**
+ * @param {View} view
+ * @param {string} order
+ */
+function showOrder(view, order) {
+  view.title(t("purchaseTitle", { order }), { back: ["/office/purchases", t("officeScreen_purchases")] });
+  const load = async () => (/^PO[1-9]\d{0,8}$/.test(order) ? Promise.all([read("/v1/purchase-orders", { order }), read("/v1/invoices", { order })])
+    .then(([{ purchaseOrders }, { invoices }]) => ({ found: purchaseOrders[0], invoices })) : { found: null, invoices: [] });
+  view.add(view.live(load, ({ found, invoices }) => (found ? details(found, invoices) : card(null, emptyState(t("officeNotFound"))))));
+}
+
+/** @param {View} view */
+async function showList(view) {
+  const create = () => newOrder(view.query).catch((failure) => toast(failureText(failure)));
+  view.title(t("officeScreen_purchases"), { actions: may("catalogue") && button(t("purchaseNew"), create, { kind: "primary" }) });
+  const sellers = await readSuppliers();
+  view.add(card(null,
+    toolbar(filter(view, "filter", t("purchasesShow"), [["", t("purchases_open")], ...FILTERS.map((name) => [name, t(`purchases_${name}`)])]),
+      filter(view, "supplier", t("buySupplier"), [["", t("purchasesAllSuppliers")], ...sellers.map((one) => [one.supplier, one.name])]), locationFilter(view)),
+    view.list({
+      path: "/v1/purchase-orders", member: "purchaseOrders", label: t("officeScreen_purchases"), key: (row) => row.order,
+      parameters: () => ({ state: view.query.filter, supplier: view.query.supplier, location: view.query.location }),
+      columns: [
+        { label: t("purchaseName"), cell: (row) => orderLink(row.order) },
+        { label: t("buySupplier"), cell: (row) => row.supplierName },
+        { label: t("purchaseDeliverTo"), cell: (row) => locationName(row.location) },
+        { label: t("officeStatus"), cell: status },
+        { label: t("purchaseExpected"), cell: (row) => dayText(row.expected) },
+        { label: t("buyTotal"), kind: "number", cell: (row) => costText(row.totalCost, row.currency) },
+      ],
+      empty: () => emptyState(t("purchasesNone"), t("purchasesNoneHint")),
+    })));
+}
+
+/** @param {View} view */
+export function show(view) {
+  return view.path.length ? showOrder(view, view.path[0]) : showList(view);
+}
+
+"""##
+        ),
+        EmbeddedFile(
 name: "office-reorder-actions.js",
 text: ##"""
 // The writes of the screen "Reordering": drafts, and minimums and maximums.
@@ -9384,6 +10300,173 @@ export function show(view) {
 """##
         ),
         EmbeddedFile(
+name: "office-suppliers.js",
+text: ##"""
+// The back office's screen "Suppliers": the list, and one supplier with the products that it sells.
+import { uuid } from "./api.js";
+import { h } from "./dom.js";
+import { formatQuantity, wholeUnit } from "./measure.js";
+import { costField, costText, decimalField, supplierLink } from "./office-buying.js";
+import { may, read, readRows, url } from "./office-data.js";
+import { dialog, field, input, Invalid, productPicker, quantityInput } from "./office-forms.js";
+import { productName, titleOf } from "./office-lines.js";
+import { button, card, emptyState, facts, link, productCell } from "./office-parts.js";
+import { go } from "./office-view.js";
+import { write } from "./office-write.js";
+import { t } from "./text.js";
+
+/** @typedef {import("./office-view.js").View} View */
+
+/**
+ * Opens the form of a supplier, or of a new one.
+ * @param {any} [known]
+ */
+function editSupplier(known) {
+  // A new supplier gets an id of its own, so that the form can't overwrite another one.
+  const supplier = known?.supplier ?? `S-${uuid().slice(0, 8).toUpperCase()}`;
+  dialog({
+    title: t(known ? "supplierEdit" : "supplierNew"), submit: t("officeSave"),
+    body: [
+      field(t("supplierName"), input("name", { required: true, maxlength: 120, value: known?.name })),
+      field(t("supplierTaxId"), input("taxId", { maxlength: 32, value: known?.taxId }), t("supplierTaxIdHint")),
+      field(t("supplierContact"), input("contact", { maxlength: 200, value: known?.contact })),
+      h("div", { class: "row" },
+        field(t("supplierCurrency"), input("currency", { required: true, pattern: "[A-Za-z]{3}", maxlength: 3, placeholder: "BRL", value: known?.currency })),
+        field(t("supplierLeadDays"), quantityInput("leadDays", { min: 0, max: 730, value: known?.leadDays ?? 7 }))),
+      field(t("supplierTolerance"), quantityInput("tolerance", { min: 0, max: 100, value: known?.tolerance ?? 0 }), t("supplierToleranceHint")),
+    ],
+    action: async ({ name, taxId, contact, currency, leadDays, tolerance }) => {
+      await write("/v1/suppliers:upsert", {
+        supplier, name, contact, taxId: taxId.toUpperCase().replace(/[^0-9A-Z]/g, ""), currency: currency.toUpperCase(),
+        leadDays: Number(leadDays), tolerance: Number(tolerance), expectedVersion: known?.version,
+      });
+      if (!known) go(`/office/suppliers/${supplier}`);
+      return t("officeSaved");
+    },
+  });
+}
+
+/**
+ * Replaces or removes one of the supplier's codes for a product. A write replaces all of them, so it repeats the others.
+ * @param {string} supplier
+ * @param {string} sku
+ * @param {any} old The entry to replace, if there is one.
+ * @param {object | null} entry
+ */
+async function replaceEntry(supplier, sku, old, entry) {
+  const { rows } = await readRows("/v1/supplier-items", "items", { supplier, consistency: "linearizable" }, Infinity);
+  const others = rows.filter((row) => row.sku === sku && row.code !== old?.code && row.code !== /** @type {any} */ (entry)?.code)
+    .map(({ code, packSize, packUnit, packCost }) => ({ sku, code, packSize, packUnit, packCost: packCost ?? undefined }));
+  const items = entry ? [entry, ...others] : others;
+  await write("/v1/suppliers:upsert", items.length ? { supplier, items } : { supplier, removing: [sku] });
+}
+
+/**
+ * Opens the form of a supplier's product, or of a new one.
+ * @param {any} seller
+ * @param {any} [known]
+ */
+function editItem({ supplier, currency }, known) {
+  const chosen = h("div", { class: "fields" });
+  const cost = costField(known?.packCost, currency);
+  /** @type {{ sku: string, pack: ReturnType<typeof decimalField> } | undefined} */
+  let product;
+  /** @param {any} item */
+  const choose = (item) => {
+    const pack = decimalField(known?.packSize ?? wholeUnit(item), item, { required: true });
+    product = { sku: item.sku, pack };
+    chosen.replaceChildren(productName(item), field(item.unit ? t("supplierPackIn", item) : t("supplierPack"), pack.control));
+  };
+  const picker = !known && productPicker(choose);
+  if (known) choose(known);
+  dialog({
+    title: t(known ? "supplierEditItem" : "supplierAddItem"), submit: t("officeSave"),
+    body: [picker, chosen, field(`${t("supplierPackCost")} (${currency})`, cost.control),
+      field(t("supplierCode"), input("code", { maxlength: 60, value: known?.code }), t("supplierCodeHint"))],
+    action: async ({ code }) => {
+      if (!product) throw new Invalid(t("buyChooseProduct"), picker.querySelector("input"));
+      const { sku, pack } = product;
+      if (!pack.get()) throw new Invalid(t("buyAboveZero"), pack.control);
+      // The name that invoices gave the pack doesn't describe a pack of another size.
+      const packUnit = pack.get() === known?.packSize ? known.packUnit : undefined;
+      await replaceEntry(supplier, sku, known, { sku, code, packSize: pack.get(), packUnit, packCost: cost.get() ?? undefined });
+      return t("officeSaved");
+    },
+  }).classList.add("growing");
+}
+
+/**
+ * @param {any} seller
+ * @param {any} item
+ */
+const removeItem = ({ supplier }, item) => dialog({
+  title: t("supplierRemoveItem", { title: titleOf(item) }), lead: t("supplierRemoveText"), submit: t("officeRemove"), isDangerous: true,
+  action: async () => {
+    await replaceEntry(supplier, item.sku, item, null);
+    return t("officeSaved");
+  },
+});
+
+/**
+ * @param {View} view
+ * @param {string} supplier
+ */
+async function showSupplier(view, supplier) {
+  const load = async () => (await read("/v1/suppliers", { supplier })).suppliers[0];
+  let seller = await load();
+  /** @type {[string, string]} */
+  const back = ["/office/suppliers", t("officeScreen_suppliers")];
+  if (!seller) {
+    view.title(supplier, { back });
+    view.add(card(null, emptyState(t("officeNotFound"))));
+    return;
+  }
+  const edits = may("catalogue");
+  view.add(view.live(load, (current) => {
+    seller = current;
+    view.title(seller.name, { back, actions: [
+      link(url("/office/purchases", { supplier, filter: "all" }), t("officeScreen_purchases"), "button"),
+      edits && button(t("supplierEdit"), () => editSupplier(seller))] });
+    return card(null, facts([
+      [t("supplierId"), supplier], [t("supplierTaxId"), seller.taxId || "–"], [t("supplierContact"), seller.contact || "–"],
+      [t("supplierCurrency"), seller.currency], [t("supplierLeadDays"), seller.leadDays], [t("supplierTolerance"), seller.tolerance]]));
+  }), card({ title: t("buyProducts"), actions: edits && button(t("supplierAddItem"), () => editItem(seller), { kind: "primary" }) }, view.list({
+    path: "/v1/supplier-items", parameters: () => ({ supplier }), member: "items", label: t("buyProducts"), key: (row) => `${row.sku} ${row.code}`,
+    columns: [
+      { label: t("officeProduct"), cell: (row) => productCell(row) },
+      { label: t("supplierCode"), cell: (row) => row.code || "–" },
+      { label: t("supplierPack"), kind: "number", cell: (row) => formatQuantity(row.packSize, row) },
+      { label: t("supplierPackCost"), kind: "number", cell: (row) => costText(row.packCost, row.currency) },
+      edits && { label: t("officeActions"), kind: "actions", cell: (row) => h("div", { class: "actions" },
+        button(t("buyEdit"), () => editItem(seller, row)), button(t("officeRemove"), () => removeItem(seller, row), { kind: "quiet" })) },
+    ],
+    empty: () => emptyState(t("supplierNoItems"), t("supplierNoItemsHint")),
+  })));
+}
+
+/** @param {View} view */
+function showList(view) {
+  view.title(t("officeScreen_suppliers"), { actions: may("catalogue") && button(t("supplierNew"), () => editSupplier(), { kind: "primary" }) });
+  view.add(card(null, view.list({
+    path: "/v1/suppliers", member: "suppliers", label: t("officeScreen_suppliers"), key: (row) => row.supplier,
+    columns: [
+      { label: t("buySupplier"), cell: (row) => supplierLink(row.supplier, row.name) },
+      { label: t("supplierTaxId"), cell: (row) => row.taxId || "–" },
+      { label: t("supplierContact"), cell: (row) => row.contact || "–" },
+      { label: t("supplierLeadDays"), kind: "number", cell: (row) => row.leadDays },
+    ],
+    empty: () => emptyState(t("suppliersNone"), t("suppliersNoneHint")),
+  })));
+}
+
+/** @param {View} view */
+export function show(view) {
+  return view.path.length ? showSupplier(view, view.path[0]) : showList(view);
+}
+
+"""##
+        ),
+        EmbeddedFile(
 name: "office-today-words.js",
 text: ##"""
 // The words of the screen "Today".
@@ -10180,6 +11263,9 @@ addWords({
   officeScreen_transfers: ["Transfers", "Transferências"],
   officeScreen_counts: ["Counts", "Contagens"],
   officeScreen_orders: ["Orders", "Pedidos"],
+  officeScreen_purchases: ["Purchases", "Compras"],
+  officeScreen_invoices: ["Invoices", "Notas fiscais"],
+  officeScreen_suppliers: ["Suppliers", "Fornecedores"],
   officeScreen_stores: ["Stores", "Lojas"],
   officeScreen_conflicts: ["Conflicts", "Conflitos"],
   officeScreen_costs: ["Costs", "Custos"],
@@ -10508,6 +11594,9 @@ const SCREENS = [
   { name: "transfers", icon: "M3 6.5h13M13 3l3.5 3.5L13 10M17 13.5H4M7 10l-3.5 3.5L7 17" },
   { name: "counts", icon: "M4 3h12v14H4zM7 10l2 2 4-4.5" },
   { name: "orders", icon: "M4 7h12l1 10H3zM7 9V6a3 3 0 016 0v3" },
+  { name: "purchases", icon: "M2.5 5h9v8.5h-9zM11.5 8h3.5l2.5 3v2.5h-6M5.5 16h.1M14.5 16h.1" },
+  { name: "invoices", icon: "M4.5 2.5h11v15l-2.75-1.5L10 17.5 7.25 16 4.5 17.5zM7.5 7h5M7.5 10.5h5" },
+  { name: "suppliers", icon: "M3 17V8l4.5 2.5V8l4.5 2.5V3h5v14z" },
   { name: "stores", icon: "M2.5 8L4 3h12l1.5 5zM4 8v9h12V8M8 17v-5h4v5" },
   { name: "conflicts", icon: "M10 3l8 14H2zM10 8.5v3.5M10 14.5h.1" },
   { name: "reports", icon: "M3 3v14h14M7 13.5V10M11 13.5V5.5M15 13.5V8" },

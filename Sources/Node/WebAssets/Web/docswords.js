@@ -586,6 +586,12 @@ export const portuguese = {
     "`access` (o padrão) lista concessões e revogações. `all` lista todas as mudanças, exceto vendas, carrinhos e mensagens dos agentes.",
   "Only the changes that this caller made.": "Só as mudanças feitas por este usuário.",
   "Only the changes to this name or document.": "Só as mudanças neste nome ou documento.",
+  "Reads an NF-e, and matches its lines to items": "Lê uma NF-e e vincula seus itens aos produtos",
+  "For admins and managers. Nothing changes. Repeat the request with answers until `ready` is true.":
+    "Para administradores e gerentes. Nada muda. Repita a requisição com as respostas até que `ready` seja verdadeiro.",
+  "Books an NF-e whose check is ready": "Lança uma NF-e cuja verificação está pronta",
+  "For admins and managers. The request is safe to repeat, because an invoice is booked only once.":
+    "Para administradores e gerentes. É seguro repetir a requisição, pois uma nota é lançada só uma vez.",
   "The caller's imports, newest first": "As importações de quem chama, da mais recente à mais antiga",
   "An admin sees everybody's imports. Each node has its own.":
     "Um administrador vê as importações de todos. Cada nó tem as suas.",

@@ -51,9 +51,9 @@ function receive(order) {
       if (!lines.length) throw new Invalid(t("linesNothing"), rows[0].good.control);
       await write(`/v1/purchase-orders/${segment(order.order)}/receive`, { location: order.location, lines, closes: Boolean(closes) })
         .catch((failure) => {
-          const row = failure.reason === "EXCEEDS_ORDERED" && rows.find((/** @type {any} */ one) => one.sku === failure.problem.metadata?.sku);
+          const row = failure.reason === "EXCEEDS_ORDERED" && rows.find((/** @type {any} */ one) => one.sku === failure.problem.sku);
           if (!row) throw failure;
-          const allowed = formatQuantity(Number(failure.problem.metadata.allowed), row);
+          const allowed = formatQuantity(Number(failure.problem.limit), row);
           throw new Invalid(t("purchaseTooMuch", { title: titleOf(row), allowed }), row.good.control);
         });
       return t("purchaseReceived");

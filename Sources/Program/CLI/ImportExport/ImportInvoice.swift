@@ -94,7 +94,8 @@ struct ImportInvoice: AsyncParsableCommand {
             do {
                 // A file that can't be booked is refused even if the cluster is out of reach.
                 let invoice = try NFe(xml: xml)
-                review = try await InvoiceReview.of(invoice, choices, in: ClientInvoiceSource(client))
+                let source = try await ClientInvoiceSource(client)
+                review = try await InvoiceReview.of(invoice, choices, in: source)
             } catch let error as InvoiceError {
                 throw CommandFailure(
                     Printable.text("\(file): \(error)"),

@@ -27,7 +27,7 @@ extension Report {
             },
             .right("COST") { Table.Cell(Price(amount: $0.line.cost, currency: NFe.currency).text) }
         )
-        let json = review.json { $1.isMeasured ? .string($1.text($0)) : .integer($0) }
+        let json = review.json { $1.json($0) }
         self.init(
             json: ["outcome": .string(outcome.rawValue), "invoice": json],
             tables: review.lines.isEmpty ? [] : [table],
