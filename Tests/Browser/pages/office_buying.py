@@ -69,7 +69,8 @@ def office_purchase_order_is_drafted_placed_received_closed_and_cancelled(shop):
     with office(shop, has_roles=True) as o:
         add_cheese(o)
         with o.visit() as page:
-            add_supplier(page, {"Name": "Aurora <b>Ltda</b>", "Tax ID": "11.222.333/0001-81", "Currency": "brl", "Surplus accepted (%)": 10})
+            add_supplier(page, {"Name": "Aurora <b>Ltda</b>", "Tax ID": "11.222.333/0001-81", "Currency": "brl",
+                                "Surplus accepted (%)": 10})
             add_supplier_item(page, "Green tea", {"Pack size": 12, "Cost of a pack (BRL)": "30,00", "Supplier’s code": "CHA 1"})
             add_supplier_item(page, "Minas cheese", {"Pack size (kg)": "2.5", "Cost of a pack (BRL)": "100"})
             add_supplier_item(page, "Moka pot", {})

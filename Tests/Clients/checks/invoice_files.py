@@ -48,7 +48,8 @@ def invoice(number, lines, supplier=SUPPLIER, name="Distribuidora Aurora Ltda", 
     address = tags(xLgr="Rua das Flores", nro=10, xBairro="Centro", cMun=3550308, xMun="São Paulo", UF="SP", CEP="01001000")
     goods, freight = sum(Decimal(line.price) for line in lines), sum(Decimal(line.freight or "0.00") for line in lines)
     totals = {
-        **dict.fromkeys(("vBC", "vICMS", "vICMSDeson", "vFCP", "vBCST", "vST", "vFCPST", "vFCPSTRet"), 0), "vProd": goods, "vFrete": freight,
+        **dict.fromkeys(("vBC", "vICMS", "vICMSDeson", "vFCP", "vBCST", "vST", "vFCPST", "vFCPSTRet"), 0),
+        "vProd": goods, "vFrete": freight,
         **dict.fromkeys(("vSeg", "vDesc", "vII", "vIPI", "vIPIDevol", "vPIS", "vCOFINS", "vOutro"), 0), "vNF": goods + freight}
     head = tags(
         ide=tags(cUF=35, cNF=12345678, natOp="Venda", mod=55, serie=1, nNF=number, dhEmi=issued, tpNF=1, idDest=1, cMunFG=3550308, tpImp=1,

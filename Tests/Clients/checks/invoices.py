@@ -156,9 +156,10 @@ def our_invoices_follow_the_official_schema_and_nfelibs_samples_are_read_or_refu
 
         samples, read = sorted(folder.glob("nfelib/*/samples/**/*.xml")), 0
         for path in samples:
-            expected = next((reason for end, reason in REFUSED_SAMPLES.items() if str(path).endswith(end)), None)
+            otherwise = None if path.is_relative_to(folder / "nfelib/nfe") else "NOT_AN_INVOICE"
+            expected = next((reason for end, reason in REFUSED_SAMPLES.items() if str(path).endswith(end)), otherwise)
             answer = buyer.http.post("/v1/invoices:check", body(path.read_bytes()))
-            assert (answer["refusal"] or {}).get("reason") == (expected if "/nfe/" in f"/{path.relative_to(folder)}" else "NOT_AN_INVOICE"), path
+            assert (answer["refusal"] or {}).get("reason") == expected, path
             if found := answer["invoice"]:
                 read += 1
                 assert len(found["lines"]) == path.read_bytes().count(b"<det "), path

@@ -8682,12 +8682,12 @@ const dateAndNote = ({ expected, note }) => h("div", { class: "row" },
  * @param {any} order
  */
 export function editOrder(order) {
-  const lines = order.state === "DRAFT" && linesEditor(order, order.lines);
+  const lines = order.state === "DRAFT" ? linesEditor(order, order.lines) : null;
   dialog({
-    title: t("purchaseEditTitle", order), isWide: Boolean(lines), submit: t("officeSave"), body: [lines && lines.nodes, dateAndNote(order)],
+    title: t("purchaseEditTitle", order), isWide: Boolean(lines), submit: t("officeSave"), body: [lines?.nodes, dateAndNote(order)],
     action: async ({ expected, note }) => {
       await write(`/v1/purchase-orders/${segment(order.order)}/update`, {
-        lines: lines ? lines.entered() : undefined, expected: expected || undefined, note, expectedVersion: order.version });
+        lines: lines?.entered(), expected: expected || undefined, note, expectedVersion: order.version });
       return t("officeSaved");
     },
   }).classList.add("growing");
@@ -8808,9 +8808,12 @@ function details(order, invoices) {
  */
 function showOrder(view, order) {
   view.title(t("purchaseTitle", { order }), { back: ["/office/purchases", t("officeScreen_purchases")] });
-  const load = async () => (/^PO[1-9]\d{0,8}$/.test(order) ? Promise.all([read("/v1/purchase-orders", { order }), read("/v1/invoices", { order })])
-    .then(([{ purchaseOrders }, { invoices }]) => ({ found: purchaseOrders[0], invoices })) : { found: null, invoices: [] });
-  view.add(view.live(load, ({ found, invoices }) => (found ? details(found, invoices) : card(null, emptyState(t("officeNotFound"))))));
+  const missing = card(null, emptyState(t("officeNotFound")));
+  const load = () => Promise.all([read("/v1/purchase-orders", { order }), read("/v1/invoices", { order })]);
+  view.add(/^PO[1-9]\d{0,8}$/.test(order) ? view.live(async () => {
+    const [{ purchaseOrders }, { invoices }] = await load();
+    return { found: purchaseOrders[0], invoices };
+  }, ({ found, invoices }) => (found ? details(found, invoices) : missing)) : missing);
 }
 
 /** @param {View} view */

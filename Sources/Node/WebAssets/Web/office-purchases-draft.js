@@ -108,12 +108,12 @@ const dateAndNote = ({ expected, note }) => h("div", { class: "row" },
  * @param {any} order
  */
 export function editOrder(order) {
-  const lines = order.state === "DRAFT" && linesEditor(order, order.lines);
+  const lines = order.state === "DRAFT" ? linesEditor(order, order.lines) : null;
   dialog({
-    title: t("purchaseEditTitle", order), isWide: Boolean(lines), submit: t("officeSave"), body: [lines && lines.nodes, dateAndNote(order)],
+    title: t("purchaseEditTitle", order), isWide: Boolean(lines), submit: t("officeSave"), body: [lines?.nodes, dateAndNote(order)],
     action: async ({ expected, note }) => {
       await write(`/v1/purchase-orders/${segment(order.order)}/update`, {
-        lines: lines ? lines.entered() : undefined, expected: expected || undefined, note, expectedVersion: order.version });
+        lines: lines?.entered(), expected: expected || undefined, note, expectedVersion: order.version });
       return t("officeSaved");
     },
   }).classList.add("growing");

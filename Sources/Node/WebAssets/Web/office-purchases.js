@@ -67,9 +67,12 @@ function details(order, invoices) {
  */
 function showOrder(view, order) {
   view.title(t("purchaseTitle", { order }), { back: ["/office/purchases", t("officeScreen_purchases")] });
-  const load = async () => (/^PO[1-9]\d{0,8}$/.test(order) ? Promise.all([read("/v1/purchase-orders", { order }), read("/v1/invoices", { order })])
-    .then(([{ purchaseOrders }, { invoices }]) => ({ found: purchaseOrders[0], invoices })) : { found: null, invoices: [] });
-  view.add(view.live(load, ({ found, invoices }) => (found ? details(found, invoices) : card(null, emptyState(t("officeNotFound"))))));
+  const missing = card(null, emptyState(t("officeNotFound")));
+  const load = () => Promise.all([read("/v1/purchase-orders", { order }), read("/v1/invoices", { order })]);
+  view.add(/^PO[1-9]\d{0,8}$/.test(order) ? view.live(async () => {
+    const [{ purchaseOrders }, { invoices }] = await load();
+    return { found: purchaseOrders[0], invoices };
+  }, ({ found, invoices }) => (found ? details(found, invoices) : missing)) : missing);
 }
 
 /** @param {View} view */
