@@ -63,7 +63,7 @@ extension StaffCall {
     /// Runs on the concurrent pool, because parsing megabytes would stall an event loop.
     @concurrent
     fileprivate func reviewInvoice() async throws(HTTPProblem) -> Result<InvoiceReview, InvoiceError> {
-        try checkAllows(.catalogue)
+        try checkAllows(.purchasing)
         try request.checkSendsJSON()
         let members = try BodyMembers(
             try BodyValue.read(try await request.body(upTo: Self.invoiceBodyBytesMax)),

@@ -6489,7 +6489,7 @@ export async function show(view) {
     const refusal = await reviewInvoice(view, file, sellers, review).catch((failure) => notice("bad", failureText(failure)));
     status.replaceChildren(refusal ?? "");
   };
-  view.add(may("catalogue") && card(null, dropzone({ accept: ".xml", label: t("invoiceDrop"), hint: t("invoiceDropHint") }, open), status), review,
+  view.add(may("purchasing") && card(null, dropzone({ accept: ".xml", label: t("invoiceDrop"), hint: t("invoiceDropHint") }, open), status), review,
     card(t("invoicesBooked"), toolbar(locationFilter(view)), view.list({
       path: "/v1/invoices", parameters: () => ({ location: view.query.location }), member: "invoices", label: t("invoicesBooked"), key: (row) => row.key,
       columns: [
@@ -8552,7 +8552,7 @@ function receive(order) {
  * @param {any} order
  */
 export function orderActions(order) {
-  const buys = may("catalogue");
+  const buys = may("purchasing");
   const isDraft = order.state === "DRAFT";
   const isExpected = order.state === "ORDERED" || order.state === "PARTLY_RECEIVED";
   const ending = order.state === "PARTLY_RECEIVED" ? "CLOSE" : "CANCEL";
@@ -8819,7 +8819,7 @@ function showOrder(view, order) {
 /** @param {View} view */
 async function showList(view) {
   const create = () => newOrder(view.query).catch((failure) => toast(failureText(failure)));
-  view.title(t("officeScreen_purchases"), { actions: may("catalogue") && button(t("purchaseNew"), create, { kind: "primary" }) });
+  view.title(t("officeScreen_purchases"), { actions: may("purchasing") && button(t("purchaseNew"), create, { kind: "primary" }) });
   const sellers = await readSuppliers();
   view.add(card(null,
     toolbar(filter(view, "filter", t("purchasesShow"), [["", t("purchases_open")], ...FILTERS.map((name) => [name, t(`purchases_${name}`)])]),
@@ -10424,7 +10424,7 @@ async function showSupplier(view, supplier) {
     view.add(card(null, emptyState(t("officeNotFound"))));
     return;
   }
-  const edits = may("catalogue");
+  const edits = may("purchasing");
   view.add(view.live(load, (current) => {
     seller = current;
     view.title(seller.name, { back, actions: [
@@ -10449,7 +10449,7 @@ async function showSupplier(view, supplier) {
 
 /** @param {View} view */
 function showList(view) {
-  view.title(t("officeScreen_suppliers"), { actions: may("catalogue") && button(t("supplierNew"), () => editSupplier(), { kind: "primary" }) });
+  view.title(t("officeScreen_suppliers"), { actions: may("purchasing") && button(t("supplierNew"), () => editSupplier(), { kind: "primary" }) });
   view.add(card(null, view.list({
     path: "/v1/suppliers", member: "suppliers", label: t("officeScreen_suppliers"), key: (row) => row.supplier,
     columns: [

@@ -28,7 +28,7 @@ export async function show(view) {
     const refusal = await reviewInvoice(view, file, sellers, review).catch((failure) => notice("bad", failureText(failure)));
     status.replaceChildren(refusal ?? "");
   };
-  view.add(may("catalogue") && card(null, dropzone({ accept: ".xml", label: t("invoiceDrop"), hint: t("invoiceDropHint") }, open), status), review,
+  view.add(may("purchasing") && card(null, dropzone({ accept: ".xml", label: t("invoiceDrop"), hint: t("invoiceDropHint") }, open), status), review,
     card(t("invoicesBooked"), toolbar(locationFilter(view)), view.list({
       path: "/v1/invoices", parameters: () => ({ location: view.query.location }), member: "invoices", label: t("invoicesBooked"), key: (row) => row.key,
       columns: [

@@ -66,7 +66,7 @@ function receive(order) {
  * @param {any} order
  */
 export function orderActions(order) {
-  const buys = may("catalogue");
+  const buys = may("purchasing");
   const isDraft = order.state === "DRAFT";
   const isExpected = order.state === "ORDERED" || order.state === "PARTLY_RECEIVED";
   const ending = order.state === "PARTLY_RECEIVED" ? "CLOSE" : "CANCEL";

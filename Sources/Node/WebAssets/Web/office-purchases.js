@@ -78,7 +78,7 @@ function showOrder(view, order) {
 /** @param {View} view */
 async function showList(view) {
   const create = () => newOrder(view.query).catch((failure) => toast(failureText(failure)));
-  view.title(t("officeScreen_purchases"), { actions: may("catalogue") && button(t("purchaseNew"), create, { kind: "primary" }) });
+  view.title(t("officeScreen_purchases"), { actions: may("purchasing") && button(t("purchaseNew"), create, { kind: "primary" }) });
   const sellers = await readSuppliers();
   view.add(card(null,
     toolbar(filter(view, "filter", t("purchasesShow"), [["", t("purchases_open")], ...FILTERS.map((name) => [name, t(`purchases_${name}`)])]),

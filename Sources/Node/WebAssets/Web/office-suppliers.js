@@ -117,7 +117,7 @@ async function showSupplier(view, supplier) {
     view.add(card(null, emptyState(t("officeNotFound"))));
     return;
   }
-  const edits = may("catalogue");
+  const edits = may("purchasing");
   view.add(view.live(load, (current) => {
     seller = current;
     view.title(seller.name, { back, actions: [
@@ -142,7 +142,7 @@ async function showSupplier(view, supplier) {
 
 /** @param {View} view */
 function showList(view) {
-  view.title(t("officeScreen_suppliers"), { actions: may("catalogue") && button(t("supplierNew"), () => editSupplier(), { kind: "primary" }) });
+  view.title(t("officeScreen_suppliers"), { actions: may("purchasing") && button(t("supplierNew"), () => editSupplier(), { kind: "primary" }) });
   view.add(card(null, view.list({
     path: "/v1/suppliers", member: "suppliers", label: t("officeScreen_suppliers"), key: (row) => row.supplier,
     columns: [
