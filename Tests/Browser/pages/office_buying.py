@@ -48,7 +48,7 @@ def book_invoice(page, order):
 
 
 def add_cheese(o):
-    o.post("/v1/items:upsert", {"sku": "cheese", "title": "Minas cheese", "unit": "kg", "decimals": 3})
+    o.post("/v1/items:upsert?measured=true", {"sku": "cheese", "title": "Minas cheese", "unit": "kg", "decimals": 3})
 
 
 def draft(page, titles):

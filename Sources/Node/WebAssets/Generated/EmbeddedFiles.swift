@@ -6054,15 +6054,16 @@ export function searchFilter(view, label, placeholder, onEnter) {
  * Returns a field that finds products by title, SKU or barcode. Enter picks the best match, so a scanner works too.
  * @param {(item: any) => void} onPick Receives an item of `/v1/items`.
  * @param {string} [label]
+ * @param {{ measured?: boolean }} [scope] With `measured`, it also finds goods that are sold by weight, length or volume.
  */
-export function productPicker(onPick, label = t("officeFindProduct")) {
+export function productPicker(onPick, label = t("officeFindProduct"), scope = {}) {
   const results = h("div", { class: "matches", "aria-live": "polite" });
   /** @type {ReturnType<typeof setTimeout>} */
   let timer;
   /** @param {string} text */
   const find = async (text) => {
     const [exact, { items }] = await Promise.all([
-      read(`/v1/items/${segment(text)}`).catch(() => null), read("/v1/items", { q: text, match: "forgiving", page_size: 6 })]);
+      read(`/v1/items/${segment(text)}`, scope).catch(() => null), read("/v1/items", { ...scope, q: text, match: "forgiving", page_size: 6 })]);
     return exact?.sku ? [exact, ...items.filter((/** @type {any} */ item) => item.sku !== exact.sku)] : items;
   };
   /** @param {any} item */
@@ -6248,7 +6249,7 @@ function askAbout(line, send) {
     chosen.replaceChildren(productName(item), field(t(item.unit ? "invoiceAmountIn" : "invoiceUnitsIn", { pack: line.countUnit, unit: item.unit }),
       pack.control, t("invoicePackHint")));
   };
-  const picker = productPicker(choose);
+  const picker = productPicker(choose, undefined, { measured: true });
   if (line.sku) choose(line);
   const skip = () => send({ line: line.line, skip: true }).then(() => node.close(), (failure) => toast(failureText(failure)));
   const node = dialog({
@@ -8660,7 +8661,7 @@ function linesEditor({ supplier, currency }, given) {
     draw();
   }
 
-  const picker = productPicker(add, t("supplierAddItem"));
+  const picker = productPicker(add, t("supplierAddItem"), { measured: true });
   draw();
   const entered = () => {
     if (!lines.size) throw new Invalid(t("buyChooseProduct"), picker.querySelector("input"));
@@ -10380,7 +10381,7 @@ function editItem({ supplier, currency }, known) {
     product = { sku: item.sku, pack };
     chosen.replaceChildren(productName(item), field(item.unit ? t("supplierPackIn", item) : t("supplierPack"), pack.control));
   };
-  const picker = !known && productPicker(choose);
+  const picker = !known && productPicker(choose, undefined, { measured: true });
   if (known) choose(known);
   dialog({
     title: t(known ? "supplierEditItem" : "supplierAddItem"), submit: t("officeSave"),

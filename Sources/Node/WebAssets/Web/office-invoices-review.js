@@ -53,7 +53,7 @@ function askAbout(line, send) {
     chosen.replaceChildren(productName(item), field(t(item.unit ? "invoiceAmountIn" : "invoiceUnitsIn", { pack: line.countUnit, unit: item.unit }),
       pack.control, t("invoicePackHint")));
   };
-  const picker = productPicker(choose);
+  const picker = productPicker(choose, undefined, { measured: true });
   if (line.sku) choose(line);
   const skip = () => send({ line: line.line, skip: true }).then(() => node.close(), (failure) => toast(failureText(failure)));
   const node = dialog({

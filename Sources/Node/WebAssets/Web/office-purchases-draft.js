@@ -86,7 +86,7 @@ function linesEditor({ supplier, currency }, given) {
     draw();
   }
 
-  const picker = productPicker(add, t("supplierAddItem"));
+  const picker = productPicker(add, t("supplierAddItem"), { measured: true });
   draw();
   const entered = () => {
     if (!lines.size) throw new Invalid(t("buyChooseProduct"), picker.querySelector("input"));

@@ -73,7 +73,7 @@ function editItem({ supplier, currency }, known) {
     product = { sku: item.sku, pack };
     chosen.replaceChildren(productName(item), field(item.unit ? t("supplierPackIn", item) : t("supplierPack"), pack.control));
   };
-  const picker = !known && productPicker(choose);
+  const picker = !known && productPicker(choose, undefined, { measured: true });
   if (known) choose(known);
   dialog({
     title: t(known ? "supplierEditItem" : "supplierAddItem"), submit: t("officeSave"),

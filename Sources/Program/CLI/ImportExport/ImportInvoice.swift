@@ -78,7 +78,7 @@ struct ImportInvoice: AsyncParsableCommand {
     ///
     /// As the default subcommand, it would take a mistyped `import itmes` for a file.
     static func completing(_ arguments: [String]) -> [String] {
-        let names = ImportCommand.configuration.subcommands.map(\.configuration.commandName)
+        let names = ImportCommand.configuration.subcommands.map { $0.configuration.commandName }
         guard arguments.first == "import", !names.contains(arguments.dropFirst().first),
             arguments.contains(where: { $0.lowercased().hasSuffix(".xml") })
         else { return arguments }
