@@ -169,7 +169,7 @@ def office_invoice_is_dropped_answered_and_booked_once(shop):
             expect(page.get_by_role("main").get_by_role("alert")).to_contain_text("is already booked, to order PO1")
             expect(page.locator("tbody tr")).to_contain_text(["R$280.50"])
 
-        o.post("/v1/locations:upsert", {"location": "porto", "taxId": BUYER})
+        o.post("/v1/locations:upsert", {"location": "porto", "name": "Porto", "taxId": BUYER})
         with o.visit("/invoices", viewport=PHONE, locale="pt-BR") as page:
             drop_invoice(page, invoice(2, lines, purpose=4))
             expect(page.get_by_role("main").get_by_role("alert")).to_contain_text("nota de devolução")

@@ -95,7 +95,8 @@ def an_invoice_asks_about_unmatched_lines_is_booked_once_and_its_answers_are_rem
         assert asked.returncode == 1 and all(hint in asked.stdout for hint in ("--match 2=SKU", "--pack 3=SIZE", "--skip 4")), asked
         code, dry = buyer.imports(first, *ANSWERS, "--dry-run")
         assert (code, dry["outcome"]) == (0, "ready"), dry
-        assert [line["quantity"] for line in dry["invoice"]["lines"]] == [24, "7.350", 18, None]
+        assert [(line["matchedBy"], line["quantity"]) for line in dry["invoice"]["lines"]] == [
+            ("GTIN", 24), ("ANSWER", "7.350"), ("ANSWER", 18), (None, None)]
         assert buyer.orders() == [] and buyer.http.get("/v1/suppliers?consistency=linearizable")["suppliers"] == []
 
         assert buyer.imports(first, *ANSWERS)[1]["outcome"] == "booked"
@@ -109,7 +110,7 @@ def an_invoice_asks_about_unmatched_lines_is_booked_once_and_its_answers_are_rem
         code, asked = buyer.imports(second)
         assert (code, asked["invoice"]["order"], asked["invoice"]["openOrders"]) == (1, None, [order["order"]]), asked
         code, booked = buyer.imports(second, "--order", "new")
-        assert [line["matchedBy"] for line in booked["invoice"]["lines"]] == ["GTIN", "CODE", "CODE"]
+        assert [line["matchedBy"] for line in booked["invoice"]["lines"]] == ["CODE"] * 3
         assert (code, buyer.stock("soap")) == (0, (0, 36))
 
         for options, reason in (({"environment": 2}, "TEST_INVOICE"), ({"purpose": 4}, "RETURN_INVOICE"),

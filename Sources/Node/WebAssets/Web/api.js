@@ -27,7 +27,8 @@ let isMeasuredIncluded = false;
 export function includeMeasured() { isMeasuredIncluded = true; }
 
 /** Returns the path with the parameter that includes measured goods, if the page has asked for them. */
-export const measuredPath = (path) => (isMeasuredIncluded && /^\/v1\/(?!cluster|session|locations(\/|\?|$))/.test(path) ? withParameter(path, "measured=true") : path);
+export const measuredPath = (path) => (isMeasuredIncluded && !/[?&]measured=/.test(path)
+  && /^\/v1\/(?!cluster|session|locations(\/|\?|$))/.test(path) ? withParameter(path, "measured=true") : path);
 
 export async function ask(path, options, patience) {
   try {
