@@ -25,6 +25,19 @@ import Testing
         #expect((number.value, number.isExact) == (cents, isExact))
     }
 
+    @Test func `a quantity in any unit is read exactly, and never rounded`() throws {
+        var random = SplitMix(seed: 2)
+        for _ in 0..<2_000 {
+            let measure = Measure(unit: "kg", decimals: random.pick([0, 1, 2, 3, 4]))
+            let quantity = Quantity.random(in: -9_999_999...9_999_999, using: &random)
+            let text = measure.text(quantity) + (measure.decimals == 0 ? "." : "")
+            #expect(try SourceRow(["q": text + "00"]).quantity("q", in: measure) == quantity)
+            #expect(throws: BadRow.self) {
+                try SourceRow(["q": text + "1"]).quantity("q", in: measure)
+            }
+        }
+    }
+
     @Test func `any text is a number exactly if it is one for Double`() {
         var random = SplitMix(seed: 1)
         for _ in 0..<5_000 {

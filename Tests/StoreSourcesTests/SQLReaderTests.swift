@@ -1,4 +1,5 @@
 import AgentCore
+import Ledger
 import Synchronization
 import TestSupport
 import Testing
@@ -18,6 +19,24 @@ import Testing
             database: database,
             destination: destination
         )
+    }
+
+    @Test func `rows that were read before their unit was known are read again`() async throws {
+        let destination = booked.destination()
+        let store = try settings("connection = 'x'\n[store.movements]\nquery = '??'")
+        let columns = try #require(store.movements).columns
+        func findings() async -> Findings {
+            var findings = Findings(measures: await destination.measures)
+            let row = SourceRow(["sku": "ham", "quantity": "2"])
+            findings.add(movement: row, columns, currency: nil)
+            findings.products = [
+                Product(sku: SKU(unchecked: "ham"), title: "Ham", attributes: [], unit: "kg")
+            ]
+            return findings
+        }
+        await #expect(throws: UnitsChanged.self) { try await destination.take(findings()) }
+        try await destination.take(findings())
+        #expect(booked.lines == ["product ham Ham by kg", "sale ham 2.000 kg"])
     }
 
     @Test(arguments: 1...20 as ClosedRange<UInt64>)

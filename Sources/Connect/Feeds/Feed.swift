@@ -54,20 +54,22 @@ package enum Feed: String, CaseIterable, Sendable {
         case .stock:
             let json: JSONValue = [
                 "sku": .string(row.sku.text), "location": .string(row.location.text),
-                "available": .integer(row.available), "price": row.price?.json ?? .null,
+                "available": row.measure.json(row.available), "price": row.price?.json ?? .null,
             ]
-            return json.rendered + "\n"
+            return (json + row.measure.members).rendered + "\n"
         case .localInventory:
             guard row.sku.text.count <= Self.googleIDLengthMax else { return nil }
+            // Google's quantity is a whole number, and the price is for one whole unit.
+            let units = row.available / row.measure.one
             let availability =
-                switch row.available {
+                switch units {
                 case 3...: "in_stock"
                 case 1...2: "limited_availability"
                 default: "out_of_stock"
                 }
             let price = row.price.map { Price(amount: $0.amount, currency: $0.currency).text }
             let cells = [
-                row.location.text, row.sku.text, availability, "\(row.available)", price ?? "",
+                row.location.text, row.sku.text, availability, "\(units)", price ?? "",
             ]
             return cells.map(Self.quotedIfNeeded).joined(separator: "\t") + "\n"
         }

@@ -10,6 +10,7 @@ struct StockListRow: Equatable, Sendable {
     var available: Quantity
     /// The location's price, or else the item's, or nil if neither has one.
     var price: Money?
+    var measure = Measure.piece
 }
 
 /// Reads the stock of all active items, one location at a time, so that memory follows the catalogue and not the chain.
@@ -20,6 +21,7 @@ struct StockList {
     let locations: [Location]
     /// The price of each active item.
     private let prices: [SKU: Money?]
+    private let measures: Measures
 
     init(client: EstoqueClient) async throws {
         self.client = client
@@ -32,15 +34,18 @@ struct StockList {
         }
         self.locations = locations
         var prices: [SKU: Money?] = [:]
+        var measures = Measures()
         try await forEachPage(from: position) {
             try await client.searchItems(includeArchived: false, page: $0)
         } body: {
             for item in $0 {
                 let price = Money(amount: item.price, currency: item.currency)
                 prices.updateValue(item.currency.isEmpty ? nil : price, forKey: item.sku)
+                measures[item.sku] = item.measure
             }
         }
         self.prices = prices
+        self.measures = measures
     }
 
     /// Passes the rows of one location to `body`, a page at a time.
@@ -71,7 +76,8 @@ struct StockList {
                         sku: view.sku,
                         location: location,
                         available: max(0, view.level.availableOnline + allotted),
-                        price: ownPrices[view.sku] ?? itemPrice
+                        price: ownPrices[view.sku] ?? itemPrice,
+                        measure: measures[view.sku]
                     )
                 }
             )

@@ -247,3 +247,11 @@ def webhooks_report_a_conflict_that_opened_and_closed_while_the_endpoint_was_dow
         assert steady.events(2)[1]["type"] == "conflict.closed"
         down.answer = lambda event: 204
         assert down.events(2) == steady.events(2)
+
+
+@check
+def webhooks_give_a_weight_as_a_decimal_with_its_unit(cluster):
+    with chain(cluster, "hooks-weights") as ledger, Receiver(ledger, "shop", 'events = ["stock"]') as shop, connected(ledger, shop):
+        ledger.run("item", "upsert", "ham", "--title", "Ham", "--unit", "kg")
+        ledger.run("stock", "receive", "ham@north=1.25", "lamp@north=1")
+        assert [(event["data"]["available"], event["data"].get("unit")) for event in shop.events(2)] == [("1.250", "kg"), (501, None)]

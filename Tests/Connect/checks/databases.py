@@ -18,7 +18,7 @@ TABLES = [
     "stock (code VARCHAR(80) PRIMARY KEY, on_hand NUMERIC(14, 3))",
     "movements (id {serial}, code VARCHAR(80), kind CHAR(1), qty NUMERIC(18, 3), price NUMERIC(12, 3), receipt VARCHAR(40), "
     "web_order VARCHAR(64))",
-    "web_orders (order_no VARCHAR(64), code VARCHAR(80), qty INTEGER, paid INTEGER, PRIMARY KEY (order_no, code))",
+    "web_orders (order_no VARCHAR(64), code VARCHAR(80), qty NUMERIC(18, 3), paid INTEGER, PRIMARY KEY (order_no, code))",
     "new_prices (code VARCHAR(80) PRIMARY KEY, name VARCHAR(200), price NUMERIC(12, 2))",
 ]
 pyodbc.pooling = False

@@ -16,6 +16,8 @@ final class AgentDestination: Destination {
     private let settings: SourceSettings
     private let client: EstoqueClient
     private let logger: Logger
+    /// The items that the mirror is known to have.
+    private let mirrored = Mutex<Set<SKU>>([])
 
     init(
         _ settings: SourceSettings,
@@ -28,6 +30,8 @@ final class AgentDestination: Destination {
         self.client = client
         self.logger = logger
     }
+
+    var measures: Measures { agent.measuredItems }
 
     func records(named names: [String]) async throws -> [String: String] {
         names.isEmpty ? [:] : try await agent.sourceRecords(named: names)
@@ -53,6 +57,7 @@ final class AgentDestination: Destination {
     func take(_ findings: Findings) async throws {
         let catalogue = Catalogue(settings: settings, client: client, destination: self)
         try await catalogue.publish(findings.products)
+        try findings.check(against: await currentMeasures(of: findings.named))
         try await catalogue.setSafetyStock(of: findings.skus)
         try await awaitOrders(of: findings.batch)
         try await commit(findings)
@@ -72,6 +77,25 @@ final class AgentDestination: Destination {
                 "file": "\(settings.quarantine.path)",
             ]
         )
+    }
+
+    /// Returns the mirror's measures, and the ledger's for those of the items that haven't reached the mirror yet.
+    private func currentMeasures(of skus: Set<SKU>) async throws -> Measures {
+        var missing: [SKU] = []
+        for sku in mirrored.withLock({ known in skus.filter { !known.contains($0) } }) {
+            if try await agent.stock(sku) == nil {
+                missing.append(sku)
+            } else {
+                mirrored.withLock { _ = $0.insert(sku) }
+            }
+        }
+        var current = measures
+        for skus in missing.batches {
+            for item in try await client.items(skus, .linearizable).value {
+                current[item.sku] = item.measure
+            }
+        }
+        return current
     }
 
     /// Waits until the mirror is current if it lacks an order that a sale names.

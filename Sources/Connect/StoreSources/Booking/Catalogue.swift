@@ -12,20 +12,23 @@ struct Catalogue {
     /// What the store last said about a product, so that only changes are sent and head office's edits otherwise stay.
     private struct Summary: Equatable {
         var price: Substring = "", attributes: Substring = "", barcode: Substring = ""
+        var unit: Substring = ""
 
         init(_ product: Product) {
             price = product.price.map(\.record)?[...] ?? ""
             let texts = product.attributes.flatMap { [$0.name, $0.value] }
+            unit = product.unit?[...] ?? "?"
             attributes = texts.isEmpty ? "" : digest(texts)[...]
             barcode = product.barcode.map { digest([$0])[...] } ?? ""
         }
 
         init(record: String?) {
             let parts = record?.split(separator: " ", omittingEmptySubsequences: false) ?? []
-            if parts.count == 3 { (price, attributes, barcode) = (parts[0], parts[1], parts[2]) }
+            guard parts.count == 4 else { return }
+            (price, attributes, barcode, unit) = (parts[0], parts[1], parts[2], parts[3])
         }
 
-        var record: String { "\(price) \(attributes) \(barcode)" }
+        var record: String { "\(price) \(attributes) \(barcode) \(unit)" }
     }
 
     let settings: SourceSettings
@@ -50,6 +53,7 @@ struct Catalogue {
             var edits: [(SKU, Command)] = []
             for product in products {
                 guard let item = items[product.sku] else { continue }
+                try checkUnit(of: product, item)
                 let name = Record.product + product.sku.text
                 var before = Summary(record: records[name])
                 // A price that was written back is no change by the store, and the ledger's may be newer by now.
@@ -73,6 +77,18 @@ struct Catalogue {
         }
     }
 
+    /// Stops the store if it counts an item in another unit, because 500 g would be booked as 500 kg.
+    private func checkUnit(of product: Product, _ item: Item) throws(SourceError) {
+        guard let unit = product.unit, unit != item.unit else { return }
+        func name(_ unit: String) -> String { unit.isEmpty ? "pieces" : unit }
+        throw SourceError(
+            """
+            the store counts \(item.sku) in \(name(unit)), but the catalogue in \(name(item.unit)): convert its unit, \
+            quantities and prices in the queries
+            """
+        )
+    }
+
     /// Returns the products' items, after creating those that are missing.
     private func items(
         for products: [Product],
@@ -82,7 +98,7 @@ struct Catalogue {
         var items = try await client.items(skus, .linearizable).value
         let known = Set(items.map(\.sku))
         let creations = products.filter { !known.contains($0.sku) }.map { product in
-            let edit = UpsertItem(
+            var edit = UpsertItem(
                 sku: product.sku,
                 title: product.title,
                 attributes: product.attributes,
@@ -90,6 +106,9 @@ struct Catalogue {
                 currency: product.price?.currency ?? "",
                 expectedVersion: 0
             )
+            edit.measure = product.measure
+            (edit.product, edit.productTitle) = (product.product, product.productTitle)
+            edit.options = product.options
             return (product.sku, Command.upsertItem(edit))
         }
         if try await send(creations, &findings) {
@@ -134,6 +153,7 @@ struct Catalogue {
     /// Gives the default safety stock to the items that the store reports for the first time, unless they have one.
     func setSafetyStock(of skus: Set<SKU>) async throws {
         guard settings.safetyStock > 0 else { return }
+        let measures = destination.measures
         let done = try await destination.records(named: skus.map { Record.stocked + $0.text })
         for skus in skus.filter({ done[Record.stocked + $0.text] == nil }).sorted().batches {
             var findings = Findings()
@@ -144,7 +164,7 @@ struct Catalogue {
                 let policy = SetStockPolicy(
                     sku: view.sku,
                     location: view.location,
-                    safetyStock: settings.safetyStock
+                    safetyStock: measures[view.sku].steps(wholeUnits: settings.safetyStock)
                 )
                 policies.append((view.sku, .setStockPolicy(policy)))
             }
@@ -205,7 +225,7 @@ struct Catalogue {
 
 extension Array {
     /// The elements in parts that fit into one call to the cluster.
-    fileprivate var batches: [[Element]] {
+    var batches: [[Element]] {
         let size = LedgerLimits.batchCommandsMax
         return stride(from: 0, to: count, by: size).map { Array(self[$0...].prefix(size)) }
     }

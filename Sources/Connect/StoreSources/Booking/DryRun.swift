@@ -18,18 +18,16 @@ package struct DryRun {
     }
 
     package func readDatabase() async throws {
-        var reader = SQLReader(
-            settings,
-            database: ODBCDatabase(settings.connection),
-            destination: destination
-        )
         print("The first load:")
-        _ = try await reader.read()
+        let database = ODBCDatabase(settings.connection)
+        let reader = try await read {
+            SQLReader(settings, database: database, destination: destination)
+        }
         guard let columns = settings.movements?.columns, !reader.newestMovements.isEmpty else {
             return
         }
         print("The newest movements, which are not booked because they precede the first load:")
-        var findings = Findings()
+        var findings = Findings(measures: await destination.measures)
         for row in reader.newestMovements {
             findings.add(movement: row, columns, currency: settings.currency)
         }
@@ -39,19 +37,34 @@ package struct DryRun {
     /// Reads Debezium's events, one on each line.
     package func read(events: Data) async throws {
         let inbox = DebeziumInbox(settings, destination: destination)
-        var reader = DebeziumReader(settings, destination: destination)
         for (index, line) in events.split(separator: UInt8(ascii: "\n")).enumerated() {
             guard try await inbox.receive(Data(line)) else {
                 throw SourceError("event \(index + 1) is not JSON")
             }
         }
-        while try await !reader.read() {}
+        _ = try await read { DebeziumReader(settings, destination: destination) }
+    }
+
+    /// Reads to the source's end, with a new reader whenever the products have brought new units, and returns the last.
+    private func read<Reader: SourceReader>(with makeReader: () -> Reader) async throws -> Reader {
+        while true {
+            var reader = makeReader()
+            do {
+                while try await !reader.read() {}
+                return reader
+            } catch is UnitsChanged {
+                continue
+            }
+        }
     }
 }
 
 /// Keeps a reader's records in memory, and passes its findings to a function.
 actor MemoryDestination: Destination {
+    /// The units that the source's products have named, because a dry run doesn't contact the cluster.
+    private(set) var measures = Measures()
     private var records: [String: String] = [:]
+    private var items: Set<SKU> = []
     private let onFindings: @Sendable (Findings) throws -> Void
 
     init(onFindings: @escaping @Sendable (Findings) throws -> Void) { self.onFindings = onFindings }
@@ -71,6 +84,11 @@ actor MemoryDestination: Destination {
     }
 
     func take(_ findings: Findings) throws {
+        // As in the catalogue, an item keeps its first unit.
+        for product in findings.products where items.insert(product.sku).inserted {
+            measures[product.sku] = product.measure
+        }
+        try findings.check(against: measures)
         try onFindings(findings)
         for (name, text) in findings.batch.records { records[name] = text }
     }
@@ -80,19 +98,22 @@ extension Findings {
     /// The findings for people, one on each line.
     var lines: [String] {
         let products = products.map { product in
-            let details =
-                [product.price?.text, product.barcode]
-                + product.attributes.map { "\($0.name)=\($0.value)" }
+            var details = [product.price?.text, product.barcode]
+            if product.measure.isMeasured { details.append("by \(product.measure.unit)") }
+            if !product.product.isEmpty { details.append("variant of \(product.product)") }
+            details += (product.attributes + product.options).map { "\($0.name)=\($0.value)" }
             return (["product     \(product.sku)", product.title] + details.compactMap(\.self))
                 .joined(separator: "  ")
         }
-        let entries = batch.entries.flatMap { entry in entry.lines.map(entry.text) }
+        let entries = batch.entries.flatMap { entry in
+            entry.lines.map { entry.text(of: $0, in: measures[$0.sku]) }
+        }
         return products + entries + quarantined.map { "quarantine  \($0.json.rendered)" }
     }
 }
 
 extension SourceEntry {
-    fileprivate func text(of line: Line) -> String {
+    fileprivate func text(of line: Line, in measure: Measure) -> String {
         let (word, note): (String, String?) =
             switch kind {
             case .sale(let order): ("sale      ", order.map { "order \($0)" })
@@ -101,7 +122,7 @@ extension SourceEntry {
             case .count: ("count     ", nil)
             }
         let parts = [
-            word, line.sku.text, "\(line.quantity)", line.price?.text, note,
+            word, line.sku.text, measure.label(line.quantity), line.price?.text, note,
             document.map { "document \($0)" },
         ]
         return parts.compactMap(\.self).joined(separator: "  ")

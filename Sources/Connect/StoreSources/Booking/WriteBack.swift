@@ -27,12 +27,13 @@ struct WriteBack {
         var quantity: Quantity
         var isPaid: Bool
 
-        func value(_ field: OrderField) -> Parameter {
+        func value(_ field: OrderField, in measure: Measure) -> Parameter {
             switch field {
             case .order: .text(order)
             case .reservation: .text(reservation)
             case .sku: .text(sku)
-            case .quantity: .integer(quantity)
+            case .quantity:
+                measure.decimals > 0 ? .text(measure.text(quantity)) : .integer(quantity)
             case .paid: .integer(isPaid ? 1 : 0)
             }
         }
@@ -74,6 +75,7 @@ struct WriteBack {
         let before = try await destination.records(prefixed: Record.order).mapValues {
             try JSONDecoder().decode(OrderLine.self, from: Data($0.utf8))
         }
+        let measures = destination.measures
         var lines = before
         for name in lines.keys { lines[name]?.quantity = 0 }
         for order in try await destination.agent.openOrders() {
@@ -90,7 +92,9 @@ struct WriteBack {
         for (name, line) in lines.filter({ before[$0.key] != $0.value }).sorted(by: {
             $0.key < $1.key
         }) {
-            let parameters = statement.parameters(line.value)
+            let parameters = statement.parameters {
+                line.value($0, in: measures[SKU(unchecked: line.sku)])
+            }
             guard try await run(statement.sql, parameters, for: "order \(line.order)", &failure)
             else { continue }
             let record = String(decoding: try JSONEncoder().encode(line), as: UTF8.self)

@@ -39,12 +39,13 @@ struct Balances {
             if let sku = try? row.sku(columns.sku) { rowCounts[sku, default: 0] += 1 }
         }
         for row in rows {
+            let measure = findings.measure(of: row, columns.sku)
             let read = findings.attempt(row, of: BalanceColumns.section) { () throws(BadRow) in
                 let sku = try row.sku(columns.sku)
                 guard rowCounts[sku] == 1 else {
                     throw BadRow("the item has several rows: add them up in the query")
                 }
-                return (sku, try row.quantity(columns.quantity))
+                return (sku, try row.quantity(columns.quantity, in: measure))
             }
             guard let (sku, quantity) = read else { continue }
             let version = row[columns.version] ?? ""

@@ -47,7 +47,7 @@ struct DebeziumReader: SourceReader {
         let events = try page.map {
             try JSONDecoder().decode(ChangeEvent.self, from: Data($0.text.utf8))
         }
-        findings = Findings()
+        findings = Findings(measures: await destination.measures)
         findings.batch.records[Record.loaded] = "Debezium"
         seen = try await destination.records(named: events.flatMap(recordNames))
         var time: UInt64?
@@ -103,10 +103,11 @@ struct DebeziumReader: SourceReader {
             )
         }
         let row = event.row
+        let measure = findings.measure(of: row, columns.sku)
         let read = findings.attempt(row, of: BalanceColumns.section) { () throws(BadRow) in
             (
                 try row.sku(columns.sku),
-                event.operation == .delete ? 0 : try row.quantity(columns.quantity)
+                event.operation == .delete ? 0 : try row.quantity(columns.quantity, in: measure)
             )
         }
         let name = recordName(event, BalanceColumns.section, [columns.sku])

@@ -39,6 +39,8 @@ enum Record {
 
 /// Where findings go and the reader's records come from: the store's agent, or the screen in a dry run.
 protocol Destination: Sendable {
+    /// The units of the items that are not sold by the piece, as far as they are known.
+    var measures: Measures { get async }
     func records(named names: [String]) async throws -> [String: String]
     /// Returns a page of all records, in name order after `name`.
     func records(after name: String) async throws -> [(name: String, text: String)]
@@ -47,6 +49,8 @@ protocol Destination: Sendable {
     /// Returns the latest time of the ledger that is known to have passed.
     func ledgerTime() async throws -> LogTime
     /// Commits the findings' batch as a whole, or throws and commits none of it.
+    ///
+    /// It throws ``UnitsChanged`` if a quantity was read in another unit than its item has.
     func take(_ findings: Findings) async throws
 }
 

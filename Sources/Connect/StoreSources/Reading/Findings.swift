@@ -9,9 +9,25 @@ struct Findings: Sendable {
     var quarantined: [QuarantinedRow] = []
     /// The number of new movements and changed balances.
     var rowCount = 0
+    /// The units in which quantities are read, as they were known before the read.
+    var measures = Measures()
+    /// The items of all rows with a quantity, including those that were quarantined.
+    var named: Set<SKU> = []
 
     /// The items that the batch moves or counts.
     var skus: Set<SKU> { Set(batch.entries.lazy.flatMap(\.lines).map(\.sku)) }
+
+    /// Returns the measure of the item in a row's column, and notes that the findings depend on it.
+    mutating func measure(of row: SourceRow, _ column: String) -> Measure {
+        guard let sku = try? row.sku(column) else { return .piece }
+        named.insert(sku)
+        return measures[sku]
+    }
+
+    /// Checks that every quantity was read in the unit that its item has now.
+    func check(against current: Measures) throws(UnitsChanged) {
+        guard named.allSatisfy({ measures[$0] == current[$0] }) else { throw UnitsChanged() }
+    }
 
     /// Runs `read` on a row, and quarantines the row if it makes no sense.
     mutating func attempt<Value>(
@@ -31,8 +47,9 @@ struct Findings: Sendable {
 
     mutating func add(movement row: SourceRow, _ columns: MovementColumns, currency: String?) {
         rowCount += 1
+        let measure = measure(of: row, columns.sku)
         let entry = attempt(row, of: MovementColumns.section) { () throws(BadRow) in
-            try columns.entry(row, currency: currency)
+            try columns.entry(row, in: measure, currency: currency)
         }
         // Without a document, nothing says that two rows belong to one sale.
         if let entry { add(entry, mayJoin: entry.document != nil) }
@@ -77,6 +94,9 @@ struct QuarantinedRow: Equatable, Sendable {
     var values: [String: String]
     var reason: String
 }
+
+/// The finding that rows were read before their item's unit was known, and so must be read again.
+struct UnitsChanged: Error {}
 
 /// The finding that a source is at an earlier state than the one that was booked.
 struct SourceRestored: Error, Equatable {

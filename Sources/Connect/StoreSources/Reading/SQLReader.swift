@@ -33,7 +33,7 @@ struct SQLReader<Database: SQLDatabase>: SourceReader {
     mutating func read() async throws -> Bool {
         // Whatever the store committed before this time is visible to the queries that follow.
         let time = try await destination.ledgerTime()
-        var findings = Findings()
+        var findings = Findings(measures: await destination.measures)
         var isAll = true
         do {
             let loaded = try await destination.record(Record.loaded)
@@ -117,7 +117,7 @@ struct SQLReader<Database: SQLDatabase>: SourceReader {
 
     /// Reads the products when they are due, and when a new item moves, which the catalogue must have first.
     private mutating func readProducts(into findings: inout Findings) async throws {
-        let skus = findings.skus
+        let skus = findings.named
         guard let mapping = settings.products, nextRefresh <= .now || !skus.isSubset(of: lookedUp)
         else { return }
         for row in try await mapping.rows(in: database) {

@@ -46,16 +46,20 @@ struct MovementColumns: Columns {
 
     /// Returns a hash of what the row says, which differs if another row has taken its key.
     func fingerprint(_ row: SourceRow) -> String {
-        let units = row[quantity].flatMap { ScaledNumber($0, decimals: 0) }
+        let units = row[quantity].flatMap { ScaledNumber($0, decimals: Measure.decimalsMax) }
         return digest([row[sku], units.map { "\($0.value)" }, row[document]])
     }
 
     /// Returns the movement of a row, or nil if it moves nothing.
-    func entry(_ row: SourceRow, currency: String?) throws(BadRow) -> SourceEntry? {
+    func entry(
+        _ row: SourceRow,
+        in measure: Measure,
+        currency: String?
+    ) throws(BadRow) -> SourceEntry? {
         let kind = try meaning(of: row)
         guard kind != .ignore else { return nil }
         let sku = try row.sku(sku)
-        let units = try row.quantity(quantity)
+        let units = try row.quantity(quantity, in: measure)
         let change = !isSigned && [.sale, .loss].contains(kind) ? -units : units
         guard change != 0 else { return nil }
         var line = SourceEntry.Line(sku: sku, quantity: change)

@@ -9,6 +9,16 @@ struct Product: Equatable, Sendable {
     /// The attributes that have a value, sorted by name.
     var attributes: [Attribute]
     var barcode: String?
+    /// The unit in which the store counts the item, or nil if the source doesn't say.
+    var unit: String?
+    /// The id and the title of the product that the item is a variant of, or empty strings.
+    var product = "", productTitle = ""
+    var options: [Attribute] = []
+
+    /// The measure that the item gets if the catalogue lacks it.
+    var measure: Measure {
+        unit.map { Measure(unit: $0, decimals: Measure.defaultDecimals(for: $0)) } ?? .piece
+    }
 }
 
 /// The columns of a table of products.
@@ -22,6 +32,11 @@ struct ProductColumns: Columns {
     let barcode: String?
     /// The columns that become attributes of the same names.
     let attributes: [String]
+    let unit: String?
+    let product: String?
+    let productTitle: String?
+    /// The columns that become a variant's options of the same names.
+    let options: [String]
 
     init(_ table: SettingsTable, isPushed: Bool) throws(SettingsError) {
         sku = try table.text("sku") ?? "sku"
@@ -29,9 +44,19 @@ struct ProductColumns: Columns {
         price = try table.text("price")
         barcode = try table.text("barcode")
         attributes = try table.texts("attributes") ?? []
+        unit = try table.text("unit")
+        product = try table.text("product")
+        productTitle = try table.text("productTitle")
+        options = try table.texts("options") ?? []
+        guard product != nil || productTitle == nil && options.isEmpty else {
+            throw table.error("product", "must name the column that groups the variants")
+        }
     }
 
-    var names: [String] { [sku] + [title, price, barcode].compactMap(\.self) + attributes }
+    var names: [String] {
+        let optional = [title, price, barcode, unit, product, productTitle].compactMap(\.self)
+        return [sku] + optional + attributes + options
+    }
 
     func product(_ row: SourceRow, currency: String?) throws(BadRow) -> Product {
         let sku = try row.sku(sku)
@@ -40,14 +65,28 @@ struct ProductColumns: Columns {
                 "Debezium left out a large value: set the table's REPLICA IDENTITY to FULL"
             )
         }
-        return Product(
+        var found = Product(
             sku: sku,
             title: row[title] ?? sku.text,
             price: try row.price(price, in: currency),
-            attributes: attributes.compactMap { name in
-                row[name].map { Attribute(name: name, value: $0) }
-            }.sortedByName,
+            attributes: Self.values(of: attributes, in: row).sortedByName,
             barcode: row[barcode]
         )
+        if let unit, let name = row[unit] {
+            found.unit = Measure.unit(named: name)
+            guard found.unit != nil else {
+                let known = Measure.units.joined(separator: ", ")
+                throw BadRow("\(unit) is not a known unit: let the query return piece, \(known)")
+            }
+        }
+        if let id = row[product] {
+            (found.product, found.productTitle) = (id, row[productTitle] ?? "")
+            found.options = Self.values(of: options, in: row)
+        }
+        return found
+    }
+
+    private static func values(of columns: [String], in row: SourceRow) -> [Attribute] {
+        columns.compactMap { name in row[name].map { Attribute(name: name, value: $0) } }
     }
 }

@@ -36,13 +36,20 @@ struct SourceRow: Equatable, Sendable {
         return sku
     }
 
-    func quantity(_ column: String) throws(BadRow) -> Quantity {
-        guard let number = ScaledNumber(try text(column), decimals: 0) else {
+    /// Returns a number of the item's units, such as 0.350 kg, in its smallest steps.
+    func quantity(_ column: String, in measure: Measure) throws(BadRow) -> Quantity {
+        guard let number = ScaledNumber(try text(column), decimals: measure.decimals) else {
             throw BadRow("\(column) is not a number")
         }
-        guard number.isExact else { throw BadRow("\(column) is not a whole number of units") }
+        guard number.isExact else {
+            throw BadRow(
+                measure.decimals == 0
+                    ? "\(column) is not a whole number of units"
+                    : "\(column) has more than the item's \(measure.decimals) decimal places"
+            )
+        }
         guard abs(number.value) <= Self.quantityMax else {
-            throw BadRow("\(column) is beyond \(Self.quantityMax) units")
+            throw BadRow("\(column) is beyond \(measure.text(Self.quantityMax)) units")
         }
         return number.value
     }

@@ -53,6 +53,10 @@ struct SourceLoop {
             let isAtEnd = try await reader.read()
             self.reader = reader
             return isAtEnd
+        } catch is UnitsChanged {
+            // The rows are read again once the mirror has had time to receive the items.
+            try await Task.sleep(for: settings.poll)
+            return false
         } catch let restored as SourceRestored {
             let reason = """
                 the store's database seems to have been restored: \(restored.evidence). Nothing more is booked until \

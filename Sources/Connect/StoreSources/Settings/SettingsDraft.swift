@@ -33,6 +33,7 @@ package struct SettingsDraft {
     private static let stocks = [
         "onhand", "stock", "balance", "instock", "saldo", "estoque", "existencia",
     ]
+    private static let units = ["unit", "uom", "unitofmeasure", "unidade", "unidad", "un"]
     private static let titles = [
         "title", "name", "description", "descricao", "nome", "descripcion", "nombre",
     ]
@@ -119,7 +120,7 @@ package struct SettingsDraft {
         }
         let keys = [
             ("sku", Self.skus), ("title", Self.titles), ("price", Self.prices),
-            ("barcode", Self.barcodes),
+            ("barcode", Self.barcodes), ("unit", Self.units),
         ]
         func matches(_ table: SourceTable) -> Int { keys.count { table.column($0.1) != nil } }
         let titled = others.filter { $0.column(Self.titles) != nil }

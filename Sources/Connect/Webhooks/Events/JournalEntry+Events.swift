@@ -13,10 +13,13 @@ extension JournalEntry {
     }
 
     /// The levels whose sellable units this row lowered, and which may thus have reached their minimum.
-    var loweredLevels: [LevelIdentifiers] { movements.filter { $0.change.sellable < 0 }.map(\.level) }
+    var loweredLevels: [LevelIdentifiers] {
+        movements.filter { $0.change.sellable < 0 }.map(\.level)
+    }
 
     /// Returns the row's events, given the current state of ``editedItem`` and the minimums of ``loweredLevels``.
-    func events(items: [SKU: Item], minimums: [LevelIdentifiers: Quantity] = [:]) -> [WebhookEvent] {
+    func events(items: [SKU: Item], minimums: [LevelIdentifiers: Quantity] = [:]) -> [WebhookEvent]
+    {
         orderEvents + [priceEvent(items)].compactMap(\.self)
             + movements.enumerated().compactMap { stockEvent($1, index: $0) }
             + movements.enumerated().compactMap { lowEvent($1, index: $0, minimums[$1.level]) }
@@ -51,23 +54,25 @@ extension JournalEntry {
         guard changes.contains(where: { $0 != 0 }) || kind == "SET_STOCK_POLICY" else { return nil }
         let available =
             balance.onHand - balance.reserved - balance.unavailable - movement.safetyStock
+        let measure = measures[movement.sku]
+        let data: JSONValue = [
+            "sku": .string(movement.sku.text),
+            "location": .string(movement.location.text),
+            "available": measure.json(max(0, available)),
+            "onHand": measure.json(balance.onHand),
+            "reserved": measure.json(balance.reserved),
+            "unavailable": measure.json(balance.unavailable),
+            "incoming": measure.json(balance.incoming),
+            "onHandChange": measure.json(change.onHand),
+            "cause": .string(kind),
+            "document": .text(document?.text),
+        ]
         return event(
             .stockChanged,
             suffix: "\(index)",
             about: "\(movement.location) \(movement.sku)",
             at: [movement.location],
-            [
-                "sku": .string(movement.sku.text),
-                "location": .string(movement.location.text),
-                "available": .integer(max(0, available)),
-                "onHand": .integer(balance.onHand),
-                "reserved": .integer(balance.reserved),
-                "unavailable": .integer(balance.unavailable),
-                "incoming": .integer(balance.incoming),
-                "onHandChange": .integer(change.onHand),
-                "cause": .string(kind),
-                "document": .text(document?.text),
-            ]
+            data + measure.members
         )
     }
 
