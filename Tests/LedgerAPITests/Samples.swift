@@ -164,13 +164,19 @@ enum Samples {
         replayed: Bool = true,
         validated: Bool = false
     ) -> Answer {
-        Answer(
+        var answer = Answer(
             position: Position(123_456),
             logTime: LogTime(microseconds: 1_700_000_000_000_001),
             outcome: outcome,
             replayed: replayed,
             validated: validated
         )
+        // A decoded answer also lists the measures that the lines of its purchase orders state.
+        let parts = if case .batch(let parts) = outcome { parts } else { [outcome] }
+        for case .purchaseOrder(let order) in parts {
+            for line in order.lines { answer.measures[line.sku] = line.measure }
+        }
+        return answer
     }
 }
 

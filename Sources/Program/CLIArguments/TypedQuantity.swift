@@ -6,6 +6,9 @@ import ProcessSupport
 package struct TypedQuantity: ExpressibleByArgument, Sendable {
     let text: String
 
+    /// The end of the message about a fraction of a piece.
+    static let byThePiece = "by the piece"
+
     package init(_ text: some StringProtocol) { self.text = String(text) }
 
     package init(argument: String) { text = argument }
@@ -28,7 +31,7 @@ package struct TypedQuantity: ExpressibleByArgument, Sendable {
             let most = measure.isMeasured ? measure.decimals : Measure.decimalsMax
             throw ValidationError("\(name) can't have more than \(most) decimal places")
         }
-        let unit = measure.isMeasured ? "in whole \(measure.unit)" : "by the piece"
+        let unit = measure.isMeasured ? "in whole \(measure.unit)" : Self.byThePiece
         throw ValidationError(
             measure.decimals == 0
                 ? "\(name) must be a whole number for an item that is counted \(unit)"
@@ -55,7 +58,13 @@ package struct TypedLine<Line>: ItemArgument, Sendable {
         let fitsSomeMeasure = (1...Measure.decimalsMax).contains { decimals in
             (try? convert(Measures([sku: Measure(unit: "kg", decimals: decimals)]))) != nil
         }
-        if !fitsSomeMeasure { _ = try convert(Measures()) }
+        guard !fitsSomeMeasure else { return }
+        do {
+            _ = try convert(Measures())
+        } catch let error as ValidationError where error.message.hasSuffix(TypedQuantity.byThePiece)
+        {
+            // The item may be a measured one, so the message waits until its unit is known.
+        }
     }
 
     package func resolved(_ measures: Measures) throws -> Line { try convert(measures) }

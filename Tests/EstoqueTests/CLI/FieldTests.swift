@@ -151,7 +151,11 @@ import Testing
 
     @Test func `every item field that was added later has a flag in item edit`() {
         for field in Item.fields where field.isLater {
-            #expect(ItemEdit.helpMessage().contains("--\(field.name.dropLast())"))
+            #expect(
+                ItemEdit.helpMessage().contains(
+                    "--\(field.name.dropLast().replacing("_", with: "-"))"
+                )
+            )
         }
     }
 }

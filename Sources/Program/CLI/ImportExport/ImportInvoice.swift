@@ -19,7 +19,7 @@ struct ImportInvoice: AsyncParsableCommand {
             nothing is booked, and the command names the option to add. Matches and pack sizes are remembered. An \
             invoice is booked only once, so it is safe to repeat the command.
 
-            Example: estoque import nota.xml --match 3=coffee-500 --pack 3=12 --skip 7
+            Example: estoque import invoice nota.xml --match 3=coffee-500 --pack 3=12 --skip 7
             """
     )
 
@@ -29,7 +29,12 @@ struct ImportInvoice: AsyncParsableCommand {
     @Flag(help: "Show how the lines match, and change nothing.")
     var dryRun = false
 
-    @Option(help: ArgumentHelp("The item of a line; repeat the option for several.", valueName: "line=sku"))
+    @Option(
+        help: ArgumentHelp(
+            "The item of a line; repeat the option for several.",
+            valueName: "line=sku"
+        )
+    )
     var match: [String] = []
 
     @Option(
@@ -143,7 +148,9 @@ struct ImportInvoice: AsyncParsableCommand {
         }
         for text in match {
             guard let (line, name) = Self.split(text), let sku = SKU(name) else {
-                throw ValidationError("--match must be a line's number and a SKU, such as 3=coffee-500")
+                throw ValidationError(
+                    "--match must be a line's number and a SKU, such as 3=coffee-500"
+                )
             }
             choices.answers[line, default: .init()].sku = sku
         }

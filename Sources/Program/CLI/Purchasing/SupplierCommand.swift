@@ -20,7 +20,7 @@ struct SupplierSet: AsyncParsableCommand {
         commandName: "set",
         abstract: "Create a supplier, or change the given fields.",
         discussion:
-            #"Example: estoque supplier set leaf --name "Leaf & Co" --currency EUR --lead-days 5"#
+            "Example: estoque supplier set leaf --name 'Leaf & Co' --currency EUR --lead-days 5"
     )
 
     @Argument(help: "The supplier's id.")

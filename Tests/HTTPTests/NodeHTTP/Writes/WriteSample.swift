@@ -27,6 +27,25 @@ struct WriteSample: Sendable {
     static let ofAdmins =
         purchasingOfAdmins + [
             WriteSample(
+                path: "/v1/opening-costs",
+                body:
+                    #"{"lines":[{"sku":"tea","location":"s1","cost":{"amount":1200,"currency":"EUR"},"per":12}],"revalue":true}"#,
+                command: .setOpeningCost(
+                    SetOpeningCost(
+                        lines: [
+                            .init(
+                                sku: "tea",
+                                location: "s1",
+                                cost: Money(amount: 1_200, currency: "EUR"),
+                                per: 12
+                            )
+                        ],
+                        revalues: true
+                    )
+                ),
+                outcome: .levels([])
+            ),
+            WriteSample(
                 path: "/v1/conflicts/5-100000001-0-0/resolve",
                 body: #"{"decision":"APPLY","reason":"counted"}"#,
                 command: .resolveConflict(
@@ -166,25 +185,6 @@ struct WriteSample: Sendable {
         var paid = reservation
         paid.payment = OrderPayment(reference: "pi_1", time: LogTime(microseconds: 1))
         return purchasingOfShops + [
-            WriteSample(
-                path: "/v1/opening-costs",
-                body:
-                    #"{"lines":[{"sku":"tea","location":"s1","cost":{"amount":1200,"currency":"EUR"},"per":12}],"revalue":true}"#,
-                command: .setOpeningCost(
-                    SetOpeningCost(
-                        lines: [
-                            .init(
-                                sku: "tea",
-                                location: "s1",
-                                cost: Money(amount: 1_200, currency: "EUR"),
-                                per: 12
-                            )
-                        ],
-                        revalues: true
-                    )
-                ),
-                outcome: stock
-            ),
             WriteSample(
                 path: "/v1/stock-policies",
                 body:

@@ -166,7 +166,7 @@ struct ThreadTests {
     @Test func `a full disk stalls the writer without losing committed batches`() throws {
         let directory = try TemporaryDirectory()
         var limits = DatabaseLimits()
-        limits.pagesMax = 52
+        limits.pagesMax = 64
         limits.retryMilliseconds = 5
         limits.transactionEntriesMax = 1
         let file = directory.database(limits: limits)
