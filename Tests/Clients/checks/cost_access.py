@@ -73,11 +73,13 @@ def costs_are_reported_as_json_and_files_and_a_store_gets_only_its_own(cluster: 
             assert (answer["valueBefore"], answer["valueAfter"]) == (0, 1800), answer
         assert [row["location"] for row in admin.get(COSTS, filter="shrinkage")["rows"]] == ["lisbon"]
         record = admin.file(VALUE, by="level")[0]
-        assert (record["title"], record["unit_cost"], record["value"], record["currency"]) == ("'" + FORMULA, "1.20", "18.00", "EUR"), record
+        assert (record["title"], record["unit_cost"], record["value"], record["currency"]) == ("'" + FORMULA, "1.20", "18.00",
+                                                                                               "EUR"), record
         assert [one["margin"] for one in admin.file(COSTS)] == ["5.20", "0.00"]
         for query in ({"as_of": "yesterday"}, {"by": "day"}, {"filter": "shrinkage"}):
             assert admin.fetch(VALUE, **query)[0] == 400, query
-        status, text = admin.send("/v1/opening-costs", {"lines": [{"sku": "tea", "location": "porto", "cost": {"amount": 1, "currency": "USD"}}]})
+        status, text = admin.send("/v1/opening-costs", {"lines": [{"sku": "tea", "location": "porto",
+                                                                   "cost": {"amount": 1, "currency": "USD"}}]})
         assert status == 400 and "must be EUR" in text, text
 
         store = Caller(own, token)
@@ -87,7 +89,8 @@ def costs_are_reported_as_json_and_files_and_a_store_gets_only_its_own(cluster: 
         with grpc.secure_channel(f"127.0.0.1:{node.rpc_port}", trusted) as channel:
             def value(**selection: str) -> list[Any]:
                 request = cost_pb2.GetStockValueRequest(selection={"consistency": {"level": "LEVEL_LINEARIZABLE"}, **selection})
-                return list(cost_pb2_grpc.CostServiceStub(channel).GetStockValue(request, timeout=15, metadata=tuple(bearer(token).items())))
+                return list(cost_pb2_grpc.CostServiceStub(channel).GetStockValue(request, timeout=15,
+                                                                                 metadata=tuple(bearer(token).items())))
 
             assert [(row.subject.location_id, row.value) for row in value()[0].rows] == [("porto", 0)]
             assert failing(lambda: value(location_id="lisbon")).reason == "STORE_SCOPE"
@@ -107,11 +110,12 @@ def the_cli_sets_costs_and_prints_their_reports(cluster: Cluster) -> None:
         run(cluster, "stock", "receive", "ham@deli=0.5", "--cost", "ham=10.65", "--currency", "BRL", *at)
         run(cluster, "stock", "adjust", "ham@deli=-0.1", "--reason", "dried", *at)
         assert run(cluster, "cost", "shrinkage", *fresh)["total"]["shrinkage"] == 150
-        tomorrow = (datetime.datetime.now(datetime.timezone.utc) + datetime.timedelta(days=1)).date()
+        tomorrow = (datetime.datetime.now(datetime.UTC) + datetime.timedelta(days=1)).date()
         printed = subprocess.run([cluster.binary, "cost", "value", "--by", "level", "--as-of", str(tomorrow), "--csv", *fresh],
                                  capture_output=True, encoding="utf-8-sig", timeout=60, check=True).stdout
         record, = csv.DictReader(io.StringIO(printed))
-        assert [record[name] for name in ("on_hand", "unit", "unit_cost", "value", "currency")] == ["1.900", "kg", "15.00", "28.50", "BRL"], record
+        assert [record[name] for name in ("on_hand", "unit", "unit_cost", "value", "currency")] == ["1.900", "kg", "15.00", "28.50",
+                                                                                                    "BRL"], record
         assert "--cost needs --currency" in run(cluster, "stock", "receive", "ham@deli=1", "--cost", "ham=1", *at, code=2)
 
 
@@ -165,8 +169,10 @@ def no_method_or_route_shows_a_cost_to_a_channel_a_reader_or_a_visitor(cluster: 
         ask(admin, "Confirm", reservation_id=place.hold)
         ask(admin, "Fulfill", reservation_id=place.hold)
         for path, body in (
-                ("/v1/suppliers:upsert", {"supplier": "leaf", "name": "Leaf", "currency": "EUR", "items": [{"sku": place.sku, "packCost": SECRET}]}),
-                ("/v1/purchase-orders", {"supplier": "leaf", "location": place.location, "place": True, "lines": [{"sku": place.sku, "quantity": 1}]})):
+                ("/v1/suppliers:upsert", {"supplier": "leaf", "name": "Leaf", "currency": "EUR",
+                                          "items": [{"sku": place.sku, "packCost": SECRET}]}),
+                ("/v1/purchase-orders", {"supplier": "leaf", "location": place.location, "place": True,
+                                         "lines": [{"sku": place.sku, "quantity": 1}]})):
             headers = {"content-type": "application/json", "idempotency-key": new_id(), **bearer(node.token)}
             assert http_ask(node, path, "POST", json.dumps(body), headers).status == 200, path
         tokens = {role: secrets.token_hex(16) for role in ("channel", "reader", "operator")}

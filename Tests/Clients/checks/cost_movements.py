@@ -145,12 +145,14 @@ class Trader:
         units = min(self.units(), goods.units)
         lost = self.random.choice((0, self.random.randint(0, units)))
         destination.unload(goods.split(units), lost)
-        return [{"receive_transfer": {"transfer_id": transfer["id"], "lines": [{"sku": transfer["to"][0], "ok": units - lost, "lost": lost}]}}]
+        return [{"receive_transfer": {"transfer_id": transfer["id"], "lines": [{"sku": transfer["to"][0], "ok": units - lost,
+                                                                                "lost": lost}]}}]
 
     def set_cost(self, key: Key) -> Commands:
         cost, per, revalue = self.random.randint(0, 5_000), self.random.choice((1, 7, 12)), self.random.random() < 0.3
         self.levels[key].set_cost(Fraction(cost, per), revalue)
-        return [{"set_opening_cost": {"lines": [{"sku": key[0], "location_id": key[1], "cost": euros(cost), "per": per}], "revalue": revalue}}]
+        return [{"set_opening_cost": {"lines": [{"sku": key[0], "location_id": key[1], "cost": euros(cost), "per": per}],
+                                      "revalue": revalue}}]
 
     def worth(self) -> dict[Key, tuple[int, ...]]:
         found = {key: (one.stock.units, one.stock.uncosted, one.stock.value, one.in_transit) for key, one in self.levels.items()}

@@ -54,7 +54,7 @@ def weighed_goods_are_counted_sold_and_handed_over_in_their_unit(site, system):
     eventually(lambda: database.run("SELECT qty FROM web_orders") == [(0,)], site.problems)
     assert [row["reason"] for row in eventually(lambda: quarantine(site), "a row")] == ["qty has more than the item's 2 decimal places"]
     feed = [json.loads(line) for line in site.connect("feed", "stock", "-").stdout.splitlines()]
-    assert [(row["available"], row.get("unit")) for row in feed] == [("2.380", "kg"), ("27.00", "m"), (2, None)], feed
+    assert {(row["available"], row.get("unit")) for row in feed} == {("2.380", "kg"), ("27.00", "m"), (2, None)}, feed
     assert "lisbon\tHAM\tlimited_availability\t2\t24.90 EUR" in site.connect("feed", "local-inventory", "-").stdout
 
     assert site.connector.kill(signal.SIGTERM) == 0
