@@ -231,7 +231,7 @@ import Testing
             var hold = try #require(found)
             // The fake ledger's clock isn't real time, so set the expiry relative to the real clock.
             hold.expireTime = LogTime.now.advanced(by: Milliseconds(left))
-            rows += ExportRows.fields(hold)
+            rows += ExportRows.fields(hold, Measures())
         }
         let export = rows.map { $0.joined(separator: ",") + "\n" }.joined()
 

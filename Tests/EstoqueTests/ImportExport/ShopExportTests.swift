@@ -14,12 +14,12 @@ import Testing
         cluster.apply(.upsertLocation(UpsertLocation(id: LocationID(unchecked: id), name: name)))
     }
 
-    /// Returns an item's title, price, barcodes and attributes as one text.
+    /// Returns an item's title, price, barcodes, unit and variant as one text.
     private func described(_ sku: String) -> String? {
         cluster.item(sku).map { item in
-            let fields =
-                [item.title, "\(item.price) \(item.currency)"] + item.barcodes
-                + item.attributes.map { "\($0.name)=\($0.value)" }
+            let goods = [item.unit, item.product, item.productTitle, item.options.optionsText]
+            var fields = [item.title, "\(item.price) \(item.currency)"] + item.barcodes
+            fields += goods.filter { !$0.isEmpty } + item.attributes.map(\.name)
             return fields.joined(separator: " | ")
         }
     }
@@ -42,11 +42,11 @@ import Testing
         #expect(result.tallyAddsUp)
         #expect(
             described("0071")
-                == "Work apron - S, Navy | 1900 EUR | 0036000291452 | Colour=Navy | Size=S"
+                == "Work apron - S, Navy | 1900 EUR | 0036000291452 | apron | Work apron | Size=S|Colour=Navy"
         )
         #expect(
             described("apron-extra-large-navy")
-                == "Work apron - Extra large, Navy | 2150 EUR | Colour=Navy | Size=Extra large"
+                == "Work apron - Extra large, Navy | 2150 EUR | apron | Work apron | Size=Extra large|Colour=Navy"
         )
         #expect(described("peg") == "Peg | 40 EUR")
         for phrase in ["Read as: Shopify's product export", "extra-large-navy: 2", "others: 1"] {
@@ -75,7 +75,10 @@ import Testing
         options.columns.add("Variant Compare At Price", "price")
         options.columns.add("Variant Barcode", "")
         _ = try await runImport(Self.shopify, as: ItemRows.self, into: cluster, options)
-        #expect(described("0071") == "Work apron - S, Navy | 2500 EUR | Colour=Navy | Size=S")
+        #expect(
+            described("0071")
+                == "Work apron - S, Navy | 2500 EUR | apron | Work apron | Size=S|Colour=Navy"
+        )
     }
 
     @Test
@@ -162,8 +165,8 @@ import Testing
         let items = try await runImport(text, as: ItemRows.self, into: cluster, euros)
         #expect(items.summaries == ["2 ok", "3 ok", "4 -", "5 ok", "6 -", "7 WRONG_COLUMNS"])
         #expect(described("stool") == "Pine stool | 4000 EUR | 4006381333931")
-        #expect(described("wc-21") == "Bench - 1,5 m | 9900 EUR | Length=1,5 m")
-        #expect(described("bench-2") == "Bench - 2 m | 12000 EUR | Length=2 m")
+        #expect(described("wc-21") == "Bench - 1,5 m | 9900 EUR | bench | Bench | Length=1,5 m")
+        #expect(described("bench-2") == "Bench - 2 m | 12000 EUR | bench | Bench | Length=2 m")
         let stock = try await runImport(text, as: StockRows.self, into: cluster)
         #expect(
             stock.summaries == [
@@ -178,18 +181,20 @@ import Testing
         addLocation("s1", "High Street")
         addLocation("s2", "Harbour")
         let text = """
-            sku,store_view_code,product_type,name,price,special_price,additional_attributes,qty,configurable_variations
-            cap-s,,simple,Cap,14.500000,9,"fit=low,ean=4006381333931",12.0000,
-            cap-s,fr,simple,Casquette,,,,,
-            cap-m,,simple,Cap-M-Red,15.000000,,,0.0000,
-            cap,,configurable,Cap,15.000000,,,0.0000,"sku=cap-s,size=S,color=Red|sku=cap-m,size=M,color=Red"
+            sku,store_view_code,product_type,name,price,special_price,additional_attributes,qty,configurable_variations,\
+            configurable_variation_labels
+            cap-s,,simple,Cap,14.500000,9,"fit=low,ean=4006381333931",12.0000,,
+            cap-s,fr,simple,Casquette,,,,,,
+            cap-m,,simple,Cap-M-Red,15.000000,,,0.0000,,
+            cap,,configurable,Cap,15.000000,,,0.0000,"sku=cap-s,size=S,color=Red|sku=cap-m,size=M,color=Red",color=Colour
             """
         let items = try await runImport(text, as: ItemRows.self, into: cluster, euros)
         #expect(items.summaries == ["2 ok", "3 -", "4 ok", "5 -"])
         #expect(
-            described("cap-s") == "Cap - S, Red | 1450 EUR | 4006381333931 | color=Red | size=S"
+            described("cap-s")
+                == "Cap - S, Red | 1450 EUR | 4006381333931 | cap | Cap | size=S|Colour=Red"
         )
-        #expect(described("cap-m") == "Cap-M-Red | 1500 EUR | color=Red | size=M")
+        #expect(described("cap-m") == "Cap-M-Red | 1500 EUR | cap | Cap | size=M|Colour=Red")
         var options = FileOptions()
         options.location = "s1"
         _ = try await runImport(text, as: StockRows.self, into: cluster, options)
@@ -216,7 +221,8 @@ import Testing
         let items = try await runImport(Self.loyverse, as: ItemRows.self, into: cluster, euros)
         #expect(items.summaries == ["2 ok", "3 ok", "4 ok", "5 ok", "6 -"])
         #expect(items.understood?.contains("`import offers` reads: 1") == true)
-        #expect(described("10002") == "Soap - Rose | 250 EUR | Scent=Rose")
+        #expect(described("10002") == "Soap - Rose | 250 EUR | soap | Soap | Scent=Rose")
+        #expect(described("10003") == "Olives | 990 EUR | kg")
         #expect(described("10004") == "Hamper | 0 ")
         _ = try await runImport(Self.loyverse, as: OfferRows.self, into: cluster)
         let offer = try await cluster.offer(
@@ -227,10 +233,25 @@ import Testing
         #expect(offer?.price == Money(amount: 280, currency: "EUR"))
         let stock = try await runImport(Self.loyverse, as: StockRows.self, into: cluster)
         #expect(
-            stock.summaries == ["2 ok", "2 ok", "3 ok", "4 INVALID_QUANTITY", "4 ok", "5 -", "6 -"]
+            stock.summaries == ["2 ok", "2 ok", "3 ok", "4 ok", "4 ok", "5 -", "6 -"]
         )
-        #expect(stock.message(of: 4)?.contains("counts only whole units") == true)
+        #expect([cluster.onHand("10003", "s1"), cluster.onHand("10003", "s2")] == [2_350, 4_000])
         #expect([cluster.onHand("10001", "s1"), cluster.onHand("10001", "s2")] == [12, -3])
+    }
+
+    @Test func `options that the ledger would refuse are adapted`() async throws {
+        let text = """
+            Handle,Title,Option1 Name,Option1 Value,Option2 Name,Option2 Value,Option3 Name,Option3 Value,Variant SKU
+            cable,Cable,A=B,red|black,,2 m,A=B,flat,c1
+            """
+        _ = try await runImport(text, as: ItemRows.self, into: cluster)
+        #expect(cluster.item("c1")?.options.optionsText == "A:B=red/black|Option 2=2 m|A:B 3=flat")
+    }
+
+    @Test func `a unit that the user adds to Loyverse's export wins over the kilo`() async throws {
+        let text = "Handle,SKU,Name,Sold by weight,unit\nnuts,1,Nuts,Y,lb\n"
+        _ = try await runImport(text, as: ItemRows.self, into: cluster)
+        #expect(cluster.item("1")?.measure == Measure(unit: "lb", decimals: 3))
     }
 
     @Test func `Loyverse's three decimals are not thousands`() async throws {

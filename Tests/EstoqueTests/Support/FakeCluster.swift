@@ -93,11 +93,23 @@ final class FakeCluster: BatchSender, LedgerReader {
         }
     }
 
+    var measures: Measures {
+        state.withLock { state in
+            var measures = Measures()
+            for key in stride(from: 1, through: state.ledger.header.lastItemKey, by: 1) {
+                if let item = state.ledger.item(ItemKey(key)) { measures[item.sku] = item.measure }
+            }
+            return measures
+        }
+    }
+
     func apply(_ command: Command, id: RequestID = .mint()) {
         _ = answer(Request(id: id, actor: Ledger.Actor(unchecked: "test"), command: command))
     }
 
     private func answer(_ request: Request) -> Result<Answer, EstoqueError> {
+        var request = request
+        request.handlesMeasured = true
         let answer = state.withLock { state in
             let next = Position(state.ledger.header.position.rawValue + 1)
             var changes = LedgerChanges()

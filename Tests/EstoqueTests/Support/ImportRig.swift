@@ -87,11 +87,13 @@ struct AnalyzedFile<Rows: RowMapping> {
         let locations = try await cluster.locations(from: Position(0))
         var options = options
         options.locations = locations
+        options.measures = cluster.measures
         analysis = try FileAnalysis(of: input, options)
         entries = try FileEntries(
             input,
             analysis,
             locationNames: LocationNames(locations),
+            measures: cluster.measures,
             importID: importID,
             limits: limits
         )

@@ -336,11 +336,12 @@ extension InMemoryLedgerState {
 extension InMemoryLedgerState {
     /// Executes a command without keeping its journal row, for a dry run on rows that were copied from a real ledger.
     package mutating func dryRun(_ command: Command) -> Outcome {
-        let request = Request(
+        var request = Request(
             id: RequestID(unchecked: "-"),
             actor: Actor(unchecked: "-"),
             command: command
         )
+        request.handlesMeasured = true
         if let violation = request.firstViolation() { return .refused(.malformed(violation)) }
         defer { (journal, answeredAt, soldAt, header.journalSequence) = ([], [:], [:], 0) }
         var changes = LedgerChanges()

@@ -146,7 +146,8 @@ extension StaffRoute {
 
     private static let templates = [
         "items":
-            "sku,title,price,currency,barcodes,image_url,attribute:colour\r\nexample-mug,Example mug,6.90,EUR,,,white\r\n",
+            "sku,title,price,currency,barcodes,image_url,attribute:colour,unit,product,product_title,options\r\n"
+            + "example-mug,Example mug,6.90,EUR,,,white,piece,example-mugs,Example mugs,Size=Large\r\n",
         "locations":
             "id,name,kind,sells_online,address,time_zone\r\nexample-store,Example store,store,yes,,Europe/Lisbon\r\n",
         "offers": "sku,location,price,currency\r\nexample-mug,example-store,7.50,EUR\r\n",

@@ -1,6 +1,7 @@
 // Translates the import's findings. The server reports them as `estoque import` does: in English, and with flags.
 // Only the flags and the field names are stable, so nothing here depends on the wording of a message.
 import { h } from "./dom.js";
+import { formatQuantity } from "./measure.js";
 import { presentable } from "./reasons.js";
 import { named, t } from "./text.js";
 
@@ -9,7 +10,7 @@ import { named, t } from "./text.js";
 /** For each flag that a message may recommend, the key of the text that points to the same option on the page. */
 const QUESTIONS = new Map([
   ["--decimal", "importAskDecimal"], ["--map", "importAskColumns"], ["--import-id", "importAskDelivery"],
-  ["--accept-short-history", "importAskHistory"], ["--new-codes", "importAskZeros"],
+  ["--accept-short-history", "importAskHistory"], ["--new-codes", "importAskZeros"], ["--per-size", "importAskSizes"],
 ]);
 
 /** The fields whose values are fixed words, not the shop's own data. */
@@ -29,6 +30,7 @@ const withCause = (key, message) => [t(key), presentable(message)].filter(Boolea
  * @returns {string}
  */
 export function question(message) {
+  if (message.includes("--at")) return t("importAskLocation");
   const [, name, column] = /--map "([^"]+)=([a-z_]+)"/.exec(message) ?? [];
   if (column) return t(column === "receive" ? "importAskQuantity" : "importAskColumn", { name, column });
   const [, key] = [...QUESTIONS].find(([flag]) => message.includes(flag)) ?? [];
@@ -70,6 +72,22 @@ export function changeText(change) {
   const shown = ENUMERATED.includes(field) ? values.replace(/\w+/g, (word) => named(`importValue_${word.toLowerCase()}`)) : values;
   return `${named(`importField_${field}`, "importFieldOther")}: ${shown}`;
 }
+
+/**
+ * Returns the stock before or after a dry run's movement, which the server writes as decimal text for a measured item.
+ * @param {{before: number | string, after: number | string, unit?: string, decimals?: number}} movement
+ * @param {"before" | "after"} moment
+ * @returns {string}
+ */
+export const movedStock = (movement, moment) => formatQuantity(Number(String(movement[moment]).replace(".", "")), movement);
+
+/**
+ * Returns the values and labels of what a column for each store or size can mean in a kind of file.
+ * @param {string} kind
+ * @returns {string[][]}
+ */
+export const spreadChoices = (kind) => [["", t("importSpreadNone")],
+  ...(kind === "stock" ? ["opening", "receive", "adjust"] : ["price"]).map((name) => [name, t(`importSpread_${name}`)])];
 
 /**
  * Returns the name of a changed record. The server names a store's price "SKU at LOCATION".

@@ -1,6 +1,6 @@
 // How it stands with one file, as people read it; and what can be said about a file.
 import { h } from "./dom.js";
-import { changeName, changeText, notes } from "./importnotes.js";
+import { changeName, changeText, movedStock, notes, spreadChoices } from "./importnotes.js";
 import { reasonLabel } from "./reasons.js";
 import { hasText, number, t } from "./text.js";
 
@@ -39,7 +39,7 @@ function effects(report) {
     h("th", { scope: "row" }, changeName(change)), h("td", {}, change.new ? t("importNew") : change.details.map(changeText).join("; "))));
   const movements = report.effects.movements.map((move) => h("tr", {},
     h("th", { scope: "row" }, move.sku), h("td", {}, move.location),
-    h("td", { class: "amount number" }, number(move.before)), h("td", { class: "amount number" }, number(move.after))));
+    h("td", { class: "amount number" }, movedStock(move, "before")), h("td", { class: "amount number" }, movedStock(move, "after"))));
   return [
     table("importChanges", null, changes),
     table("importMovements", [["importItem"], ["importPlace"], ["importBefore", true], ["importAfter", true]], movements),
@@ -54,8 +54,8 @@ function wishes(state, check) {
     h("input", { type: "checkbox", name, value: "true", checked: told[name] === "true" }), h("span", {}, t(label)));
   const columns = h("textarea", { name: "columns", rows: "3", spellcheck: "false" });
   columns.value = told.columns ?? "";
-  const signs = [["", "importDecimalAuto"], ["point", "importPoint"], ["comma", "importComma"]]
-    .map(([value, label]) => h("option", { value, selected: (told.decimal ?? "") === value }, t(label)));
+  const choice = (name, label, choices) => h("label", {}, t(label),
+    h("select", { name }, choices.map(([value, words]) => h("option", { value, selected: (told[name] ?? "") === value }, words))));
   return h("form", {
     class: "wishes",
     onsubmit: (event) => {
@@ -63,7 +63,10 @@ function wishes(state, check) {
       check(Object.fromEntries([...new FormData(event.target)].filter(([, value]) => value.trim() !== "")));
     },
   },
-  h("label", {}, t("importDecimal"), h("select", { name: "decimal" }, signs)),
+  choice("decimal", "importDecimal", [["", t("importDecimalAuto")], ["point", t("importPoint")], ["comma", t("importComma")]]),
+  state.kind === "stock" || state.kind === "offers"
+    ? [text("at", "importAt"), choice("perStore", "importPerStore", spreadChoices(state.kind)), choice("perSize", "importPerSize", spreadChoices(state.kind))]
+    : null,
   state.kind === "items" || state.kind === "offers" ? text("currency", "importCurrency") : null,
   /\.xlsx$/i.test(state.name) ? text("sheet", "importSheet") : null,
   h("label", {}, t("importColumns"), columns),

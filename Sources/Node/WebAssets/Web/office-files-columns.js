@@ -1,5 +1,6 @@
 // The form that says how an uploaded file is read: a field for each of its columns, and the import's options.
 import { h } from "./dom.js";
+import { spreadChoices } from "./importnotes.js";
 import { checkbox, field, form, input, Invalid, locationOptions, select } from "./office-forms.js";
 import { card, table } from "./office-parts.js";
 import { hasText, t } from "./text.js";
@@ -26,12 +27,14 @@ const fieldLabel = (name) => (hasText(`filesField_${name}`) ? t(`filesField_${na
  * @param {string} kind
  * @param {Preview["fields"]} fields
  * @param {(string | null)[]} chosen
- * @param {Record<string, string>} options The import's options, of which `at` stands in for a column of locations.
+ * @param {Record<string, string>} options The import's options, some of which stand in for a column of locations or quantities.
  */
 export function columnProblem(kind, fields, chosen, options) {
-  const missing = fields.find(({ name, required }) => required && !chosen.includes(name) && !(name === "location" && options.at));
+  if (options.perStore && (options.at || options.perSize)) return t("filesPerStoreAlone");
+  const hasLocation = options.at || options.perStore;
+  const missing = fields.find(({ name, required }) => required && !chosen.includes(name) && !(name === "location" && hasLocation));
   if (missing) return t("filesFieldMissing", { field: fieldLabel(missing.name) });
-  if (kind !== "stock") return null;
+  if (kind !== "stock" || options.perStore || options.perSize) return null;
   if (QUANTITIES.filter((name) => chosen.includes(name)).length !== 1) return t("filesQuantityMissing");
   const broken = PARTNERS.find(([one, other]) => chosen.includes(one) !== chosen.includes(other));
   return broken ? t("filesPartners", { one: fieldLabel(broken[0]), other: fieldLabel(broken[1]) }) : null;
@@ -94,8 +97,10 @@ function optionFields({ kind, name, wishes, message, report }) {
   return h("div", { class: "stack import-options" },
     field(t("importDecimal"), select("decimal", [["", t("importDecimalAuto")], ["point", t("importPoint")], ["comma", t("importComma")]],
       { value: wishes.decimal })),
-    (kind === "stock" || kind === "offers")
-      && field(t("filesAt"), select("at", [["", t("filesAtColumn")], ...locationOptions()], { value: wishes.at })),
+    (kind === "stock" || kind === "offers") && [
+      field(t("filesAt"), select("at", [["", t("filesAtColumn")], ...locationOptions()], { value: wishes.at })),
+      field(t("importPerStore"), select("perStore", spreadChoices(kind), { value: wishes.perStore })),
+      field(t("importPerSize"), select("perSize", spreadChoices(kind), { value: wishes.perSize }))],
     (kind === "items" || kind === "offers") && text("currency", "importCurrency"),
     /\.xlsx$/i.test(name) && text("sheet", "importSheet"),
     kind === "stock" ? [text("delivery", "importDelivery"), flag("continue", "importContinue")] : flag("clearEmpty", "importClearEmpty"),
@@ -128,7 +133,7 @@ export function readingForm(job, preview, check) {
     const lines = chosen().flatMap((name, index) => (name === checked[index] ? [] : [`${mappable(preview.columns[index].name)}=${name}`]));
     return check({ ...options, columns: [job.wishes.columns, ...lines].filter(Boolean).join("\n") });
   };
-  const options = h("details", { open: job.phase === "asks" && (isMatched || job.message?.includes("--at")) }, h("summary", {}, t("importDecide")), optionFields(job));
+  const options = h("details", { open: job.phase === "asks" && (isMatched || /--at|--per-size/.test(job.message ?? "")) }, h("summary", {}, t("importDecide")), optionFields(job));
   const node = form({ body: [columns?.node, options], submit: t("importAgain"), action });
   if (job.phase === "checked") node.querySelector(".primary").classList.remove("primary");
   const snapshot = () => JSON.stringify([chosen(), [...options.querySelectorAll("input, select")].map((one) => [one.value, one.checked])]);

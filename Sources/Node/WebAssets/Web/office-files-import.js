@@ -1,7 +1,7 @@
 // One uploaded file on the screen "Files": its progress, its refused lines, what it would change, and the button that imports it.
 import { segment } from "./api.js";
 import { announce, h } from "./dom.js";
-import { changeName, changeText, question } from "./importnotes.js";
+import { changeName, changeText, movedStock, question } from "./importnotes.js";
 import { rejection } from "./importstate.js";
 import { loadLocations, locationName, read, url } from "./office-data.js";
 import { columnProblem, readingForm } from "./office-files-columns.js";
@@ -44,7 +44,7 @@ function problem({ phase, kind, name, wishes, message: original = "" }, preview)
   const message = original.replace(/\S*\/imports\/[\w-]+\/file(\.\w+)?/g, () => name);
   if (phase === "stopped") return [t("importStopped"), presentable(message)].filter(Boolean).join(" ");
   if (phase !== "asks") return null;
-  if (message.includes("--at")) return t("filesAtMissing");
+  if (message.includes("--at")) return question(message);
   const mismatch = preview && columnProblem(kind, preview.fields, preview.columns.map(({ field }) => field), wishes);
   return mismatch ?? (message.includes("--map") ? t("filesMatchColumns") : question(message));
 }
@@ -113,8 +113,8 @@ const effects = ({ changes, movements }) => [
   effectsCard(t("importMovements"), movements, [
     { label: t("officeProduct"), cell: (move) => move.sku },
     { label: t("officeLocation"), cell: (move) => locationName(move.location) },
-    { label: t("importBefore"), kind: "number", cell: (move) => move.before },
-    { label: t("importAfter"), kind: "number", cell: (move) => move.after }]),
+    { label: t("importBefore"), kind: "number", cell: (move) => movedStock(move, "before") },
+    { label: t("importAfter"), kind: "number", cell: (move) => movedStock(move, "after") }]),
 ];
 
 /**

@@ -77,20 +77,30 @@ struct CompareCommand: AsyncParsableCommand {
     func run() async throws {
         if let note = asOf.note { Terminal.err(note) }
         try await ImportJob.reportingFailures(as: connection.output) {
-            let (table, analysis) = try await open()
+            let table = try await ImportJob.onThread { [file, sheet] in
+                try TableFile(file, sheet: sheet)
+            }
             try await connection.withClient { client in
                 let position = try await client.position()
                 let locations = try await client.locations(from: position)
+                let measures = try await client.allMeasures()
+                let analysis = try await self.analysis(of: table, measures)
                 let entries = try FileEntries(
                     table.input,
                     analysis,
                     locationNames: LocationNames(locations),
+                    measures: measures,
                     importID: nil,
                     limits: ImportLimits()
                 )
                 let shown = try await ShownStock(entries, known: Set(locations.map(\.id)))
                 try check(shown)
-                let comparison = try await compare(shown, client, position)
+                let comparison = try await compare(
+                    shown,
+                    client,
+                    position,
+                    hasUnits: !measures.isEmpty
+                )
                 let late = try await lateStores(among: shown.locations, client)
                 report(comparison, late: late, understood: analysis.understood)
                     .print(as: connection.output)
@@ -98,13 +108,16 @@ struct CompareCommand: AsyncParsableCommand {
         }
     }
 
-    private func open() async throws -> (TableFile, FileAnalysis<ShownStockRows>) {
+    private func analysis(
+        of table: TableFile,
+        _ measures: Measures
+    ) async throws -> FileAnalysis<ShownStockRows> {
         var columns = ColumnMap()
         for (name, meaning) in try map.map(ColumnMap.parsed) { columns.add(name, meaning) }
-        let options = FileOptions(columns: columns, decimal: decimal)
-        return try await ImportJob.onThread { [file, sheet] in
-            let table = try TableFile(file, sheet: sheet)
-            return (table, try FileAnalysis<ShownStockRows>(of: table.input, options))
+        var options = FileOptions(columns: columns, decimal: decimal)
+        options.measures = measures
+        return try await ImportJob.onThread { [options] in
+            try FileAnalysis<ShownStockRows>(of: table.input, options)
         }
     }
 
@@ -122,11 +135,14 @@ struct CompareCommand: AsyncParsableCommand {
     private func compare(
         _ shown: ShownStock,
         _ client: EstoqueClient,
-        _ position: Position
+        _ position: Position,
+        hasUnits: Bool
     ) async throws -> StockComparison {
         let numbers = ["shown", "ledger", "difference", "price"]
         var list = try details.map { try RecordFile($0, numberColumns: Set(numbers)) }
-        try list?.write(["sku", "location"] + numbers + ["currency"])
+        try list?.write(
+            ["sku", "location"] + numbers + (hasUnits ? ["currency", "unit"] : ["currency"])
+        )
         let comparison = try await StockComparison(
             shown,
             with: client,
@@ -138,10 +154,12 @@ struct CompareCommand: AsyncParsableCommand {
                 amount: level.price?.amount ?? 0,
                 currency: level.price?.currency ?? ""
             )
-            try list?.write([
-                level.sku.text, level.location.text, "\(level.shown)", "\(level.actual)",
-                "\(level.shown - level.actual)", price.number, price.currency,
-            ])
+            var record = [level.sku.text, level.location.text]
+            record += [level.shown, level.actual, level.shown - level.actual].map(
+                level.measure.text
+            )
+            record += [price.number, price.currency]
+            try list?.write(hasUnits ? record + [level.measure.unit] : record)
         }
         try list?.close()
         return comparison
@@ -193,9 +211,9 @@ struct CompareCommand: AsyncParsableCommand {
             .left("STORE") { Table.Cell($0.name) },
             .right("ITEMS") { "\($0.gap.levels)" },
             .right("WRONG") { "\($0.gap.overstated.levels + $0.gap.hidden.levels)" },
-            .right("SHOWN, NOT THERE") { "\($0.gap.overstated.units)" },
+            .right("SHOWN, NOT THERE") { $0.gap.overstated.unitsCell },
             .right("WORTH") { $0.gap.overstated.valueCell },
-            .right("THERE, NOT SHOWN") { "\($0.gap.hidden.units)" },
+            .right("THERE, NOT SHOWN") { $0.gap.hidden.unitsCell },
             .right("WORTH") { $0.gap.hidden.valueCell }
         )
         return Report(
@@ -223,16 +241,31 @@ extension StockGap.Side {
         value.sorted { $0.key < $1.key }.map { Money(amount: Int64(clamping: $1), currency: $0) }
     }
 
+    private var quantities: [(measure: Measure, steps: Quantity)] {
+        measured.sorted { ($0.key.unit, $0.key.decimals) < ($1.key.unit, $1.key.decimals) }
+            .map { ($0.key, Quantity(clamping: $0.value)) }
+    }
+
+    fileprivate var unitsCell: Table.Cell {
+        let pieces = units > 0 || measured.isEmpty ? ["\(units)"] : []
+        let texts = pieces + quantities.map { $0.measure.label($0.steps) }
+        return Table.Cell(texts.joined(separator: " + "))
+    }
+
     fileprivate var valueCell: Table.Cell {
         let texts = amounts.map { Price(amount: $0.amount, currency: $0.currency).text }
         return Table.Cell(texts.isEmpty ? "-" : texts.joined(separator: " + "))
     }
 
     fileprivate var json: JSONValue {
-        [
+        let json: JSONValue = [
             "items": .integer(Int64(levels)), "units": .integer(Int64(clamping: units)),
             "value": .array(amounts.map(\.json)),
             "wrongAvailability": .integer(Int64(wrongAvailability)),
+        ]
+        guard !measured.isEmpty else { return json }
+        return json + [
+            "measured": .array(quantities.map { $0.measure.json(["quantity": $0.steps]) })
         ]
     }
 }

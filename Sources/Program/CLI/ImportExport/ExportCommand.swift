@@ -62,7 +62,7 @@ struct ExportOptions: ParsableArguments {
     func read<Row>(
         _ client: EstoqueClient,
         _ next: (EstoqueClient, PageRequest) async throws -> ReadResult<Page<Row>>,
-        onPage: ([Row]) throws -> Void
+        onPage: ([Row], Measures) throws -> Void
     ) async throws {
         var request = PageRequest(
             size: Self.pageSize,
@@ -70,38 +70,61 @@ struct ExportOptions: ParsableArguments {
             timeout: connection.chosenTimeout ?? .seconds(30)
         )
         repeat {
-            let page = try await next(client, request).value
-            try onPage(page.rows)
-            request.token = page.nextPageToken
+            let page = try await next(client, request)
+            try onPage(page.value.rows, page.measures)
+            request.token = page.value.nextPageToken
         } while request.token != nil
+    }
+
+    private func hasMeasuredItems(at client: EstoqueClient) async throws -> Bool {
+        guard source.isUnconfirmed else {
+            // This comes first, because its failure explains how to export without a majority.
+            _ = try await source.position(at: client)
+            return try await !client.allMeasures().isEmpty
+        }
+        // Without a majority, only the list of items can be read.
+        var found = false
+        try await read(client, ExportItems.page) { items, _ in
+            found = found || items.contains(where: \.measure.isMeasured)
+        }
+        return found
     }
 
     /// Exports a paged list, using `records` to turn each row into records of the file.
     func run<Row>(
         _ header: [String],
+        hasQuantities: Bool = false,
         _ next: @escaping (EstoqueClient, PageRequest) async throws -> ReadResult<Page<Row>>,
-        records: (Row) -> [[String]]
+        records: (Row, Measures) -> [[String]]
     ) async throws {
-        try await write(header) { client, write in
-            try await read(client, next) { page in
-                for row in page { try write(records(row)) }
+        try await write(header, hasQuantities: hasQuantities) { client, write in
+            try await read(client, next) { page, measures in
+                for row in page { try write(records(row, measures)) }
             }
         }
     }
 
     /// Creates the export file, writes the header and the records that `body` supplies, and prints a summary.
+    ///
+    /// With `hasQuantities`, each record ends with a unit. The file has that column only if the ledger has measured items.
     func write(
         _ header: [String],
+        hasQuantities: Bool = false,
         _ body: (EstoqueClient, (_ records: [[String]]) throws -> Void) async throws -> Void
     ) async throws {
         try await ImportJob.reportingFailures(as: output) {
             var writer = try RecordFile(file, numberColumns: ExportRows.numbers)
             var progress = ProgressLine(total: nil, isShown: Terminal.errIsTerminal)
             var rows = 0
-            try writer.write(header)
             try await withClient { client in
+                let hasUnits = hasQuantities ? try await hasMeasuredItems(at: client) : false
+                let columns = header + (hasUnits ? ["unit"] : [])
+                try writer.write(columns)
                 try await body(client) { records in
-                    for record in records { try writer.write(record) }
+                    for var record in records {
+                        if hasQuantities, !hasUnits { record.removeLast() }
+                        try writer.write(record)
+                    }
                     rows += 1
                     progress.show(bytes: 0, lines: rows)
                 }
@@ -140,7 +163,7 @@ struct AttributeColumns: ParsableArguments {
     ) async throws -> [String] {
         var found: Set<String> = []
         try await options.withClient { client in
-            try await options.read(client, next) { rows in
+            try await options.read(client, next) { rows, _ in
                 for row in rows {
                     for attribute in attributes(row) { found.insert(attribute.name) }
                 }
@@ -166,12 +189,12 @@ struct ExportItems: AsyncParsableCommand {
             used.formUnion(item.presentFields.map(\.name))
             return item.attributes
         }
-        let later = Item.fields.filter { $0.isLater && used.contains($0.name) }
+        let later = ExportRows.laterItemFields(used: used)
         try await options.run(
             ExportRows.items + AttributeColumns.header(names) + later.flatMap(\.columns),
             Self.page
-        ) {
-            [ExportRows.fields($0, attributes: names, later: later)]
+        ) { item, _ in
+            [ExportRows.fields(item, attributes: names, later: later)]
         }
     }
 
@@ -198,15 +221,15 @@ struct ExportLocations: AsyncParsableCommand {
         try await options.withClient { client in
             try await options.read(client) {
                 try await $0.locations($1)
-            } onPage: {
-                used.formUnion($0.flatMap(\.presentFields).map(\.name))
+            } onPage: { locations, _ in
+                used.formUnion(locations.flatMap(\.presentFields).map(\.name))
             }
         }
         let later = Location.fields.filter { $0.isLater && used.contains($0.name) }
         try await options.run(ExportRows.locations + later.flatMap(\.columns)) {
             try await $0.locations($1)
-        } records: {
-            [ExportRows.fields($0) + later.flatMap($0.cells)]
+        } records: { location, _ in
+            [ExportRows.fields(location) + later.flatMap(location.cells)]
         }
     }
 }
@@ -232,8 +255,8 @@ struct ExportOffers: AsyncParsableCommand {
         }
         try await options.run(ExportRows.offers + AttributeColumns.header(names)) {
             try await $0.offers($1)
-        } records: {
-            [ExportRows.fields($0, attributes: names)]
+        } records: { offer, _ in
+            [ExportRows.fields(offer, attributes: names)]
         }
     }
 }
@@ -248,10 +271,10 @@ struct ExportReservations: AsyncParsableCommand {
     @OptionGroup var options: ExportOptions
 
     func run() async throws {
-        try await options.run(ExportRows.reservations) { client, page in
+        try await options.run(ExportRows.reservations, hasQuantities: true) { client, page in
             try await client.reservations(page)
         } records: {
-            ExportRows.fields($0)
+            ExportRows.fields($0, $1)
         }
     }
 }
@@ -278,7 +301,7 @@ struct ExportJournal: AsyncParsableCommand {
     func run() async throws {
         for note in [from, until].compactMap({ $0?.note }) { Terminal.err(note) }
         var end: Position?
-        try await options.run(ExportRows.journal) { client, page in
+        try await options.run(ExportRows.journal, hasQuantities: true) { client, page in
             var found = try await client.history(
                 HistoryQuestion(
                     .all,
@@ -298,8 +321,8 @@ struct ExportJournal: AsyncParsableCommand {
                 found.value = Page(rows: Array(found.value.rows[..<later]), nextPageToken: nil)
             }
             return found
-        } records: {
-            ExportRows.fields($0)
+        } records: { entry, _ in
+            ExportRows.fields(entry)
         }
     }
 }

@@ -36,13 +36,13 @@ struct ExportStock: AsyncParsableCommand {
 
     func run() async throws {
         guard let location else {
-            return try await options.run(ExportRows.stock) { client, page in
+            return try await options.run(ExportRows.stock, hasQuantities: true) { client, page in
                 try await client.levels(page)
             } records: {
-                [ExportRows.fields($0)]
+                [ExportRows.fields($0, $1[$0.sku])]
             }
         }
-        try await options.write(ExportRows.shelves) { client, write in
+        try await options.write(ExportRows.shelves, hasQuantities: true) { client, write in
             for entry in try await shelves(of: location, at: client) {
                 try write([ExportRows.fields(entry)])
             }
@@ -59,10 +59,10 @@ struct ExportStock: AsyncParsableCommand {
         var entries: [SKU: ShelfEntry] = [:]
         try await options.read(client) {
             try await $0.levels(at: location, $1)
-        } onPage: { page in
-            for view in page { entries[view.sku] = ShelfEntry(view) }
+        } onPage: { page, measures in
+            for view in page { entries[view.sku] = ShelfEntry(view, measures[view.sku]) }
         }
-        try await options.read(client, ExportItems.page) { page in
+        try await options.read(client, ExportItems.page) { page, _ in
             for item in page where entries[item.sku] != nil {
                 entries[item.sku]?.title = item.title
                 entries[item.sku]?.shelf = item.attributes.value(of: shelf)
@@ -70,7 +70,7 @@ struct ExportStock: AsyncParsableCommand {
         }
         try await options.read(client) {
             try await $0.offers(at: location, $1)
-        } onPage: { page in
+        } onPage: { page, _ in
             for offer in page {
                 let named = offer.attributes.value(of: shelf)
                 if !named.isEmpty { entries[offer.sku]?.shelf = named }

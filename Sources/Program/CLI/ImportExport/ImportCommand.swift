@@ -9,7 +9,8 @@ import Tabular
 struct ImportCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "import",
-        abstract: "Import items, locations and stock from CSV files or workbooks, or an invoice from its XML file.",
+        abstract:
+            "Import items, locations and stock from CSV files or workbooks, or an invoice from its XML file.",
         discussion: """
             Files can be imported as spreadsheets save them: workbooks (.xlsx), or text separated by commas, \
             semicolons or tabs. Text may be UTF-8, UTF-16 or Windows-1252, may use decimal points or commas, and may \
@@ -44,6 +45,9 @@ struct ImportItems: AsyncParsableCommand {
             (active, archived), barcodes, case_codes, image_url, and attribute:NAME for each property. A missing \
             column or an empty cell leaves the field unchanged. With --clear-empty, an empty cell clears the field.
 
+            Goods by weight have unit (such as kg), decimals, tolerance and scale_code. Variants have product, \
+            product_title and options (such as Size=M|Colour=Blue).
+
             Example: estoque import items catalogue.csv --dry-run
             """
     )
@@ -59,7 +63,8 @@ struct ImportLocations: AsyncParsableCommand {
         abstract: "Create locations, or update the fields that the file has.",
         discussion: """
             Required column: id. Optional columns: name (required for new locations), kind (store, warehouse), \
-            priority, sells_online (yes, no), state (active, draining, closed).
+            priority, sells_online (yes, no), state (active, draining, closed), quantity_bound, address, \
+            coordinates, time_zone, opening_hours, scale_labels, tax_id.
 
             Example: estoque import locations stores.csv
             """
@@ -85,7 +90,7 @@ struct ImportStock: AsyncParsableCommand {
                         then is left unchanged and reported (COUNT_OUTDATED).
 
             The optional column document, such as a delivery note's number, distinguishes a delivery from a later one \
-            with the same lines.
+            with the same lines. Goods by weight have decimal quantities in their own unit, such as 1.250 or 0,350.
 
             Example: estoque import stock delivery-1007.csv --rejects rejects.csv
             """

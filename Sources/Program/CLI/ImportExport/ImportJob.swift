@@ -54,25 +54,23 @@ struct ImportJob {
     ) async throws -> (TableFile, FileAnalysis<Rows>) {
         let (path, sheet) = (options.file, options.sheet)
         let file = try await onThread { try TableFile(path, sheet: sheet) }
-        let fileOptions = try options.fileOptions()
-        if let path = options.preview {
-            try await onThread {
-                try FilePreview.write(file.input, as: Rows.self, fileOptions, to: path)
+        func analyzed(_ fileOptions: FileOptions) async throws -> FileAnalysis<Rows> {
+            try await onThread { [preview = options.preview] in
+                if let preview {
+                    try FilePreview.write(file.input, as: Rows.self, fileOptions, to: preview)
+                }
+                return try FileAnalysis<Rows>(of: file.input, fileOptions)
             }
         }
+        var fileOptions = try options.fileOptions()
         do {
-            return (
-                file, try await onThread { try FileAnalysis<Rows>(of: file.input, fileOptions) }
-            )
-        } catch is LocationsNeeded {
-            var located = fileOptions
-            located.locations = try await options.connection.withClient { client in
-                try await client.locations(from: client.position())
+            return (file, try await analyzed(fileOptions))
+        } catch is LedgerDetailsNeeded {
+            try await options.connection.withClient { client in
+                fileOptions.locations = try await client.locations(from: client.position())
+                fileOptions.measures = try await client.allMeasures()
             }
-            return (
-                file,
-                try await onThread { [located] in try FileAnalysis<Rows>(of: file.input, located) }
-            )
+            return (file, try await analyzed(fileOptions))
         }
     }
 
@@ -107,6 +105,7 @@ struct ImportJob {
                 file.input,
                 analysis,
                 locationNames: locationNames,
+                measures: try await client.allMeasures(),
                 importID: options.chosenImportID,
                 limits: options.limits,
                 keepsFields: options.mend != nil

@@ -23,7 +23,7 @@ struct QuorumBypassOptions: ParsableArguments {
     )
     var data: String?
 
-    private var isUnconfirmed: Bool { withoutQuorum || data != nil }
+    var isUnconfirmed: Bool { withoutQuorum || data != nil }
 
     /// Returns the position that a node must have applied before it is read, or 0 if the quorum is bypassed.
     func position(at client: EstoqueClient) async throws(EstoqueError) -> Position {

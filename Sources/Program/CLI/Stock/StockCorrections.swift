@@ -40,19 +40,21 @@ struct StockCount: AsyncParsableCommand {
             ).command
         } check: { request, measures, client in
             if !belowZero, try lines.resolved(measures).contains(where: { $0.counted < $0.book }) {
-                try await check(request.command, client)
+                try await check(request.command, measures, client)
             }
             try confirmation.confirm(request.command, measures)
         }
     }
 
     /// Throws if the count would make the stock on hand negative, which suggests that a `BOOK` value is wrong.
-    private func check(_ count: Command, _ client: EstoqueClient) async throws {
+    private func check(_ count: Command, _ measures: Measures, _ client: EstoqueClient) async throws
+    {
         let present = try await CurrentState(
             of: [count],
             client,
             from: try await client.position(),
-            exactly: false
+            exactly: false,
+            measures: measures
         )
         do throws(Rejection) {
             _ = try present.remaining(of: count)

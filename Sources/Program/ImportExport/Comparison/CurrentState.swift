@@ -10,6 +10,8 @@ package struct CurrentState: Sendable {
     private var locations: [LocationID: Location] = [:]
     private(set) var offers: [LevelName: Offer] = [:]
     private var reservations: [ReservationID: Reservation] = [:]
+    /// The measures in which messages state quantities.
+    let measures: Measures
 
     /// Fetches the rows that `commands` refer to, and those that the completions of `incomplete` need.
     ///
@@ -21,8 +23,10 @@ package struct CurrentState: Sendable {
         _ reader: some LedgerReader,
         from position: Position,
         exactly: Bool,
+        measures: Measures,
         callSize: Int = ImportLimits.initialCallSize
     ) async throws {
+        self.measures = measures
         var counted: Set<LevelName> = []
         var locationIDs: Set<LocationID> = []
         var keys: Set<LevelName> = []
@@ -97,12 +101,13 @@ package struct CurrentState: Sendable {
         guard line.bookVersion == nil || line.bookVersion == level.version,
             level.onHand + line.counted - line.book < 0
         else { return }
+        let label = measures[line.sku].label
         throw Rejection(
             .belowZero,
             """
-            counted \(line.counted) against a book value of \(line.book), but the stock on hand is \(level.onHand) \
-            and would become \(level.onHand + line.counted - line.book): correct the book value, or export the list \
-            again
+            counted \(label(line.counted)) against a book value of \(label(line.book)), but the stock on hand is \
+            \(label(level.onHand)) and would become \(label(level.onHand + line.counted - line.book)): correct the \
+            book value, or export the list again
             """
         )
     }

@@ -101,7 +101,7 @@ final class ImportComparison<Reader: LedgerReader>: Sendable {
         guard let example = own.first ?? alike.first else { return nil }
         guard !own.isEmpty || delivery.isContinued else {
             throw FileError(
-                example.text(alike.count, of: sample.count)
+                example.text(alike.count, of: sample.count, batch.measures)
                     + """
                     . If this is a different delivery, name it with --import-id NAME. If it is the same one, add \
                     --continue to import the missing lines. Nothing was imported
@@ -110,7 +110,7 @@ final class ImportComparison<Reader: LedgerReader>: Sendable {
         }
         state.withLock { $0.checksEach = true }
         guard !own.isEmpty else { return nil }
-        return example.text(own.count, of: sample.count)
+        return example.text(own.count, of: sample.count, batch.measures)
             + ", and are not added again. If this is a different delivery, name it with --import-id NAME."
     }
 
@@ -195,6 +195,7 @@ final class ImportComparison<Reader: LedgerReader>: Sendable {
             reader,
             from: position,
             exactly: exactly,
+            measures: batch.measures,
             callSize: callSize
         )
         return state.withLock { state in
@@ -342,12 +343,13 @@ private struct KnownLine {
     var line: PastLine
     var last: PastRequest?
 
-    func text(_ count: Int, of all: Int) -> String {
+    func text(_ count: Int, of all: Int, _ measures: Measures) -> String {
+        let change = measures[line.sku].label(line.change)
         let who = last?.actor.map { " by \($0)" } ?? ""
         let when = last.map { ", on \($0.time.text)\(who)" } ?? ""
         return
             """
-            \(count) of \(all) lines without a document were imported before, such as \(line.change) of \(line.sku) \
+            \(count) of \(all) lines without a document were imported before, such as \(change) of \(line.sku) \
             at \(line.location)\(when)
             """
     }

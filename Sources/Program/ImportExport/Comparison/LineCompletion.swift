@@ -31,6 +31,12 @@ extension CurrentState {
                 edit.values.barcodes =
                     item.barcodes + edit.values.barcodes.filter { !item.has(ItemCode($0)) }
             }
+            if edit.fields.contains(.unit), !edit.fields.contains(.decimals),
+                edit.unit != item?.unit ?? ""
+            {
+                edit.decimals = Int32(Measure.defaultDecimals(for: edit.unit))
+                edit.fields.insert(.decimals)
+            }
             return try remaining(of: edit.command)
         case .setOffer(var edit):
             let own = offers[LevelName(sku: edit.sku, location: edit.location)]?.price?.currency
@@ -43,11 +49,12 @@ extension CurrentState {
             let onHand = levels[LevelName(sku: line.sku, location: line.location)]?.onHand ?? 0
             guard onHand != 0 else { return command }
             guard onHand != line.quantity else { return nil }
+            let label = measures[line.sku].label
             throw Rejection(
                 .hasStock,
                 """
-                \(line.location) already has \(onHand) of \(line.sku), so an opening stock of \(line.quantity) can't \
-                be booked: correct the stock with a count
+                \(line.location) already has \(label(onHand)) of \(line.sku), so an opening stock of \
+                \(label(line.quantity)) can't be booked: correct the stock with a count
                 """
             )
         default: return try remaining(of: command)

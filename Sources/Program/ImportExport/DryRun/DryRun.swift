@@ -48,7 +48,7 @@ package struct DryRun<Reader: LedgerReader> {
             index,
             pair -> EntryOutcome in
             let (entry, remaining) = pair
-            if let refusal = refusals[index] { return .refused(Rejection(refusal)) }
+            if let refusal = refusals[index] { return .refused(Rejection(refusal, batch.measures)) }
             switch remaining.content {
             case .settled(let outcome):
                 if outcome == .alreadyThere, entry.isEdit { effects.noteSame() }
@@ -67,8 +67,8 @@ package struct DryRun<Reader: LedgerReader> {
         return await comparison.explained(batch, outcomes)
     }
 
-    /// Dry-runs on the cluster the edits that depend on rows outside the file: archiving or closing needs the remaining
-    /// stock, and a barcode may belong to another item.
+    /// Dry-runs on the cluster the edits that depend on rows outside the file: archiving, closing or another unit
+    /// needs the stock, and a code may belong to another item.
     private func refusalsByLedger(in batch: ImportBatch) async throws -> [Int: Refusal] {
         let indices = batch.entries.indices.filter { index in
             guard batch.entries[index].dependsOnOtherRows else { return false }
@@ -105,8 +105,8 @@ package struct DryRun<Reader: LedgerReader> {
 
 extension Rejection {
     /// Converts a refusal into a rejection with the ledger's own reason and message.
-    init(_ refusal: Refusal) {
-        let problem = Problem(refusal)
+    init(_ refusal: Refusal, _ measures: Measures = Measures()) {
+        let problem = Problem(refusal) { measures[$0] }
         self.init(reason: problem.reason.rawValue, message: problem.message)
     }
 }
@@ -115,7 +115,8 @@ extension ImportEntry {
     fileprivate var dependsOnOtherRows: Bool {
         switch command {
         case .upsertItem(let item):
-            item.setsCodes || item.fields.contains(.state) && item.state == .archived
+            item.setsCodes || !item.fields.isDisjoint(with: [.unit, .decimals])
+                || item.fields.contains(.state) && item.state == .archived
         case .upsertLocation(let location):
             location.fields.contains(.state) && location.state == .closed
         default: false
@@ -131,13 +132,13 @@ extension ImportEntry {
 }
 
 extension UpsertItem {
-    /// Whether the edit replaces barcodes or case codes with a non-empty list.
+    /// Whether the edit sets barcodes, case codes or a scale code.
     ///
     /// It checks `fields`, because an import's edit also carries unchanged codes.
     fileprivate var setsCodes: Bool {
         Item.fields.contains { field in
-            guard case .codes = field.shape else { return false }
-            return replaces(field) && field.isPresent(in: values)
+            let isCode = if case .codes = field.shape { true } else { field.mask == .scaleCode }
+            return isCode && replaces(field) && field.isPresent(in: values)
         }
     }
 }

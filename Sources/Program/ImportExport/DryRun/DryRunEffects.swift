@@ -21,7 +21,14 @@ package struct DryRunEffects {
         var location: LocationID
         var before: Quantity
         var change: Quantity
+        var measure = Measure.piece
         var after: Quantity { before + change }
+
+        /// The size of the change in whole units, scaled so that different measures can be compared.
+        fileprivate var size: Int128 {
+            Int128(change.magnitude)
+                * Int128(Measure(unit: "", decimals: Measure.decimalsMax - measure.decimals).one)
+        }
     }
 
     private(set) var changes: [Change] = []
@@ -44,11 +51,17 @@ package struct DryRunEffects {
     /// Counts an edit that would change nothing.
     mutating func noteSame() { same += 1 }
 
-    mutating func move(_ line: StockLine, before: Quantity) {
+    mutating func move(_ line: StockLine, before: Quantity, _ measure: Measure) {
         let name = LevelName(sku: line.sku, location: line.location)
         levels[
             name,
-            default: Movement(sku: line.sku, location: line.location, before: before, change: 0)
+            default: Movement(
+                sku: line.sku,
+                location: line.location,
+                before: before,
+                change: 0,
+                measure: measure
+            )
         ].change += line.quantity
     }
 
@@ -57,7 +70,7 @@ package struct DryRunEffects {
         levels.values.sorted { ($0.location, $0.sku) < ($1.location, $1.sku) }
     }
 
-    private typealias Facts = [(name: String, value: String)]
+    private typealias Facts = [(name: String, value: String, isSet: Bool)]
 
     private mutating func note(
         _ noun: String,
@@ -66,7 +79,7 @@ package struct DryRunEffects {
         over present: Facts?
     ) {
         guard let present else {
-            let details = next.filter { !$0.value.isEmpty }.map { "\($0.name) \($0.value)" }
+            let details = next.filter(\.isSet).map { "\($0.name) \($0.value)" }
             changes.append(Change(noun: noun, name: name, isNew: true, details: details))
             return
         }
@@ -81,7 +94,12 @@ package struct DryRunEffects {
     }
 
     private static func facts<Thing: FieldOwner>(_ thing: Thing) -> Facts {
-        (Thing.briefFields + Thing.fields.filter { !$0.isBrief }).map { ($0.label, thing.text($0)) }
+        (Thing.briefFields + Thing.fields.filter { !$0.isBrief }).map { field in
+            let text = thing.text(field)
+            // An item that is sold by the piece isn't described as having 0 decimals.
+            let isUsed = field.level < .storeLinks || field.isPresent(in: thing)
+            return (field.label, text, isUsed && !text.isEmpty)
+        }
     }
 }
 
@@ -102,14 +120,16 @@ extension DryRunEffects {
             .left("DETAILS") { Table.Cell($0.details.joined(separator: ", ")) }
         )
         // Show the largest movements first, because a mistake there does the most harm.
-        let greatest = movements.sorted { $0.change.magnitude > $1.change.magnitude }
+        let greatest = movements.sorted { $0.size > $1.size }
         let movementTable = Table(
             of: Array(greatest.prefix(Self.rowsMax)),
             .left("SKU") { Table.Cell($0.sku.text) },
             .left("LOCATION") { Table.Cell($0.location.text) },
-            .right("ON HAND") { "\($0.before)" },
-            .right("CHANGE") { Table.Cell(($0.change > 0 ? "+" : "") + "\($0.change)") },
-            .right("WOULD BE") { Table.Cell("\($0.after)", $0.after < 0 ? .bad : .plain) }
+            .right("ON HAND") { $0.measure.cell($0.before) },
+            .right("CHANGE") {
+                Table.Cell(($0.change > 0 ? "+" : "") + $0.measure.label($0.change))
+            },
+            .right("WOULD BE") { $0.measure.cell($0.after, $0.after < 0 ? .bad : .plain) }
         )
         return (changes.isEmpty ? [] : [changeTable]) + (greatest.isEmpty ? [] : [movementTable])
     }
@@ -148,13 +168,15 @@ extension DryRunEffects {
             "unchanged": .integer(Int64(same)),
             "movements": .array(
                 movements.map { movement in
-                    [
+                    let level: JSONValue = [
                         "sku": .string(movement.sku.text),
                         "location": .string(movement.location.text),
-                        "before": .integer(movement.before),
-                        "change": .integer(movement.change),
-                        "after": .integer(movement.after),
                     ]
+                    return level
+                        + movement.measure.json([
+                            "before": movement.before, "change": movement.change,
+                            "after": movement.after,
+                        ])
                 }
             ),
         ]

@@ -12,6 +12,8 @@ struct DryRunLedger {
     /// For each item whose levels were all fetched, the levels that no line has used yet.
     private var unnamedLevels: [SKU: [LocationID: StockLevel]] = [:]
     private var queriedLocations: Set<LocationID> = []
+    /// The measures of the items that have been looked up.
+    private var measures = Measures()
 
     /// The maximum number of items, and of locations, that a dry run keeps in memory.
     private static let knownMax = 1_000_000
@@ -50,7 +52,7 @@ struct DryRunLedger {
                     location: name.location,
                     quantity: onHand(name) - units
                 )
-                effects.move(line, before: units)
+                effects.move(line, before: units, measures[name.sku])
             }
         }
     }
@@ -58,7 +60,7 @@ struct DryRunLedger {
     @discardableResult
     private mutating func dryRun(_ command: Command) throws(Rejection) -> Outcome {
         let outcome = rows.dryRun(command)
-        if case .refused(let refusal) = outcome { throw Rejection(refusal) }
+        if case .refused(let refusal) = outcome { throw Rejection(refusal, measures) }
         return outcome
     }
 
@@ -126,6 +128,7 @@ struct DryRunLedger {
             let item = items[sku] ?? read?.items[sku]
             queriedItems[sku] = item != nil
             guard let item else { continue }
+            measures[sku] = item.measure
             rows.header.lastItemKey += 1
             rows.setItem(item, key: ItemKey(rows.header.lastItemKey))
         }

@@ -5,7 +5,8 @@ package import LedgerClient
 
 /// The columns and rows of export files.
 ///
-/// Exports of items, locations, offers and stock can be imported again.
+/// Exports of items, locations, offers and stock can be imported again. A row with quantities ends with their unit, which
+/// a file leaves out unless its header has that column.
 package enum ExportRows {
     package static let items = header(Item.briefFields)
     package static let locations = header(Location.briefFields)
@@ -40,8 +41,15 @@ package enum ExportRows {
         "price", "priority", "counted", "book", "book_version", "reserved", "allotted",
         "unavailable", "incoming", "safety_stock", "backorder_limit", "available", "requested",
         "fulfilled", "released", "returned", "sequence", "position", "on_hand", "on_hand_after",
-        "reserved_after", "batch_index", "quantity_bound", "paid", "discount",
+        "reserved_after", "batch_index", "quantity_bound", "paid", "discount", "decimals",
+        "tolerance",
     ]
+
+    /// Returns the later fields that an export of items needs, given the names of those that some item uses.
+    package static func laterItemFields(used: Set<String>) -> [Field<Item>] {
+        // Without its decimals, an item that is counted in whole kilos would be imported with three.
+        Item.fields.filter { $0.isLater && used.contains($0.name == "decimals" ? "unit" : $0.name) }
+    }
 
     private static func header<Thing: Entity>(_ fields: [Field<Thing>]) -> [String] {
         [Thing.identityNames.column] + fields.flatMap(\.columns)
@@ -68,32 +76,34 @@ package enum ExportRows {
         return first + attributes.map { offer.attributes.value(of: $0) }
     }
 
-    package static func fields(_ view: LevelView) -> [String] {
+    package static func fields(_ view: LevelView, _ measure: Measure) -> [String] {
         let level = view.level
-        return [view.sku.text, view.location.text, ""]
-            + [
-                level.onHand, Quantity(clamping: level.version), level.reserved, level.allotted,
-                level.unavailable, level.incoming, level.safetyStock, level.backorderLimit,
-                level.available,
-            ].map { "\($0)" }
+        let book = [measure.text(level.onHand), "\(level.version)"]
+        let others = [
+            level.reserved, level.allotted, level.unavailable, level.incoming, level.safetyStock,
+            level.backorderLimit, level.available,
+        ].map(measure.text)
+        return [view.sku.text, view.location.text, ""] + book + others + [measure.unit]
     }
 
     package static func fields(_ entry: ShelfEntry) -> [String] {
-        [entry.shelf, entry.title] + fields(entry.view)
+        [entry.shelf, entry.title] + fields(entry.view, entry.measure)
     }
 
     /// Returns one row for each line of a reservation.
-    package static func fields(_ reservation: Reservation) -> [[String]] {
+    package static func fields(_ reservation: Reservation, _ measures: Measures) -> [[String]] {
         reservation.lines.map { line in
-            [
+            let measure = measures[line.sku]
+            let quantities = [line.requested, line.fulfilled, line.released, line.returned]
+            let head: [String] = [
                 reservation.id.text,
                 "\(reservation.owner.kind.word.lowercased()):\(reservation.owner.reference)",
                 reservation.state.word,
                 reservation.state == .held ? reservation.expireTime.text : "",
                 reservation.orderReference?.text ?? "",
                 line.sku.text, line.location.text,
-                "\(line.requested)", "\(line.fulfilled)", "\(line.released)", "\(line.returned)",
             ]
+            return head + quantities.map(measure.text) + [measure.unit]
         }
     }
 
@@ -119,17 +129,19 @@ package enum ExportRows {
                 line.price?.number, (line.price ?? line.paid)?.currency, line.paid?.number,
                 line.paid == nil ? nil : discount?.number,
             ]
-            return head + fields(line.movement) + (tail + money).map { $0 ?? "" }
+            let measure = line.movement.map { entry.measures[$0.sku] } ?? .piece
+            let rest: [String] = (tail + money).map { $0 ?? "" }
+            return head + fields(line.movement, measure) + rest + [measure.unit]
         }
     }
 
-    private static func fields(_ movement: JournalEntry.Movement?) -> [String] {
+    private static func fields(_ movement: JournalEntry.Movement?, _ measure: Measure) -> [String] {
         guard let movement else { return Array(repeating: "", count: 9) }
         let change = movement.change
         let numbers = [
             change.onHand, change.reserved, change.allotted, change.unavailable, change.incoming,
             movement.balance.onHand, movement.balance.reserved,
         ]
-        return [movement.sku.text, movement.location.text] + numbers.map { "\($0)" }
+        return [movement.sku.text, movement.location.text] + numbers.map(measure.text)
     }
 }

@@ -4,10 +4,14 @@ package import Ledger
 /// A row of a location's count list: an item with its title and shelf.
 package struct ShelfEntry: Comparable, Sendable {
     var view: LevelView
+    var measure: Measure
     package var title = ""
     package var shelf = ""
 
-    package init(_ view: LevelView) { self.view = view }
+    package init(_ view: LevelView, _ measure: Measure) {
+        self.view = view
+        self.measure = measure
+    }
 
     /// Sorts by shelf in natural order (A2 before A10), then by title.
     ///

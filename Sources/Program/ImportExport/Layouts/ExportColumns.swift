@@ -13,6 +13,7 @@ struct ExportColumns: Sendable {
     let line: Int
     let texts: [String]
     let key, sku, title, price, barcode, location, type, relatives, view, extras, status: Int?
+    let optionLabels, isWeighed: Int?
     let options: [(name: Int?, value: Int)]
     let quantities: [Int]
     let storePrices: [StoreColumn]
@@ -92,6 +93,10 @@ struct ExportColumns: Sendable {
         view = index(system.view)
         extras = index(system.extras)
         status = index(system.status.column)
+        optionLabels = index(system.optionLabels)
+        isWeighed = index(system.isWeighed).flatMap {
+            ["unit", nil].contains(meanings[$0]) ? $0 : nil
+        }
         var options: [(name: Int?, value: Int)] = []
         func numbered(_ ways: [String]) -> Int? {
             index(ways.map { $0.replacing("#", with: "\(options.count + 1)") })
@@ -111,8 +116,8 @@ struct ExportColumns: Sendable {
             storeQuantities = perStore(system.storeQuantity)
         }
         let own = ["sku", "title", "price", "barcodes", "location", "opening"]
-        added = names.enumerated().compactMap { index, name in
-            guard let name, !own.contains(name),
+        added = names.enumerated().compactMap { [isWeighed] index, name in
+            guard let name, !own.contains(name), index != isWeighed,
                 kind != .stock || ["document", "really"].contains(name)
             else { return nil }
             return (index, name)
@@ -127,6 +132,7 @@ struct ExportColumns: Sendable {
                 [
                     (title, "title"), (price ?? storePrices.first?.index, "price"),
                     (barcode, "barcodes"),
+                    (added.contains { $0.name == "unit" } ? nil : isWeighed, "unit"),
                 ]
             case .offers: storePrices.map { ($0.index, "price") }
             case .stock:

@@ -8,13 +8,10 @@ struct ExportLayout: FileLayout {
     private(set) var notes: [String] = []
     private let export: ExportColumns
     private var products: ExportProducts
-    /// The position among the attribute columns of each option, by its name in lower case.
-    private var attributes: [String: Int] = [:]
+    /// The columns for variants and goods by weight that the export needs, and the user hasn't added.
+    private var goodsColumns: [String] = []
     /// The location of every line, if the file names none or the user has named another.
     private var location: String?
-
-    /// The maximum number of option names that become attributes, so that a line stays within a CSV file's limits.
-    private static let attributesMax = 200
 
     init(_ export: ExportColumns, of input: some TableInput, _ options: FileOptions) throws {
         self.export = export
@@ -69,23 +66,17 @@ struct ExportLayout: FileLayout {
         }
     }
 
-    /// Adds the columns of items, with an attribute for each option, and notes what the user should know about them.
+    /// Adds the columns of items, and notes what the user should know about them.
     private mutating func addItemColumns(of input: some TableInput) throws {
-        var names: [String] = []
-        var seen = Set(export.added.map { $0.name.lowercased() })
-        var (others, derived, inactive, ownPrices) = (0, 0, 0, 0)
+        var (others, derived, inactive, ownPrices, variants, weighed) = (0, 0, 0, 0, 0, 0)
         var example: String?
         try forEachRow(of: input) { row in
             guard let variant = products.variant(of: row) else {
                 others += 1
                 return
             }
-            for option in variant.options
-            where 1...LedgerLimits.attributeNameBytesMax ~= option.name.utf8.count
-                && seen.insert("attribute:" + option.name.lowercased()).inserted
-            {
-                names.append(option.name)
-            }
+            if !variant.product.id.isEmpty { variants += 1 }
+            if variant.isWeighed { weighed += 1 }
             if variant.isSKUDerived {
                 derived += 1
                 example = example ?? variant.sku.text
@@ -98,16 +89,18 @@ struct ExportLayout: FileLayout {
                 ownPrices += 1
             }
         }
-        names = Array(names.prefix(Self.attributesMax))
-        for (index, name) in names.enumerated() { attributes[name.lowercased()] = index }
+        if variants > 0 { goodsColumns += ["product", "product_title", "options"] }
+        if weighed > 0 { goodsColumns.append("unit") }
+        goodsColumns.removeAll(where: export.added.map(\.name).contains)
         // The name `barcode`, unlike `barcodes`, makes the import leave out a bad code instead of its whole line.
         columns += [
             export.title == nil ? nil : "title", hasPrices ? "price" : nil,
             hasBarcodes ? "barcode" : nil,
         ].compactMap(\.self)
-        columns += names.map { "attribute:" + $0 }
+        columns += goodsColumns
         let counts = [
             (others, "rows that are groups, pictures or translations, and are passed over"),
+            (goodsColumns.contains("unit") ? weighed : 0, "items that are sold by weight, in kg"),
             (derived, "items without a SKU, which get one such as \(example ?? "")"),
             (inactive, "drafts and disabled products, which are imported like the others"),
             (ownPrices, "items with another price in some store, which `import offers` reads"),
@@ -135,7 +128,7 @@ struct ExportLayout: FileLayout {
             }
             location = chosen
         } else if stores.isEmpty {
-            guard let locations = options.locations else { throw LocationsNeeded() }
+            guard let locations = options.locations else { throw LedgerDetailsNeeded() }
             guard locations.count == 1 else {
                 throw FileError(
                     "the file is \(export.system.name), which doesn't say where the stock is: "
@@ -168,17 +161,15 @@ struct ExportLayout: FileLayout {
     }
 
     private func item(_ variant: ExportProducts.Variant, _ row: TableRow) -> [TableCell] {
-        var values = [TableCell](repeating: TableCell(""), count: attributes.count)
-        for option in variant.options {
-            if let index = attributes[option.name.lowercased()] {
-                values[index] = TableCell(option.value)
-            }
-        }
+        let goods = [
+            "product": variant.product.id, "product_title": variant.product.title,
+            "options": variant.options.optionsText, "unit": variant.isWeighed ? "kg" : "",
+        ]
         let fields = [
             variant.sku, export.title == nil ? nil : variant.title,
             hasPrices ? price(of: row) : nil, hasBarcodes ? products.barcode(of: row) : nil,
         ]
-        return fields.compactMap(\.self) + values
+        return fields.compactMap(\.self) + goodsColumns.map { TableCell(goods[$0] ?? "") }
     }
 
     /// Refuses stock that WooCommerce keeps for all variants of a product together, which no single item can take.

@@ -10,32 +10,43 @@ struct ExportProducts: Sendable {
     struct Variant {
         var sku: TableCell
         var title: TableCell
+        /// The identifier and the title of the variant's product, which are empty for a product without variants.
+        var product: (id: String, title: String)
         var options: [Attribute]
+        var isWeighed: Bool
         /// Whether the row has no SKU, so that one was made from the product's handle or id.
         var isSKUDerived: Bool
         var isInactive: Bool
     }
 
     private struct Product {
+        var id = ""
         var title = TableCell("")
         var optionNames: [String] = []
         var isInactive = false
+        var isWeighed = false
     }
 
     private let columns: ExportColumns
     /// The products, by each text with which a variant may refer to them.
     private var products: [String: Product] = [:]
-    /// The options of the variants that a product's row lists, by SKU.
-    private var listed: [String: [Attribute]] = [:]
+    /// The variants that a product's row lists, by SKU.
+    private var listed: [String: (product: String, options: [Attribute])] = [:]
+
+    private static let optionsMax = 8
+    /// The names in Magento's list of variants that are not options.
+    private static let variantSettings: Set = ["sku", "default", "display", "price", "image"]
 
     init(_ columns: ExportColumns) { self.columns = columns }
 
     mutating func note(_ row: TableRow) {
-        let product = Product(
+        var product = Product(
             title: row.cell(columns.title),
             optionNames: columns.options.map { row.text($0.name) },
-            isInactive: isInactive(row)
+            isInactive: isInactive(row),
+            isWeighed: isWeighed(row)
         )
+        let sku = row.text(columns.sku)
         switch columns.system.grouping {
         case .handle:
             let handle = row.text(columns.key)
@@ -43,15 +54,21 @@ struct ExportProducts: Sendable {
             products[handle] = product
         case .parent:
             guard isGroup(row) else { return }
+            product.id = sku.isEmpty ? "wc-" + row.text(columns.key) : sku
             products["id:" + row.text(columns.key)] = product
-            if !row.text(columns.sku).isEmpty { products[row.text(columns.sku)] = product }
+            if !sku.isEmpty { products[sku] = product }
         case .list:
             guard row.text(columns.view).isEmpty else { return }
-            if columns.view != nil { products[row.text(columns.sku)] = Product() }
+            if columns.view != nil || isGroup(row) { products[sku] = product }
+            let labels = Self.pairs(row.text(columns.optionLabels)[...])
             for variant in row.text(columns.relatives).split(separator: "|") {
                 let pairs = Self.pairs(variant)
-                guard let sku = pairs.first(where: { $0.name == "sku" }) else { continue }
-                listed[sku.value] = pairs.filter { $0.name != "sku" }
+                guard let own = pairs.first(where: { $0.name == "sku" }) else { continue }
+                let options = pairs.filter { !Self.variantSettings.contains($0.name) }.map { pair in
+                    let label = labels.value(of: pair.name)
+                    return Attribute(name: label.isEmpty ? pair.name : label, value: pair.value)
+                }
+                listed[own.value] = (sku, options)
             }
         }
     }
@@ -67,7 +84,7 @@ struct ExportProducts: Sendable {
         var (sku, title) = (row.cell(columns.sku), row.cell(columns.title))
         var product: Product?
         var options: [Attribute] = []
-        var derived = ""
+        var (productID, derived) = ("", "")
         switch columns.system.grouping {
         case .handle:
             let own = [columns.sku, columns.title, columns.price, columns.options.first?.value]
@@ -75,18 +92,25 @@ struct ExportProducts: Sendable {
             let handle = row.text(columns.key)
             product = products[handle]
             options = self.options(of: row, product)
+            if !options.isEmpty { productID = handle }
             if !handle.isEmpty {
                 derived = ([handle] + options.map { $0.value.lowercased() }).joined(separator: "-")
             }
         case .parent:
             if types(row).contains(where: { $0.hasSuffix("variation") }) {
-                product = products[row.text(columns.relatives)]
+                let parent = row.text(columns.relatives)
+                product = products[parent]
+                productID =
+                    product?.id ?? (parent.hasPrefix("id:") ? "wc-\(parent.dropFirst(3))" : parent)
                 options = self.options(of: row, product)
             }
             if !row.text(columns.key).isEmpty { derived = "wc-" + row.text(columns.key) }
         case .list:
             guard row.text(columns.view).isEmpty || products[sku.text] == nil else { return nil }
-            options = listed[sku.text] ?? []
+            if let variant = listed[sku.text] {
+                (productID, options) = variant
+                product = products[productID]
+            }
         }
         // A variant's own name usually has its options already, and a product's name never has.
         let ownWords = columns.system.grouping == .handle ? "" : Self.words(title.text)
@@ -100,7 +124,11 @@ struct ExportProducts: Sendable {
         return Variant(
             sku: sku,
             title: title,
-            options: options,
+            product: (
+                FieldText.code(productID), productID.isEmpty ? "" : product?.title.text ?? ""
+            ),
+            options: Self.valid(options),
+            isWeighed: isWeighed(row) || product?.isWeighed == true,
             isSKUDerived: isDerived,
             isInactive: isInactive(row) || product?.isInactive == true
         )
@@ -118,6 +146,24 @@ struct ExportProducts: Sendable {
 
     private func isInactive(_ row: TableRow) -> Bool {
         columns.system.status.inactive.contains(row.text(columns.status).lowercased())
+    }
+
+    private func isWeighed(_ row: TableRow) -> Bool {
+        guard let index = columns.isWeighed, !row.isEmpty(index) else { return false }
+        return (try? FieldText.choiceIndex(of: row.trimmed(index), in: ["yes", "no"], "")) == 0
+    }
+
+    /// Adapts options to the ledger's rules, which are stricter than those of other systems.
+    private static func valid(_ options: [Attribute]) -> [Attribute] {
+        var valid: [Attribute] = []
+        for option in options.filter({ !$0.value.isEmpty }).prefix(optionsMax) {
+            var name = option.name.replacing("|", with: "/").replacing("=", with: ":")
+            if name.isEmpty || valid.contains(where: { $0.name == name }) {
+                name = "\(name.isEmpty ? "Option" : name) \(valid.count + 1)"
+            }
+            valid.append(Attribute(name: name, value: option.value.replacing("|", with: "/")))
+        }
+        return valid
     }
 
     private func types(_ row: TableRow) -> [String] {

@@ -14,8 +14,8 @@ protocol FileLayout: Sendable {
     func lines(of row: TableRow) throws(Rejection) -> [[TableCell]]
 }
 
-/// The error with which an analysis requests ``FileOptions/locations``, which most files don't need.
-package struct LocationsNeeded: Error {}
+/// The error with which an analysis requests the ledger's locations and measures, which most files don't need.
+package struct LedgerDetailsNeeded: Error {}
 
 /// Where a file's header is, and how its rows become lines with standard columns.
 struct FileShape: Sendable {
@@ -27,6 +27,8 @@ struct FileShape: Sendable {
     let layout: (any FileLayout)?
     /// The system that exported the file, if it was recognized.
     private(set) var system: ShopSystem?
+    /// The standard column that each of the file's own columns is read as; empty for another system's export.
+    private(set) var ownNames: [String?] = []
 
     init<Rows: RowMapping>(
         of input: some TableInput,
@@ -62,10 +64,13 @@ struct FileShape: Sendable {
         guard isList else {
             layout = nil
             try found.dropInvalidColumns(of: input)
+            found.header.resolveGoodsColumns()
+            ownNames = found.header.names
             return
         }
         let list = try ListLayout(found.header, isStock: rows.kind == StockRows.kind, options)
         layout = list
+        ownNames = list.ownNames
         found.header = try TableHeader(list.header(on: found.line), of: rows, map: options.columns)
     }
 

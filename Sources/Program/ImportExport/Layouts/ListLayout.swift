@@ -12,6 +12,8 @@ package enum ColumnSpread: Sendable {
 struct ListLayout: FileLayout {
     private(set) var columns: [String]
     private(set) var notes: [String] = []
+    /// The standard column that each of the file's own columns is read as, or nil.
+    private(set) var ownNames: [String?]
     /// The indexes of the file's columns that every line repeats.
     private let shared: [Int]
     /// The columns that each give a line of their own, with the id of their location or the name of their size.
@@ -27,6 +29,7 @@ struct ListLayout: FileLayout {
     ]
 
     init(_ header: TableHeader, isStock: Bool, _ options: FileOptions) throws {
+        ownNames = header.names
         let sku = header.required("sku")
         let free = header.texts.indices.filter {
             $0 != sku && options.columns.meaning(of: header.texts[$0]) == nil
@@ -34,7 +37,7 @@ struct ListLayout: FileLayout {
         var added: [String] = []
         switch options.spread {
         case .perStore(let meaning):
-            guard let locations = options.locations else { throw LocationsNeeded() }
+            guard let locations = options.locations else { throw LedgerDetailsNeeded() }
             let names = LocationNames(locations)
             for index in free {
                 do throws(Rejection) {
@@ -69,6 +72,7 @@ struct ListLayout: FileLayout {
         if let location { notes.append("every line is for \(location)") }
         guard let meaning = added.first else { return }
         try checkSpread(meaning, isStock: isStock)
+        for index in own { ownNames[index] = meaning }
         let names = spread.map { header.texts[$0.index] }.joined(separator: ", ")
         notes.append("\(meaning) for each \(style == nil ? "store" : "size"): \(names)")
     }

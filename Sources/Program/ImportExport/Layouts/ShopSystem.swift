@@ -31,6 +31,10 @@ struct ShopSystem: Sendable {
     var type: [String] = []
     /// The column with a variant's product, or with a product's variants, according to `grouping`.
     var relatives: [String] = []
+    /// The column with the display names of a product's options, as `code=name` pairs.
+    var optionLabels: [String] = []
+    /// The column that says whether a product is sold by weight.
+    var isWeighed: [String] = []
     /// The column that marks a row as a translation of another.
     var view: [String] = []
     /// The column with further fields, as `name=value` pairs.
@@ -58,6 +62,7 @@ struct ShopSystem: Sendable {
             barcode: ["barcode", "codigodebarras"],
             optionName: ["option#name", "opcion#nombre", "opcao#nome"],
             optionValue: ["option#value", "opcion#valor", "opcao#valor"],
+            isWeighed: ["soldbyweight", "vendidoporpeso"],
             storePrice: ["price", "precio", "preco"],
             storeQuantity: ["instock", "eninventario", "enstock", "emestoque", "emstock"]
         ),
@@ -114,6 +119,7 @@ struct ShopSystem: Sendable {
             quantity: ["qty"],
             type: ["producttype"],
             relatives: ["configurablevariations"],
+            optionLabels: ["configurablevariationlabels"],
             view: ["storeviewcode"],
             extras: ["additionalattributes"],
             status: (["productonline"], ["0", "2"])

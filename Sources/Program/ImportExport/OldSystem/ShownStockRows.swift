@@ -11,6 +11,7 @@ package struct ShownStockRows: RowMapping {
             name: "quantity",
             alsoCalled: ["available", "disponivel"] + ColumnName.quantities + ["onhand", "saldo"]
         ),
+        TableColumn.unit,
     ]
 
     package let columnCount: Int
@@ -18,6 +19,7 @@ package struct ShownStockRows: RowMapping {
     private let sku: Int
     private let location: Int
     private let quantity: Int
+    private let unit: Int?
 
     package init(_ header: TableHeader, _ format: FieldFormat) throws(FileError) {
         columnCount = header.count
@@ -25,18 +27,29 @@ package struct ShownStockRows: RowMapping {
         sku = header.required("sku")
         location = header.required("location")
         quantity = header.required("quantity")
+        unit = header.index(of: "unit")
     }
 
     package var subject: [Int] { [sku, location] }
-    package var numbers: [NumberField] { [NumberField(index: quantity)] }
+    package var numbers: [NumberField] { [NumberField(index: quantity, sku: sku)] }
 
     package func command(of row: TableRow) throws(Rejection) -> Command {
         let limit = LedgerLimits.bucketMax
+        let item = try FieldText.sku(row.trimmed(sku))
+        let measure = try FieldText.measure(of: item, row, unit: unit, format)
         let units =
             row.isEmpty(quantity)
-            ? 0 : try FieldText.number(row, quantity, format, "quantity", in: -limit...limit)
+            ? 0
+            : try FieldText.number(
+                row,
+                quantity,
+                format,
+                "quantity",
+                in: -limit...limit,
+                measure: measure
+            )
         let line = CountLine(
-            sku: try FieldText.sku(row.trimmed(sku)),
+            sku: item,
             location: try format.locationNames.location(row.trimmed(location)),
             // Customers see a negative balance as nothing in stock.
             counted: max(0, units),

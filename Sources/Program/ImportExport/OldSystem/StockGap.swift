@@ -10,6 +10,7 @@ package struct StockDifference: Equatable, Sendable {
     package var actual: Quantity
     /// Today's price at the location, if there is one.
     package var price: Money?
+    package var measure: Measure
 }
 
 /// The total of another system's mistakes at one location, or at all.
@@ -17,7 +18,10 @@ package struct StockGap: Equatable, Sendable {
     /// The mistakes in one direction.
     package struct Side: Equatable, Sendable {
         package var levels = 0
+        /// The number of pieces.
         package var units: Int128 = 0
+        /// The quantities of measured items, in steps of their measure.
+        package var measured: [Measure: Int128] = [:]
         /// The units' value in minor units, by currency.
         package var value: [String: Int128] = [:]
         /// The levels at which one system had stock and the other none.
@@ -42,12 +46,18 @@ package struct StockGap: Equatable, Sendable {
 
 extension StockGap.Side {
     fileprivate mutating func add(_ level: StockDifference) {
-        let difference = Int128(abs(level.shown - level.actual))
+        let difference = abs(level.shown - level.actual)
         levels += 1
-        units += difference
+        if level.measure.isMeasured {
+            measured[level.measure, default: 0] += Int128(difference)
+        } else {
+            units += Int128(difference)
+        }
         if min(level.shown, level.actual) == 0 { wrongAvailability += 1 }
         guard let price = level.price else { return }
-        value[price.currency, default: 0] += difference * Int128(price.amount)
+        value[price.currency, default: 0] += Int128(
+            level.measure.total(of: difference, at: price.amount)
+        )
     }
 }
 
@@ -111,7 +121,8 @@ package struct StockComparison: Sendable {
                 location: $0,
                 shown: listed[$0] ?? 0,
                 actual: actual[$0] ?? 0,
-                price: ownPrices[$0] ?? price
+                price: ownPrices[$0] ?? price,
+                measure: item.measure
             )
         }
     }

@@ -83,7 +83,7 @@ struct FieldColumns<Thing: FieldOwner> {
     ) throws(Rejection) {
         let text = FieldText.oneLine(row.trimmed(index))
         switch field.shape {
-        case .text(let path): thing[path] = text
+        case .text(let path): thing[path] = field.storedText(text)
         case .codes(let path):
             if let guessed = format.guessedBarcodes, guessed.index == index {
                 thing[path] = guessed.codes(of: row)
@@ -120,6 +120,19 @@ struct FieldColumns<Thing: FieldOwner> {
                 field.column
             )
             thing[path] = UInt8(choiceIndex + 1)
+        }
+    }
+}
+
+extension Field {
+    /// Returns a text cell in the form that the ledger stores, such as `kg` for `Quilo`.
+    func storedText(_ text: String) -> String {
+        guard level == .storeLinks else { return text }
+        return switch name {
+        case "unit": FieldText.unit(named: text) ?? text
+        case "scale_code": FieldText.code(text)
+        case "tax_id": FieldText.code(text).uppercased().filter { !" ./-".contains($0) }
+        default: text
         }
     }
 }

@@ -14,6 +14,8 @@ package struct FieldFormat: Sendable {
     var guessedBarcodes: GuessedBarcodes?
     /// The resolver for the location names that the file uses.
     var locationNames = LocationNames()
+    /// The ledger's measured items, whose quantities are decimal numbers.
+    var measures = Measures()
 }
 
 /// Resolves the names that people use for locations: ids in any letter case, and display names.

@@ -8,7 +8,7 @@ package struct FileAnalysis<Rows: RowMapping>: Sendable {
     private let encoding: TextEncoding
     /// The file's format, from the user's options and from detection.
     ///
-    /// `rows(_:)` adds the location names later.
+    /// `rows(_:_:)` adds the location names and the measures later.
     private(set) var format: FieldFormat
     /// The line numbers of rows that share their subject (such as a SKU) with another row, keyed by the subject's hash.
     private let repeated: [UInt64: [Int]]
@@ -42,7 +42,7 @@ package struct FileAnalysis<Rows: RowMapping>: Sendable {
         let rows = try Rows(header, format)
         var reader = try shape.lines(of: input, encoding: nil)
         var row = TableRow()
-        var numbers = DecimalSignDetector()
+        var numbers = DecimalSignDetector(separator: shape.found.separator, options.measures)
         var letters = MojibakeDetector()
         var subjects = DuplicateDetector()
         let prices = RivalPrices(header, options.columns)
@@ -72,6 +72,10 @@ package struct FileAnalysis<Rows: RowMapping>: Sendable {
         try letters.check()
         // The known systems write no thousands separators, but a spreadsheet that has saved the file again may.
         let isAsExported = shape.system != nil && shape.found.separator == UInt8(ascii: ",")
+        if options.decimal == nil, !isAsExported {
+            guard !numbers.needsMeasures else { throw LedgerDetailsNeeded() }
+            notes += [numbers.summary].compactMap(\.self)
+        }
         format.decimal = try numbers.decimalSign(
             configured: options.decimal,
             trustsPoints: isAsExported
@@ -109,13 +113,20 @@ package struct FileAnalysis<Rows: RowMapping>: Sendable {
         for column in found.header.tentative {
             shape.found.header.leaveOut(column.index, because: reason)
         }
+        if shape.system != nil {
+            notes.append(
+                "variants become unrelated items and goods by weight are counted by the piece, "
+                    + "so import the file again after the upgrade"
+            )
+        }
     }
 
     /// The line number of the header row.
     var headerLine: Int { found.line }
 
-    func rows(_ locationNames: LocationNames) throws(FileError) -> Rows {
+    func rows(_ locationNames: LocationNames, _ measures: Measures) throws(FileError) -> Rows {
         var format = format
+        format.measures = measures
         format.locationNames = locationNames
         return try Rows(found.header, format)
     }
@@ -175,8 +186,10 @@ package struct FileOptions: Sendable {
     /// The id or name of the location that all lines are for.
     package var location: String?
     package var spread: ColumnSpread?
-    /// The ledger's locations, which must be supplied if the analysis throws ``LocationsNeeded``.
+    /// The ledger's locations, which must be supplied if the analysis throws ``LedgerDetailsNeeded``.
     package var locations: [Location]?
+    /// The ledger's measured items, which must be supplied along with ``locations``.
+    package var measures: Measures?
 
     package init(
         columns: ColumnMap = ColumnMap(),

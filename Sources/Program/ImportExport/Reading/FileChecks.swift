@@ -43,6 +43,16 @@ struct DecimalSignDetector {
     private var comma: Example?
     private var openPoint: Example?
     private var openComma: Example?
+    /// The decimal separator that usually goes with the file's field separator, if there is one.
+    private let usual: DecimalSign?
+    private let measures: Measures?
+    /// The first ambiguous quantity that has the usual separator and may be a weight, such as `1.250` for 1.250 kg.
+    private var weight: (example: Example, unit: String)?
+
+    init(separator: UInt8, _ measures: Measures?) {
+        usual = [UInt8(ascii: ","): .point, UInt8(ascii: ";"): .comma][separator]
+        self.measures = measures
+    }
 
     mutating func note(_ row: TableRow, _ field: NumberField) {
         let text = row.trimmed(field.index)
@@ -56,12 +66,35 @@ struct DecimalSignDetector {
             let currency = field.currency.map(row.trimmed)?.uppercased() ?? ""
             let decimals = Price.decimals(of: currency)
             guard field.currency == nil || decimals == 2 else { return }
-            if sign == .point {
+            if sign == usual, let unit = unit(of: row, field) {
+                weight = weight ?? (example, unit)
+            } else if sign == .point {
                 openPoint = openPoint ?? example
             } else {
                 openComma = openComma ?? example
             }
         }
+    }
+
+    /// Returns the unit of a quantity that can have three decimal places, or an empty one until the measures are known.
+    private func unit(of row: TableRow, _ field: NumberField) -> String? {
+        guard let sku = field.sku.flatMap({ try? FieldText.sku(row.trimmed($0)) }) else {
+            return nil
+        }
+        guard let measure = measures?[sku] else { return "" }
+        return measure.decimals >= 3 ? measure.unit : nil
+    }
+
+    /// Whether the decimal sign depends on the ledger's measures, which the detector doesn't have.
+    var needsMeasures: Bool { measures == nil && weight != nil && point == nil && comma == nil }
+
+    /// A phrase for the user, if only the items' units show what the file's numbers mean.
+    var summary: String? {
+        guard let (example, unit) = weight, let usual, point == nil, comma == nil else {
+            return nil
+        }
+        return
+            "'\(Printable.shortened(example.text))' on line \(example.line) is in \(unit), with a decimal \(usual)"
     }
 
     /// Returns the file's decimal sign; with `trustsPoints`, `1.000` is one.
@@ -81,7 +114,9 @@ struct DecimalSignDetector {
         case (_?, nil): return .point
         case (nil, nil): break
         }
-        guard let open = openComma ?? (trustsPoints ? nil : openPoint) else { return .point }
+        guard let open = openComma ?? (trustsPoints ? nil : openPoint) else {
+            return weight == nil ? .point : usual ?? .point
+        }
         throw FileError(
             """
             '\(Printable.shortened(open.text))' on line \(open.line) may mean thousands or decimals: choose the \

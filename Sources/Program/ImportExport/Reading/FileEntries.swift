@@ -1,4 +1,4 @@
-import Ledger
+package import Ledger
 import NIOPosix
 import Synchronization
 package import Tabular
@@ -22,6 +22,7 @@ package final class FileEntries<Rows: RowMapping>: EntrySource {
     private let state: Mutex<State>
     private let limits: ImportLimits
     private let keepsFields: Bool
+    private let measures: Measures
 
     /// Creates the source.
     ///
@@ -30,6 +31,7 @@ package final class FileEntries<Rows: RowMapping>: EntrySource {
         _ input: some TableInput,
         _ analysis: FileAnalysis<Rows>,
         locationNames: LocationNames,
+        measures: Measures,
         importID: String?,
         limits: ImportLimits,
         keepsFields: Bool = false
@@ -37,7 +39,8 @@ package final class FileEntries<Rows: RowMapping>: EntrySource {
         self.analysis = analysis
         self.limits = limits
         self.keepsFields = keepsFields
-        rows = try analysis.rows(locationNames)
+        self.measures = measures
+        rows = try analysis.rows(locationNames, measures)
         state = Mutex(
             State(
                 reader: try analysis.lines(of: input),
@@ -62,7 +65,7 @@ package final class FileEntries<Rows: RowMapping>: EntrySource {
     }
 
     private func nextBatch(_ state: inout State) throws -> ImportBatch? {
-        var batch = ImportBatch()
+        var batch = ImportBatch(measures: measures)
         let start = state.reader.source.bytesConsumed
         while batch.entries.count < limits.entriesPerBatchMax,
             state.reader.source.bytesConsumed - start < limits.bytesPerBatchMax,

@@ -15,7 +15,7 @@ package enum FilePreview {
         _ options: FileOptions,
         to path: String
     ) throws {
-        let text = try json(input, as: rows, map: options.columns).rendered + "\n"
+        let text = try json(input, as: rows, options).rendered + "\n"
         let file = try AtomicFile(path)
         try file.descriptor.writeAll(text.utf8)
         try file.finish()
@@ -24,10 +24,12 @@ package enum FilePreview {
     static func json<Rows: RowMapping>(
         _ input: some TableInput,
         as rows: Rows.Type,
-        map: ColumnMap
+        _ options: FileOptions
     ) throws -> JSONValue {
+        let map = options.columns
         let export = try? ExportColumns.find(in: input, of: rows, map)
-        let found = try? HeaderSearch.find(in: input, of: rows, map: map)
+        let shape = export == nil ? try? FileShape(of: input, as: rows, options) : nil
+        let found = try? shape?.found ?? HeaderSearch.find(in: input, of: rows, map: map)
         var texts: [String] = []
         var cells: [JSONValue] = []
         if let (separator, line) = try export.map({ ($0.separator, $0.line) })
@@ -48,7 +50,7 @@ package enum FilePreview {
         }
         // If the matches contradict each other, only the user's own are shown.
         let names =
-            export?.names ?? (try? TableHeader.names(texts, of: rows, map))
+            export?.names ?? shape?.ownNames ?? (try? TableHeader.names(texts, of: rows, map))
             ?? texts.map(map.meaning)
         return [
             "fields": .array(

@@ -43,6 +43,8 @@ package struct NumberField: Sendable {
     var index: Int
     /// For a price, the index of the column that has its currency.
     var currency: Int?
+    /// For a quantity, the index of the column that names its item.
+    var sku: Int?
 }
 
 extension RowMapping {

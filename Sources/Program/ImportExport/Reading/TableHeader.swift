@@ -80,6 +80,22 @@ package struct TableHeader: Sendable {
         tentative.removeAll { $0.index == index }
     }
 
+    /// Settles the columns of an items file whose meaning depends on another column, once invalid ones are left out.
+    mutating func resolveGoodsColumns() {
+        if let decimals = index(of: "decimals"), index(of: "unit") == nil,
+            tentative.contains(where: { $0.index == decimals })
+        {
+            leaveOut(decimals, because: "it needs the column unit")
+        }
+        // Alone, `Product` is a common name for the title.
+        if let title = index(of: "title"), isGuessed(title), index(of: "product") == nil,
+            ColumnName.simplified(texts[title]) == "product",
+            index(of: "options") ?? index(of: "product_title") != nil
+        {
+            names[title] = "product"
+        }
+    }
+
     /// Returns the index of a required column, whose presence the initializer has checked.
     package func required(_ name: String) -> Int {
         guard let index = index(of: name) else {
@@ -136,7 +152,9 @@ package struct TableHeader: Sendable {
                 }.first { !$0.isEmpty } ?? [] : own
             guard found.count < 2 else {
                 // 0.2.0 ignored these columns, so it imported files that have them twice.
-                let isNew = column.name == "barcodes" && simple[found[0]] != column.name
+                let isNew =
+                    column.name == "unit"
+                    || column.name == "barcodes" && simple[found[0]] != column.name
                 if own.isEmpty, column.tentativeCheck != nil || isNew { continue }
                 throw FileError(
                     "the column \(column.name) appears twice: \(list(found.map { texts[$0] }))"

@@ -8,8 +8,6 @@ package protocol Importable: Entity {
     /// The synonyms for each standard column name; see ``TableColumn/alsoCalled``.
     static var otherNames: [String: [String]] { get }
     static func identity(_ text: String, _ format: FieldFormat) throws(Rejection) -> Identity
-    /// Returns the ``TableColumn/tentativeCheck`` of a standard column, or nil if the column is always read.
-    static func tentativeCheck(of column: String) -> (@Sendable (String) -> String?)?
 }
 
 extension Item: Importable {
@@ -36,14 +34,17 @@ extension Item: Importable {
             "coddebarras", "ean", "ean13",
             "gtin", "gtin13", "eangtin", "gtinean", "codigoean", "upc", "isbn", "variantbarcode",
         ],
+        "unit": [
+            "unitofmeasure", "uom", "unidadedemedida", "unidaddemedida", "unidade", "unidad",
+        ],
+        "decimals": ["decimalplaces", "casasdecimais", "decimales"],
+        "tolerance": ["tolerancia"],
+        "options": ["opcoes", "opciones"],
+        "scale_code": ["codigodabalanca", "codigobalanca", "codigodebalanza"],
     ]
 
     package static func identity(_ text: String, _ format: FieldFormat) throws(Rejection) -> SKU {
         try FieldText.sku(text)
-    }
-
-    package static func tentativeCheck(of column: String) -> (@Sendable (String) -> String?)? {
-        nil
     }
 }
 
@@ -60,6 +61,7 @@ extension Location: Importable {
         "coordinates": ["coordenadas"],
         "time_zone": ["fusohorario", "zonahoraria"],
         "opening_hours": ["horario", "horariodefuncionamento"],
+        "tax_id": ["cnpj", "nif", "vatnumber"],
     ]
 
     package static func identity(
@@ -69,14 +71,30 @@ extension Location: Importable {
         if let known = format.locationNames.withZeros(text) { return known }
         return try FieldText.identifier(text, "location", else: .invalidLocation)
     }
+}
 
-    package static func tentativeCheck(of column: String) -> (@Sendable (String) -> String?)? {
-        guard let field = fields.first(where: { $0.column == column }), field.level == .storeLinks,
-            case .text(let path) = field.shape
+extension Importable {
+    /// Returns the ``TableColumn/tentativeCheck`` of a standard column, or nil if the column is always read.
+    fileprivate static func tentativeCheck(of column: String) -> (@Sendable (String) -> String?)? {
+        guard let field = fields.first(where: { $0.column == column }), field.level == .storeLinks
         else { return nil }
         return { text in
-            var edit = UpsertLocation(id: LocationID(unchecked: "-"), name: "-")
-            edit.values[path] = text
+            guard !text.isEmpty, let blank = Identity("-") else { return nil }
+            var edit = Edit(values: Self(blank: blank))
+            edit.include(field)
+            switch field.shape {
+            case .text(let path): edit.values[path] = field.storedText(text)
+            case .options(let path):
+                guard let options = [Attribute](optionsText: text) else {
+                    return "must be like Size=M|Colour=Blue"
+                }
+                edit.values[path] = options
+            case .number(let path):
+                let number = (try? NumberText(text, .point)) ?? (try? NumberText(text, .comma))
+                guard let whole = number?.quantity else { return "must be a whole number" }
+                edit.values[path] = Int32(clamping: whole)
+            default: return nil
+            }
             return edit.command.firstViolation?.description
         }
     }

@@ -33,7 +33,7 @@ package struct OnlineRetailCatalogue: Sendable {
     ) throws -> OnlineRetailCatalogue {
         var catalogue = OnlineRetailCatalogue()
         var reader = try analysis.reader(of: input)
-        let rows = try analysis.rows(LocationNames())
+        let rows = try analysis.rows(LocationNames(), Measures())
         var row = TableRow()
         while try reader.next(&row) {
             guard row.line > analysis.headerLine, !row.isBlank else { continue }

@@ -19,6 +19,7 @@ package struct ReservationRows: RowMapping {
         TableColumn(name: "ttl", isRequired: false),
         TableColumn(name: "expires", isRequired: false),
         TableColumn(name: "state", isRequired: false),
+        TableColumn.unit,
     ]
     private static let ttlDefault = LedgerLimits.ttlMax
 
@@ -32,6 +33,7 @@ package struct ReservationRows: RowMapping {
     private let ttl: Int?
     private let expires: Int?
     private let state: Int?
+    private let unit: Int?
     /// The current time, read once, so that all rows of a reservation get the same time to live.
     private let now = LogTime.now
 
@@ -46,9 +48,10 @@ package struct ReservationRows: RowMapping {
         ttl = header.index(of: "ttl")
         expires = header.index(of: "expires")
         state = header.index(of: "state")
+        unit = header.index(of: "unit")
     }
 
-    package var numbers: [NumberField] { [NumberField(index: quantity)] }
+    package var numbers: [NumberField] { [NumberField(index: quantity, sku: sku)] }
 
     package func skips(_ row: TableRow) -> Bool {
         if let state = state.flatMap({ Reservation.State(word: row.trimmed($0).uppercased()) }) {
@@ -87,10 +90,18 @@ package struct ReservationRows: RowMapping {
                     + "order:REF"
             )
         }
+        let item = try FieldText.sku(row.trimmed(sku))
+        let measure = try FieldText.measure(of: item, row, unit: unit, format)
         let line = StockLine(
-            sku: try FieldText.sku(row.trimmed(sku)),
+            sku: item,
             location: try format.locationNames.location(row.trimmed(location)),
-            quantity: try FieldText.quantity(row, quantity, format, isSigned: false)
+            quantity: try FieldText.quantity(
+                row,
+                quantity,
+                format,
+                isSigned: false,
+                measure: measure
+            )
         )
         return .reserve(
             Reserve(

@@ -73,6 +73,7 @@ package struct StockRows: RowMapping {
                     "deliverynote", "invoice",
                 ]
             ),
+            TableColumn.unit,
         ] + shown.map { TableColumn(name: $0, isRequired: false, isRead: false) }
     /// The columns that a stock export includes for information, and that an import ignores.
     private static let shown = [
@@ -91,6 +92,7 @@ package struct StockRows: RowMapping {
     private let reason: Int?
     private let document: Int?
     private let really: Int?
+    private let unit: Int?
 
     package init(_ header: TableHeader, _ format: FieldFormat) throws(FileError) {
         columnCount = header.count
@@ -110,6 +112,7 @@ package struct StockRows: RowMapping {
         reason = header.index(of: "reason")
         document = header.index(of: "document")
         really = header.index(of: "really")
+        unit = header.index(of: "unit")
         switch meaning {
         case .adjust where reason == nil:
             throw FileError("the column reason is missing: a file with the column adjust needs it")
@@ -158,7 +161,7 @@ package struct StockRows: RowMapping {
     }
 
     package var numbers: [NumberField] {
-        [number, book].compactMap { $0.map { NumberField(index: $0) } }
+        [number, book].compactMap { $0.map { NumberField(index: $0, sku: sku) } }
     }
 
     /// Skips a row whose quantity is empty, and a receipt or adjustment of zero.
@@ -182,10 +185,10 @@ package struct StockRows: RowMapping {
         let really =
             try FieldText.choiceIndex(of: word.isEmpty ? "no" : word, in: ["yes", "no"], "really")
             == 0
+        let measure = try FieldText.measure(of: item, row, unit: unit, format)
         if meaning == .counted {
-            return .count(
-                Count(lines: [try count(of: row, item, place)], document: document, really: really)
-            )
+            let line = try count(of: row, item, place, measure)
+            return .count(Count(lines: [line], document: document, really: really))
         }
         let line = StockLine(
             sku: item,
@@ -195,7 +198,8 @@ package struct StockRows: RowMapping {
                 number,
                 format,
                 meaning.rawValue,
-                isSigned: meaning != .receive
+                isSigned: meaning != .receive,
+                measure: measure
             )
         )
         if meaning == .receive {
@@ -219,7 +223,8 @@ package struct StockRows: RowMapping {
     private func count(
         of row: TableRow,
         _ item: SKU,
-        _ place: LocationID
+        _ place: LocationID,
+        _ measure: Measure
     ) throws(Rejection) -> CountLine {
         let version = bookVersion.map(row.trimmed) ?? ""
         guard version.isEmpty || UInt64(version) != nil else {
@@ -232,8 +237,22 @@ package struct StockRows: RowMapping {
         return CountLine(
             sku: item,
             location: place,
-            counted: try FieldText.number(row, number, format, "counted", in: 0...max),
-            book: try FieldText.number(row, book ?? number, format, "book", in: -max...max),
+            counted: try FieldText.number(
+                row,
+                number,
+                format,
+                "counted",
+                in: 0...max,
+                measure: measure
+            ),
+            book: try FieldText.number(
+                row,
+                book ?? number,
+                format,
+                "book",
+                in: -max...max,
+                measure: measure
+            ),
             bookVersion: UInt64(version)
         )
     }
@@ -242,6 +261,12 @@ package struct StockRows: RowMapping {
 extension TableColumn {
     /// The SKU column of stock, offer and reservation files.
     static let sku = TableColumn(name: "sku", alsoCalled: ItemRows.columns[0].alsoCalled)
+    /// The column that confirms the unit of a line's quantities.
+    static let unit = TableColumn(
+        name: "unit",
+        isRequired: false,
+        alsoCalled: Item.otherNames["unit"] ?? []
+    )
     /// The location column of stock, offer and reservation files.
     static let location = TableColumn(
         name: "location",

@@ -26,6 +26,8 @@ package struct ImportBatch: Sendable {
     package var entries: [ImportEntry] = []
     /// The number of bytes of the file that had been read by the end of this batch.
     package var bytesConsumed = 0
+    /// The measures with which the entries' quantities were read.
+    var measures = Measures()
 }
 
 /// The outcome of importing one entry.

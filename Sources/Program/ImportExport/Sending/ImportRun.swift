@@ -140,7 +140,10 @@ package struct ImportRun<Sender: BatchSender & LedgerReader>: Sendable {
                 }
                 defer { delivery = open }
                 if !open.outdated.isEmpty {
-                    let again = ImportBatch(entries: open.outdated.map { batch.entries[$0] })
+                    let again = ImportBatch(
+                        entries: open.outdated.map { batch.entries[$0] },
+                        measures: batch.measures
+                    )
                     open.take(
                         try await comparison.compare(
                             again,

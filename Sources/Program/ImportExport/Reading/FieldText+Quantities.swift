@@ -1,0 +1,143 @@
+import Ledger
+import ProcessSupport
+import Tabular
+
+/// Parsers for quantities and other whole numbers.
+///
+/// A file has a measured item's quantity as a decimal number of units, and the result counts the item's smallest steps.
+extension FieldText {
+    /// Parses a positive quantity or, with `isSigned`, any non-zero quantity.
+    static func quantity(
+        _ row: TableRow,
+        _ index: Int,
+        _ format: FieldFormat,
+        _ name: String = "quantity",
+        isSigned: Bool,
+        measure: Measure = .piece
+    ) throws(Rejection) -> Quantity {
+        let max = LedgerLimits.quantityMax
+        let quantity = try steps(row, index, format, name, measure, .invalidQuantity)
+        guard let quantity,
+            isSigned ? quantity != 0 && quantity.magnitude <= max : 1...max ~= quantity
+        else {
+            let most = measure.label(max)
+            throw Rejection(
+                .invalidQuantity,
+                "\(name) '\(Printable.shortened(row.trimmed(index)))' must be \(noun(measure)), "
+                    + (isSigned
+                        ? "between -\(most) and \(most), and not 0"
+                        : "\(measure.label(1)) to \(most)")
+            )
+        }
+        return quantity
+    }
+
+    static func number(
+        _ row: TableRow,
+        _ index: Int,
+        _ format: FieldFormat,
+        _ name: String,
+        in range: ClosedRange<Quantity>,
+        measure: Measure = .piece
+    ) throws(Rejection) -> Quantity {
+        let number = try steps(row, index, format, name, measure, .invalidNumber)
+        guard let number, range.contains(number) else {
+            throw Rejection(
+                .invalidNumber,
+                "\(name) '\(Printable.shortened(row.trimmed(index)))' must be \(noun(measure)), "
+                    + "\(measure.label(range.lowerBound)) to \(measure.label(range.upperBound))"
+            )
+        }
+        return number
+    }
+
+    /// Returns the measure of a row's item, and refuses the row if its column `unit` names another one.
+    static func measure(
+        of sku: SKU,
+        _ row: TableRow,
+        unit index: Int?,
+        _ format: FieldFormat
+    ) throws(Rejection) -> Measure {
+        let measure = format.measures[sku]
+        // Pieces accept any unit, because 0.2.0 ignored the column, and shops counted whole kilos as pieces.
+        guard measure.isMeasured, let index, !row.isEmpty(index),
+            unit(named: row.trimmed(index)) != measure.unit
+        else { return measure }
+        throw Rejection(
+            .invalidQuantity,
+            """
+            the line's unit is '\(Printable.shortened(row.trimmed(index)))', but \(sku) is counted in \
+            \(measure.unit): convert the quantity
+            """
+        )
+    }
+
+    /// The names of packages, which other systems use as units for goods that are counted by the piece.
+    private static let packages: Set = [
+        "box", "pack", "case", "pair", "set", "kit", "bottle", "can", "bag", "roll", "cx", "caixa",
+        "pct", "pacote", "fd", "fardo", "dz", "par", "garrafa", "lata", "saco", "rolo", "caja",
+        "paquete", "botella", "bolsa", "pza", "pieza",
+    ]
+
+    /// Returns the unit that a file means by `name`: an empty string for pieces, or nil if it is unknown.
+    static func unit(named name: String) -> String? {
+        Measure.unit(named: name) ?? (packages.contains(name.lowercased()) ? "" : nil)
+    }
+
+    private static func noun(_ measure: Measure) -> String {
+        measure.decimals == 0 ? "a whole number" : "a number"
+    }
+
+    /// Parses a number of an item's smallest steps, or returns nil if the cell doesn't hold one.
+    private static func steps(
+        _ row: TableRow,
+        _ index: Int,
+        _ format: FieldFormat,
+        _ name: String,
+        _ measure: Measure,
+        _ reason: Rejection.Reason
+    ) throws(Rejection) -> Quantity? {
+        var text = row.trimmed(index)
+        func refusal(_ cause: String) -> Rejection {
+            Rejection(reason, "\(name) '\(Printable.shortened(row.trimmed(index)))' \(cause)")
+        }
+        if measure.isMeasured, text.lowercased().hasSuffix(measure.unit) {
+            text.removeLast(measure.unit.count)
+            while text.last?.isWhitespace == true { text.removeLast() }
+        }
+        let sign = row.isNumber(index) ? .point : format.decimal
+        let number: NumberText
+        do throws(NumberText.ParseError) {
+            number = try NumberText(text, sign)
+        } catch {
+            guard error != .notANumber else { return nil }
+            throw refusal("\(error)")
+        }
+        guard number.mark.isEmpty else { return nil }
+        guard measure.decimals > 0 else {
+            guard number.hasFraction else { return number.quantity }
+            let unit = measure.isMeasured ? "in whole \(measure.unit)" : "by the piece"
+            throw refusal(
+                "must be a whole number: the item is counted \(unit), and a fraction is never rounded"
+            )
+        }
+        // A file that mixes `0,350` with `1.250` would otherwise book a thousand times too much.
+        guard sign != Self.decimalSign(contradicting: text) else {
+            throw refusal(
+                "could be a thousand times too much in a file with decimal \(sign)s: "
+                    + "write it with a decimal \(sign), or without a thousands separator"
+            )
+        }
+        do throws(Measure.ParseError) {
+            return try measure.quantity(number.digits)
+        } catch {
+            throw refusal("\(error), and is never rounded")
+        }
+    }
+
+    /// Returns the decimal separator with which a text's only separator would be one for thousands.
+    private static func decimalSign(contradicting text: String) -> DecimalSign? {
+        let signs = text.utf8.compactMap(DecimalSign.init(_:))
+        return signs.count == 1 ? signs[0].other : nil
+    }
+}
