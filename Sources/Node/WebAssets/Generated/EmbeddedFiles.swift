@@ -2706,6 +2706,7 @@ text: ##"""
 <link rel="modulepreload" href="/assets/importwords.js">
 <link rel="modulepreload" href="/assets/importstate.js">
 <link rel="modulepreload" href="/assets/importnotes.js">
+<link rel="modulepreload" href="/assets/measure.js">
 <link rel="modulepreload" href="/assets/reasons.js">
 <link rel="modulepreload" href="/assets/api.js">
 <link rel="modulepreload" href="/assets/signin.js">
@@ -2903,6 +2904,7 @@ text: ##"""
 // Translates the import's findings. The server reports them as `estoque import` does: in English, and with flags.
 // Only the flags and the field names are stable, so nothing here depends on the wording of a message.
 import { h } from "./dom.js";
+import { formatQuantity } from "./measure.js";
 import { presentable } from "./reasons.js";
 import { named, t } from "./text.js";
 
@@ -2911,7 +2913,7 @@ import { named, t } from "./text.js";
 /** For each flag that a message may recommend, the key of the text that points to the same option on the page. */
 const QUESTIONS = new Map([
   ["--decimal", "importAskDecimal"], ["--map", "importAskColumns"], ["--import-id", "importAskDelivery"],
-  ["--accept-short-history", "importAskHistory"], ["--new-codes", "importAskZeros"],
+  ["--accept-short-history", "importAskHistory"], ["--new-codes", "importAskZeros"], ["--per-size", "importAskSizes"],
 ]);
 
 /** The fields whose values are fixed words, not the shop's own data. */
@@ -2931,6 +2933,7 @@ const withCause = (key, message) => [t(key), presentable(message)].filter(Boolea
  * @returns {string}
  */
 export function question(message) {
+  if (message.includes("--at")) return t("importAskLocation");
   const [, name, column] = /--map "([^"]+)=([a-z_]+)"/.exec(message) ?? [];
   if (column) return t(column === "receive" ? "importAskQuantity" : "importAskColumn", { name, column });
   const [, key] = [...QUESTIONS].find(([flag]) => message.includes(flag)) ?? [];
@@ -2974,6 +2977,22 @@ export function changeText(change) {
 }
 
 /**
+ * Returns the stock before or after a dry run's movement, which the server writes as decimal text for a measured item.
+ * @param {{before: number | string, after: number | string, unit?: string, decimals?: number}} movement
+ * @param {"before" | "after"} moment
+ * @returns {string}
+ */
+export const movedStock = (movement, moment) => formatQuantity(Number(String(movement[moment]).replace(".", "")), movement);
+
+/**
+ * Returns the values and labels of what a column for each store or size can mean in a kind of file.
+ * @param {string} kind
+ * @returns {string[][]}
+ */
+export const spreadChoices = (kind) => [["", t("importSpreadNone")],
+  ...(kind === "stock" ? ["opening", "receive", "adjust"] : ["price"]).map((name) => [name, t(`importSpread_${name}`)])];
+
+/**
  * Returns the name of a changed record. The server names a store's price "SKU at LOCATION".
  * @param {{noun: string, name: string}} change
  * @returns {string}
@@ -2987,7 +3006,7 @@ name: "importstate.js",
 text: ##"""
 // How it stands with one file, as people read it; and what can be said about a file.
 import { h } from "./dom.js";
-import { changeName, changeText, notes } from "./importnotes.js";
+import { changeName, changeText, movedStock, notes, spreadChoices } from "./importnotes.js";
 import { reasonLabel } from "./reasons.js";
 import { hasText, number, t } from "./text.js";
 
@@ -3026,7 +3045,7 @@ function effects(report) {
     h("th", { scope: "row" }, changeName(change)), h("td", {}, change.new ? t("importNew") : change.details.map(changeText).join("; "))));
   const movements = report.effects.movements.map((move) => h("tr", {},
     h("th", { scope: "row" }, move.sku), h("td", {}, move.location),
-    h("td", { class: "amount number" }, number(move.before)), h("td", { class: "amount number" }, number(move.after))));
+    h("td", { class: "amount number" }, movedStock(move, "before")), h("td", { class: "amount number" }, movedStock(move, "after"))));
   return [
     table("importChanges", null, changes),
     table("importMovements", [["importItem"], ["importPlace"], ["importBefore", true], ["importAfter", true]], movements),
@@ -3041,8 +3060,8 @@ function wishes(state, check) {
     h("input", { type: "checkbox", name, value: "true", checked: told[name] === "true" }), h("span", {}, t(label)));
   const columns = h("textarea", { name: "columns", rows: "3", spellcheck: "false" });
   columns.value = told.columns ?? "";
-  const signs = [["", "importDecimalAuto"], ["point", "importPoint"], ["comma", "importComma"]]
-    .map(([value, label]) => h("option", { value, selected: (told.decimal ?? "") === value }, t(label)));
+  const choice = (name, label, choices) => h("label", {}, t(label),
+    h("select", { name }, choices.map(([value, words]) => h("option", { value, selected: (told[name] ?? "") === value }, words))));
   return h("form", {
     class: "wishes",
     onsubmit: (event) => {
@@ -3050,7 +3069,10 @@ function wishes(state, check) {
       check(Object.fromEntries([...new FormData(event.target)].filter(([, value]) => value.trim() !== "")));
     },
   },
-  h("label", {}, t("importDecimal"), h("select", { name: "decimal" }, signs)),
+  choice("decimal", "importDecimal", [["", t("importDecimalAuto")], ["point", t("importPoint")], ["comma", t("importComma")]]),
+  state.kind === "stock" || state.kind === "offers"
+    ? [text("at", "importAt"), choice("perStore", "importPerStore", spreadChoices(state.kind)), choice("perSize", "importPerSize", spreadChoices(state.kind))]
+    : null,
   state.kind === "items" || state.kind === "offers" ? text("currency", "importCurrency") : null,
   /\.xlsx$/i.test(state.name) ? text("sheet", "importSheet") : null,
   h("label", {}, t("importColumns"), columns),
@@ -3139,6 +3161,14 @@ export const importWords = {
     importDecimalAuto: "Detect automatically",
     importPoint: "Point: 12.90",
     importComma: "Comma: 12,90",
+    importAt: "Location of all lines, if the file names none",
+    importPerStore: "A column for each store",
+    importPerSize: "A column for each size",
+    importSpreadNone: "No",
+    importSpread_opening: "Yes, with the opening stock",
+    importSpread_receive: "Yes, with the quantity received",
+    importSpread_adjust: "Yes, with the quantity adjusted",
+    importSpread_price: "Yes, with the price",
     importCurrency: "Currency for prices without one, such as EUR",
     importSheet: "Name of the sheet to import",
     importColumns: "Column mapping: one per line, such as Qty=receive",
@@ -3168,6 +3198,8 @@ export const importWords = {
     importAskDelivery: "Lines like these were imported before. If this is a new delivery, enter a delivery name below. If it is the same one, tick “This delivery was partly imported before”. Then check again.",
     importAskHistory: "Older records have been deleted, so this delivery may have been imported before. If you are sure that it wasn’t, confirm that below and check again.",
     importAskZeros: "Some product codes seem to have lost their leading zeros. Format the column as text, enter the codes again and upload the file again. If they really are different products, confirm that below.",
+    importAskLocation: "Say where these goods are, in one of three ways: a column with the location, one location for all lines, or a column for each store. Then check again.",
+    importAskSizes: "The file needs exactly one column of quantities, or a column for each size. Choose that below, then check again.",
     importAskOther: "The file couldn’t be checked, and nothing was imported. Make sure that it opens in a spreadsheet, that you chose the right kind of file above, and that it has the right columns. Then try again.",
     importStopped: "The import stopped before the end. You can resume it: no line is imported twice.",
     importOtherSheets: "The file has several sheets, and only one was read. To use another, enter its name in the import options.",
@@ -3206,6 +3238,15 @@ export const importWords = {
     importField_priority: "Priority",
     importField_state: "Status",
     importField_title: "Name",
+    importField_decimals: "Decimal places",
+    importField_options: "Options",
+    importField_product: "Group of variants",
+    importField_product_title: "Name of the group of variants",
+    importField_scale_code: "Code on the scale",
+    importField_scale_labels: "Scale labels",
+    importField_tax_id: "Tax number",
+    importField_tolerance: "Tolerance",
+    importField_unit: "Unit",
     importFieldOther: "Other field",
     importValue_active: "active",
     importValue_archived: "archived",
@@ -3253,6 +3294,14 @@ export const importWords = {
     importDecimalAuto: "Detectar automaticamente",
     importPoint: "Ponto: 12.90",
     importComma: "Vírgula: 12,90",
+    importAt: "Local de todas as linhas, se o arquivo não indicar",
+    importPerStore: "Uma coluna por loja",
+    importPerSize: "Uma coluna por tamanho",
+    importSpreadNone: "Não",
+    importSpread_opening: "Sim, com o estoque inicial",
+    importSpread_receive: "Sim, com a quantidade recebida",
+    importSpread_adjust: "Sim, com a quantidade ajustada",
+    importSpread_price: "Sim, com o preço",
     importCurrency: "Moeda dos preços sem moeda, como BRL",
     importSheet: "Nome da aba a importar",
     importColumns: "Correspondência de colunas: uma por linha, como Qtd=receive",
@@ -3282,6 +3331,8 @@ export const importWords = {
     importAskDelivery: "Linhas como estas já foram importadas. Se a entrega é nova, dê um nome a ela abaixo. Se é a mesma, marque “Esta entrega já foi importada em parte”. Depois, confira de novo.",
     importAskHistory: "Os registros mais antigos foram apagados, e esta entrega pode já ter sido importada. Se tiver certeza de que não foi, confirme abaixo e confira de novo.",
     importAskZeros: "Alguns códigos de produto parecem ter perdido os zeros à esquerda. Formate a coluna como texto, digite os códigos de novo e reenvie o arquivo. Se forem mesmo produtos diferentes, confirme abaixo.",
+    importAskLocation: "Diga onde estão estes produtos, de uma destas três formas: uma coluna com o local, um local para todas as linhas ou uma coluna por loja. Depois, confira de novo.",
+    importAskSizes: "O arquivo precisa de exatamente uma coluna de quantidades, ou de uma coluna por tamanho. Indique isso abaixo e confira de novo.",
     importAskOther: "Não foi possível conferir o arquivo, e nada foi importado. Verifique se ele abre em uma planilha, se você escolheu o tipo certo acima e se ele tem as colunas certas. Depois, tente de novo.",
     importStopped: "A importação parou antes do fim. Você pode retomá-la: nenhuma linha é importada duas vezes.",
     importOtherSheets: "O arquivo tem várias abas, e só uma foi lida. Para usar outra, informe o nome dela nas opções de importação.",
@@ -3320,6 +3371,15 @@ export const importWords = {
     importField_priority: "Prioridade",
     importField_state: "Situação",
     importField_title: "Nome",
+    importField_decimals: "Casas decimais",
+    importField_options: "Opções",
+    importField_product: "Grupo de variações",
+    importField_product_title: "Nome do grupo de variações",
+    importField_scale_code: "Código na balança",
+    importField_scale_labels: "Etiquetas de balança",
+    importField_tax_id: "CNPJ ou NIF",
+    importField_tolerance: "Tolerância",
+    importField_unit: "Unidade",
     importFieldOther: "Outro campo",
     importValue_active: "ativo",
     importValue_archived: "arquivado",
@@ -5383,6 +5443,7 @@ name: "office-files-columns.js",
 text: ##"""
 // The form that says how an uploaded file is read: a field for each of its columns, and the import's options.
 import { h } from "./dom.js";
+import { spreadChoices } from "./importnotes.js";
 import { checkbox, field, form, input, Invalid, locationOptions, select } from "./office-forms.js";
 import { card, table } from "./office-parts.js";
 import { hasText, t } from "./text.js";
@@ -5409,12 +5470,14 @@ const fieldLabel = (name) => (hasText(`filesField_${name}`) ? t(`filesField_${na
  * @param {string} kind
  * @param {Preview["fields"]} fields
  * @param {(string | null)[]} chosen
- * @param {Record<string, string>} options The import's options, of which `at` stands in for a column of locations.
+ * @param {Record<string, string>} options The import's options, some of which stand in for a column of locations or quantities.
  */
 export function columnProblem(kind, fields, chosen, options) {
-  const missing = fields.find(({ name, required }) => required && !chosen.includes(name) && !(name === "location" && options.at));
+  if (options.perStore && (options.at || options.perSize)) return t("filesPerStoreAlone");
+  const hasLocation = options.at || options.perStore;
+  const missing = fields.find(({ name, required }) => required && !chosen.includes(name) && !(name === "location" && hasLocation));
   if (missing) return t("filesFieldMissing", { field: fieldLabel(missing.name) });
-  if (kind !== "stock") return null;
+  if (kind !== "stock" || options.perStore || options.perSize) return null;
   if (QUANTITIES.filter((name) => chosen.includes(name)).length !== 1) return t("filesQuantityMissing");
   const broken = PARTNERS.find(([one, other]) => chosen.includes(one) !== chosen.includes(other));
   return broken ? t("filesPartners", { one: fieldLabel(broken[0]), other: fieldLabel(broken[1]) }) : null;
@@ -5477,8 +5540,10 @@ function optionFields({ kind, name, wishes, message, report }) {
   return h("div", { class: "stack import-options" },
     field(t("importDecimal"), select("decimal", [["", t("importDecimalAuto")], ["point", t("importPoint")], ["comma", t("importComma")]],
       { value: wishes.decimal })),
-    (kind === "stock" || kind === "offers")
-      && field(t("filesAt"), select("at", [["", t("filesAtColumn")], ...locationOptions()], { value: wishes.at })),
+    (kind === "stock" || kind === "offers") && [
+      field(t("filesAt"), select("at", [["", t("filesAtColumn")], ...locationOptions()], { value: wishes.at })),
+      field(t("importPerStore"), select("perStore", spreadChoices(kind), { value: wishes.perStore })),
+      field(t("importPerSize"), select("perSize", spreadChoices(kind), { value: wishes.perSize }))],
     (kind === "items" || kind === "offers") && text("currency", "importCurrency"),
     /\.xlsx$/i.test(name) && text("sheet", "importSheet"),
     kind === "stock" ? [text("delivery", "importDelivery"), flag("continue", "importContinue")] : flag("clearEmpty", "importClearEmpty"),
@@ -5511,7 +5576,7 @@ export function readingForm(job, preview, check) {
     const lines = chosen().flatMap((name, index) => (name === checked[index] ? [] : [`${mappable(preview.columns[index].name)}=${name}`]));
     return check({ ...options, columns: [job.wishes.columns, ...lines].filter(Boolean).join("\n") });
   };
-  const options = h("details", { open: job.phase === "asks" && (isMatched || job.message?.includes("--at")) }, h("summary", {}, t("importDecide")), optionFields(job));
+  const options = h("details", { open: job.phase === "asks" && (isMatched || /--at|--per-size/.test(job.message ?? "")) }, h("summary", {}, t("importDecide")), optionFields(job));
   const node = form({ body: [columns?.node, options], submit: t("importAgain"), action });
   if (job.phase === "checked") node.querySelector(".primary").classList.remove("primary");
   const snapshot = () => JSON.stringify([chosen(), [...options.querySelectorAll("input, select")].map((one) => [one.value, one.checked])]);
@@ -5527,7 +5592,7 @@ text: ##"""
 // One uploaded file on the screen "Files": its progress, its refused lines, what it would change, and the button that imports it.
 import { segment } from "./api.js";
 import { announce, h } from "./dom.js";
-import { changeName, changeText, question } from "./importnotes.js";
+import { changeName, changeText, movedStock, question } from "./importnotes.js";
 import { rejection } from "./importstate.js";
 import { loadLocations, locationName, read, url } from "./office-data.js";
 import { columnProblem, readingForm } from "./office-files-columns.js";
@@ -5570,7 +5635,7 @@ function problem({ phase, kind, name, wishes, message: original = "" }, preview)
   const message = original.replace(/\S*\/imports\/[\w-]+\/file(\.\w+)?/g, () => name);
   if (phase === "stopped") return [t("importStopped"), presentable(message)].filter(Boolean).join(" ");
   if (phase !== "asks") return null;
-  if (message.includes("--at")) return t("filesAtMissing");
+  if (message.includes("--at")) return question(message);
   const mismatch = preview && columnProblem(kind, preview.fields, preview.columns.map(({ field }) => field), wishes);
   return mismatch ?? (message.includes("--map") ? t("filesMatchColumns") : question(message));
 }
@@ -5639,8 +5704,8 @@ const effects = ({ changes, movements }) => [
   effectsCard(t("importMovements"), movements, [
     { label: t("officeProduct"), cell: (move) => move.sku },
     { label: t("officeLocation"), cell: (move) => locationName(move.location) },
-    { label: t("importBefore"), kind: "number", cell: (move) => move.before },
-    { label: t("importAfter"), kind: "number", cell: (move) => move.after }]),
+    { label: t("importBefore"), kind: "number", cell: (move) => movedStock(move, "before") },
+    { label: t("importAfter"), kind: "number", cell: (move) => movedStock(move, "after") }]),
 ];
 
 /**
@@ -5791,8 +5856,8 @@ addWords({
     "No column is imported as “{field}”. Choose the column that has it, then check again.",
     "Nenhuma coluna é importada como “{field}”. Escolha a coluna que traz esse dado e confira de novo."],
   filesQuantityMissing: [
-    "Choose what the quantities mean: exactly one column must be the quantity received, counted or adjusted. Then check again.",
-    "Escolha o que as quantidades significam: exatamente uma coluna deve ser a quantidade recebida, contada ou ajustada. Depois, confira de novo."],
+    "Choose what the quantities mean: exactly one column must be the quantity received, counted or adjusted. If each size has a column, say so in the import options. Then check again.",
+    "Escolha o que as quantidades significam: exatamente uma coluna deve ser a quantidade recebida, contada ou ajustada. Se cada tamanho tem uma coluna, indique isso nas opções de importação. Depois, confira de novo."],
   filesSameName: [
     "Several columns are named “{name}”. Rename or delete one in the file, and upload it again.",
     "Há várias colunas com o nome “{name}”. Renomeie ou apague uma delas no arquivo e envie-o de novo."],
@@ -5807,6 +5872,13 @@ addWords({
   filesField_barcodes: ["Barcodes", "Códigos de barras"],
   filesField_image_url: ["Picture’s address", "Endereço da imagem"],
   filesField_case_codes: ["Barcodes of packs", "Códigos de barras de caixas"],
+  filesField_unit: ["Unit, such as kg", "Unidade, como kg"],
+  filesField_decimals: ["Decimal places", "Casas decimais"],
+  filesField_tolerance: ["Tolerance (%)", "Tolerância (%)"],
+  filesField_scale_code: ["Code on the scale", "Código na balança"],
+  filesField_product: ["Code of the group of variants", "Código do grupo de variações"],
+  filesField_product_title: ["Name of the group of variants", "Nome do grupo de variações"],
+  filesField_options: ["Options, such as Size=M", "Opções, como Tamanho=M"],
   filesField_id: ["Location code", "Código do local"],
   filesField_location: ["Location code", "Código do local"],
   filesField_name: ["Name", "Nome"],
@@ -5818,12 +5890,14 @@ addWords({
   filesField_coordinates: ["Coordinates", "Coordenadas"],
   filesField_time_zone: ["Time zone", "Fuso horário"],
   filesField_opening_hours: ["Opening hours", "Horário de funcionamento"],
+  filesField_scale_labels: ["Layouts of scale labels", "Formatos das etiquetas de balança"],
+  filesField_tax_id: ["Tax number", "CNPJ ou NIF"],
   filesField_receive: ["Quantity received", "Quantidade recebida"],
   filesField_opening: ["Opening stock", "Estoque inicial"],
   filesAt: ["Location of all lines", "Local de todas as linhas"],
   filesAtColumn: ["The file names the locations", "O arquivo indica os locais"],
-  filesAtMissing: ["Say where these goods are: choose the column with the location, or one location for all lines.",
-    "Diga onde estão estes produtos: escolha a coluna com o local, ou um local para todas as linhas."],
+  filesPerStoreAlone: ["A file with a column for each store can’t also have one location, or a column for each size.",
+    "Um arquivo com uma coluna por loja não pode ter também um único local, nem uma coluna por tamanho."],
   filesField_counted: ["Quantity counted", "Quantidade contada"],
   filesField_adjust: ["Quantity adjusted (+ or −)", "Quantidade ajustada (+ ou −)"],
   filesField_book: ["Stock when the count began", "Estoque no início da contagem"],
