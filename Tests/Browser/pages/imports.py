@@ -74,6 +74,24 @@ def staff_bring_in_files_see_what_would_change_and_then_do_it(shop):
 
 
 @check
+def the_import_page_takes_one_stores_list_with_a_column_for_each_size(shop):
+    with desk(shop) as (visitor, node):
+        page = visitor.page
+        node.run("location", "upsert", "lisbon", "--name", "Lisboa")
+        node.run("item", "upsert", "rope-8", "--title", "Rope", "--unit", "m")
+        bring(page, "stock", "sizes.csv", "sku,8\nrope,12.5\n")
+        expect(page.locator(".notice")).to_contain_text("Say where these goods are")
+        page.locator('[name="at"]').fill("Lisboa")
+        page.get_by_label("A column for each size").select_option("receive")
+        if shop.shots:
+            for width in (390, 1440):
+                page.set_viewport_size({"width": width, "height": 900})
+                page.screenshot(path=pathlib.Path(shop.shots) / f"import-sizes-{width}.png", full_page=True)
+        page.get_by_role("button", name="Check again").click()
+        expect(page.locator(".effects")).to_contain_text("12.50\u00a0m", timeout=30_000)
+
+
+@check
 def an_import_goes_on_without_its_page_and_after_the_node_was_ended(shop):
     with desk(shop) as (visitor, node):
         page = visitor.page

@@ -297,3 +297,22 @@ def office_files_take_one_stores_list_without_a_column_of_locations(shop):
         run_import(page)
         assert o.level("porto", "mug")["onHand"] == 3
         assert len(o.get("/v1/imports")["imports"]) == 1
+
+
+@check
+def office_files_take_weights_and_a_column_for_each_store(shop):
+    with office(shop) as o, o.visit("/files") as page:
+        import_file(page, "items", "deli.csv", "sku,title,Sold in\nham,Ham,kg\n", {"Sold in": "unit"})
+        upload(page, "stock", "stores.csv", "sku,lisbon,porto\nham,1.250,0.5\n")
+        page.get_by_label("A column for each store").select_option("opening")
+        check_again(page, {})
+        expect(page.get_by_label("Import “porto” as")).to_have_value("opening")
+        expect(page.get_by_role("table", name="Stock changes")).to_contain_text("1.250\u00a0kg")
+        if shop.shots:
+            for width in (390, 1440):
+                page.set_viewport_size({"width": width, "height": 900})
+                page.get_by_text("Import options").click()
+                page.screenshot(path=pathlib.Path(shop.shots) / f"office-files-weights-{width}.png", full_page=True)
+                page.get_by_text("Import options").click()
+        run_import(page)
+        assert o.get("/v1/items/ham?consistency=linearizable&measured=true")["onHand"] == 1750

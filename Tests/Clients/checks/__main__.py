@@ -8,7 +8,7 @@ from checks import asking, runner
 from checks.cluster import Cluster
 # In this order: the ordinary first, then the hostile, then the faults, then the balance.
 from checks import (  # noqa: F401
-    commands, workbooks, shop_lists, exit_codes, examples, refusals, documents, books, stores, malformed, reads, http_reads, http_documents,
+    commands, workbooks, shop_lists, measured_files, exit_codes, examples, refusals, documents, books, stores, malformed, reads, http_reads, http_documents,
     http_requests, http_forms, http_manners, http_description, feed, metrics, containers, manual, ports, addresses, tour, documentation,
     proxies, calls, sessions, upgrades, membership, backup, archive, restores, rewinding, rot, halts, processes, privacy, customers, old_orders, disks, volumes, rooms, costs, barcodes, scans, counters,
     cost_movements, cost_access,

@@ -1,4 +1,5 @@
 import CLIOutput
+import JSON
 import Ledger
 import LedgerClient
 import TestSupport

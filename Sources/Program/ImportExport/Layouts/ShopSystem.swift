@@ -107,7 +107,7 @@ struct ShopSystem: Sendable {
             optionValue: ["attribute#values", "valoresdelatributo#", "valoresdoatributo#"],
             quantity: ["stock", "inventario", "estoque"],
             type: ["type", "tipo"],
-            relatives: ["parent", "superior", "ascendente", "pai"],
+            relatives: ["parent", "superior", "ascendente", "produtoascendente", "pai"],
             status: (["published", "publicado"], ["0", "-1"])
         ),
         ShopSystem(
