@@ -315,4 +315,4 @@ def office_files_take_weights_and_a_column_for_each_store(shop):
                 page.screenshot(path=pathlib.Path(shop.shots) / f"office-files-weights-{width}.png", full_page=True)
                 page.get_by_text("Import options").click()
         run_import(page)
-        assert o.get("/v1/items/ham?consistency=linearizable&measured=true")["onHand"] == 1750
+        assert o.get("/v1/stock/lisbon/ham?consistency=linearizable&measured=true")["onHand"] == 1250

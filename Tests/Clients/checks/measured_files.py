@@ -5,7 +5,7 @@ import decimal
 
 import openpyxl
 
-from checks.backup import kill, run
+from checks.backup import run
 from checks.measured import deli, make_documents, open_deli, table
 from checks.runner import check
 from checks.workbooks import saved
@@ -61,7 +61,8 @@ def exports_state_weights_as_decimals_and_come_back_unchanged(cluster):
         assert over["value"][0]["amount"] == 11 * 250 + 2200 // 2, over
 
         stock = exported("stock")
-        kill(node)
+        node.process.kill()
+        node.process.wait()
         run(cluster, "export", "stock", file, "--data", node.directory / node.name)
         assert rows(file) == stock
 

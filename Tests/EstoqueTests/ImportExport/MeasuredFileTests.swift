@@ -86,6 +86,13 @@ import Testing
         #expect(cluster.item("new")?.presentFields.allSatisfy { !$0.isLater } == true)
     }
 
+    @Test func `abbreviated units, and whole numbers with a point, are understood`() async throws {
+        let text = "sku,title,unit,decimals,scale_code\nnuts,Nuts,Kg.,2.0,42.0\n"
+        _ = try await runImport(text, as: ItemRows.self, into: cluster)
+        #expect(cluster.item("nuts")?.measure == Measure(unit: "kg", decimals: 2))
+        #expect(cluster.item("nuts")?.scaleCode == "42")
+    }
+
     @Test func `beside options, the column product is not the title`() async throws {
         _ = try await runImport(
             "sku,product,options\na,tee,Size=S\n",

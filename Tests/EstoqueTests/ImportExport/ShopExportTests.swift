@@ -148,6 +148,8 @@ import Testing
             + "Attribute 1 name,Attribute 1 value(s)",
         "ID,Tipo,SKU,\"GTIN, UPC, EAN o ISBN\",Nombre,Publicado,Inventario,Precio rebajado,Precio normal,"
             + "Superior,Nombre del atributo 1,Valor(es) del atributo 1",
+        "ID,Tipo,REF,\"GTIN, UPC, EAN ou ISBN\",Nome,Publicado,Estoque,Preço promocional,Preço,"
+            + "Produto ascendente,Nome do atributo 1,Valores do atributo 1",
     ])
     func `WooCommerce's variations have their regular price, and their parent is no item`(
         header: String

@@ -130,7 +130,8 @@ extension Field {
         guard level == .storeLinks else { return text }
         return switch name {
         case "unit": FieldText.unit(named: text) ?? text
-        case "scale_code": FieldText.code(text)
+        // pandas writes whole numbers as `42.0` in a column that has empty cells.
+        case "scale_code": FieldText.code(text.hasSuffix(".0") ? String(text.dropLast(2)) : text)
         case "tax_id": FieldText.code(text).uppercased().filter { !" ./-".contains($0) }
         default: text
         }

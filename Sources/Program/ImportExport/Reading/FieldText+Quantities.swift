@@ -81,7 +81,9 @@ extension FieldText {
 
     /// Returns the unit that a file means by `name`: an empty string for pieces, or nil if it is unknown.
     static func unit(named name: String) -> String? {
-        Measure.unit(named: name) ?? (packages.contains(name.lowercased()) ? "" : nil)
+        if let unit = Measure.unit(named: name) { return unit }
+        let word = plain(name).lowercased().filter { $0 != "." }
+        return packages.contains(word) ? "" : Measure.unit(named: word)
     }
 
     private static func noun(_ measure: Measure) -> String {
