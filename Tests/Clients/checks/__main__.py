@@ -14,7 +14,7 @@ from checks import (  # noqa: F401
     cost_movements, cost_access,
     measured, mixed_measured,
     runbooks, logs, causes, mixed, security, certificates, production, access, parity, office_api, visitors, staff, lists, reports, tills, recalls, payments, returns, order_commands, last_unit,
-    purchasing, old_recipients, invoices, webhooks, reordering, feeds, lengths, stalled, hostile, http_hostile, faults, ending)
+    purchasing, purchasing_files, old_recipients, invoices, webhooks, reordering, feeds, lengths, stalled, hostile, http_hostile, faults, ending)
 
 
 def wire_conformance(echo, work):

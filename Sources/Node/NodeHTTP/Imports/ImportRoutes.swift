@@ -139,7 +139,9 @@ extension StaffRoute {
             content: .other("text/csv")
         ) { call throws(HTTPProblem) in
             let kind = try call.pathText("kind")
-            guard let template = templates[kind] else { throw .notFound }
+            guard let template = templates[kind] ?? purchasingTemplates[kind] else {
+                throw .notFound
+            }
             return .csv(ByteBuffer(string: template), named: "\(kind).csv")
         },
     ]
@@ -176,6 +178,7 @@ extension StaffRoute {
         + [
             ("continue", "Continues an earlier import of the same file."),
             ("clearEmpty", "An empty cell clears its value."),
+            ("place", "Places the purchase orders that have no state."),
             (
                 "newCodes",
                 "Accepts SKUs that look like existing ones that a spreadsheet has changed."

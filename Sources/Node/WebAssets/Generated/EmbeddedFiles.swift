@@ -5544,7 +5544,10 @@ function optionFields({ kind, name, wishes, message, report }) {
       field(t("filesAt"), select("at", [["", t("filesAtColumn")], ...locationOptions()], { value: wishes.at })),
       field(t("importPerStore"), select("perStore", spreadChoices(kind), { value: wishes.perStore })),
       field(t("importPerSize"), select("perSize", spreadChoices(kind), { value: wishes.perSize }))],
-    (kind === "items" || kind === "offers") && text("currency", "importCurrency"),
+    ["minmax", "purchase-orders", "opening-costs"].includes(kind)
+      && field(t("filesAt"), select("at", [["", t("filesAtColumn")], ...locationOptions()], { value: wishes.at })),
+    ["items", "offers", "stock", "suppliers", "opening-costs"].includes(kind) && text("currency", "importCurrency"),
+    kind === "purchase-orders" && flag("place", "filesPlace"),
     /\.xlsx$/i.test(name) && text("sheet", "importSheet"),
     kind === "stock" ? [text("delivery", "importDelivery"), flag("continue", "importContinue")] : flag("clearEmpty", "importClearEmpty"),
     Boolean(isHistoryShort) && flag("acceptShortHistory", "importShortHistory"),
@@ -5596,6 +5599,7 @@ import { changeName, changeText, movedStock, question } from "./importnotes.js";
 import { rejection } from "./importstate.js";
 import { loadLocations, locationName, read, url } from "./office-data.js";
 import { columnProblem, readingForm } from "./office-files-columns.js";
+import { PURCHASING_SCREENS } from "./office-files-purchasing.js";
 import { form, Invalid } from "./office-forms.js";
 import { badge, card, failureText, figures, link, notice, table } from "./office-parts.js";
 import { writeImport } from "./office-write.js";
@@ -5609,7 +5613,7 @@ const CHANGES_SHOWN = 100;
 /** @type {Record<string, Tone>} */
 const TONES = { checking: "info", importing: "info", checked: "warn", asks: "bad", stopped: "bad", imported: "good" };
 /** @type {Record<string, string>} The screen on which each kind of file shows its effect. */
-const SCREENS = { stock: "stock", items: "products", offers: "products", locations: "stores", reservations: "stock" };
+const SCREENS = { stock: "stock", items: "products", offers: "products", locations: "stores", reservations: "stock", ...PURCHASING_SCREENS };
 
 /** @param {string} phase */
 const isRunning = (phase) => phase === "checking" || phase === "importing";
@@ -5787,6 +5791,96 @@ export function showImport(view, id) {
 """##
         ),
         EmbeddedFile(
+name: "office-files-purchasing-words.js",
+text: ##"""
+// The words for the files about purchasing and costs.
+import { addWords } from "./office-words.js";
+
+addWords({
+  importKind_suppliers: ["Suppliers", "Fornecedores"],
+  "importKind_supplier-items": ["Suppliers’ products", "Produtos dos fornecedores"],
+  importKind_minmax: ["Minimums and maximums", "Mínimos e máximos"],
+  "importKind_purchase-orders": ["Purchase orders", "Pedidos de compra"],
+  "importKind_opening-costs": ["Opening costs", "Custos iniciais"],
+  filesKind_suppliers: ["One line for each supplier.", "Uma linha por fornecedor."],
+  "filesKind_supplier-items": [
+    "One line for each product of a supplier, with the supplier’s code, pack and cost.",
+    "Uma linha para cada produto de um fornecedor, com o código, a embalagem e o custo dele."],
+  filesKind_minmax: ["One line for each product and location. Two zeros remove both values.", "Uma linha por produto e local. Dois zeros removem os dois valores."],
+  "filesKind_purchase-orders": [
+    "One line for each product of an order. Orders that were imported before aren’t created again.",
+    "Uma linha para cada produto de um pedido. Pedidos já importados não são criados de novo."],
+  "filesKind_opening-costs": [
+    "One line for each product, with or without a location. Only stock without a cost changes, so import the stock first.",
+    "Uma linha por produto, com ou sem local. Só muda o estoque sem custo, então importe o estoque antes."],
+  filesExport_suppliers: ["Suppliers", "Fornecedores"],
+  filesExport_supplierItems: ["Suppliers’ products", "Produtos dos fornecedores"],
+  filesExport_minmax: ["Minimums and maximums", "Mínimos e máximos"],
+  filesExport_purchases: ["Purchase orders", "Pedidos de compra"],
+  filesExport_value: ["Stock value", "Valor do estoque"],
+  filesSee_suppliers: ["See the suppliers", "Ver os fornecedores"],
+  filesSee_reorder: ["See what to refill", "Ver o que repor"],
+  filesSee_purchases: ["See the purchases", "Ver as compras"],
+  filesSee_costs: ["See the costs", "Ver os custos"],
+  filesPlace: ["Place the orders that have no status, instead of creating drafts", "Enviar os pedidos sem situação, em vez de criar rascunhos"],
+  filesField_supplier: ["Supplier", "Fornecedor"],
+  filesField_contact: ["Contact", "Contato"],
+  filesField_lead_days: ["Lead time in days", "Prazo de entrega em dias"],
+  filesField_code: ["Supplier’s code for the product", "Código do produto no fornecedor"],
+  filesField_pack_size: ["Quantity in a pack", "Quantidade por embalagem"],
+  filesField_pack_unit: ["Name of the pack", "Nome da embalagem"],
+  filesField_pack_cost: ["Cost of a pack", "Custo da embalagem"],
+  filesField_unit_cost: ["Cost of one unit", "Custo unitário"],
+  filesField_total_cost: ["Cost of the whole line", "Custo total da linha"],
+  filesField_cost: ["Cost of the whole line", "Custo total da linha"],
+  filesField_minimum: ["Minimum", "Mínimo"],
+  filesField_maximum: ["Maximum", "Máximo"],
+  filesField_order: ["Order number", "Número do pedido"],
+  filesField_received: ["Quantity already received", "Quantidade já recebida"],
+  filesField_open: ["Quantity still to come", "Quantidade pendente"],
+  filesField_expected: ["Expected date", "Previsão de entrega"],
+  filesField_note: ["Note", "Observação"],
+  importField_contact: ["Contact", "Contato"],
+  importField_currency: ["Currency", "Moeda"],
+  importField_lead_days: ["Lead time in days", "Prazo de entrega em dias"],
+  importField_packs: ["Codes and packs", "Códigos e embalagens"],
+  importField_minimum: ["Minimum", "Mínimo"],
+  importField_maximum: ["Maximum", "Máximo"],
+  importField_unit_cost: ["Cost of one unit", "Custo unitário"],
+  importWhy_INVALID_SUPPLIER: [
+    "The supplier is unknown, or its code isn’t valid. Check it, or import the supplier first.",
+    "O fornecedor é desconhecido, ou o código dele não é válido. Confira, ou importe o fornecedor antes."],
+  importWhy_INVALID_DATE: ["The date isn’t valid. Write it like 2027-01-31.", "A data não é válida. Escreva-a como 2027-01-31."],
+  importWhy_ORDER_INCOMPLETE: [
+    "Another line of this order was rejected, and an order is imported only as a whole.",
+    "Outra linha deste pedido foi rejeitada, e um pedido só é importado inteiro."],
+  importWhy_ORDER_DIFFERS: [
+    "This order exists with other lines. Edit or cancel it under Purchases, or use another number.",
+    "Este pedido já existe com outras linhas. Edite-o ou cancele-o em Compras, ou use outro número."],
+});
+
+"""##
+        ),
+        EmbeddedFile(
+name: "office-files-purchasing.js",
+text: ##"""
+// The kinds of file about purchasing and costs on the screen "Files".
+import "./office-files-purchasing-words.js";
+
+/** Each kind of file, with the permission that its lines need. */
+export const PURCHASING_KINDS = [
+  ["suppliers", "purchasing"], ["supplier-items", "purchasing"], ["minmax", "stock"], ["purchase-orders", "purchasing"], ["opening-costs", "purchasing"]];
+/** The screen on which each kind of file shows its effect. */
+export const PURCHASING_SCREENS = {
+  suppliers: "suppliers", "supplier-items": "suppliers", minmax: "reorder", "purchase-orders": "purchases", "opening-costs": "costs" };
+export const PURCHASING_EXPORTS = [
+  ["minmax", "/v1/reorder-points"], ["purchases", "/v1/purchase-orders?state=all"], ["value", "/v1/reports/stock-value?by=level"]];
+/** The lists that can't be filtered by location. */
+export const SUPPLIER_EXPORTS = [["suppliers", "/v1/suppliers"], ["supplierItems", "/v1/supplier-items"]];
+
+"""##
+        ),
+        EmbeddedFile(
 name: "office-files-words.js",
 text: ##"""
 // The words of the screen "Files", beside those that it shares with the import page.
@@ -5924,6 +6018,7 @@ import { h } from "./dom.js";
 import { may, read, url } from "./office-data.js";
 import { dropzone } from "./office-dropzone.js";
 import { importFailure, phaseBadge, showImport } from "./office-files-import.js";
+import { PURCHASING_EXPORTS, PURCHASING_KINDS, SUPPLIER_EXPORTS } from "./office-files-purchasing.js";
 import { field, locationFilter, select, toolbar } from "./office-forms.js";
 import { card, link, notice, table, when } from "./office-parts.js";
 import { go } from "./office-view.js";
@@ -5934,11 +6029,12 @@ import { named, t } from "./text.js";
 
 const UPLOAD_TIMEOUT = 600_000;
 /** The kinds of file, each with the permission that its lines need. */
-const KINDS = [["stock", "stock"], ["items", "catalogue"], ["offers", "stock"], ["locations", "catalogue"], ["reservations", "stock"]];
+const KINDS = [["stock", "stock"], ["items", "catalogue"], ["offers", "stock"], ["locations", "catalogue"], ["reservations", "stock"],
+  ...PURCHASING_KINDS];
 const EXPORTS = [
   ["products", "/v1/products?state=all"], ["offers", "/v1/offers"], ["levels", "/v1/levels"], ["movements", "/v1/stock-movements"],
   ["orders", "/v1/orders"], ["pastOrders", "/v1/orders?state=closed"], ["transfers", "/v1/transfers?state=all"],
-  ["stores", "/v1/location-status"], ["conflicts", "/v1/open-conflicts"],
+  ["stores", "/v1/location-status"], ["conflicts", "/v1/open-conflicts"], ...PURCHASING_EXPORTS,
 ];
 
 /** @param {View} view */
@@ -5975,6 +6071,7 @@ function upload(view) {
 const exportsCard = (view) => card({ title: t("filesExports"), lead: t("filesExportsLead") }, toolbar(locationFilter(view)),
   view.live(async () => view.query.location, (location) => h("ul", { class: "downloads" },
     EXPORTS.map(([name, path]) => h("li", {}, h("a", { href: url(path, { location, format: "csv" }), download: true }, t(`filesExport_${name}`)))),
+    SUPPLIER_EXPORTS.map(([name, path]) => h("li", {}, h("a", { href: url(path, { format: "csv" }), download: true }, t(`filesExport_${name}`)))),
     may("audit") && h("li", {}, h("a", { href: "/v1/audit?topic=access&format=csv", download: true }, t("filesExport_audit")))), { isLive: false }));
 
 /** @param {{ imports: any[] }} answer */

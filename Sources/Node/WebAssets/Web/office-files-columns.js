@@ -101,7 +101,10 @@ function optionFields({ kind, name, wishes, message, report }) {
       field(t("filesAt"), select("at", [["", t("filesAtColumn")], ...locationOptions()], { value: wishes.at })),
       field(t("importPerStore"), select("perStore", spreadChoices(kind), { value: wishes.perStore })),
       field(t("importPerSize"), select("perSize", spreadChoices(kind), { value: wishes.perSize }))],
-    (kind === "items" || kind === "offers") && text("currency", "importCurrency"),
+    ["minmax", "purchase-orders", "opening-costs"].includes(kind)
+      && field(t("filesAt"), select("at", [["", t("filesAtColumn")], ...locationOptions()], { value: wishes.at })),
+    ["items", "offers", "stock", "suppliers", "opening-costs"].includes(kind) && text("currency", "importCurrency"),
+    kind === "purchase-orders" && flag("place", "filesPlace"),
     /\.xlsx$/i.test(name) && text("sheet", "importSheet"),
     kind === "stock" ? [text("delivery", "importDelivery"), flag("continue", "importContinue")] : flag("clearEmpty", "importClearEmpty"),
     Boolean(isHistoryShort) && flag("acceptShortHistory", "importShortHistory"),

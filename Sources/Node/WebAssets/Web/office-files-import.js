@@ -5,6 +5,7 @@ import { changeName, changeText, movedStock, question } from "./importnotes.js";
 import { rejection } from "./importstate.js";
 import { loadLocations, locationName, read, url } from "./office-data.js";
 import { columnProblem, readingForm } from "./office-files-columns.js";
+import { PURCHASING_SCREENS } from "./office-files-purchasing.js";
 import { form, Invalid } from "./office-forms.js";
 import { badge, card, failureText, figures, link, notice, table } from "./office-parts.js";
 import { writeImport } from "./office-write.js";
@@ -18,7 +19,7 @@ const CHANGES_SHOWN = 100;
 /** @type {Record<string, Tone>} */
 const TONES = { checking: "info", importing: "info", checked: "warn", asks: "bad", stopped: "bad", imported: "good" };
 /** @type {Record<string, string>} The screen on which each kind of file shows its effect. */
-const SCREENS = { stock: "stock", items: "products", offers: "products", locations: "stores", reservations: "stock" };
+const SCREENS = { stock: "stock", items: "products", offers: "products", locations: "stores", reservations: "stock", ...PURCHASING_SCREENS };
 
 /** @param {string} phase */
 const isRunning = (phase) => phase === "checking" || phase === "importing";

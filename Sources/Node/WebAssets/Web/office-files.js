@@ -5,6 +5,7 @@ import { h } from "./dom.js";
 import { may, read, url } from "./office-data.js";
 import { dropzone } from "./office-dropzone.js";
 import { importFailure, phaseBadge, showImport } from "./office-files-import.js";
+import { PURCHASING_EXPORTS, PURCHASING_KINDS, SUPPLIER_EXPORTS } from "./office-files-purchasing.js";
 import { field, locationFilter, select, toolbar } from "./office-forms.js";
 import { card, link, notice, table, when } from "./office-parts.js";
 import { go } from "./office-view.js";
@@ -15,11 +16,12 @@ import { named, t } from "./text.js";
 
 const UPLOAD_TIMEOUT = 600_000;
 /** The kinds of file, each with the permission that its lines need. */
-const KINDS = [["stock", "stock"], ["items", "catalogue"], ["offers", "stock"], ["locations", "catalogue"], ["reservations", "stock"]];
+const KINDS = [["stock", "stock"], ["items", "catalogue"], ["offers", "stock"], ["locations", "catalogue"], ["reservations", "stock"],
+  ...PURCHASING_KINDS];
 const EXPORTS = [
   ["products", "/v1/products?state=all"], ["offers", "/v1/offers"], ["levels", "/v1/levels"], ["movements", "/v1/stock-movements"],
   ["orders", "/v1/orders"], ["pastOrders", "/v1/orders?state=closed"], ["transfers", "/v1/transfers?state=all"],
-  ["stores", "/v1/location-status"], ["conflicts", "/v1/open-conflicts"],
+  ["stores", "/v1/location-status"], ["conflicts", "/v1/open-conflicts"], ...PURCHASING_EXPORTS,
 ];
 
 /** @param {View} view */
@@ -56,6 +58,7 @@ function upload(view) {
 const exportsCard = (view) => card({ title: t("filesExports"), lead: t("filesExportsLead") }, toolbar(locationFilter(view)),
   view.live(async () => view.query.location, (location) => h("ul", { class: "downloads" },
     EXPORTS.map(([name, path]) => h("li", {}, h("a", { href: url(path, { location, format: "csv" }), download: true }, t(`filesExport_${name}`)))),
+    SUPPLIER_EXPORTS.map(([name, path]) => h("li", {}, h("a", { href: url(path, { format: "csv" }), download: true }, t(`filesExport_${name}`)))),
     may("audit") && h("li", {}, h("a", { href: "/v1/audit?topic=access&format=csv", download: true }, t("filesExport_audit")))), { isLive: false }));
 
 /** @param {{ imports: any[] }} answer */

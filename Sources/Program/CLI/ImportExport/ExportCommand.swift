@@ -14,7 +14,7 @@ struct ExportCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "export",
         abstract:
-            "Export the catalogue, stock, reservations or the journal as CSV or as a workbook.",
+            "Export the catalogue, stock, reservations, purchasing or the journal as CSV or as a workbook.",
         discussion: """
             An export is streamed page by page, so it can be of any size. It includes every write that was \
             acknowledged before it began. Later pages may also include changes that were made while it ran. Exports \
@@ -23,7 +23,9 @@ struct ExportCommand: AsyncParsableCommand {
             """,
         subcommands: [
             ExportItems.self, ExportLocations.self, ExportOffers.self, ExportStock.self,
-            ExportReservations.self, ExportJournal.self,
+            ExportReservations.self, ExportJournal.self, ExportSuppliers.self,
+            ExportSupplierItems.self, ExportMinMax.self, ExportPurchaseOrders.self,
+            ExportOpeningCosts.self,
         ]
     )
 }
@@ -113,7 +115,8 @@ struct ExportOptions: ParsableArguments {
         _ body: (EstoqueClient, (_ records: [[String]]) throws -> Void) async throws -> Void
     ) async throws {
         try await ImportJob.reportingFailures(as: output) {
-            var writer = try RecordFile(file, numberColumns: ExportRows.numbers)
+            let numbers = ExportRows.numbers.union(PurchasingExport.numbers)
+            var writer = try RecordFile(file, numberColumns: numbers)
             var progress = ProgressLine(total: nil, isShown: Terminal.errIsTerminal)
             var rows = 0
             try await withClient { client in

@@ -10,7 +10,7 @@ struct ImportCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "import",
         abstract:
-            "Import items, locations and stock from CSV files or workbooks, or an invoice from its XML file.",
+            "Import items, locations, stock and purchasing from CSV files or workbooks, or an invoice from its XML file.",
         discussion: """
             Files can be imported as spreadsheets save them: workbooks (.xlsx), or text separated by commas, \
             semicolons or tabs. Text may be UTF-8, UTF-16 or Windows-1252, may use decimal points or commas, and may \
@@ -31,7 +31,9 @@ struct ImportCommand: AsyncParsableCommand {
             """,
         subcommands: [
             ImportItems.self, ImportLocations.self, ImportOffers.self, ImportStock.self,
-            ImportReservations.self, ImportInvoice.self, ImportOnlineRetail.self,
+            ImportReservations.self, ImportSuppliers.self, ImportSupplierItems.self,
+            ImportMinMax.self, ImportPurchaseOrders.self, ImportOpeningCosts.self,
+            ImportInvoice.self, ImportOnlineRetail.self,
         ]
     )
 }
@@ -90,7 +92,8 @@ struct ImportStock: AsyncParsableCommand {
                         then is left unchanged and reported (COUNT_OUTDATED).
 
             The optional column document, such as a delivery note's number, distinguishes a delivery from a later one \
-            with the same lines. Goods by weight have decimal quantities in their own unit, such as 1.250 or 0,350.
+            with the same lines. Goods by weight have decimal quantities in their own unit, such as 1.250 or 0,350. \
+            A delivery may have the column unit_cost or total_cost, with currency.
 
             Example: estoque import stock delivery-1007.csv --rejects rejects.csv
             """

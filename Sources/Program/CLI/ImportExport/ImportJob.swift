@@ -25,6 +25,8 @@ struct ImportJob {
     /// The writer of the `--mend` file, which receives refused rows unchanged.
     private var refusedRowsFile: CSVWriter?
     private var columnCount = 0
+    /// Whether the file is about purchasing, whose lines are never a delivery that could be repeated.
+    private var isOfPurchasing = false
 
     init(_ options: ImportOptions, kind: String, fileBytes: Int?) throws(FileError) {
         self.options = options
@@ -101,6 +103,7 @@ struct ImportJob {
                 analysis.dropTentativeColumns(because: "all nodes must be upgraded first")
                 understood = analysis.understood
             }
+            try await analysis.loadPurchasing(from: client, placesOrders: options.place)
             let entries = try FileEntries(
                 file.input,
                 analysis,
@@ -108,14 +111,16 @@ struct ImportJob {
                 measures: try await client.allMeasures(),
                 importID: options.chosenImportID,
                 limits: options.limits,
-                keepsFields: options.mend != nil
+                keepsFields: options.mend != nil || analysis.isOfPurchasing
             )
             if let path = options.mend {
                 refusedRowsFile = try CSVWriter(path)
                 columnCount = analysis.columnTexts.count
                 try refusedRowsFile?.write(analysis.columnTexts + ["why"])
             }
-            if options.dryRun {
+            if let planned = PurchasingEntries(entries, client, limits: options.limits) {
+                try await run(planned, at: client)
+            } else if options.dryRun {
                 try await runDry(catalogue: commands, entries, at: client)
             } else {
                 try await send(catalogue: commands, entries, to: client)
@@ -126,6 +131,17 @@ struct ImportJob {
         try rejects.close()
         try refusedRowsFile?.close()
         try finish(read: read, catalogueRead: commands?.count)
+    }
+
+    private mutating func run(_ planned: PurchasingEntries, at client: EstoqueClient) async throws {
+        isOfPurchasing = true
+        if options.dryRun {
+            let predicted = try await planned.dryRun { try take($0, $1) }
+            effects = predicted
+        } else {
+            try await send(catalogue: nil, planned, to: client)
+        }
+        if let note = planned.note { understood = understood.map { "\($0) \(note)" } ?? note }
     }
 
     private mutating func send(
@@ -227,10 +243,11 @@ struct ImportJob {
             catalogueRead: catalogueRead,
             isDryRun: options.dryRun
         )
+        let repeatNote = isOfPurchasing ? nil : cameBefore ?? lines.alreadyThereNote
         Report(
             json: json,
             tables: (effects?.tables ?? []) + summary.tables,
-            notes: [understood, cameBefore ?? lines.alreadyThereNote].compactMap(\.self)
+            notes: [understood, repeatNote].compactMap(\.self)
                 + (effects?.notes ?? [])
                 + [
                     "\(lines.total) line\(lines.total == 1 ? "" : "s") in "

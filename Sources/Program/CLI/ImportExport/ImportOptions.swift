@@ -126,7 +126,7 @@ struct ImportOptions: ParsableArguments {
 
     @Option(
         help: ArgumentHelp(
-            "The location of all lines, for one location's stock or offers.",
+            "The location of all lines, for a file that names none.",
             valueName: "location"
         )
     )
@@ -164,6 +164,9 @@ struct ImportOptions: ParsableArguments {
         help: "Let an empty cell clear the existing value. By default, the value stays unchanged."
     )
     var clearEmpty = false
+
+    @Flag(help: "Place the purchase orders that have no state, instead of creating drafts.")
+    var place = false
 
     @OptionGroup var author: ActorOption
 

@@ -119,6 +119,8 @@ extension ImportEntry {
                 || item.fields.contains(.state) && item.state == .archived
         case .upsertLocation(let location):
             location.fields.contains(.state) && location.state == .closed
+        // The ledger's first cost has fixed the currency.
+        case .receive(let receive): !receive.costs.isEmpty
         default: false
         }
     }

@@ -70,9 +70,9 @@ package struct DryRunEffects {
         levels.values.sorted { ($0.location, $0.sku) < ($1.location, $1.sku) }
     }
 
-    private typealias Facts = [(name: String, value: String, isSet: Bool)]
+    typealias Facts = [(name: String, value: String, isSet: Bool)]
 
-    private mutating func note(
+    mutating func note(
         _ noun: String,
         _ name: String,
         _ next: Facts,

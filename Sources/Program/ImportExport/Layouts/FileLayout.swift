@@ -50,8 +50,12 @@ struct FileShape: Sendable {
             self.layout = layout
             return
         }
-        guard !isList || ListKind(rawValue: rows.kind)?.hasLocations == true else {
-            throw FileError("--at, --per-store and --per-size are only for stock and offers")
+        let isPurchasingList = rows.isPurchasingByLocation && options.spread == nil
+        guard !isList || isPurchasingList || ListKind(rawValue: rows.kind)?.hasLocations == true
+        else {
+            throw FileError(
+                "--per-store and --per-size are only for stock and offers, and --at for lines that have a location"
+            )
         }
         found = try HeaderSearch.find(
             in: input,

@@ -16,6 +16,8 @@ package struct FieldFormat: Sendable {
     var locationNames = LocationNames()
     /// The ledger's measured items, whose quantities are decimal numbers.
     var measures = Measures()
+    /// The ledger's records with which a purchasing file is read.
+    var purchasing = PurchasingState()
 }
 
 /// Resolves the names that people use for locations: ids in any letter case, and display names.

@@ -9,7 +9,7 @@ package struct FileAnalysis<Rows: RowMapping>: Sendable {
     /// The file's format, from the user's options and from detection.
     ///
     /// `rows(_:_:)` adds the location names and the measures later.
-    private(set) var format: FieldFormat
+    var format: FieldFormat
     /// The line numbers of rows that share their subject (such as a SKU) with another row, keyed by the subject's hash.
     private let repeated: [UInt64: [Int]]
     private var notes: [String]
@@ -30,6 +30,7 @@ package struct FileAnalysis<Rows: RowMapping>: Sendable {
         _ options: FileOptions = FileOptions()
     ) throws {
         shape = try FileShape(of: input, as: rows, options)
+        if rows.kind == StockRows.kind { shape.found.header.dropUnusableCosts(options) }
         let header = shape.found.header
         var barcodes = GuessedBarcodes(header)
         let ignored = Rows.columns.filter { !$0.isRead }.map(\.name)

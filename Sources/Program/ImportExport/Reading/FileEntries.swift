@@ -18,7 +18,7 @@ package final class FileEntries<Rows: RowMapping>: EntrySource {
     }
 
     private let analysis: FileAnalysis<Rows>
-    private let rows: Rows
+    let rows: Rows
     private let state: Mutex<State>
     private let limits: ImportLimits
     private let keepsFields: Bool

@@ -37,5 +37,11 @@ extension Rejection {
         case belowZero = "BELOW_ZERO"
         /// Opening stock was given for a level that already has other stock.
         case hasStock = "HAS_STOCK"
+        case invalidSupplier = "INVALID_SUPPLIER"
+        case invalidDate = "INVALID_DATE"
+        /// Another line of the same purchase order was refused.
+        case orderIncomplete = "ORDER_INCOMPLETE"
+        /// The purchase order exists, with other lines.
+        case orderDiffers = "ORDER_DIFFERS"
     }
 }

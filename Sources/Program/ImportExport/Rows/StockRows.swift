@@ -74,7 +74,8 @@ package struct StockRows: RowMapping {
                 ]
             ),
             TableColumn.unit,
-        ] + shown.map { TableColumn(name: $0, isRequired: false, isRead: false) }
+        ] + ReceiptCosts.columns
+        + shown.map { TableColumn(name: $0, isRequired: false, isRead: false) }
     /// The columns that a stock export includes for information, and that an import ignores.
     private static let shown = [
         "title", "shelf", "reserved", "allotted", "unavailable", "incoming", "safety_stock",
@@ -93,6 +94,7 @@ package struct StockRows: RowMapping {
     private let document: Int?
     private let really: Int?
     private let unit: Int?
+    private let costs: ReceiptCosts?
 
     package init(_ header: TableHeader, _ format: FieldFormat) throws(FileError) {
         columnCount = header.count
@@ -113,6 +115,7 @@ package struct StockRows: RowMapping {
         document = header.index(of: "document")
         really = header.index(of: "really")
         unit = header.index(of: "unit")
+        costs = try ReceiptCosts(header, format)
         switch meaning {
         case .adjust where reason == nil:
             throw FileError("the column reason is missing: a file with the column adjust needs it")
@@ -162,6 +165,7 @@ package struct StockRows: RowMapping {
 
     package var numbers: [NumberField] {
         [number, book].compactMap { $0.map { NumberField(index: $0, sku: sku) } }
+            + (costs?.numbers ?? [])
     }
 
     /// Skips a row whose quantity is empty, and a receipt or adjustment of zero.
@@ -203,7 +207,10 @@ package struct StockRows: RowMapping {
             )
         )
         if meaning == .receive {
-            return .receive(Receive(lines: [line], document: document, really: really))
+            let cost = try costs?.cost(of: line, row)
+            return .receive(
+                Receive(lines: [line], document: document, really: really, costs: [cost])
+            )
         }
         if meaning == .opening {
             return .adjust(

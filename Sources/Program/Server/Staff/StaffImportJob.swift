@@ -34,7 +34,10 @@ struct StaffImportJob: Codable, Equatable, Sendable {
     private static let requestsMax = 100
 
     /// The kinds of file that staff can import, named like the subcommands of `estoque import`.
-    static let kinds = ["items", "locations", "offers", "stock", "reservations"]
+    static let kinds = [
+        "items", "locations", "offers", "stock", "reservations", "suppliers", "supplier-items",
+        "minmax", "purchase-orders", "opening-costs",
+    ]
 
     /// The options with a value that the page can send, mapped to their command-line flags.
     private static let valueOptions = [
@@ -44,7 +47,7 @@ struct StaffImportJob: Codable, Equatable, Sendable {
     ]
     private static let flags = [
         "continue": "--continue", "clearEmpty": "--clear-empty", "newCodes": "--new-codes",
-        "acceptShortHistory": "--accept-short-history",
+        "acceptShortHistory": "--accept-short-history", "place": "--place",
     ]
 
     var id: String

@@ -1,0 +1,190 @@
+import CLIOutput
+import Ledger
+import ProcessSupport
+import Tabular
+
+/// Parses the cells of a file with costs or quantities to buy, by the standard names of their columns.
+///
+/// A missing column reads like an empty cell.
+struct PurchasingCells: Sendable {
+    let header: TableHeader
+    let format: FieldFormat
+
+    init(_ header: TableHeader, _ format: FieldFormat) {
+        self.header = header
+        self.format = format
+    }
+
+    var state: PurchasingState { format.purchasing }
+
+    func has(_ column: String) -> Bool { header.index(of: column) != nil }
+    func indexes(_ columns: String...) -> [Int] { columns.compactMap(header.index(of:)) }
+
+    func numbers(_ columns: String...) -> [NumberField] {
+        columns.compactMap(header.index(of:)).map {
+            NumberField(index: $0, sku: header.index(of: "sku"))
+        }
+    }
+
+    func amounts(_ columns: String...) -> [NumberField] {
+        columns.compactMap(header.index(of:)).map {
+            NumberField(index: $0, currency: header.index(of: "currency"))
+        }
+    }
+
+    func text(_ column: String, _ row: TableRow) -> String {
+        header.index(of: column).map { FieldText.oneLine(row.trimmed($0)) } ?? ""
+    }
+
+    /// Returns a text that may consist of digits, and refuses it if a spreadsheet has rounded it.
+    func code(_ column: String, _ row: TableRow) throws(Rejection) -> String {
+        try FieldText.refuseRounded(text(column, row), column, else: .malformed)
+        return FieldText.code(text(column, row))
+    }
+
+    /// Returns whether the row sets a field that can be empty, which an empty cell does only with `--clear-empty`.
+    func sets(_ column: String, _ row: TableRow) -> Bool {
+        has(column) && (format.clearsEmpty || !text(column, row).isEmpty)
+    }
+
+    func sku(_ row: TableRow) throws(Rejection) -> SKU { try FieldText.sku(text("sku", row)) }
+
+    func supplier(_ row: TableRow) throws(Rejection) -> Supplier {
+        try state.suppliers.supplier(code("supplier", row))
+    }
+
+    func location(_ row: TableRow) throws(Rejection) -> LocationID {
+        let name = text("location", row)
+        if let known = try format.locationNames.known(name) { return known }
+        throw Rejection(Refusal.locationNotFound(try format.locationNames.location(name)))
+    }
+
+    private func sign(_ index: Int, _ row: TableRow) -> DecimalSign {
+        row.isNumber(index) ? .point : format.decimal
+    }
+
+    /// Parses a quantity of at least `minimum` steps, or returns nil if the cell is empty.
+    func quantity(
+        _ column: String,
+        _ row: TableRow,
+        _ measure: Measure,
+        from minimum: Quantity = 0
+    ) throws(Rejection) -> Quantity? {
+        guard let index = header.index(of: column), !row.isEmpty(index) else { return nil }
+        let range = minimum...LedgerLimits.quantityMax
+        return try FieldText.number(row, index, format, column, in: range, measure: measure)
+    }
+
+    /// Returns the measure of a row's item, and refuses the row if its column `unit` contradicts it.
+    func measure(_ row: TableRow) throws(Rejection) -> Measure {
+        try FieldText.measure(
+            of: sku(row),
+            row,
+            unit: header.index(of: "unit"),
+            format
+        )
+    }
+
+    /// Returns the currency that the row or the user names, or else `standard`.
+    func currency(_ row: TableRow, else standard: String = "") -> String {
+        let named = FieldText.currency(row, header.index(of: "currency"), format)
+        return named.isEmpty ? standard : named
+    }
+
+    /// Parses the column `unit_cost`, or returns nil if the cell is empty.
+    func unitCost(_ row: TableRow, currency: String) throws(Rejection) -> UnitCost? {
+        guard let index = header.index(of: "unit_cost"), !row.isEmpty(index) else { return nil }
+        do {
+            return try UnitCost(row.trimmed(index), sign(index, row), currency: currency)
+        } catch {
+            throw error.aboutCost
+        }
+    }
+
+    /// Returns the cost of a quantity: the amount in `column`, or else the multiple of `unit_cost`, or else nil.
+    func total(
+        _ column: String,
+        _ row: TableRow,
+        of quantity: Quantity,
+        _ measure: Measure,
+        currency: String
+    ) throws(Rejection) -> Money? {
+        guard let index = header.index(of: column), !row.isEmpty(index) else {
+            return try unitCost(row, currency: currency)?.total(of: quantity, measure)
+        }
+        do {
+            let price = try FieldText.price(
+                row.trimmed(index),
+                sign(index, row),
+                currency: currency
+            )
+            return Money(amount: price.amount, currency: price.currency)
+        } catch {
+            throw error.aboutCost
+        }
+    }
+
+    /// Returns the cost of a quantity at a supplier, which must be in the supplier's currency.
+    func total(
+        _ column: String,
+        _ row: TableRow,
+        of quantity: Quantity,
+        _ measure: Measure,
+        at supplier: Supplier
+    ) throws(Rejection) -> Int64? {
+        let currency = currency(row, else: supplier.currency)
+        let cost = try total(column, row, of: quantity, measure, currency: currency)
+        guard cost == nil || currency == supplier.currency else {
+            throw Rejection(
+                .invalidPrice,
+                "the cost is in \(currency), but \(supplier.id) sells in \(supplier.currency): convert it"
+            )
+        }
+        return cost?.amount
+    }
+}
+
+extension Rejection {
+    /// The rejection of a price, reworded for a cost.
+    fileprivate var aboutCost: Rejection {
+        Rejection(
+            reason: reason,
+            message: message.replacing("price", with: "cost", maxReplacements: 1)
+        )
+    }
+}
+
+extension TableColumn {
+    static let supplier = TableColumn(
+        name: "supplier",
+        alsoCalled: [
+            "supplierid", "vendorid", "codigodofornecedor", "codigofornecedor", "codfornecedor",
+            "codigodelproveedor", "codigoproveedor", "vendor", "fornecedor", "proveedor",
+            "suppliername", "cnpj",
+        ]
+    )
+    static let currency = TableColumn(
+        name: "currency",
+        isRequired: false,
+        alsoCalled: Item.otherNames["currency"] ?? []
+    )
+
+    /// Returns a column that exports include for the reader, and imports ignore.
+    static func shown(_ name: String) -> TableColumn {
+        TableColumn(name: name, isRequired: false, isRead: false)
+    }
+
+    static func optional(_ name: String, _ alsoCalled: [String]) -> TableColumn {
+        TableColumn(name: name, isRequired: false, alsoCalled: alsoCalled)
+    }
+
+    /// The names that say that a cost is for one unit.
+    static let unitCostNames = [
+        "custounitario", "custounit", "costounitario", "costeunitario", "costperitem",
+        "costperunit",
+    ]
+    /// The names that a supplier's list or an order has for the cost of one unit.
+    static let unitPriceNames = [
+        "unitprice", "precounitario", "valorunitario", "preciounitario",
+    ]
+}

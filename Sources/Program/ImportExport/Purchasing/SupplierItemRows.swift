@@ -1,0 +1,165 @@
+import CLIOutput
+package import Ledger
+import LedgerClient
+import ProcessSupport
+package import Tabular
+
+/// Maps the rows of a file of suppliers' items, with a row for each code that a supplier has for an item.
+///
+/// The file's codes of an item come first, in the file's order, and the item keeps its other codes.
+package struct SupplierItemRows: RowMapping {
+    package static let kind = "supplier-items"
+    package static let columns: [TableColumn] = [
+        TableColumn(
+            name: "supplier",
+            // Here, these names may as well mean the supplier's code for the item.
+            alsoCalled: TableColumn.supplier.alsoCalled.filter { !$0.hasPrefix("cod") }
+        ),
+        .sku,
+        .optional(
+            "code",
+            [
+                "suppliercode", "suppliersku", "vendorcode", "vendorsku", "codigonofornecedor",
+                "codigodofornecedor", "codigofornecedor", "codfornecedor", "referenciadofornecedor",
+                "codigodelproveedor", "codigoproveedor", "referenciadelproveedor",
+            ]
+        ),
+        .optional(
+            "pack_size",
+            [
+                "pack", "casesize", "unitspercase", "embalagem", "qtdembalagem",
+                "quantidadeporembalagem", "unidadesporcaixa", "fator", "empaque", "unidadesporcaja",
+            ]
+        ),
+        .optional("pack_unit", ["unidadedecompra", "unidaddecompra"]),
+        .optional(
+            "pack_cost",
+            [
+                "casecost", "custodaembalagem", "custodacaixa", "costoporcaja", "costodelempaque",
+                "cost", "custo", "costo", "coste",
+            ]
+        ),
+        .optional("unit_cost", TableColumn.unitCostNames + TableColumn.unitPriceNames),
+        .currency, .shown("title"), .shown("unit"), .shown("decimals"),
+    ]
+
+    private let cells: PurchasingCells
+
+    package init(_ header: TableHeader, _ format: FieldFormat) {
+        cells = PurchasingCells(header, format)
+    }
+
+    package var columnCount: Int { cells.header.count }
+    package var subject: [Int] { cells.indexes("sku", "supplier", "code") }
+    package var numbers: [NumberField] {
+        cells.numbers("pack_size") + cells.amounts("pack_cost", "unit_cost")
+    }
+
+    package func command(of row: TableRow) throws(Rejection) -> Command {
+        let supplier = try cells.supplier(row)
+        let sku = try cells.sku(row)
+        let measure = cells.format.measures[sku]
+        let code = try cells.code("code", row)
+        let present = cells.state.supplierItems[supplier.id]?[sku] ?? []
+        // A row without a code edits the item's first code, and a first code completes an item that had none.
+        var item =
+            present.first { $0.code == code }
+            ?? (code.isEmpty || present.map(\.code) == [""] ? present.first : nil)
+            ?? SupplierItem(sku: sku, packSize: measure.one)
+        if !code.isEmpty { item.code = code }
+        if let size = try cells.quantity("pack_size", row, measure, from: 1), size != item.packSize
+        {
+            // The cost and the name belong to the old pack.
+            (item.packCost, item.packUnit) = (item.cost(of: size), "")
+            item.packSize = size
+        }
+        if cells.sets("pack_unit", row) { item.packUnit = cells.text("pack_unit", row) }
+        if cells.sets("pack_cost", row) || cells.sets("unit_cost", row) {
+            item.packCost = try cells.total(
+                "pack_cost",
+                row,
+                of: item.packSize,
+                measure,
+                at: supplier
+            )
+        }
+        return .setSupplier(SetSupplier(supplier: supplier.id, items: [item]))
+    }
+}
+
+extension SupplierItemRows: PurchasingRows {
+    /// A SKU or a code at one supplier.
+    private struct Key<Name: Hashable>: Hashable {
+        var supplier: SupplierID
+        var name: Name
+    }
+
+    static let needsWholeFile = true
+
+    static func load(_ state: inout PurchasingState, from client: EstoqueClient) async throws {
+        state.suppliers = SupplierNames(try await client.suppliers())
+        for row in try await client.supplierItems() {
+            state.supplierItems[row.supplier, default: [:]][row.item.sku, default: []].append(
+                row.item
+            )
+        }
+    }
+
+    func plan(_ entries: [ImportEntry]) -> [PlannedEntry] {
+        var planned: [PlannedEntry] = []
+        var groups = Groups<Key<SKU>, (entry: ImportEntry, item: SupplierItem)>()
+        var lineOfCode: [Key<String>: Int] = [:]
+        for entry in entries {
+            guard case .setSupplier(let edit)? = entry.command else {
+                planned.append(PlannedEntry(entry))
+                continue
+            }
+            let item = edit.items[0]
+            let code = Key(supplier: edit.supplier, name: item.code)
+            if let line = lineOfCode[code] {
+                let message =
+                    "the code \(Printable.shortened(item.code)) is also on line \(line): a code names one item"
+                planned.append(PlannedEntry(entry, .refused(Rejection(.repeated, message))))
+                continue
+            }
+            if !item.code.isEmpty { lineOfCode[code] = entry.line }
+            groups.add((entry, item), to: Key(supplier: edit.supplier, name: item.sku))
+        }
+        for (key, lines) in groups.all {
+            let present = cells.state.supplierItems[key.supplier]?[key.name] ?? []
+            // A code that the file gives to another item must not be taken back from it.
+            let kept = present.filter { old in
+                old.code.isEmpty
+                    ? present.count > 1 && !lines.contains { $0.item.code.isEmpty }
+                    : lineOfCode[Key(supplier: key.supplier, name: old.code)] == nil
+            }
+            let room = max(0, LedgerLimits.supplierCodesMax - lines.count)
+            let items = lines.map { $0.item } + kept.prefix(room)
+            planned.append(
+                PlannedEntry(
+                    ImportEntry(joining: lines.map { $0.entry }),
+                    .setSupplier(SetSupplier(supplier: key.supplier, items: items)),
+                    PlannedEntry.Record(
+                        noun: "supplier item",
+                        name: "\(key.name) @ \(key.supplier)",
+                        next: facts(items, key),
+                        present: present.isEmpty ? nil : facts(present, key)
+                    )
+                )
+            )
+        }
+        return planned
+    }
+
+    /// Describes an item's packs, such as `EG-100 (12, CX, 39.00 GBP)`.
+    private func facts(_ items: [SupplierItem], _ key: Key<SKU>) -> PlannedEntry.Facts {
+        let currency = cells.state.suppliers[key.supplier]?.currency ?? ""
+        let packs = items.map { item -> String in
+            let cost = item.packCost.map { Price(amount: $0, currency: currency).text } ?? ""
+            let parts = [cells.format.measures[key.name].label(item.packSize), item.packUnit, cost]
+            let code = item.code.isEmpty ? "" : item.code + " "
+            return "\(code)(\(parts.filter { !$0.isEmpty }.joined(separator: ", ")))"
+        }
+        return [("packs", packs.joined(separator: " + "))]
+    }
+}
