@@ -21,7 +21,7 @@ struct MirrorTests {
         #expect(shop.stock().onHand == 97)
         shop.reconnect()
         #expect(shop.stock().onHand == 107)
-        #expect(pages(shop.madeCalls) == 6, "the feed resumes without a new download")
+        #expect(pages(shop.madeCalls) == 7, "the feed resumes without a new download")
         shop.expectAgreement()
     }
 
@@ -132,7 +132,7 @@ struct MirrorTests {
         shop.madeCalls = []
         shop.reconnect()
         #expect(shop.core.head.mirror != nil)
-        #expect(pages(shop.madeCalls) == 3)
+        #expect(pages(shop.madeCalls) == 4)
         shop.expectAgreement()
     }
 

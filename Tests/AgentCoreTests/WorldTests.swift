@@ -86,7 +86,7 @@ struct WorldTests {
 
     /// Runs a simulation with faults and then without, yielding periodically so that other tests get the thread.
     private func finish(_ world: inout World) async {
-        for _ in 0..<14 {
+        for _ in 0..<16 {
             world.run(steps: 50)
             await Task.yield()
         }

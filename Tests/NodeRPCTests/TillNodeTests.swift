@@ -50,6 +50,15 @@ import Testing
         }
         func pickUps(after: String?, limit: Int) async throws(AgentStopped) -> [Reservation] { [] }
         func transfers(after: String?, limit: Int) async throws(AgentStopped) -> [Transfer] { [] }
+        func purchaseOrders(
+            after id: PurchaseOrderID?,
+            limit: Int
+        ) async throws(AgentStopped) -> [PurchaseOrder] {
+            []
+        }
+        func purchaseOrder(_ id: PurchaseOrderID) async throws(AgentStopped) -> PurchaseOrder? {
+            nil
+        }
         func sale(_ id: SaleID) async throws(AgentStopped) -> Sale? { nil }
         func pickUp(_ id: ReservationID) async throws(AgentStopped) -> Reservation? { nil }
         func transfer(_ id: TransferID) async throws(AgentStopped) -> Transfer? { nil }

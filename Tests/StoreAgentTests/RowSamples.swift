@@ -67,6 +67,7 @@ struct RowSamples {
                     version: 1
                 )
             )
+        case .purchaseOrder, .nextPurchaseOrder: .purchaseOrder(purchaseOrder())
         case .allotment:
             .allotment(allotment())
         case .answer: .answer(till(RequestID(unchecked: name)))
@@ -118,6 +119,21 @@ struct RowSamples {
         case .returned, .stale, .receipt, .returnIndex, .completeMirror:
             .number(Int64(next(1_000)) - 500)
         }
+    }
+
+    private mutating func purchaseOrder() -> PurchaseOrder {
+        var order = PurchaseOrder(
+            id: PurchaseOrderID(number: 7),
+            supplier: SupplierID(unchecked: "leaf"),
+            supplierName: "Leaf & Co",
+            location: LocationID(unchecked: "shop"),
+            currency: "EUR",
+            created: LogTime(microseconds: 9)
+        )
+        (order.state, order.version) = (.ordered, 1)
+        order.expected = CalendarDate("2027-01-31")
+        order.lines = [PurchaseOrderLine(sku: sku(), ordered: 4)]
+        return order
     }
 
     private mutating func level() -> StockLevel {

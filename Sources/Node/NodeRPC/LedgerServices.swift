@@ -60,6 +60,7 @@ package struct LedgerServices: Sendable {
         registerDocumentReads(in: &router)
         registerMeasures(in: &router)
         registerQueries(in: &router)
+        registerExpectedOrders(in: &router)
         registerReordering(in: &router)
         registerCluster(in: &router)
         registerAccess(in: &router)

@@ -30,6 +30,13 @@ package protocol TillService: Sendable {
     func pickUps(after name: String?, limit: Int) async throws(AgentStopped) -> [Reservation]
     /// Returns a page of the open transfers from and to the store, in id order after `name`.
     func transfers(after name: String?, limit: Int) async throws(AgentStopped) -> [Transfer]
+    /// Returns a page of the store's purchase orders by number, including those that a pending delivery has closed.
+    func purchaseOrders(
+        after id: PurchaseOrderID?,
+        limit: Int
+    ) async throws(AgentStopped) -> [PurchaseOrder]
+    /// Returns one of the orders that ``purchaseOrders(after:limit:)`` lists.
+    func purchaseOrder(_ id: PurchaseOrderID) async throws(AgentStopped) -> PurchaseOrder?
     /// Returns a sale of this store, or nil if it is another store's or too old.
     func sale(_ id: SaleID) async throws(AgentStopped) -> Sale?
     /// Returns an open reservation at this store.

@@ -41,6 +41,27 @@ extension ByteBuffer {
         writeStaticString("}")
     }
 
+    /// Writes a purchase order with a node's member names, but only what a store needs to receive it.
+    mutating func writeExpectedOrder(_ order: PurchaseOrder) {
+        writeText("{\"order\":", order.id.description)
+        writeText(",\"supplierName\":", order.supplierName)
+        writeText(",\"state\":", order.state.word)
+        writeText(",\"expected\":", order.expected?.description)
+        writeList(",\"invoices\":", order.invoices) { $0.writeJSONString($1.text) }
+        writeList(",\"lines\":", order.lines) { body, line in
+            body.writeText("{\"sku\":", line.sku.text)
+            body.writeMeasure(line.measure)
+            body.writeNumber("ordered", line.ordered)
+            body.writeNumber("invoiced", line.invoiced)
+            body.writeNumber("received", line.received)
+            body.writeNumber("rejected", line.rejected)
+            body.writeNumber("open", line.open)
+            body.writeNumber("receivable", order.receivable(line))
+            body.writeStaticString("}")
+        }
+        writeStaticString("}")
+    }
+
     /// Writes an item with its stock at the store, including the allotment that may be sold offline.
     mutating func writeTillStock(_ stock: AgentStock, units: Quantity = 1) {
         writeText("{\"sku\":", stock.item.sku.text)

@@ -58,6 +58,21 @@ enum TillBody {
         return sale
     }
 
+    /// Parses `{"lines":[…],"closes":…,"inHand":…}`, a delivery against a purchase order.
+    static func delivery(
+        _ value: BodyValue,
+        of order: PurchaseOrderID,
+        id: RequestID,
+        at location: LocationID
+    ) throws(HTTPProblem) -> TillRequest {
+        let members = try BodyMembers(value, allowing: ["lines", "closes", "inHand"])
+        let command = Command.receivePurchase(try ReceivePurchase(members, of: order, at: location))
+        try Request(id: id, actor: Actor(unchecked: location.text), command: command).check()
+        var request = TillRequest(id: id, command: command)
+        request.isInHand = try members.flag("inHand")
+        return request
+    }
+
     /// Converts a date like `2026-12-25` to the form in receipt numbers, `261225`.
     static func day(_ text: String, _ field: String) throws(HTTPProblem) -> String {
         let parts = text.split(separator: "-", omittingEmptySubsequences: false)

@@ -75,6 +75,17 @@ extension TillResponder {
             body.writeList("{\"transfers\":", shown) { $0.writeTransfer($1, measures: measures) }
             body.writeText(",\"nextAfter\":", listQuery.next(found.last?.id.text, found.count))
             body.writeStaticString("}\n")
+        case .purchaseOrders:
+            let after = listQuery.after.flatMap { PurchaseOrderID($0) }
+            let found = try await agent.purchaseOrders(after: after, limit: listQuery.limit)
+            body.writeList("{\"purchaseOrders\":", found.filter(\.isExpected)) {
+                $0.writeExpectedOrder($1)
+            }
+            body.writeText(
+                ",\"nextAfter\":",
+                listQuery.next(found.last?.id.description, found.count)
+            )
+            body.writeStaticString("}\n")
         case .status:
             body.writeTillStatus(
                 try await agent.status(),
@@ -95,7 +106,7 @@ extension TillResponder {
                 )
             )
         case .live: body.writeStaticString("{\"live\":true}\n")
-        case .write, .codes, .exchange, .refundQuote, .session, .file, .changes, .other:
+        case .write, .codes, .exchange, .delivery, .refundQuote, .session, .file, .changes, .other:
             throw HTTPProblem.notFound
         }
         return Reply(status: 200, contentType: Self.json, body: body)
@@ -142,6 +153,8 @@ struct ListQuery {
         _ limits: TillLimits
     ) throws(HTTPProblem) {
         limit = limits.pageSizeDefault
+        // This route came after measured items, so its callers needn't opt in.
+        if case .delivery = route { measured = "true" }
         var seen: Set<String> = []
         for pair in QueryParameters(query) {
             guard let name = pair.name, let value = pair.value else {
@@ -165,8 +178,9 @@ struct ListQuery {
                 groupsVariants = true
             case MeasureView.parameter: measured = value
             case "after":
-                guard route == .openCount ? SKU(value) != nil : Ledger.RequestID(value) != nil
-                else { throw .invalid(name, "must be the nextAfter value of the previous page") }
+                guard Self.isRowID(value, of: route) else {
+                    throw .invalid(name, "must be the nextAfter value of the previous page")
+                }
                 after = value
             default:
                 guard let size = Int(value), (1...limits.pageSizeMax).contains(size) else {
@@ -182,11 +196,19 @@ struct ListQuery {
 
     private static let textBytesMax = 200
 
+    private static func isRowID(_ text: String, of route: TillRoute) -> Bool {
+        switch route {
+        case .openCount: SKU(text) != nil
+        case .purchaseOrders: PurchaseOrderID(text) != nil
+        default: Ledger.RequestID(text) != nil
+        }
+    }
+
     private static func names(_ route: TillRoute) -> Set<String> {
         switch route {
         case .items: ["q", "limit", "group"]
         case .scan: ["code"]
-        case .pickUps, .transfers, .openCount: ["after", "limit"]
+        case .pickUps, .transfers, .purchaseOrders, .openCount: ["after", "limit"]
         default: []
         }
     }

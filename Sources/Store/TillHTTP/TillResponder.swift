@@ -67,7 +67,7 @@ final class TillResponder: HTTPResponder {
             throw HTTPProblem.methodNotAllowed(allow: route.allow)
         }
         switch route {
-        case .write, .codes, .exchange, .refundQuote:
+        case .write, .codes, .exchange, .delivery, .refundQuote:
             guard QueryParameters(query).allSatisfy({ $0.name == MeasureView.parameter }) else {
                 throw HTTPProblem.invalidQuery("this route accepts no query parameter but measured")
             }
@@ -118,6 +118,8 @@ final class TillResponder: HTTPResponder {
         case .write(let write):
             tillRequest = try TillBody.request(write, value, id: id, at: agent.location)
         case .exchange: tillRequest = try TillBody.exchange(value, id: id, at: agent.location)
+        case .delivery(let order):
+            tillRequest = try TillBody.delivery(value, of: order, id: id, at: agent.location)
         default: return try await attachCode(value, id: id, measures)
         }
         tillRequest.handlesMeasured = measures.isOptedIn

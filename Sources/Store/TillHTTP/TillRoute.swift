@@ -9,6 +9,8 @@ enum TillRoute: Equatable {
     case codes
     /// A return and a sale on one receipt.
     case exchange
+    /// A delivery against a purchase order.
+    case delivery(PurchaseOrderID)
     /// Works out a refund, without changing anything.
     case refundQuote
     case sale(Reference)
@@ -22,6 +24,7 @@ enum TillRoute: Equatable {
     case scan
     case pickUps
     case transfers
+    case purchaseOrders
     case status
     case changes
     case metrics
@@ -78,6 +81,7 @@ enum TillRoute: Equatable {
         case "scans": .scan
         case "pickups": .pickUps
         case "transfers": .transfers
+        case "purchase-orders": .purchaseOrders
         case "status": .status
         case "changes": .changes
         case "session": .session
@@ -91,6 +95,7 @@ enum TillRoute: Equatable {
             ReservationID(id).map { .write(.pickUp($0)) } ?? .other
         case ("transfers", "ship"): TransferID(id).map { .write(.ship($0)) } ?? .other
         case ("transfers", "arrive"): TransferID(id).map { .write(.arrive($0)) } ?? .other
+        case ("purchase-orders", "receive"): PurchaseOrderID(id).map(TillRoute.delivery) ?? .other
         default: .other
         }
     }
@@ -98,7 +103,7 @@ enum TillRoute: Equatable {
     /// The methods that the route supports, as the `Allow` header lists them.
     var allow: String {
         switch self {
-        case .write, .codes, .exchange, .refundQuote, .session: "POST"
+        case .write, .codes, .exchange, .delivery, .refundQuote, .session: "POST"
         default: "GET, HEAD"
         }
     }
@@ -106,9 +111,11 @@ enum TillRoute: Equatable {
     /// The permission that a caller needs for this route.
     var need: AccessNeed {
         switch self {
-        case .write, .codes, .exchange: .shop
+        case .write, .codes, .exchange, .delivery: .shop
         case .items, .item, .scan, .locations: .goods
-        case .pickUps, .transfers, .status, .changes, .sale, .refundQuote, .day, .openCount: .books
+        case .pickUps, .transfers, .purchaseOrders, .status, .changes, .sale, .refundQuote, .day,
+            .openCount:
+            .books
         case .metrics: .operations
         // The page is static and fetches its data separately, and health probes have no credentials.
         case .live, .session, .file, .other: .nothing

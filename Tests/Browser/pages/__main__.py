@@ -11,7 +11,7 @@ from pages.shop import Shop
 from pages import (shelves, carts, language, accessible, operations, description, offline, stores, till,  # noqa: F401
                    tillday, signin, imports, window, orders, ages, faults, proxies, shots, deliveries, tilltransfers, tillstock,
                    tilltabs, tillorders, tillreturns, twostores, prices, pickup, wording, manual)
-from pages import deli, expected, variants, weights  # noqa: F401
+from pages import deli, expected, tillpurchases, variants, weights  # noqa: F401
 from pages import office_transfers, office_orders, office_conflicts, office_morning  # noqa: F401
 from pages import office_buying, office_costs, office_desk, office_purchasing_files, office_reorder, office_screens, office_week  # noqa: F401
 from pages import office_frame, office_products, office_stock  # noqa: F401

@@ -71,7 +71,8 @@ class Counter:
 
     def on_hand(self, page, sku):
         entries = self.read(page, "/v1/movements", sku=sku, location=self.place)["entries"]
-        return sum(move.get("onHand", 0) for entry in entries for move in entry["movements"] if move["sku"] == sku)
+        moves = [move for entry in entries for move in entry["movements"]]
+        return sum(move.get("onHand", 0) for move in moves if (move["sku"], move["location"]) == (sku, self.place))
 
 
 @contextlib.contextmanager
@@ -185,6 +186,32 @@ def the_till_receives_counts_and_ships_weighed_goods(shop):
         agree(page, "Ship")
         expect(page.locator(DONE)).to_contain_text("5.000 kg on the shelf now")
         assert deli.on_hand(page, deli.ham) == 5000
+
+
+@check
+def the_till_receives_a_weighed_transfer_with_damaged_lost_and_extra_weight(shop):
+    with counter(shop) as (page, deli):
+        depot, transfer, grams = asking.new_location(shop.node), asking.new_name("tr"), {deli.ham: 1500, deli.cheese: 800}
+        asking.ask(deli.node, "Receive", lines=[line(sku, depot, weight) for sku, weight in grams.items()])
+        asking.ask(deli.node, "CreateTransfer", transfer_id=transfer, from_location_id=depot, to_location_id=deli.place,
+                   lines=[{"sku": sku, "quantity": weight} for sku, weight in grams.items()])
+        asking.ask(deli.node, "ShipTransfer", transfer_id=transfer)
+        page.get_by_role("radio", name="Transfers").click()
+        page.get_by_role("button", name="Scan to receive").click()
+        scanner = Scanner(page)
+        scanner.read(deli.weight_label(deli.ham, 1200), deli.weight_label(deli.cheese, 825))
+        page.keyboard.press("F4")
+        scanner.read(deli.gtin)
+        type_weight(page, "0,1")
+        expect(page.locator(".line-left")).to_have_text(["1.500 kg expected · 0.200 kg missing", "0.800 kg expected · 0.025 kg extra"])
+        page.keyboard.press("F2")
+        page.get_by_label("0.200 kg missing. How many are lost").fill("0,05")
+        agree(page, "Confirm arrival")
+        expect(page.locator(DONE)).to_contain_text("Smoked ham: 6.300 kg on the shelf now (6.200 kg in stock + 0.100 kg damaged)")
+        expect(page.locator(".waiting li")).to_have_text(["0.150 kg Smoked ham"])
+        lines = deli.read(page, f"/v1/transfers/{transfer}")["lines"]
+        assert [(one["received"], one["rejected"], one["lost"]) for one in lines] == [(1200, 100, 50), (800, 0, 0)], lines
+        assert deli.on_hand(page, deli.cheese) == 5825
 
 
 @check

@@ -58,8 +58,11 @@ def till(shop, stock=20, seller=None, **options):
 
 
 @contextlib.contextmanager
-def till_at(shop, place, sku, seller=None, node_ports=None, **options):
-    """The till's page of an existing store that has this item in stock. `node_ports` replaces the nodes' gRPC ports."""
+def till_at(shop, place, sku, seller=None, node_ports=None, node_token=None, **options):
+    """The till's page of an existing store that has this item in stock.
+
+    `node_ports` replaces the nodes' gRPC ports, and the agent presents `node_token` to them.
+    """
     token = token_for(shop, seller, place) if seller else None
     node_ports = node_ports or [node.rpc_port for node in shop.cluster.nodes]
     directory = pathlib.Path(shop.cluster.nodes[0].directory)
@@ -67,6 +70,8 @@ def till_at(shop, place, sku, seller=None, node_ports=None, **options):
     rpc, http = [one.getsockname()[1] for one in reserved]
     environment = {k: v for k, v in os.environ.items() if not k.startswith("ESTOQUE_")}
     environment["SWIFT_BACKTRACE"] = "enable=no"
+    if node_token:
+        environment["ESTOQUE_TOKEN"] = node_token
     with open(directory / f"{place}.log", "ab") as log:
         process = subprocess.Popen(
             [shop.cluster.binary, "store", "run", "--location", place, "--data", str(directory / place),

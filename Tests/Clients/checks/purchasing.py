@@ -9,11 +9,13 @@ import grpc
 
 from checks.access import grant
 from checks.asking import new_id, new_item, new_location, new_name
+from checks.backup import run
 from checks.cluster import Cluster
 from checks.http_reads import http_ask
 from checks.order_commands import STORE, Program
 from checks.parity import AsAdmin, bearer, post, with_roles
-from checks.runner import check
+from checks.runner import check, eventually
+from checks.store_agent import Link, StoreAgent
 from estoque.v1 import books_pb2, books_pb2_grpc, purchasing_pb2, purchasing_pb2_grpc
 
 
@@ -52,6 +54,57 @@ def a_buyer_orders_and_receives_pieces_and_kilos_on_the_command_line(cluster: Cl
     estoque("minmax", "set", f"{tea}=6:30", f"{ham}=0.5:3", "--at", store)
     estoque("minmax", "set", f"{tea}=0", "--at", store)
     assert [(one["sku"], one["minimum"]) for one in estoque("minmax", "list", "--at", store)["reorderPoints"]] == [(ham, "0.500")]
+
+
+@check
+def an_offline_agent_receives_purchase_orders_over_grpc_and_http_across_a_restart(cluster: Cluster) -> None:
+    estoque, supplier, ham = Program(cluster), new_name("maker"), new_name("ham")
+    tea, store = new_item(estoque.node), new_location(estoque.node)
+    estoque("item", "upsert", ham, "--title", "Ham", "--price", "30", "--currency", "EUR", "--unit", "kg")
+    estoque("supplier", "set", supplier, "--name", "Maker & Co", "--currency", "EUR", "--tolerance", "10")
+
+    def place() -> str:
+        created = estoque("purchase", "create", f"{tea}=20:98.76", f"{ham}=2.5", "--from", supplier, "--to", store, "--place")
+        return str(created["purchaseOrder"]["order"])
+
+    downloaded = place()
+    with Link(estoque.node.rpc_port) as link, StoreAgent(cluster, store, ports=[link.port]) as agent:
+        def listed(query: str = "") -> Any:
+            return http_ask(agent, f"/v1/purchase-orders{query}").json
+
+        def at_agent(*arguments: str, code: int = 0) -> Any:
+            return run(cluster, "purchase", *arguments, "--node", f"127.0.0.1:{agent.rpc_port}", code=code)
+
+        def receive(body: Any, key: str) -> Any:
+            return post(agent, f"/v1/purchase-orders/{downloaded}/receive", body, {"idempotency-key": key})
+
+        eventually(lambda: listed()["purchaseOrders"], 60, "the agent has downloaded the order")
+        followed = place()
+        eventually(lambda: len(listed()["purchaseOrders"]) == 2, 60, "the agent has followed the new order")
+        link.cut()
+        agent.kill()
+        agent.start()
+        key, body = new_id(), {"lines": [{"sku": tea, "ok": 12, "rejected": 1}, {"sku": ham, "ok": 1250}]}
+        first = receive(body, key)
+        assert first.status == 200, first.body
+        agent.kill()
+        agent.start()
+        assert receive(body, key).json == first.json
+        page = listed("?limit=1")
+        assert [(one["open"], one["receivable"]) for one in page["purchaseOrders"][0]["lines"]] == [(7, 9), (1250, 1500)], page
+        assert "cost" not in json.dumps(page).lower(), page
+        assert [one["order"] for one in listed(f"?after={page['nextAfter']}")["purchaseOrders"]] == [followed]
+        assert receive({"lines": [{"sku": tea, "ok": 10}]}, new_id()).json["reason"] == "EXCEEDS_ORDERED"
+
+        assert [(one["order"], one["totalCost"]) for one in at_agent("list")["purchaseOrders"]] == [(followed, None), (downloaded, None)]
+        assert "at most 1.500 kg more" in at_agent("receive", downloaded, f"{ham}=1.501", code=1)
+        closed = at_agent("receive", downloaded, f"{ham}=1.4", "--close")["purchaseOrder"]
+        assert terms(closed) == [[20, 0, 12, 1, 7, 0], ["2.500", "0.150", "2.650", "0.000", "0.000", "0.000"]], closed
+        assert agent.sell(tea, 12).status == 200
+        link.restore()
+        eventually(lambda: http_ask(agent, "/v1/status").json["outboxDepth"] == 0, 60, "the agent has synced")
+        assert terms(estoque("purchase", "get", downloaded)["purchaseOrder"]) == terms(closed)
+        assert at_agent("receive", followed)["purchaseOrder"]["state"] == "CLOSED"
 
 
 @check

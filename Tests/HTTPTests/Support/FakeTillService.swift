@@ -143,6 +143,17 @@ final class FakeTillService: TillService {
         try look { $0.core.transfers(after: name, limit: limit) }
     }
 
+    func purchaseOrders(
+        after id: PurchaseOrderID?,
+        limit: Int
+    ) async throws(AgentStopped) -> [PurchaseOrder] {
+        try look { $0.core.purchaseOrders(after: id, limit: limit) }
+    }
+
+    func purchaseOrder(_ id: PurchaseOrderID) async throws(AgentStopped) -> PurchaseOrder? {
+        try look { $0.core.purchaseOrder(id) }
+    }
+
     func sale(_ id: SaleID) async throws(AgentStopped) -> Sale? {
         try look { $0.core.sale(id) }
     }

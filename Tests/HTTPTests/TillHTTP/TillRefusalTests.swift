@@ -130,6 +130,17 @@ import TillHTTP
             contains: "TRANSFER_NOT_FOUND",
             path: "/v1/transfers/t-1/arrive"
         ),
+        Malformed(
+            body: "{}",
+            status: 404,
+            contains: "PURCHASE_ORDER_NOT_FOUND",
+            path: "/v1/purchase-orders/PO1/receive"
+        ),
+        Malformed(
+            body: "{\"lines\":[]}",
+            contains: "omit it to receive everything",
+            path: "/v1/purchase-orders/PO1/receive"
+        ),
         Malformed(body: good, status: 405, contains: "methods are GET, HEAD", path: "/v1/status"),
         Malformed(
             body: "{\"lines\":\"" + String(repeating: "x", count: 70_000) + "\"}",

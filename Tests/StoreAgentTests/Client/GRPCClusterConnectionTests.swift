@@ -171,6 +171,17 @@ struct GRPCClusterConnectionTests {
         #expect(length == 5 << 20)
     }
 
+    @Test func `a node of an earlier release has no purchase orders`() async throws {
+        let (server, cluster) = try await serve(GRPCRouter(), timeout: .seconds(30))
+        let answer = await cluster.answer(
+            ClusterCall(id: 1, payload: .page(.purchaseOrders, token: nil, atLeast: Position(4)))
+        )
+        await cluster.close()
+        await server.shutdown(within: .zero)
+        let empty = MirrorPage(position: Position(0), rows: .purchaseOrders([]), nextToken: nil)
+        #expect(answer == .page(empty))
+    }
+
     /// Reporting a lost feed would make the agent register again, which is a write, and all of that node's agents would
     /// do so at once.
     @Test func `a feed resumes at another node when its node fails, without losing changes`()

@@ -188,6 +188,7 @@ extension AgentWorld {
             let mirror = core.head.mirror,
             mirror.position >= cluster.lastPosition(at: agent.location)
         else { return }
+        try checkPurchaseOrders(of: agent)
         for index in 0..<plan.items {
             let sku = SimulatedCluster.sku(index)
             guard let item = cluster.state.itemKey(sku), let stock = core.stock(sku) else {

@@ -1,3 +1,5 @@
+import AgentCore
+import Doubles
 import Ledger
 
 /// Generates purchase orders, their invoices and their deliveries; ``LedgerAudit`` checks that they add up.
@@ -59,57 +61,50 @@ extension AgentWorld {
         }
     }
 
-    /// Lets the warehouse, which has no till, report a delivery as a fact.
-    func deliverToWarehouse() {
-        let warehouse = SimulatedCluster.warehouse
-        guard let delivery = delivery(at: warehouse) else { return }
-        if cluster.agent(at: warehouse) == nil {
-            cluster.send(
-                RegisterStore(location: warehouse, instance: Reference(unchecked: "dock")).command
-            )
-        }
-        guard let chain = cluster.agent(at: warehouse) else { return }
-        let fact = SubmittedFact(
-            hash: FactHash(words: (chain.lastSequence + 1, 0, 0, 0)),
-            claimedTime: cluster.state.header.logTime,
-            content: .known(Fact(command: delivery))
-        )
-        let submission = SubmitFacts(
-            location: warehouse,
-            epoch: chain.epoch,
-            firstSequence: chain.lastSequence + 1,
-            previousHash: chain.lastHash,
-            facts: [fact]
-        )
-        cluster.send(submission.command)
-    }
-
-    /// Returns a delivery that a store scans for one of its recent orders, whatever has become of that order since.
-    func delivery(at location: LocationID) -> Command? {
-        guard let order = recentPurchase(at: location) else { return nil }
+    /// Returns a delivery that a till scans for an order that its agent has, whatever has become of that order since.
+    func delivery(at agent: SimulatedAgent, id: RequestID) -> TillRequest? {
+        guard var core = agent.core else { return nil }
+        let orders = core.purchaseOrders(limit: .max)
+        guard !orders.isEmpty else { return nil }
+        let order = chance.pick(Array(orders.suffix(2)))
         let line = DeliveryLine(
             sku: chance.pick(order.lines).sku,
             ok: Quantity(chance.number(in: 1...8)),
             rejected: chance.pick([0, 0, 1])
         )
-        return ReceivePurchase(
+        let delivery = ReceivePurchase(
             order: order.id,
-            location: location,
-            lines: [line],
+            location: agent.location,
+            lines: chance.once(in: 8) ? [] : [line],
             closes: chance.once(in: 5)
-        ).command
+        )
+        var request = TillRequest(id: id, command: delivery.command)
+        request.isInHand = chance.once(in: 2)
+        return request
+    }
+
+    /// Checks that a fully synced agent has exactly the orders that its store expects, without their costs.
+    func checkPurchaseOrders(of agent: SimulatedAgent) throws(Violation) {
+        guard var core = agent.core else { return }
+        let expected = purchaseOrders(at: agent.location).filter(\.isExpected).map(\.withoutCosts)
+        let mirrored = core.purchaseOrders(limit: .max)
+        guard mirrored == expected else {
+            throw Violation(
+                .history,
+                "\(agent.location)#\(agent.index) has the purchase orders \(mirrored), but the ledger has \(expected)"
+            )
+        }
+    }
+
+    private func purchaseOrders(at location: LocationID) -> [PurchaseOrder] {
+        cluster.state.storeRecords(.purchaseOrder).compactMap { _, record in
+            guard case .purchasing(.order(let order)) = record else { return nil }
+            return order.location == location ? order : nil
+        }
     }
 
     private func recentPurchase(at location: LocationID) -> PurchaseOrder? {
-        let orders = cluster.state.storeRecords(.purchaseOrder).compactMap {
-            _,
-            record -> PurchaseOrder? in
-            if case .purchasing(.order(let order)) = record, order.location == location {
-                order
-            } else {
-                nil
-            }
-        }
+        let orders = purchaseOrders(at: location)
         return orders.isEmpty ? nil : chance.pick(Array(orders.suffix(2)))
     }
 

@@ -32,9 +32,7 @@ extension AgentWorld {
         let sku = SimulatedCluster.sku(chance.below(plan.items))
         let quantity = Quantity(chance.number(in: 1...4))
         let line = StockLine(sku: sku, location: agent.location, quantity: quantity)
-        if chance.once(in: 10), let delivery = delivery(at: agent.location) {
-            return TillRequest(id: id, command: delivery)
-        }
+        if chance.once(in: 10), let delivery = delivery(at: agent, id: id) { return delivery }
         let command: Command
         switch chance.below(plan.corrects ? 14 : 10) {
         case 0: command = .receive(Receive(lines: [line]))
@@ -57,7 +55,11 @@ extension AgentWorld {
             }
             command =
                 waiting.map { order in
-                    let weight = StockLine(sku: order.lines[0].sku, location: agent.location, quantity: quantity)
+                    let weight = StockLine(
+                        sku: order.lines[0].sku,
+                        location: agent.location,
+                        quantity: quantity
+                    )
                     return .fulfill(Fulfill(reservation: order.id, lines: [weight]))
                 } ?? .sell(Sell(lines: [line]))
         case 10:
@@ -193,8 +195,6 @@ extension AgentWorld {
         )
         try administerOrders(line)
         buy(line)
-        buy(StockLine(sku: sku, location: SimulatedCluster.warehouse, quantity: line.quantity))
-        deliverToWarehouse()
         switch chance.below(plan.corrects ? 10 : 6) {
         case 6:
             let lost = StockLine(sku: sku, location: location, quantity: -line.quantity)

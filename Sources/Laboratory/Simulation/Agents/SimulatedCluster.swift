@@ -6,7 +6,6 @@ import Ledger
 ///
 /// It is a value, so that a copy serves as a backup.
 struct SimulatedCluster {
-    static let warehouse = LocationID(unchecked: "warehouse")
     private static let base: UInt64 = 1_700_000_000_000_000
 
     private(set) var state = InMemoryLedgerState()
@@ -47,7 +46,6 @@ struct SimulatedCluster {
                 )
             )
         }
-        send(.upsertLocation(UpsertLocation(id: Self.warehouse, name: "Warehouse")))
         for index in 0..<plan.items {
             let sku = Self.sku(index)
             var edit = UpsertItem(sku: sku, title: "Item \(index)", price: 99, currency: "EUR")

@@ -169,26 +169,7 @@ extension UpdatePurchaseOrder {
 extension ReceivePurchase {
     fileprivate init(_ body: BodyValue, of order: PurchaseOrderID) throws(HTTPProblem) {
         let members = try BodyMembers(body, allowing: ["location", "lines", "closes"])
-        let lines = try members.objects(ifAny: "lines", allowing: ["sku", "ok", "rejected"])
-        // The command reads an empty list as "everything", which a client with an empty selection doesn't mean.
-        guard lines?.isEmpty != true else {
-            throw members.problem(
-                "lines",
-                "must not be empty; omit it to receive everything that is open"
-            )
-        }
-        self.init(
-            order: order,
-            location: try members.identifier("location"),
-            lines: try (lines ?? []).map { line throws(HTTPProblem) in
-                DeliveryLine(
-                    sku: try line.identifier("sku"),
-                    ok: try line.integer("ok"),
-                    rejected: try line.integer(ifAny: "rejected") ?? 0
-                )
-            },
-            closes: try members.flag("closes")
-        )
+        try self.init(members, of: order, at: members.identifier("location"))
     }
 }
 

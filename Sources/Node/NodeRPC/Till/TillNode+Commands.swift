@@ -117,6 +117,9 @@ extension TillNode {
             outcome = .reservation(try await tillService.pickUp(id) ?? Reservation(gone: id))
         case .shipTransfer(let ship): outcome = try await moved(ship.transfer)
         case .receiveTransfer(let arrival): outcome = try await moved(arrival.transfer)
+        case .receivePurchase(let delivery):
+            let order = try await tillService.purchaseOrder(delivery.order)
+            outcome = .purchaseOrder(order ?? PurchaseOrder(closedBy: delivery))
         case .setOffer(let offer):
             let own = try await tillService.offer(offer.sku)
             outcome = .offer(own ?? Self.nothing(offer))
@@ -198,6 +201,21 @@ extension Transfer {
             document: nil,
             version: 0
         )
+    }
+}
+
+extension PurchaseOrder {
+    fileprivate init(closedBy delivery: ReceivePurchase) {
+        self.init(
+            id: delivery.order,
+            // Clients can't read an order without a supplier's id.
+            supplier: SupplierID(unchecked: "unknown"),
+            supplierName: "",
+            location: delivery.location,
+            currency: "",
+            created: LogTime(microseconds: 0)
+        )
+        state = .closed
     }
 }
 

@@ -76,6 +76,20 @@ extension TillNode {
         }
     }
 
+    /// Returns all purchase orders that the store expects, oldest first.
+    func expectedOrders(
+        completion: @escaping @Sendable (Result<Stamped<[PurchaseOrder]>, ReadFailure>) -> Void
+    ) {
+        read(.stale, completion) { tillService throws(AgentStopped) in
+            var orders: [PurchaseOrder] = []
+            while true {
+                let page = try await tillService.purchaseOrders(after: orders.last?.id, limit: 100)
+                if page.isEmpty { return orders.filter(\.isExpected) }
+                orders += page
+            }
+        }
+    }
+
     /// Runs a read on the `TillService`, or fails if the mirror can't provide the requested consistency.
     private func read<Value: Sendable>(
         _ consistency: Consistency,

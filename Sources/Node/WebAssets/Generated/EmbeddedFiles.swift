@@ -14642,6 +14642,8 @@ text: ##"""
 <link rel="modulepreload" href="/assets/tillmoney.js">
 <link rel="modulepreload" href="/assets/tillorder.js">
 <link rel="modulepreload" href="/assets/tillpaper.js">
+<link rel="modulepreload" href="/assets/tillpurchase.js">
+<link rel="modulepreload" href="/assets/tillpurchasecode.js">
 <link rel="modulepreload" href="/assets/tillquantity.js">
 <link rel="modulepreload" href="/assets/tillreturn.js">
 <link rel="modulepreload" href="/assets/tillreturnview.js">
@@ -14863,6 +14865,7 @@ const SHARED_TEXTS = new Map(Object.entries({
   UNREACHABLE: "tillGone", UNAUTHENTICATED: "tillUnknownPerson", ROLE: "tillWrongPerson", STORE_SCOPE: "tillWrongPerson",
   NOT_READY: "tillNotReady", OUTBOX_FULL: "tillFull", DISK_FULL: "tillDiskFull", SALE_NOT_FOUND: "tillNoReceipt",
   TRANSFER_NOT_FOUND: "tillTransferGone", TRANSFER_CLOSED: "tillTransferGone",
+  PURCHASE_ORDER_NOT_FOUND: "tillPurchaseGone", PURCHASE_ORDER_STATE: "tillPurchaseGone", EXCEEDS_ORDERED: "tillPurchaseChanged",
 }));
 
 /** Returns what went wrong and what to do, in the reader's language. The agent's own message is English, and is never shown. */
@@ -15057,7 +15060,7 @@ export function numbersOf(code, stores) {
         EmbeddedFile(
 name: "tillcodes.js",
 text: ##"""
-// What a code means: goods, a receipt, or the end of a sale; and what becomes of one that nobody knows.
+// What a code means: goods, a receipt, a purchase order, or the end of a sale; and what becomes of one that nobody knows.
 import { get, post, segment, uuid } from "./api.js";
 import { h } from "./dom.js";
 import { isMeasured, wholeUnit } from "./measure.js";
@@ -15066,6 +15069,7 @@ import { complain, offer, refuse } from "./tillanswer.js";
 import { field, question } from "./tillask.js";
 import { NUMBER, numbersOf, PAYING, RECEIPT_CODE } from "./tillbars.js";
 import { addScan, readCode } from "./tillgoods.js";
+import { isPurchaseCode, takePurchaseCode } from "./tillpurchasecode.js";
 import { boundedQuantityInput } from "./tillquantity.js";
 import { findSale, openSale } from "./tillreturn.js";
 import { send, settled } from "./tillsend.js";
@@ -15147,19 +15151,20 @@ export async function take(code) {
     }
   } else if (RECEIPT_CODE.test(code)) await openBarcode(code);
   else if (NUMBER.test(code)) await openSale(code);
-  else return scan;
+  else if (!await takePurchaseCode(code)) return scan;
   return null;
 }
 
-/** Takes a code that was scanned into the field for a delivery's document. A product's code still adds the product. */
+/** Takes a code that was scanned into the field for a delivery's document. A product's or an order's code keeps its meaning. */
 export async function takeDocument(code) {
   await settled();
   if ((await readCode(code)).item) await take(code);
-  else change(() => { slip.document = code; });
+  else if (!await takePurchaseCode(code)) change(() => { slip.document = code; });
 }
 
 /** Under Return, an unknown code may be an order's number or a sale's id. */
 export async function takeUnknown(text, { gtin, scaleLabel, scaleCode }) {
+  if (isPurchaseCode(text)) return refuse("tillNoPurchase", { code: text });
   // A label belongs to one package, so linking it would sell every later package at that weight or price.
   if (scaleLabel) return refuse(scaleCode === undefined ? "tillNoScaleLayout" : "tillNoScaleCode", { code: String(scaleCode ?? text) });
   // For the same reason, only the product's number is linked from a code that also has a lot, a date or an add-on.
@@ -15506,7 +15511,7 @@ import { least, most, ordered, remove, set, unitsOf } from "./tillslip.js";
 import { isPaying, slip, soldLine } from "./tillstate.js";
 import { isOffline, saleText, sellable, stockText } from "./tillstock.js";
 
-/** @typedef {import("./tillstate.js").Line & {expected?: number, limit?: number}} Line */
+/** @typedef {import("./tillstate.js").Line & {expected?: number, limit?: number, isInvoiced?: boolean}} Line */
 /** @typedef {"quantity" | "damaged"} Field */
 
 /**
@@ -15599,7 +15604,7 @@ function makeRow(line, editor) {
    */
   function draw(isLast) {
     // A scan changes one line of up to 200.
-    const of = [line.quantity, isMeasured(line) && unitsOf(line.sku), line.damaged, line.expected, line.limit, line.price, isLast, slip.mode, slip.sale, known.get(line.sku), bound(), isOffline()];
+    const of = [line.quantity, isMeasured(line) && unitsOf(line.sku), line.damaged, line.expected, line.limit, line.isInvoiced, line.price, isLast, slip.mode, slip.sale, known.get(line.sku), bound(), isOffline()];
     if (of.every((one, index) => one === drawnOf[index])) return false;
     drawnOf = of;
     const [text, isOver] = editor.note(line);
@@ -15996,6 +16001,154 @@ export function printReceipt(receipt) {
     lineRows(receipt), receipt.return && lineRows(receipt.return),
     h("hr"), paidRows(receipt),
     kind === "RETURN" ? null : barcode(codeOf(payment.receipt)), h("p", { class: "centred" }, payment.receipt));
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "tillpurchase.js",
+text: ##"""
+// A supplier's delivery against a purchase order. Staff enter it in the draft of tilltransfer.js, as they do a transfer.
+import { segment } from "./api.js";
+import { h } from "./dom.js";
+import { measureOf } from "./measure.js";
+import { t } from "./text.js";
+import { areMeant, field, question } from "./tillask.js";
+import { quantified } from "./tillmeasure.js";
+import { summary } from "./tilltransferask.js";
+import { batched } from "./tilltransferplan.js";
+
+/** @typedef {import("./tilltransfer.js").OpenLine} OpenLine */
+/** @typedef {import("./tilltransferplan.js").TransferLine} Line */
+/** @typedef {import("./tilltransferplan.js").Step} Step */
+
+/**
+ * @typedef {object} PurchaseOrder A row of `GET /v1/purchase-orders`.
+ * @property {string} order
+ * @property {string} supplierName
+ * @property {string} expected
+ * @property {string[]} invoices
+ * @property {{sku: string, invoiced: number, received: number, rejected: number, open: number, receivable: number, unit?: string}[]} lines
+ */
+
+/**
+ * Returns the lines that can still be received. While an invoice has units that haven't arrived, only those are expected.
+ * @param {PurchaseOrder} order
+ * @returns {OpenLine[]}
+ */
+export function receivableLines({ lines }) {
+  /** @type {(line: PurchaseOrder["lines"][number]) => number} */
+  const due = (line) => Math.min(line.open, Math.max(0, line.invoiced - line.received - line.rejected));
+  const isInvoiced = lines.some((line) => due(line) > 0);
+  return lines.filter((line) => line.receivable > 0).map((line) => (
+    { sku: line.sku, onOrder: line.open, isInvoiced, expected: isInvoiced ? due(line) : line.open, limit: line.receivable, ...measureOf(line) }));
+}
+
+/** @type {(line: Line) => number} */
+const arrived = (line) => line.quantity + line.damaged;
+
+/**
+ * Compares what staff entered with the order and its invoice.
+ * @param {Line} line
+ * @returns {[string, boolean]} The text, and whether the line has more than the order allows.
+ */
+export function deliveryNote(line) {
+  const { onOrder = 0, isInvoiced, expected, limit } = line;
+  const units = arrived(line);
+  /** @type {(key: string, count: number) => string} */
+  const text = (key, count) => quantified(key, { count }, line);
+  const texts = [
+    limit > 0 ? text("tillOnOrder", onOrder) : t("tillNotOnOrder"),
+    limit > 0 && isInvoiced && text("tillInvoiced", expected),
+    units < expected && text("tillMissing", expected - units),
+    units > expected && text("tillSurplus", units - expected),
+    units > limit && limit > 0 && text("tillAtMost", limit),
+  ];
+  return [texts.filter(Boolean).join(" · "), units > limit];
+}
+
+/**
+ * @param {string} id
+ * @param {Line[]} lines
+ * @param {boolean} closes
+ * @returns {Step[]}
+ */
+function planDelivery(id, lines, closes) {
+  // An order closes with its last open unit and then refuses more, so the lines without open units go first.
+  const entered = lines.filter((line) => arrived(line) > 0).sort((one, other) => Math.sign(one.onOrder ?? 0) - Math.sign(other.onOrder ?? 0));
+  return batched(`/v1/purchase-orders/${segment(id)}/receive`, entered, (batch) => ({
+    lines: batch.map(({ sku, quantity, damaged }) => ({ sku, ok: quantity, rejected: damaged })),
+    ...(closes && batch.includes(entered.at(-1)) && { closes }),
+    ...(batch.some((line) => arrived(line) > line.limit) && { inHand: true }),
+  }), ({ quantity, damaged }) => ({ quantity, damaged }));
+}
+
+/**
+ * Asks whether to book a delivery, and whether the rest of the order will still come.
+ * @param {import("./tilltransfer.js").Draft} draft
+ * @returns {Promise<Step[] | null>} Null if the answer is no.
+ */
+export async function askDelivery({ id, title, lines }) {
+  const rows = lines.filter((line) => (line.onOrder ?? 0) + arrived(line) > 0).map((line) => ({
+    isWarning: arrived(line) !== line.expected || line.damaged > 0,
+    content: [h("b", {}, line.title), h("p", {}, quantified("tillDeliveryLine", line, line)), h("p", {}, deliveryNote(line)[0])],
+  }));
+  const excess = lines.filter((line) => arrived(line) > line.limit);
+  const answer = await question(t(excess.length ? "tillAskExcess" : "tillAskArrive", { title }), excess.length ? "tillAcceptExcess" : "tillBookArrival",
+    summary(rows),
+    excess.length > 0 && h("p", { class: "summary-end" }, t("tillExcessHint")),
+    lines.some((line) => arrived(line) < line.onOrder) && field("tillRestOfPurchase", h("select", { name: "rest" },
+      h("option", { value: "keep" }, t("tillRestWillCome")), h("option", { value: "close" }, t("tillRestWontCome")))));
+  if (!answer || !await areMeant(excess.map((line) => ({ ...line, quantity: arrived(line) - line.limit })))) return null;
+  return planDelivery(id, lines, answer.rest === "close");
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "tillpurchasecode.js",
+text: ##"""
+// Opens a purchase order by its number, or by the key that is printed on its invoice.
+import { refuse } from "./tillanswer.js";
+import { pick } from "./tillslip.js";
+import { slip } from "./tillstate.js";
+import { openTransfer } from "./tilltransfer.js";
+import { askWaiting, purchaseCards } from "./tillwaiting.js";
+
+const ORDER_NUMBER = /^PO[1-9]\d*$/;
+/** The access key of an NF-e, in which the supplier's CNPJ may have letters. */
+const INVOICE_KEY = /^\d{6}[0-9A-Z]{12}\d{26}$/;
+
+/**
+ * A key is printed in groups of four digits, and staff may type it that way.
+ * @param {string} text
+ * @returns {string}
+ */
+const normalized = (text) => text.replace(/\s/g, "").toUpperCase();
+
+/**
+ * Returns whether a text has the form of an order's number or an invoice's key. Under Return, a number is a customer's.
+ * @param {string} text
+ * @returns {boolean}
+ */
+export const isPurchaseCode = (text) => INVOICE_KEY.test(normalized(text)) || (slip.mode !== "return" && ORDER_NUMBER.test(normalized(text)));
+
+/**
+ * @param {string} text
+ * @returns {Promise<boolean>} Whether the text names an order that the store expects.
+ */
+export async function takePurchaseCode(text) {
+  if (!isPurchaseCode(text)) return false;
+  await askWaiting();
+  const code = normalized(text);
+  const card = purchaseCards().find((one) => one.id === code || one.invoices.includes(code));
+  if (!card) return false;
+  pick("receive");
+  const draft = slip.transfer;
+  if (draft?.id === card.id) return true;
+  if (draft?.lines.some((line) => line.quantity + line.damaged > 0)) refuse("tillFinishDelivery", draft);
+  else await openTransfer(card, false);
+  return true;
 }
 
 """##
@@ -16886,6 +17039,7 @@ export const MODES = {
  * @property {"RESTOCK" | "DAMAGED"} disposition
  * @property {boolean} isExchange Whether the return is sent together with the basket of the Sell tab.
  * @property {import("./tillorder.js").Order | null} order The order that is being handed over.
+ * @property {import("./tilltransfer.js").Draft | null} transfer The transfer or the purchase order that staff are scanning.
  * @property {string} document
  * @property {string} reason
  * @property {string} condition
@@ -16899,13 +17053,10 @@ export const MODES = {
 /** @returns {Basket} */
 const fresh = () => ({
   lines: [], last: null, receipt: "", sale: null, reason: "broken", method: "CASH", cash: "", discount: null, request: null, body: null,
-  condition: "good", document: "", unknownTo: null, quote: null, disposition: "RESTOCK", isExchange: false, order: null,
+  condition: "good", document: "", unknownTo: null, quote: null, disposition: "RESTOCK", isExchange: false, order: null, transfer: null,
 });
-/**
- * The members of `fresh` are the basket of the open tab, and `parked` has the baskets of the other tabs.
- * `transfer` is the draft of tilltransfer.js.
- */
-export const slip = { mode: "sell", parked: /** @type {Record<string, Basket>} */ ({}), transfer: null, ...fresh() };
+/** The members of `fresh` are the basket of the open tab, and `parked` has the baskets of the other tabs. */
+export const slip = { mode: "sell", parked: /** @type {Record<string, Basket>} */ ({}), ...fresh() };
 /** `told` makes what was said last, in the language of the moment. */
 export const now = { isSending: false, told: null };
 
@@ -17177,26 +17328,27 @@ export function drawShelfNotes() {
         EmbeddedFile(
 name: "tilltransfer.js",
 text: ##"""
-// The transfer that staff are packing or unpacking. It is stored beside the slip's lines, so a sale can be made in between.
+// The transfer or the supplier's delivery that staff are packing or unpacking. It stays in its tab, so a sale can be made in between.
 import { announce } from "./dom.js";
 import { isMeasured, measureOf } from "./measure.js";
 import { t } from "./text.js";
 import { refuse } from "./tillanswer.js";
 import { quantityMax } from "./tillask.js";
 import { quantified } from "./tillmeasure.js";
+import { deliveryNote } from "./tillpurchase.js";
 import { inStock, known, lookAll, titleOf } from "./tillshelf.js";
 import { change, slip } from "./tillstate.js";
 import { stockText } from "./tillstock.js";
 import { splitArrival } from "./tilltransferplan.js";
 
 /** @typedef {import("./tilltransferplan.js").TransferLine} TransferLine */
-/** @typedef {{sku: string, expected: number, limit: number, unit?: string, decimals?: number}} OpenLine */
+/** @typedef {{sku: string, expected: number, limit: number, onOrder?: number, isInvoiced?: boolean, unit?: string, decimals?: number}} OpenLine */
 
 /**
  * @typedef {object} Draft The value of `slip.transfer`.
- * @property {"ship" | "arrive"} act
+ * @property {"ship" | "arrive" | "deliver"} act A supplier's delivery has "deliver", and the purchase order's number as its id.
  * @property {string} id
- * @property {string} title The other location.
+ * @property {string} title The other location, or the supplier.
  * @property {TransferLine[]} lines
  * @property {string} last The SKU that was scanned last.
  * @property {boolean} isWhole Whether an "All of it" button filled in the numbers.
@@ -17208,7 +17360,7 @@ import { splitArrival } from "./tilltransferplan.js";
 export const currentDraft = () => slip.transfer;
 
 /** @returns {boolean} */
-export const isTransferOpen = () => slip.mode === "deliveries" && slip.transfer !== null;
+export const isTransferOpen = () => slip.transfer !== null;
 
 /** @returns {boolean} */
 const isShipment = () => currentDraft().act === "ship";
@@ -17220,17 +17372,19 @@ const isShipment = () => currentDraft().act === "ship";
 const newLine = (open) => ({ ...open, title: titleOf(open.sku), quantity: 0, damaged: 0 });
 
 /**
- * Opens a card of the deliveries list, with all numbers at zero unless `isWhole` is set.
- * @param {{act: "ship" | "arrive", id: string, title: string, open: OpenLine[]}} card
+ * Opens a card of a list, with all numbers at zero unless `isWhole` is set.
+ * @param {{act: Draft["act"], id: string, title: string, open: OpenLine[]}} card
  * @param {boolean} isWhole
  * @returns {Promise<void>}
  */
 export async function openTransfer({ act, id, title, open }, isWhole) {
-  await lookAll(open.map((line) => line.sku).filter((sku) => act === "ship" || !known.has(sku)));
+  await lookAll([...open, ...slip.lines].map((line) => line.sku).filter((sku) => act === "ship" || !known.has(sku)));
   const lines = open.map((line) => ({ ...newLine(line), quantity: isWhole ? line.expected : 0 }));
   change(() => {
     slip.transfer = { act, id, title, lines, last: lines[0].sku, isWhole, steps: [], booked: [] };
     slip.condition = "good";
+    // Staff may have scanned some of the delivery before they named its order.
+    for (const { sku, quantity } of slip.lines.splice(0)) addToTransfer({ sku }, quantity);
   });
 }
 
@@ -17246,7 +17400,10 @@ export function updateExpected(open) {
   const { lines } = currentDraft();
   const before = JSON.stringify(lines);
   const current = new Map(open.map((line) => [line.sku, line]));
-  for (const line of lines) Object.assign(line, current.get(line.sku) ?? { expected: 0, limit: 0 });
+  for (const line of lines) Object.assign(line, current.get(line.sku) ?? { expected: 0, limit: 0, ...line.onOrder && { onOrder: 0 } });
+  // An invoice can add products to a purchase order.
+  const listed = new Set(lines.map((line) => line.sku));
+  lines.push(...open.filter((line) => !listed.has(line.sku)).map(newLine));
   return JSON.stringify(lines) !== before;
 }
 
@@ -17296,6 +17453,7 @@ export function addToTransfer({ sku }, units) {
  * @returns {[string, boolean]} The text under the line's title, and whether it is a warning.
  */
 function note(line) {
+  if (currentDraft().act === "deliver") return deliveryNote(line);
   if (isShipment()) {
     const item = known.get(line.sku);
     const texts = [quantified("tillToShip", { count: line.expected }, line), item && stockText(item)];
@@ -17351,7 +17509,7 @@ import { planArrival, planShipment, splitArrival } from "./tilltransferplan.js";
  * @param {{isWarning: boolean, content: unknown[]}[]} rows
  * @returns {HTMLElement}
  */
-const summary = (rows) => h("ul", { class: "summary" }, [true, false].map((isWarning) => (
+export const summary = (rows) => h("ul", { class: "summary" }, [true, false].map((isWarning) => (
   rows.filter((row) => row.isWarning === isWarning).map((row) => h("li", { "data-over": isWarning }, row.content)))));
 
 /**
@@ -17427,6 +17585,8 @@ import { LINES_MAX } from "./tillcount.js";
  *   if the sender has not booked the whole shipment yet, or if an offline store has not learned of it.
  * @property {number} quantity The good units that staff entered.
  * @property {number} damaged The damaged units that staff entered.
+ * @property {number} [onOrder] The open units of a purchase order's line, for which `limit` includes the tolerance.
+ * @property {boolean} [isInvoiced] Whether `expected` comes from the purchase order's invoices.
  * @property {string} [unit]
  * @property {number} [decimals]
  */
@@ -17434,7 +17594,7 @@ import { LINES_MAX } from "./tillcount.js";
 /**
  * @typedef {object} Step One request, which is repeated unchanged until its outcome is known.
  * @property {string} path
- * @property {object} body
+ * @property {Record<string, unknown>} body
  * @property {string} key The idempotency key.
  * @property {{sku: string, quantity: number, damaged: number}[]} covers The entered units that the request books.
  */
@@ -17467,11 +17627,11 @@ export function splitArrival({ expected, limit, quantity, damaged }) {
  * @template {{sku: string}} Line
  * @param {string} path
  * @param {Line[]} lines
- * @param {(batch: Line[]) => object} body
+ * @param {(batch: Line[]) => Record<string, unknown>} body
  * @param {(line: Line) => {quantity: number, damaged: number}} covered
  * @returns {Step[]}
  */
-function batched(path, lines, body, covered) {
+export function batched(path, lines, body, covered) {
   const steps = [];
   for (let first = 0; first < lines.length; first += LINES_MAX) {
     const batch = lines.slice(first, first + LINES_MAX);
@@ -17527,12 +17687,13 @@ export function planArrival(id, lines, lostUnits) {
         EmbeddedFile(
 name: "tilltransfersend.js",
 text: ##"""
-// Books the open transfer. The confirmed requests are stored with their idempotency keys before the first one is sent,
+// Books the open transfer or delivery. The confirmed requests are stored with their idempotency keys before the first is sent,
 // and the till stays locked until each has a known outcome, also after a reload.
 import { post } from "./api.js";
 import { announce, h } from "./dom.js";
 import { t } from "./text.js";
 import { complain, done, failed, offer, refuse, staysUnknown } from "./tillanswer.js";
+import { askDelivery } from "./tillpurchase.js";
 import { beep } from "./tillscanner.js";
 import { send, unknownView } from "./tillsend.js";
 import { lookAll } from "./tillshelf.js";
@@ -17544,10 +17705,10 @@ import { askWaiting, fetchOpenLines } from "./tillwaiting.js";
 /** @typedef {import("./tilltransferask.js").Shortage} Shortage */
 
 /**
- * Returns whether the large button is enabled. An arrival can be booked without units, because all of them may be lost.
+ * Returns whether the large button is enabled. A transfer's arrival can be booked without units, because all of them may be lost.
  * @returns {boolean}
  */
-export const canBookTransfer = () => currentDraft().act === "arrive" || currentDraft().lines.some((line) => line.quantity > 0);
+export const canBookTransfer = () => currentDraft().act === "arrive" || currentDraft().lines.some((line) => line.quantity + line.damaged > 0);
 
 /**
  * Reads the transfer and the stock again. If another till has booked the same units meanwhile,
@@ -17577,11 +17738,13 @@ export async function bookTransfer(refusal = {}) {
   const { isWhole } = draft;
   draft.isWhole = false;
   try {
-    if (!await isCurrent()) return refuse("tillTransferChanged");
+    const isSame = await isCurrent();
+    if (draft.act === "deliver" && draft.lines.every((line) => line.limit === 0)) return refuse("tillPurchaseGone");
+    if (!isSame) return refuse(draft.act === "deliver" ? "tillPurchaseChanged" : "tillTransferChanged");
   } catch (failure) {
     return complain(failure);
   }
-  const steps = await (draft.act === "ship" ? askShipment(draft, refusal) : askArrival(draft));
+  const steps = await { ship: askShipment, arrive: askArrival, deliver: askDelivery }[draft.act](draft, refusal);
   if (steps?.length) {
     Object.assign(draft, { steps, booked: [] });
     await sendSteps(false);
@@ -17634,6 +17797,7 @@ export async function sendSteps(isRetry) {
   const draft = currentDraft();
   const retried = isRetry ? draft.steps[0] : null;
   const heading = draft.act === "ship" ? "tillShipped" : "tillArrived";
+  const releasesRest = draft.steps.at(-1).body.closes;
   let view;
   now.isSending = true;
   try {
@@ -17646,7 +17810,7 @@ export async function sendSteps(isRetry) {
     // The stored draft still has its last step until the list is current, and repeating that step is harmless.
     await askWaiting();
     slip.transfer = null;
-    view = () => done(heading, { lines: draft.booked });
+    view = () => done(heading, { lines: draft.booked, releasesRest, document: draft.act === "deliver" && draft.id });
     announce(t(heading));
   } catch (failure) {
     beep();
@@ -17701,7 +17865,8 @@ function drawModes() {
   for (const button of part("modes").children) {
     const { mode } = button.dataset;
     // A badge on another tab is a reminder of the products that were left there.
-    const left = mode === slip.mode ? [] : basketOf(mode).lines.filter((line) => line.quantity + line.damaged > 0);
+    const basket = basketOf(mode);
+    const left = mode === slip.mode ? [] : (basket.transfer ?? basket).lines.filter((line) => line.quantity + line.damaged > 0);
     const count = MODES[mode].waiting ? waitingCount(mode) : left.length;
     button.setAttribute("aria-checked", String(mode === slip.mode));
     button.tabIndex = mode === slip.mode ? 0 : -1;
@@ -17716,7 +17881,9 @@ function drawBody() {
   fill("caution", warning, warning && (() => caution(warning)));
   if (isTransferOpen() || slip.order) fill("view", null);
   else if (waiting) fill("view", {}, () => drawWaiting(mode));
-  else if (mode === "day") fill("view", mode, dayView);
+  else if (mode === "receive" && lines.length === 0 && waitingCount(mode) > 0) {
+    fill("view", {}, () => h("div", {}, h("p", { class: "slip-hint" }, t("tillPurchaseHint")), drawWaiting(mode)));
+  } else if (mode === "day") fill("view", mode, dayView);
   else if (isReviewing()) fill("view", counted, countView);
   else if (sale) fill("view", sale, () => purchaseView(sale));
   else if (exchanged()) fill("view", exchanged(), () => exchangeView(exchanged()));
@@ -17724,6 +17891,13 @@ function drawBody() {
   else fill("view", null);
   fill("answer", now.told, now.told);
 }
+
+const GUIDES = {
+  count: ["tillWhatToCount", "tillCountGuide"],
+  ship: ["tillShipTitle", "tillShipGuide"],
+  arrive: ["tillArriveTitle", "tillArriveGuide"],
+  deliver: ["tillDeliverTitle", "tillArriveGuide"],
+};
 
 /** Says what to scan. It stays above the lines, because a count is wrong if people count different things. */
 function drawGuide() {
@@ -17735,8 +17909,7 @@ function drawGuide() {
     return;
   }
   const transfer = isTransferOpen() ? slip.transfer : null;
-  const [title, text] = !transfer ? ["tillWhatToCount", "tillCountGuide"]
-    : transfer.act === "ship" ? ["tillShipTitle", "tillShipGuide"] : ["tillArriveTitle", "tillArriveGuide"];
+  const [title, text] = GUIDES[transfer?.act ?? "count"];
   part("guide").hidden = !transfer && (slip.mode !== "count" || isReviewing());
   say(part("guide-title"), t(title, transfer ?? {}));
   say(part("guide-text"), t(text));
@@ -17778,9 +17951,9 @@ export function draw() {
   const hasLines = hasBasket();
   part("fields").disabled = part("end").disabled = isLocked();
   part("receipt").parentNode.hidden = slip.mode !== "return";
-  part("document").parentNode.hidden = slip.mode !== "receive";
+  part("document").parentNode.hidden = slip.mode !== "receive" || isTransferOpen();
   part("reason").parentNode.hidden = slip.mode !== "damage";
-  part("condition").parentNode.hidden = slip.mode !== "count" && !(isTransferOpen() && slip.transfer.act === "arrive");
+  part("condition").parentNode.hidden = slip.mode !== "count" && !(isTransferOpen() && slip.transfer.act !== "ship");
   part("end").hidden = !hasLines && !isTransferOpen();
   for (const id of ["receipt", "document", "disposition", "reason", "method", "cash", "condition"]) if (part(id).value !== slip[id]) part(id).value = slip[id];
   drawModes();
@@ -17797,32 +17970,51 @@ export function draw() {
         EmbeddedFile(
 name: "tillwaiting.js",
 text: ##"""
-// What waits at the store: orders to hand over, and goods that come from or go to other stores.
+// What waits at the store: orders to hand over, goods that come from or go to other stores, and purchase orders.
 import { get, segment } from "./api.js";
 import { h } from "./dom.js";
 import { formatQuantity, isMeasured, measureOf } from "./measure.js";
-import { t } from "./text.js";
+import { calendarDay, t } from "./text.js";
 import { home } from "./tillask.js";
 import { inTurn } from "./tillkeys.js";
 import { seeOrders, tellOrders } from "./tillnews.js";
 import { openOrder, paymentText } from "./tillorder.js";
+import { receivableLines } from "./tillpurchase.js";
 import { send } from "./tillsend.js";
-import { known, look, titleOf } from "./tillshelf.js";
+import { known, look, lookAll, titleOf } from "./tillshelf.js";
 import { slip } from "./tillstate.js";
 import { agent } from "./tillstatus.js";
 import { isTransferOpen, openTransfer } from "./tilltransfer.js";
 
+/** @typedef {import("./tilltransfer.js").OpenLine} OpenLine */
+/** @typedef {import("./tilltransfer.js").Draft["act"]} Act */
+/** @typedef {Record<string, any>} Row A row of one of the agent's lists. */
+/** @typedef {{sku: string, quantity: number, unit?: string, decimals?: number}} Line */
+/** @typedef {import("./tillorder.js").Card & {act: "handOver", about: string, recipient?: Row, isDelivery: boolean}} OrderCard */
+/** @typedef {{act: "ship" | "arrive", id: string, title: string, about: string, open: OpenLine[], lines: Line[]}} TransferCard */
+/** @typedef {{act: "deliver", id: string, title: string, open: OpenLine[], lines: Line[], invoices: string[], day: string, unlisted: number}} PurchaseCard */
+/** @typedef {OrderCard | TransferCard | PurchaseCard} Card */
+
 const PAGE = 100;
+/** The number of lines that a purchase order's card lists. An order can have a thousand. */
+const PREVIEW = 5;
 
 /** The texts of a transfer's buttons. */
 const ACTS = {
   ship: { go: "tillDoShip", scan: "tillScanShipment" },
   arrive: { go: "tillDoArrive", scan: "tillScanArrival" },
+  deliver: { go: "tillDoArrive", scan: "tillScanArrival" },
 };
 
-let cards = { pickups: [], deliveries: [] };
+/** @type {{pickups: OrderCard[], deliveries: TransferCard[], receive: PurchaseCard[]}} The cards of each tab. */
+let cards = { pickups: [], deliveries: [], receive: [] };
 let redraw = () => {};
 
+/**
+ * @param {string} path
+ * @param {string} member
+ * @returns {Promise<any[]>}
+ */
 async function all(path, member) {
   const found = [];
   for (let after = ""; after !== null;) {
@@ -17833,8 +18025,14 @@ async function all(path, member) {
   return found;
 }
 
+/** @type {<One extends Line>(lines: One[]) => One[]} */
 const filled = (lines) => lines.filter((line) => line.quantity > 0);
 
+/**
+ * @param {Row & {lines: Row[]}} found
+ * @param {string} place
+ * @returns {OrderCard}
+ */
 function pickUp(found, place) {
   const lines = filled(found.lines.filter((line) => line.location === place).map((line) => (
     { sku: line.sku, quantity: line.requested - line.fulfilled - line.released, requested: line.requested - line.released, price: line.price ?? null, ...measureOf(line) })));
@@ -17844,61 +18042,120 @@ function pickUp(found, place) {
   };
 }
 
-/** Returns the lines of a transfer that can still be shipped or received. */
+/**
+ * Returns the lines of a transfer that can still be shipped or received.
+ * @param {{lines: Row[]}} found
+ * @param {Act} act
+ * @returns {OpenLine[]}
+ */
 const openLines = (found, act) => found.lines.map((line) => {
   const unshipped = line.requested - line.shipped;
   const expected = act === "ship" ? unshipped : line.inTransit;
   return { sku: line.sku, expected: Math.max(0, expected), limit: act === "ship" ? unshipped : line.inTransit + unshipped, ...measureOf(line) };
 }).filter((line) => line.limit > 0);
 
+/** @type {(open: OpenLine[]) => Line[]} */
+const expectedLines = (open) => filled(open.map((line) => ({ ...line, quantity: line.expected })));
+
+/**
+ * @param {Row & {lines: Row[]}} found
+ * @param {string} place
+ * @returns {TransferCard}
+ */
 function delivery(found, place) {
+  /** @type {[TransferCard["act"], string, string]} */
   const [act, title, about] = found.to === place ? ["arrive", found.from, "tillFrom"] : ["ship", found.to, "tillTo"];
   const open = openLines(found, act);
-  return { act, id: found.transfer, title, about, open, lines: filled(open.map((line) => ({ ...line, quantity: line.expected }))) };
+  return { act, id: found.transfer, title, about, open, lines: expectedLines(open) };
 }
 
-/** Reads a transfer's open lines from the agent. A closed or cancelled transfer has none. */
+/**
+ * @param {import("./tillpurchase.js").PurchaseOrder} found
+ * @returns {PurchaseCard}
+ */
+function purchase(found) {
+  const open = receivableLines(found);
+  const lines = expectedLines(open);
+  return {
+    act: "deliver", id: found.order, title: found.supplierName, open, invoices: found.invoices, day: found.expected,
+    lines: lines.slice(0, PREVIEW), unlisted: Math.max(0, lines.length - PREVIEW),
+  };
+}
+
+const allPurchaseOrders = () => all("/v1/purchase-orders", "purchaseOrders");
+
+/**
+ * Reads the open lines of a transfer or a purchase order from the agent. A closed or cancelled one has none.
+ * @param {string} id
+ * @param {Act} act
+ * @returns {Promise<OpenLine[]>}
+ */
 export async function fetchOpenLines(id, act) {
+  if (act === "deliver") {
+    const open = (await allPurchaseOrders()).filter((one) => one.order === id).flatMap(receivableLines);
+    await lookAll(open.map((line) => line.sku).filter((sku) => !known.has(sku)));
+    return open;
+  }
   const found = (await all("/v1/transfers", "transfers")).find((one) => one.transfer === id);
   return found ? openLines(found, act) : [];
 }
 
-/** Asks for both lists. */
+/** Asks for all lists. */
 export async function askWaiting() {
   const place = agent.status?.location;
   if (!place) return;
   try {
-    const [orders, transfers] = await Promise.all([all("/v1/pickups", "pickups"), all("/v1/transfers", "transfers")]);
+    const [orders, transfers, purchases] = await Promise.all([all("/v1/pickups", "pickups"), all("/v1/transfers", "transfers"), allPurchaseOrders()]);
+    /** @type {(card: Card) => boolean} */
     const hasLines = (card) => card.lines.length > 0;
     cards = {
       // What nobody has confirmed is no order yet.
       pickups: orders.filter((found) => found.state === "CONFIRMED").map((found) => pickUp(found, place)).filter(hasLines),
       deliveries: transfers.map((found) => delivery(found, place)).filter(hasLines),
+      receive: purchases.map(purchase),
     };
     tellOrders(cards.pickups);
-    const unseen = Object.values(cards).flat().flatMap((card) => card.lines).map((line) => line.sku).filter((sku) => !known.has(sku));
+    const unseen = Object.values(cards).flat().flatMap((card) => card.lines.map((line) => line.sku)).filter((sku) => !known.has(sku));
     await Promise.all([...new Set(unseen)].slice(0, 100).map((sku) => look(sku).catch(() => null)));
     redraw();
   } catch { /* the strip above says that the agent doesn't answer */ }
 }
 
-/** How many wait in a list. */
+export const purchaseCards = () => cards.receive;
+
+/**
+ * Returns the number of cards in a tab.
+ * @param {keyof typeof cards} list
+ */
 export const waitingCount = (list) => cards[list].length;
 
-/** Makes a card's button, which opens the card and sends it at once if `open` returns true. */
+/**
+ * Makes a card's button, which opens the card and sends it at once if `open` returns true.
+ * @param {Card} card
+ * @param {string} label
+ * @param {string} kind
+ * @param {() => Promise<boolean>} open
+ */
 const cardButton = (card, label, kind, open) => h("button", {
-  type: "button", class: kind, "data-key": `${label} ${card.id}`, "aria-label": `${t(label)}: ${t(card.about)} ${card.title}`,
+  type: "button", class: kind, "data-key": `${label} ${card.id}`, "aria-label": `${t(label)}: ${card.act === "deliver" ? t("tillDeliverTitle", card) : `${t(card.about)} ${card.title}`}`,
   onclick: () => { home(); inTurn(async () => { if (await open()) send(); }); },
 }, t(label));
 
-/** A transfer is booked only after a question, whether staff scan its units or accept all of them. */
+/**
+ * A transfer or a delivery is booked only after a question, whether staff scan its units or accept all of them.
+ * @param {TransferCard | PurchaseCard} card
+ */
 function transferButtons(card) {
-  const open = (isWhole) => async () => { await openTransfer(card, isWhole); return isWhole && isTransferOpen(); };
+  const open = (/** @type {boolean} */ isWhole) => async () => { await openTransfer(card, isWhole); return isWhole && isTransferOpen(); };
   return [cardButton(card, ACTS[card.act].scan, "button primary", open(false)), cardButton(card, ACTS[card.act].go, "button", open(true))];
 }
 
-/** Only a paid order with nothing to weigh leaves with one click. */
+/**
+ * Only a paid order with nothing to weigh leaves with one click.
+ * @param {OrderCard} card
+ */
 function orderButtons(card) {
+  /** @type {(takesPayment: boolean, isWhole: boolean) => () => Promise<boolean>} */
   const open = (takesPayment, isWhole) => async () => { await openOrder(card, takesPayment); return isWhole && slip.order?.id === card.id; };
   if (card.isPaid && card.lines.some(isMeasured)) return cardButton(card, "tillWeigh", "button primary", open(false, false));
   return card.isPaid
@@ -17907,21 +18164,33 @@ function orderButtons(card) {
     : [cardButton(card, "tillTakePayment", "button primary", open(true, false)), cardButton(card, "tillSkipPayment", "button", open(false, false))];
 }
 
+/** @param {PurchaseCard} card */
+function purchaseHead(card) {
+  const date = calendarDay(new Date(`${card.day}T12:00`));
+  return [h("h3", {}, t("tillDeliverTitle", card)), " ", h("p", { class: "muted" }, t(card.open[0].isInvoiced ? "tillInvoicedFor" : "tillExpectedOn", { date }))];
+}
+
+/** @param {Card} card */
 function cardView(card) {
-  const { recipient } = card;
   const isOrder = card.act === "handOver";
+  const recipient = isOrder && card.recipient;
   return h("li", { class: "waiting", "data-id": card.id, "data-act": card.act },
-    h("div", { class: "waiting-head" }, h("h3", {}, t(card.about), " ", h("span", { class: "receipt" }, card.title)), " ",
-      isOrder && h("p", { class: "payment", "data-paid": card.isPaid }, paymentText(card))),
+    h("div", { class: "waiting-head" }, card.act === "deliver" ? purchaseHead(card) : [
+      h("h3", {}, t(card.about), " ", h("span", { class: "receipt" }, card.title)), " ",
+      isOrder && h("p", { class: "payment", "data-paid": card.isPaid }, paymentText(card))]),
     recipient && [
       h("p", {}, h("strong", {}, recipient.name), ` · ${recipient.contact}`),
       h("p", {}, t(recipient.address ? "sendTo" : "comesBy", recipient)),
     ],
-    h("ul", {}, card.lines.map((line) => h("li", {}, h("b", {}, formatQuantity(line.quantity, line)), `${isMeasured(line) ? "" : " ×"} ${titleOf(line.sku)}`))),
+    h("ul", {}, card.lines.map((line) => h("li", {}, h("b", {}, formatQuantity(line.quantity, line)), `${isMeasured(line) ? "" : " ×"} ${titleOf(line.sku)}`)),
+      card.act === "deliver" && card.unlisted > 0 && h("li", {}, t("tillMoreProducts", { count: card.unlisted }))),
     h("div", { class: "buttons" }, isOrder ? orderButtons(card) : transferButtons(card)));
 }
 
-/** A list as it is now, for the place where a slip is else. */
+/**
+ * Returns a tab's list of cards.
+ * @param {keyof typeof cards} list
+ */
 export function drawWaiting(list) {
   if (list === "pickups") seeOrders(cards.pickups);
   return cards[list].length === 0
@@ -17929,7 +18198,7 @@ export function drawWaiting(list) {
     : h("ul", { class: "waitings" }, cards[list].map(cardView));
 }
 
-/** Begins; `draw` is called when there is something new. */
+/** @param {() => void} draw Is called when there is something new. */
 export function startWaiting(draw) { redraw = draw; }
 
 """##
@@ -18229,6 +18498,27 @@ export const tillWords = {
     tillTransferChanged: "This transfer has changed, perhaps at another till. Check the quantities, so that nothing is recorded twice.",
     tillTransferGone: "This transfer has already been completed or cancelled.",
     tillPartlyBooked: "The other units were recorded. The list shows only the units that weren’t.",
+
+    tillPurchaseHint: "Choose the order, or scan its invoice. For a delivery without an order, just scan the products.",
+    tillDeliverTitle: "{id} from {title}",
+    tillExpectedOn: "Expected on {date}",
+    tillInvoicedFor: "Invoiced, expected on {date}",
+    tillMoreProducts: { one: "and {count} more product", other: "and {count} more products" },
+    tillOnOrder: "{count} on order",
+    tillInvoiced: "{count} invoiced",
+    tillAtMost: "the order allows {count}",
+    tillNotOnOrder: "Not expected on this order",
+    tillDeliveryLine: "{quantity} good, {damaged} damaged",
+    tillAskExcess: "Accept more from {title} than the order allows?",
+    tillExcessHint: "To give the extra units back, cancel and lower the quantities. If you accept them, they are flagged for head office.",
+    tillAcceptExcess: "Accept all",
+    tillRestOfPurchase: "The rest of the order",
+    tillRestWillCome: "Will come later",
+    tillRestWontCome: "Won’t come: close the order",
+    tillNoPurchase: "This store expects no order with the number or invoice {code}. Choose the order under “Receive”, or ask head office.",
+    tillFinishDelivery: "Confirm or cancel the delivery for {id} first.",
+    tillPurchaseChanged: "This order has changed, perhaps at another till. Check the quantities, so that nothing is recorded twice.",
+    tillPurchaseGone: "This order has been received or cancelled meanwhile. If nobody has recorded these products, cancel and scan them without an order.",
   },
   "pt-BR": {
     tillTitle: "Caixa",
@@ -18518,6 +18808,27 @@ export const tillWords = {
     tillTransferChanged: "Esta transferência mudou, talvez em outro caixa. Confira as quantidades para não registrar nada duas vezes.",
     tillTransferGone: "Esta transferência já foi concluída ou cancelada.",
     tillPartlyBooked: "As outras unidades foram registradas. A lista mostra só o que falta registrar.",
+
+    tillPurchaseHint: "Escolha o pedido ou leia a chave da nota fiscal. Para uma entrega sem pedido, basta ler os produtos.",
+    tillDeliverTitle: "{id} de {title}",
+    tillExpectedOn: "Previsto para {date}",
+    tillInvoicedFor: "Faturado, previsto para {date}",
+    tillMoreProducts: { one: "e mais {count} produto", other: "e mais {count} produtos" },
+    tillOnOrder: "{count} no pedido",
+    tillInvoiced: "{count} na nota",
+    tillAtMost: "o pedido permite {count}",
+    tillNotOnOrder: "Não previsto neste pedido",
+    tillDeliveryLine: "{quantity} em bom estado, {damaged} com avaria",
+    tillAskExcess: "Aceitar de {title} mais do que o pedido permite?",
+    tillExcessHint: "Para devolver as unidades a mais, cancele e diminua as quantidades. Se você aceitar, elas serão sinalizadas para a central.",
+    tillAcceptExcess: "Aceitar tudo",
+    tillRestOfPurchase: "O restante do pedido",
+    tillRestWillCome: "Chega depois",
+    tillRestWontCome: "Não vem: encerrar o pedido",
+    tillNoPurchase: "Esta loja não aguarda nenhum pedido com o número ou a nota {code}. Escolha o pedido em “Entrada” ou consulte a central.",
+    tillFinishDelivery: "Confirme ou cancele antes a entrega do {id}.",
+    tillPurchaseChanged: "Este pedido mudou, talvez em outro caixa. Confira as quantidades para não registrar nada duas vezes.",
+    tillPurchaseGone: "Este pedido já foi recebido ou cancelado. Se ninguém registrou estes produtos, cancele e leia-os sem pedido.",
   },
 };
 

@@ -24,6 +24,7 @@ const SHARED_TEXTS = new Map(Object.entries({
   UNREACHABLE: "tillGone", UNAUTHENTICATED: "tillUnknownPerson", ROLE: "tillWrongPerson", STORE_SCOPE: "tillWrongPerson",
   NOT_READY: "tillNotReady", OUTBOX_FULL: "tillFull", DISK_FULL: "tillDiskFull", SALE_NOT_FOUND: "tillNoReceipt",
   TRANSFER_NOT_FOUND: "tillTransferGone", TRANSFER_CLOSED: "tillTransferGone",
+  PURCHASE_ORDER_NOT_FOUND: "tillPurchaseGone", PURCHASE_ORDER_STATE: "tillPurchaseGone", EXCEEDS_ORDERED: "tillPurchaseChanged",
 }));
 
 /** Returns what went wrong and what to do, in the reader's language. The agent's own message is English, and is never shown. */

@@ -1,4 +1,4 @@
-// What a code means: goods, a receipt, or the end of a sale; and what becomes of one that nobody knows.
+// What a code means: goods, a receipt, a purchase order, or the end of a sale; and what becomes of one that nobody knows.
 import { get, post, segment, uuid } from "./api.js";
 import { h } from "./dom.js";
 import { isMeasured, wholeUnit } from "./measure.js";
@@ -7,6 +7,7 @@ import { complain, offer, refuse } from "./tillanswer.js";
 import { field, question } from "./tillask.js";
 import { NUMBER, numbersOf, PAYING, RECEIPT_CODE } from "./tillbars.js";
 import { addScan, readCode } from "./tillgoods.js";
+import { isPurchaseCode, takePurchaseCode } from "./tillpurchasecode.js";
 import { boundedQuantityInput } from "./tillquantity.js";
 import { findSale, openSale } from "./tillreturn.js";
 import { send, settled } from "./tillsend.js";
@@ -88,19 +89,20 @@ export async function take(code) {
     }
   } else if (RECEIPT_CODE.test(code)) await openBarcode(code);
   else if (NUMBER.test(code)) await openSale(code);
-  else return scan;
+  else if (!await takePurchaseCode(code)) return scan;
   return null;
 }
 
-/** Takes a code that was scanned into the field for a delivery's document. A product's code still adds the product. */
+/** Takes a code that was scanned into the field for a delivery's document. A product's or an order's code keeps its meaning. */
 export async function takeDocument(code) {
   await settled();
   if ((await readCode(code)).item) await take(code);
-  else change(() => { slip.document = code; });
+  else if (!await takePurchaseCode(code)) change(() => { slip.document = code; });
 }
 
 /** Under Return, an unknown code may be an order's number or a sale's id. */
 export async function takeUnknown(text, { gtin, scaleLabel, scaleCode }) {
+  if (isPurchaseCode(text)) return refuse("tillNoPurchase", { code: text });
   // A label belongs to one package, so linking it would sell every later package at that weight or price.
   if (scaleLabel) return refuse(scaleCode === undefined ? "tillNoScaleLayout" : "tillNoScaleCode", { code: String(scaleCode ?? text) });
   // For the same reason, only the product's number is linked from a code that also has a lot, a date or an add-on.

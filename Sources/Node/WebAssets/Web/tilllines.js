@@ -11,7 +11,7 @@ import { least, most, ordered, remove, set, unitsOf } from "./tillslip.js";
 import { isPaying, slip, soldLine } from "./tillstate.js";
 import { isOffline, saleText, sellable, stockText } from "./tillstock.js";
 
-/** @typedef {import("./tillstate.js").Line & {expected?: number, limit?: number}} Line */
+/** @typedef {import("./tillstate.js").Line & {expected?: number, limit?: number, isInvoiced?: boolean}} Line */
 /** @typedef {"quantity" | "damaged"} Field */
 
 /**
@@ -104,7 +104,7 @@ function makeRow(line, editor) {
    */
   function draw(isLast) {
     // A scan changes one line of up to 200.
-    const of = [line.quantity, isMeasured(line) && unitsOf(line.sku), line.damaged, line.expected, line.limit, line.price, isLast, slip.mode, slip.sale, known.get(line.sku), bound(), isOffline()];
+    const of = [line.quantity, isMeasured(line) && unitsOf(line.sku), line.damaged, line.expected, line.limit, line.isInvoiced, line.price, isLast, slip.mode, slip.sale, known.get(line.sku), bound(), isOffline()];
     if (of.every((one, index) => one === drawnOf[index])) return false;
     drawnOf = of;
     const [text, isOver] = editor.note(line);

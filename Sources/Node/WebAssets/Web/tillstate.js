@@ -30,6 +30,7 @@ export const MODES = {
  * @property {"RESTOCK" | "DAMAGED"} disposition
  * @property {boolean} isExchange Whether the return is sent together with the basket of the Sell tab.
  * @property {import("./tillorder.js").Order | null} order The order that is being handed over.
+ * @property {import("./tilltransfer.js").Draft | null} transfer The transfer or the purchase order that staff are scanning.
  * @property {string} document
  * @property {string} reason
  * @property {string} condition
@@ -43,13 +44,10 @@ export const MODES = {
 /** @returns {Basket} */
 const fresh = () => ({
   lines: [], last: null, receipt: "", sale: null, reason: "broken", method: "CASH", cash: "", discount: null, request: null, body: null,
-  condition: "good", document: "", unknownTo: null, quote: null, disposition: "RESTOCK", isExchange: false, order: null,
+  condition: "good", document: "", unknownTo: null, quote: null, disposition: "RESTOCK", isExchange: false, order: null, transfer: null,
 });
-/**
- * The members of `fresh` are the basket of the open tab, and `parked` has the baskets of the other tabs.
- * `transfer` is the draft of tilltransfer.js.
- */
-export const slip = { mode: "sell", parked: /** @type {Record<string, Basket>} */ ({}), transfer: null, ...fresh() };
+/** The members of `fresh` are the basket of the open tab, and `parked` has the baskets of the other tabs. */
+export const slip = { mode: "sell", parked: /** @type {Record<string, Basket>} */ ({}), ...fresh() };
 /** `told` makes what was said last, in the language of the moment. */
 export const now = { isSending: false, told: null };
 

@@ -1,23 +1,24 @@
-// The transfer that staff are packing or unpacking. It is stored beside the slip's lines, so a sale can be made in between.
+// The transfer or the supplier's delivery that staff are packing or unpacking. It stays in its tab, so a sale can be made in between.
 import { announce } from "./dom.js";
 import { isMeasured, measureOf } from "./measure.js";
 import { t } from "./text.js";
 import { refuse } from "./tillanswer.js";
 import { quantityMax } from "./tillask.js";
 import { quantified } from "./tillmeasure.js";
+import { deliveryNote } from "./tillpurchase.js";
 import { inStock, known, lookAll, titleOf } from "./tillshelf.js";
 import { change, slip } from "./tillstate.js";
 import { stockText } from "./tillstock.js";
 import { splitArrival } from "./tilltransferplan.js";
 
 /** @typedef {import("./tilltransferplan.js").TransferLine} TransferLine */
-/** @typedef {{sku: string, expected: number, limit: number, unit?: string, decimals?: number}} OpenLine */
+/** @typedef {{sku: string, expected: number, limit: number, onOrder?: number, isInvoiced?: boolean, unit?: string, decimals?: number}} OpenLine */
 
 /**
  * @typedef {object} Draft The value of `slip.transfer`.
- * @property {"ship" | "arrive"} act
+ * @property {"ship" | "arrive" | "deliver"} act A supplier's delivery has "deliver", and the purchase order's number as its id.
  * @property {string} id
- * @property {string} title The other location.
+ * @property {string} title The other location, or the supplier.
  * @property {TransferLine[]} lines
  * @property {string} last The SKU that was scanned last.
  * @property {boolean} isWhole Whether an "All of it" button filled in the numbers.
@@ -29,7 +30,7 @@ import { splitArrival } from "./tilltransferplan.js";
 export const currentDraft = () => slip.transfer;
 
 /** @returns {boolean} */
-export const isTransferOpen = () => slip.mode === "deliveries" && slip.transfer !== null;
+export const isTransferOpen = () => slip.transfer !== null;
 
 /** @returns {boolean} */
 const isShipment = () => currentDraft().act === "ship";
@@ -41,17 +42,19 @@ const isShipment = () => currentDraft().act === "ship";
 const newLine = (open) => ({ ...open, title: titleOf(open.sku), quantity: 0, damaged: 0 });
 
 /**
- * Opens a card of the deliveries list, with all numbers at zero unless `isWhole` is set.
- * @param {{act: "ship" | "arrive", id: string, title: string, open: OpenLine[]}} card
+ * Opens a card of a list, with all numbers at zero unless `isWhole` is set.
+ * @param {{act: Draft["act"], id: string, title: string, open: OpenLine[]}} card
  * @param {boolean} isWhole
  * @returns {Promise<void>}
  */
 export async function openTransfer({ act, id, title, open }, isWhole) {
-  await lookAll(open.map((line) => line.sku).filter((sku) => act === "ship" || !known.has(sku)));
+  await lookAll([...open, ...slip.lines].map((line) => line.sku).filter((sku) => act === "ship" || !known.has(sku)));
   const lines = open.map((line) => ({ ...newLine(line), quantity: isWhole ? line.expected : 0 }));
   change(() => {
     slip.transfer = { act, id, title, lines, last: lines[0].sku, isWhole, steps: [], booked: [] };
     slip.condition = "good";
+    // Staff may have scanned some of the delivery before they named its order.
+    for (const { sku, quantity } of slip.lines.splice(0)) addToTransfer({ sku }, quantity);
   });
 }
 
@@ -67,7 +70,10 @@ export function updateExpected(open) {
   const { lines } = currentDraft();
   const before = JSON.stringify(lines);
   const current = new Map(open.map((line) => [line.sku, line]));
-  for (const line of lines) Object.assign(line, current.get(line.sku) ?? { expected: 0, limit: 0 });
+  for (const line of lines) Object.assign(line, current.get(line.sku) ?? { expected: 0, limit: 0, ...line.onOrder && { onOrder: 0 } });
+  // An invoice can add products to a purchase order.
+  const listed = new Set(lines.map((line) => line.sku));
+  lines.push(...open.filter((line) => !listed.has(line.sku)).map(newLine));
   return JSON.stringify(lines) !== before;
 }
 
@@ -117,6 +123,7 @@ export function addToTransfer({ sku }, units) {
  * @returns {[string, boolean]} The text under the line's title, and whether it is a warning.
  */
 function note(line) {
+  if (currentDraft().act === "deliver") return deliveryNote(line);
   if (isShipment()) {
     const item = known.get(line.sku);
     const texts = [quantified("tillToShip", { count: line.expected }, line), item && stockText(item)];

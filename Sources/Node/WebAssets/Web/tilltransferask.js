@@ -18,7 +18,7 @@ import { planArrival, planShipment, splitArrival } from "./tilltransferplan.js";
  * @param {{isWarning: boolean, content: unknown[]}[]} rows
  * @returns {HTMLElement}
  */
-const summary = (rows) => h("ul", { class: "summary" }, [true, false].map((isWarning) => (
+export const summary = (rows) => h("ul", { class: "summary" }, [true, false].map((isWarning) => (
   rows.filter((row) => row.isWarning === isWarning).map((row) => h("li", { "data-over": isWarning }, row.content)))));
 
 /**

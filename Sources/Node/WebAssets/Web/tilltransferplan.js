@@ -11,6 +11,8 @@ import { LINES_MAX } from "./tillcount.js";
  *   if the sender has not booked the whole shipment yet, or if an offline store has not learned of it.
  * @property {number} quantity The good units that staff entered.
  * @property {number} damaged The damaged units that staff entered.
+ * @property {number} [onOrder] The open units of a purchase order's line, for which `limit` includes the tolerance.
+ * @property {boolean} [isInvoiced] Whether `expected` comes from the purchase order's invoices.
  * @property {string} [unit]
  * @property {number} [decimals]
  */
@@ -18,7 +20,7 @@ import { LINES_MAX } from "./tillcount.js";
 /**
  * @typedef {object} Step One request, which is repeated unchanged until its outcome is known.
  * @property {string} path
- * @property {object} body
+ * @property {Record<string, unknown>} body
  * @property {string} key The idempotency key.
  * @property {{sku: string, quantity: number, damaged: number}[]} covers The entered units that the request books.
  */
@@ -51,11 +53,11 @@ export function splitArrival({ expected, limit, quantity, damaged }) {
  * @template {{sku: string}} Line
  * @param {string} path
  * @param {Line[]} lines
- * @param {(batch: Line[]) => object} body
+ * @param {(batch: Line[]) => Record<string, unknown>} body
  * @param {(line: Line) => {quantity: number, damaged: number}} covered
  * @returns {Step[]}
  */
-function batched(path, lines, body, covered) {
+export function batched(path, lines, body, covered) {
   const steps = [];
   for (let first = 0; first < lines.length; first += LINES_MAX) {
     const batch = lines.slice(first, first + LINES_MAX);

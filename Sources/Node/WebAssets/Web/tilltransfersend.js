@@ -1,9 +1,10 @@
-// Books the open transfer. The confirmed requests are stored with their idempotency keys before the first one is sent,
+// Books the open transfer or delivery. The confirmed requests are stored with their idempotency keys before the first is sent,
 // and the till stays locked until each has a known outcome, also after a reload.
 import { post } from "./api.js";
 import { announce, h } from "./dom.js";
 import { t } from "./text.js";
 import { complain, done, failed, offer, refuse, staysUnknown } from "./tillanswer.js";
+import { askDelivery } from "./tillpurchase.js";
 import { beep } from "./tillscanner.js";
 import { send, unknownView } from "./tillsend.js";
 import { lookAll } from "./tillshelf.js";
@@ -15,10 +16,10 @@ import { askWaiting, fetchOpenLines } from "./tillwaiting.js";
 /** @typedef {import("./tilltransferask.js").Shortage} Shortage */
 
 /**
- * Returns whether the large button is enabled. An arrival can be booked without units, because all of them may be lost.
+ * Returns whether the large button is enabled. A transfer's arrival can be booked without units, because all of them may be lost.
  * @returns {boolean}
  */
-export const canBookTransfer = () => currentDraft().act === "arrive" || currentDraft().lines.some((line) => line.quantity > 0);
+export const canBookTransfer = () => currentDraft().act === "arrive" || currentDraft().lines.some((line) => line.quantity + line.damaged > 0);
 
 /**
  * Reads the transfer and the stock again. If another till has booked the same units meanwhile,
@@ -48,11 +49,13 @@ export async function bookTransfer(refusal = {}) {
   const { isWhole } = draft;
   draft.isWhole = false;
   try {
-    if (!await isCurrent()) return refuse("tillTransferChanged");
+    const isSame = await isCurrent();
+    if (draft.act === "deliver" && draft.lines.every((line) => line.limit === 0)) return refuse("tillPurchaseGone");
+    if (!isSame) return refuse(draft.act === "deliver" ? "tillPurchaseChanged" : "tillTransferChanged");
   } catch (failure) {
     return complain(failure);
   }
-  const steps = await (draft.act === "ship" ? askShipment(draft, refusal) : askArrival(draft));
+  const steps = await { ship: askShipment, arrive: askArrival, deliver: askDelivery }[draft.act](draft, refusal);
   if (steps?.length) {
     Object.assign(draft, { steps, booked: [] });
     await sendSteps(false);
@@ -105,6 +108,7 @@ export async function sendSteps(isRetry) {
   const draft = currentDraft();
   const retried = isRetry ? draft.steps[0] : null;
   const heading = draft.act === "ship" ? "tillShipped" : "tillArrived";
+  const releasesRest = draft.steps.at(-1).body.closes;
   let view;
   now.isSending = true;
   try {
@@ -117,7 +121,7 @@ export async function sendSteps(isRetry) {
     // The stored draft still has its last step until the list is current, and repeating that step is harmless.
     await askWaiting();
     slip.transfer = null;
-    view = () => done(heading, { lines: draft.booked });
+    view = () => done(heading, { lines: draft.booked, releasesRest, document: draft.act === "deliver" && draft.id });
     announce(t(heading));
   } catch (failure) {
     beep();

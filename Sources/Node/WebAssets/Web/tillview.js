@@ -36,13 +36,17 @@ function drawModes() {
   for (const button of part("modes").children) {
     const { mode } = button.dataset;
     // A badge on another tab is a reminder of the products that were left there.
-    const left = mode === slip.mode ? [] : basketOf(mode).lines.filter((line) => line.quantity + line.damaged > 0);
+    const basket = basketOf(mode);
+    const left = mode === slip.mode ? [] : (basket.transfer ?? basket).lines.filter((line) => line.quantity + line.damaged > 0);
     const count = MODES[mode].waiting ? waitingCount(mode) : left.length;
     button.setAttribute("aria-checked", String(mode === slip.mode));
     button.tabIndex = mode === slip.mode ? 0 : -1;
     if (mode !== "day") say(button.lastChild, count ? number(count) : "");
   }
 }
+
+/** The purchase orders take the place of an empty basket under Receive. */
+const listsPurchases = () => slip.mode === "receive" && !isTransferOpen() && slip.lines.length === 0 && !slip.document && waitingCount("receive") > 0;
 
 function drawBody() {
   const { mode, lines, sale } = slip;
@@ -51,6 +55,7 @@ function drawBody() {
   fill("caution", warning, warning && (() => caution(warning)));
   if (isTransferOpen() || slip.order) fill("view", null);
   else if (waiting) fill("view", {}, () => drawWaiting(mode));
+  else if (listsPurchases()) fill("view", {}, () => h("div", {}, h("p", { class: "slip-hint" }, t("tillPurchaseHint")), drawWaiting(mode)));
   else if (mode === "day") fill("view", mode, dayView);
   else if (isReviewing()) fill("view", counted, countView);
   else if (sale) fill("view", sale, () => purchaseView(sale));
@@ -59,6 +64,13 @@ function drawBody() {
   else fill("view", null);
   fill("answer", now.told, now.told);
 }
+
+const GUIDES = {
+  count: ["tillWhatToCount", "tillCountGuide"],
+  ship: ["tillShipTitle", "tillShipGuide"],
+  arrive: ["tillArriveTitle", "tillArriveGuide"],
+  deliver: ["tillDeliverTitle", "tillArriveGuide"],
+};
 
 /** Says what to scan. It stays above the lines, because a count is wrong if people count different things. */
 function drawGuide() {
@@ -70,8 +82,7 @@ function drawGuide() {
     return;
   }
   const transfer = isTransferOpen() ? slip.transfer : null;
-  const [title, text] = !transfer ? ["tillWhatToCount", "tillCountGuide"]
-    : transfer.act === "ship" ? ["tillShipTitle", "tillShipGuide"] : ["tillArriveTitle", "tillArriveGuide"];
+  const [title, text] = GUIDES[transfer?.act ?? "count"];
   part("guide").hidden = !transfer && (slip.mode !== "count" || isReviewing());
   say(part("guide-title"), t(title, transfer ?? {}));
   say(part("guide-text"), t(text));
@@ -110,12 +121,12 @@ function drawEnd() {
 }
 
 export function draw() {
-  const hasLines = hasBasket();
+  const hasLines = hasBasket() && !listsPurchases();
   part("fields").disabled = part("end").disabled = isLocked();
   part("receipt").parentNode.hidden = slip.mode !== "return";
-  part("document").parentNode.hidden = slip.mode !== "receive";
+  part("document").parentNode.hidden = slip.mode !== "receive" || isTransferOpen() || !hasLines;
   part("reason").parentNode.hidden = slip.mode !== "damage";
-  part("condition").parentNode.hidden = slip.mode !== "count" && !(isTransferOpen() && slip.transfer.act === "arrive");
+  part("condition").parentNode.hidden = slip.mode !== "count" && !(isTransferOpen() && slip.transfer.act !== "ship");
   part("end").hidden = !hasLines && !isTransferOpen();
   for (const id of ["receipt", "document", "disposition", "reason", "method", "cash", "condition"]) if (part(id).value !== slip[id]) part(id).value = slip[id];
   drawModes();

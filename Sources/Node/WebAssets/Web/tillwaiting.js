@@ -1,29 +1,48 @@
-// What waits at the store: orders to hand over, and goods that come from or go to other stores.
+// What waits at the store: orders to hand over, goods that come from or go to other stores, and purchase orders.
 import { get, segment } from "./api.js";
 import { h } from "./dom.js";
 import { formatQuantity, isMeasured, measureOf } from "./measure.js";
-import { t } from "./text.js";
+import { calendarDay, t } from "./text.js";
 import { home } from "./tillask.js";
 import { inTurn } from "./tillkeys.js";
 import { seeOrders, tellOrders } from "./tillnews.js";
 import { openOrder, paymentText } from "./tillorder.js";
+import { receivableLines } from "./tillpurchase.js";
 import { send } from "./tillsend.js";
-import { known, look, titleOf } from "./tillshelf.js";
+import { known, look, lookAll, titleOf } from "./tillshelf.js";
 import { slip } from "./tillstate.js";
 import { agent } from "./tillstatus.js";
 import { isTransferOpen, openTransfer } from "./tilltransfer.js";
 
+/** @typedef {import("./tilltransfer.js").OpenLine} OpenLine */
+/** @typedef {import("./tilltransfer.js").Draft["act"]} Act */
+/** @typedef {Record<string, any>} Row A row of one of the agent's lists. */
+/** @typedef {{sku: string, quantity: number, unit?: string, decimals?: number}} Line */
+/** @typedef {import("./tillorder.js").Card & {act: "handOver", about: string, recipient?: Row, isDelivery: boolean}} OrderCard */
+/** @typedef {{act: "ship" | "arrive", id: string, title: string, about: string, open: OpenLine[], lines: Line[]}} TransferCard */
+/** @typedef {{act: "deliver", id: string, title: string, open: OpenLine[], lines: Line[], invoices: string[], day: string, unlisted: number}} PurchaseCard */
+/** @typedef {OrderCard | TransferCard | PurchaseCard} Card */
+
 const PAGE = 100;
+/** The number of lines that a purchase order's card lists. An order can have a thousand. */
+const PREVIEW = 5;
 
 /** The texts of a transfer's buttons. */
 const ACTS = {
   ship: { go: "tillDoShip", scan: "tillScanShipment" },
   arrive: { go: "tillDoArrive", scan: "tillScanArrival" },
+  deliver: { go: "tillDoArrive", scan: "tillScanArrival" },
 };
 
-let cards = { pickups: [], deliveries: [] };
+/** @type {{pickups: OrderCard[], deliveries: TransferCard[], receive: PurchaseCard[]}} The cards of each tab. */
+let cards = { pickups: [], deliveries: [], receive: [] };
 let redraw = () => {};
 
+/**
+ * @param {string} path
+ * @param {string} member
+ * @returns {Promise<any[]>}
+ */
 async function all(path, member) {
   const found = [];
   for (let after = ""; after !== null;) {
@@ -34,8 +53,14 @@ async function all(path, member) {
   return found;
 }
 
+/** @type {<One extends Line>(lines: One[]) => One[]} */
 const filled = (lines) => lines.filter((line) => line.quantity > 0);
 
+/**
+ * @param {Row & {lines: Row[]}} found
+ * @param {string} place
+ * @returns {OrderCard}
+ */
 function pickUp(found, place) {
   const lines = filled(found.lines.filter((line) => line.location === place).map((line) => (
     { sku: line.sku, quantity: line.requested - line.fulfilled - line.released, requested: line.requested - line.released, price: line.price ?? null, ...measureOf(line) })));
@@ -45,61 +70,120 @@ function pickUp(found, place) {
   };
 }
 
-/** Returns the lines of a transfer that can still be shipped or received. */
+/**
+ * Returns the lines of a transfer that can still be shipped or received.
+ * @param {{lines: Row[]}} found
+ * @param {Act} act
+ * @returns {OpenLine[]}
+ */
 const openLines = (found, act) => found.lines.map((line) => {
   const unshipped = line.requested - line.shipped;
   const expected = act === "ship" ? unshipped : line.inTransit;
   return { sku: line.sku, expected: Math.max(0, expected), limit: act === "ship" ? unshipped : line.inTransit + unshipped, ...measureOf(line) };
 }).filter((line) => line.limit > 0);
 
+/** @type {(open: OpenLine[]) => Line[]} */
+const expectedLines = (open) => filled(open.map((line) => ({ ...line, quantity: line.expected })));
+
+/**
+ * @param {Row & {lines: Row[]}} found
+ * @param {string} place
+ * @returns {TransferCard}
+ */
 function delivery(found, place) {
+  /** @type {[TransferCard["act"], string, string]} */
   const [act, title, about] = found.to === place ? ["arrive", found.from, "tillFrom"] : ["ship", found.to, "tillTo"];
   const open = openLines(found, act);
-  return { act, id: found.transfer, title, about, open, lines: filled(open.map((line) => ({ ...line, quantity: line.expected }))) };
+  return { act, id: found.transfer, title, about, open, lines: expectedLines(open) };
 }
 
-/** Reads a transfer's open lines from the agent. A closed or cancelled transfer has none. */
+/**
+ * @param {import("./tillpurchase.js").PurchaseOrder} found
+ * @returns {PurchaseCard}
+ */
+function purchase(found) {
+  const open = receivableLines(found);
+  const lines = expectedLines(open);
+  return {
+    act: "deliver", id: found.order, title: found.supplierName, open, invoices: found.invoices, day: found.expected,
+    lines: lines.slice(0, PREVIEW), unlisted: Math.max(0, lines.length - PREVIEW),
+  };
+}
+
+const allPurchaseOrders = () => all("/v1/purchase-orders", "purchaseOrders");
+
+/**
+ * Reads the open lines of a transfer or a purchase order from the agent. A closed or cancelled one has none.
+ * @param {string} id
+ * @param {Act} act
+ * @returns {Promise<OpenLine[]>}
+ */
 export async function fetchOpenLines(id, act) {
+  if (act === "deliver") {
+    const open = (await allPurchaseOrders()).filter((one) => one.order === id).flatMap(receivableLines);
+    await lookAll(open.map((line) => line.sku).filter((sku) => !known.has(sku)));
+    return open;
+  }
   const found = (await all("/v1/transfers", "transfers")).find((one) => one.transfer === id);
   return found ? openLines(found, act) : [];
 }
 
-/** Asks for both lists. */
+/** Asks for all lists. */
 export async function askWaiting() {
   const place = agent.status?.location;
   if (!place) return;
   try {
-    const [orders, transfers] = await Promise.all([all("/v1/pickups", "pickups"), all("/v1/transfers", "transfers")]);
+    const [orders, transfers, purchases] = await Promise.all([all("/v1/pickups", "pickups"), all("/v1/transfers", "transfers"), allPurchaseOrders()]);
+    /** @type {(card: Card) => boolean} */
     const hasLines = (card) => card.lines.length > 0;
     cards = {
       // What nobody has confirmed is no order yet.
       pickups: orders.filter((found) => found.state === "CONFIRMED").map((found) => pickUp(found, place)).filter(hasLines),
       deliveries: transfers.map((found) => delivery(found, place)).filter(hasLines),
+      receive: purchases.map(purchase),
     };
     tellOrders(cards.pickups);
-    const unseen = Object.values(cards).flat().flatMap((card) => card.lines).map((line) => line.sku).filter((sku) => !known.has(sku));
+    const unseen = Object.values(cards).flat().flatMap((card) => card.lines.map((line) => line.sku)).filter((sku) => !known.has(sku));
     await Promise.all([...new Set(unseen)].slice(0, 100).map((sku) => look(sku).catch(() => null)));
     redraw();
   } catch { /* the strip above says that the agent doesn't answer */ }
 }
 
-/** How many wait in a list. */
+export const purchaseCards = () => cards.receive;
+
+/**
+ * Returns the number of cards in a tab.
+ * @param {keyof typeof cards} list
+ */
 export const waitingCount = (list) => cards[list].length;
 
-/** Makes a card's button, which opens the card and sends it at once if `open` returns true. */
+/**
+ * Makes a card's button, which opens the card and sends it at once if `open` returns true.
+ * @param {Card} card
+ * @param {string} label
+ * @param {string} kind
+ * @param {() => Promise<boolean>} open
+ */
 const cardButton = (card, label, kind, open) => h("button", {
-  type: "button", class: kind, "data-key": `${label} ${card.id}`, "aria-label": `${t(label)}: ${t(card.about)} ${card.title}`,
+  type: "button", class: kind, "data-key": `${label} ${card.id}`, "aria-label": `${t(label)}: ${card.act === "deliver" ? t("tillDeliverTitle", card) : `${t(card.about)} ${card.title}`}`,
   onclick: () => { home(); inTurn(async () => { if (await open()) send(); }); },
 }, t(label));
 
-/** A transfer is booked only after a question, whether staff scan its units or accept all of them. */
+/**
+ * A transfer or a delivery is booked only after a question, whether staff scan its units or accept all of them.
+ * @param {TransferCard | PurchaseCard} card
+ */
 function transferButtons(card) {
-  const open = (isWhole) => async () => { await openTransfer(card, isWhole); return isWhole && isTransferOpen(); };
+  const open = (/** @type {boolean} */ isWhole) => async () => { await openTransfer(card, isWhole); return isWhole && isTransferOpen(); };
   return [cardButton(card, ACTS[card.act].scan, "button primary", open(false)), cardButton(card, ACTS[card.act].go, "button", open(true))];
 }
 
-/** Only a paid order with nothing to weigh leaves with one click. */
+/**
+ * Only a paid order with nothing to weigh leaves with one click.
+ * @param {OrderCard} card
+ */
 function orderButtons(card) {
+  /** @type {(takesPayment: boolean, isWhole: boolean) => () => Promise<boolean>} */
   const open = (takesPayment, isWhole) => async () => { await openOrder(card, takesPayment); return isWhole && slip.order?.id === card.id; };
   if (card.isPaid && card.lines.some(isMeasured)) return cardButton(card, "tillWeigh", "button primary", open(false, false));
   return card.isPaid
@@ -108,21 +192,33 @@ function orderButtons(card) {
     : [cardButton(card, "tillTakePayment", "button primary", open(true, false)), cardButton(card, "tillSkipPayment", "button", open(false, false))];
 }
 
+/** @param {PurchaseCard} card */
+function purchaseHead(card) {
+  const date = calendarDay(new Date(`${card.day}T12:00`));
+  return [h("h3", {}, t("tillDeliverTitle", card)), " ", h("p", { class: "muted" }, t(card.open[0].isInvoiced ? "tillInvoicedFor" : "tillExpectedOn", { date }))];
+}
+
+/** @param {Card} card */
 function cardView(card) {
-  const { recipient } = card;
   const isOrder = card.act === "handOver";
+  const recipient = isOrder && card.recipient;
   return h("li", { class: "waiting", "data-id": card.id, "data-act": card.act },
-    h("div", { class: "waiting-head" }, h("h3", {}, t(card.about), " ", h("span", { class: "receipt" }, card.title)), " ",
-      isOrder && h("p", { class: "payment", "data-paid": card.isPaid }, paymentText(card))),
+    h("div", { class: "waiting-head" }, card.act === "deliver" ? purchaseHead(card) : [
+      h("h3", {}, t(card.about), " ", h("span", { class: "receipt" }, card.title)), " ",
+      isOrder && h("p", { class: "payment", "data-paid": card.isPaid }, paymentText(card))]),
     recipient && [
       h("p", {}, h("strong", {}, recipient.name), ` · ${recipient.contact}`),
       h("p", {}, t(recipient.address ? "sendTo" : "comesBy", recipient)),
     ],
-    h("ul", {}, card.lines.map((line) => h("li", {}, h("b", {}, formatQuantity(line.quantity, line)), `${isMeasured(line) ? "" : " ×"} ${titleOf(line.sku)}`))),
+    h("ul", {}, card.lines.map((line) => h("li", {}, h("b", {}, formatQuantity(line.quantity, line)), `${isMeasured(line) ? "" : " ×"} ${titleOf(line.sku)}`)),
+      card.act === "deliver" && card.unlisted > 0 && h("li", {}, t("tillMoreProducts", { count: card.unlisted }))),
     h("div", { class: "buttons" }, isOrder ? orderButtons(card) : transferButtons(card)));
 }
 
-/** A list as it is now, for the place where a slip is else. */
+/**
+ * Returns a tab's list of cards.
+ * @param {keyof typeof cards} list
+ */
 export function drawWaiting(list) {
   if (list === "pickups") seeOrders(cards.pickups);
   return cards[list].length === 0
@@ -130,5 +226,5 @@ export function drawWaiting(list) {
     : h("ul", { class: "waitings" }, cards[list].map(cardView));
 }
 
-/** Begins; `draw` is called when there is something new. */
+/** @param {() => void} draw Is called when there is something new. */
 export function startWaiting(draw) { redraw = draw; }

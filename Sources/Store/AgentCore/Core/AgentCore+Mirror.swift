@@ -53,6 +53,8 @@ extension AgentCore {
             for found in transfers {
                 try stage(.transfer(found), .nextTransfer, found.id.text, session)
             }
+        case .purchaseOrders(let orders):
+            for order in orders { try take(order, true) }
         case .allotments(let views):
             for view in views where view.allotment.epoch == head.epoch {
                 if session.isOfRestoredLedger {
@@ -187,6 +189,7 @@ extension AgentCore {
         if let found = row.reservation { try take(found, isNext) }
         for order in row.erasedOrders { try eraseRecipient(of: order) }
         if let found = row.transfer { try take(found, isNext) }
+        if let found = row.purchaseOrder { try take(found, isNext) }
         if let store = row.store, store.instance != head.instance || store.epoch > head.epoch {
             disagrees = true
         }
@@ -255,6 +258,16 @@ extension AgentCore {
             return
         }
         staged.set(found.isOpen ? .transfer(found) : nil, key)
+    }
+
+    private mutating func take(_ found: PurchaseOrder, _ isNext: Bool) throws(Rows.Failure) {
+        var key = AgentKey.purchaseOrder(found.id)
+        if isNext { key.kind = .nextPurchaseOrder }
+        if case .purchaseOrder(let known)? = try staged.record(key), known.version >= found.version
+        {
+            return
+        }
+        staged.set(found.isExpected ? .purchaseOrder(found.withoutCosts) : nil, key)
     }
 }
 

@@ -32,6 +32,7 @@ extension AgentCore {
         case .fulfill(let command): return try plan(command, request)
         case .shipTransfer(let command): return try plan(command)
         case .receiveTransfer(let command): return try plan(command)
+        case .receivePurchase(let command): return try plan(command, isInHand: request.isInHand)
         default:
             return .refuse(
                 .malformed(
@@ -326,6 +327,7 @@ extension Command {
         case .returnGoods(let command): command.lines.map { ($0.sku, $0.location) }
         case .shipTransfer(let command): command.lines.map { ($0.sku, nil) }
         case .receiveTransfer(let command): command.lines.map { ($0.sku, nil) }
+        case .receivePurchase(let command): command.lines.map { ($0.sku, nil) }
         default: []
         }
     }

@@ -100,6 +100,8 @@ package enum MirrorTable: UInt8, CaseIterable, Sendable {
     case reservations = 5
     /// Open transfers from or to the location.
     case transfers = 6
+    /// The purchase orders that the location expects.
+    case purchaseOrders = 7
 }
 
 /// One page of a ``MirrorTable``.
@@ -112,6 +114,7 @@ package struct MirrorPage: Equatable, Sendable {
         case allotments([AllotmentView])
         case reservations([Reservation])
         case transfers([Transfer])
+        case purchaseOrders([PurchaseOrder])
     }
 
     /// The log position at which the page was read.

@@ -21,6 +21,8 @@ package struct FeedRow: Equatable, Sendable {
     package var erasedOrders: [ReservationID] = []
     /// The transfer after this row, if it is from or to the location.
     package var transfer: Transfer?
+    /// The purchase order after this row, if it is for the location.
+    package var purchaseOrder: PurchaseOrder?
     /// The location's allotments after this row.
     package var allotments: Allotments?
     /// The ledger's record of the location's agent after this row.
@@ -93,6 +95,7 @@ extension FeedRow {
                 isRecall: row.kind == .recallAllotment
             )
         case .store(let agent)? where agent.location == location: store = agent
+        case .purchaseOrder(let order)? where order.location == location: purchaseOrder = order
         case .erased(let orders)?: erasedOrders = orders
         default: break
         }

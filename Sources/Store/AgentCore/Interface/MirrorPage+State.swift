@@ -27,6 +27,7 @@ extension MirrorPage {
             case .allotments: .allotments(cut(tables.allotments))
             case .reservations: .reservations(cut(tables.reservations))
             case .transfers: .transfers(cut(tables.transfers))
+            case .purchaseOrders: .purchaseOrders(cut(tables.purchaseOrders))
             }
         let end = start + size
         self.init(
@@ -46,6 +47,7 @@ private struct LocationTables: LedgerVisitor {
     var allotments: [AllotmentView] = []
     var reservations: [Reservation] = []
     var transfers: [Transfer] = []
+    var purchaseOrders: [PurchaseOrder] = []
     private var names: [ItemKey: SKU] = [:]
     private var locationKey: LocationKey?
 
@@ -76,6 +78,11 @@ private struct LocationTables: LedgerVisitor {
         transfers.append(transfer)
     }
     mutating func visit(_ record: StoreRecord, key: StoreRecordKey) {
+        if case .purchasing(.order(let order)) = record, order.location == location,
+            order.isExpected
+        {
+            purchaseOrders.append(order)
+        }
         guard key.kind == .allotment, key.location == locationKey,
             case .allotment(let found) = record,
             let sku = names[LevelKey(rawValue: key.place).item]

@@ -14,7 +14,7 @@ package struct TillRequest: Equatable, Sendable {
     package var payment: Payment?
     /// For a sale, the goods that the customer returns on the same receipt.
     package var exchanged: ExchangedGoods?
-    /// For a sale or a shipment, whether someone has the goods in hand, so that they leave whatever the recorded stock.
+    /// Whether someone has the goods in hand, so that a sale or a shipment may exceed the stock, and a delivery its order.
     package var isInHand = false
     /// For a count that several people make, the action on the open count.
     package var countStep: CountStep?

@@ -11,6 +11,7 @@ extension AgentRecord {
         case .level(let level): writer.add(level)
         case .reservation(let reservation): writer.add(reservation)
         case .transfer(let transfer): writer.add(transfer)
+        case .purchaseOrder(let order): writer.add(StoreRecord.purchasing(.order(order)))
         case .allotment(let allotment): writer.add(StoreRecord.allotment(allotment))
         case .answer(let till): till.write(to: &writer)
         case .edit(let edit):
@@ -61,6 +62,11 @@ extension AgentRecord {
         case .level, .nextLevel: self = .level(try reader.record())
         case .reservation, .nextReservation: self = .reservation(try reader.record())
         case .transfer, .nextTransfer: self = .transfer(try reader.record())
+        case .purchaseOrder, .nextPurchaseOrder:
+            guard case .purchasing(.order(let order)) = try reader.record() as StoreRecord else {
+                throw AgentCodecError(what: "a purchase order's row holds another kind of record")
+            }
+            self = .purchaseOrder(order)
         case .allotment:
             guard case .allotment(let allotment) = try reader.record() as StoreRecord else {
                 throw AgentCodecError(what: "an allotment row holds another kind of record")

@@ -8,6 +8,7 @@ package enum AgentRecord: Equatable, Sendable {
     case level(StockLevel)
     indirect case reservation(Reservation)
     indirect case transfer(Transfer)
+    indirect case purchaseOrder(PurchaseOrder)
     case allotment(Allotment)
     indirect case answer(AnsweredTill)
     case edit(PriceEdit)
@@ -72,6 +73,10 @@ package struct AgentKey: Hashable, Comparable, Sendable {
         case unresolvedReturn = 28
         /// The measure of each mirrored item that is not sold by the piece, keyed by SKU.
         case measure = 29
+        /// The purchase orders that the store expects, keyed by number.
+        case purchaseOrder = 30
+        /// The purchase orders of a new mirror whose download isn't complete.
+        case nextPurchaseOrder = 46
         /// The state of the reader of another system's database, such as its cursor, as text.
         case source = 64
 
@@ -82,7 +87,7 @@ package struct AgentKey: Hashable, Comparable, Sendable {
 
         /// The kinds that hold a new mirror during its download.
         package static let next: [Kind] = [
-            .nextItem, .nextOffer, .nextLevel, .nextReservation, .nextTransfer,
+            .nextItem, .nextOffer, .nextLevel, .nextReservation, .nextTransfer, .nextPurchaseOrder,
         ]
     }
 
@@ -99,6 +104,10 @@ package struct AgentKey: Hashable, Comparable, Sendable {
     package static let head = AgentKey(.head, "head")
     static let location = AgentKey(.location, "own")
     static let completeMirror = AgentKey(.completeMirror, "mirror")
+
+    package static func purchaseOrder(_ id: PurchaseOrderID) -> AgentKey {
+        AgentKey(.purchaseOrder, number: UInt64(id.number))
+    }
 
     /// Creates the key of a numbered row, padded with zeros so that keys sort in numeric order.
     package init(_ kind: Kind, number: UInt64) {

@@ -123,8 +123,8 @@ struct MirrorSync: Sendable {
     ///
     /// Documents close, but items, offers and levels disappear only when the ledger is restored.
     var dropped: Set<AgentKey.Kind> {
-        isOfRestoredLedger
-            ? [.reservation, .transfer, .item, .offer, .level] : [.reservation, .transfer]
+        let documents: Set<AgentKey.Kind> = [.reservation, .transfer, .purchaseOrder]
+        return isOfRestoredLedger ? documents.union([.item, .offer, .level]) : documents
     }
 }
 

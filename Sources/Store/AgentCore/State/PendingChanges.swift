@@ -26,6 +26,8 @@ struct FactEffect: Equatable, Sendable {
     var document: Document?
     /// Whether the fact cancels the units of its order that it doesn't hand over.
     var releasesRest = false
+    /// The fact's command, if it is a delivery against a purchase order.
+    var delivery: ReceivePurchase?
     /// The epoch of the allotments that the lines used.
     var epoch: UInt32 = 0
 
@@ -82,6 +84,11 @@ struct FactEffect: Equatable, Sendable {
                     ofDocument: $0.ok + $0.rejected + $0.lost
                 )
             }
+        case .receivePurchase(let command):
+            delivery = command
+            lines = command.lines.map {
+                Line(sku: $0.sku, onHand: $0.ok + $0.rejected, unavailable: $0.rejected)
+            }
         default: precondition(!command.isPhysical, "every kind of fact changes the pending stock")
         }
     }
@@ -120,6 +127,7 @@ struct PendingChanges: Sendable {
     private var handedOver: [SKU: Quantity] = [:]
     private var ofDocuments: [DocumentLine: Quantity] = [:]
     private var releases: [FactEffect.Document: Quantity] = [:]
+    private var deliveries: [ReceivePurchase] = []
 
     /// Creates an empty set of changes, whose first fact will be `known + 1`.
     init(after known: UInt64) { first = known + 1 }
@@ -141,17 +149,24 @@ struct PendingChanges: Sendable {
     /// Whether a pending fact cancels the rest of an order.
     func releasesRest(of order: ReservationID) -> Bool { releases[.reservation(order)] != nil }
 
+    /// Returns the pending deliveries against a purchase order, oldest first.
+    func deliveries(against order: PurchaseOrderID) -> [ReceivePurchase] {
+        deliveries.filter { $0.order == order }
+    }
+
     /// Adds the next fact's effect, where nil stands for a fact that can't be decoded.
     mutating func add(_ effect: FactEffect?) {
         let effect = effect ?? FactEffect(.batch(Batch(commands: [])))
         effects.append(effect)
         count(effect, 1)
+        if let delivery = effect.delivery { deliveries.append(delivery) }
     }
 
     /// Removes the facts up to `known`, which the mirror includes.
     mutating func drop(through known: UInt64) {
         while droppedCount < effects.count, first <= known {
             count(effects[droppedCount], -1)
+            if effects[droppedCount].delivery != nil { deliveries.removeFirst() }
             droppedCount += 1
             first += 1
         }

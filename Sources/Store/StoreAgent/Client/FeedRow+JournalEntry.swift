@@ -37,6 +37,7 @@ extension FeedRow {
         case .reservation(let found): take(found, at: location)
         case .transfer(let found) where [found.from, found.to].contains(location):
             transfer = found
+        case .purchaseOrder(let found) where found.location == location: purchaseOrder = found
         case .allotments(let epoch, let views) where entry.document?.text == location.text:
             allotments = Allotments(
                 epoch: epoch,

@@ -247,7 +247,33 @@ package final class GRPCClusterConnection: ClusterConnection {
         case .transfers:
             let found = try await client.openTransfers(at: location, page)
             return Self.page(found) { .transfers($0) }
+        case .purchaseOrders: return try await purchaseOrders(page)
         }
+    }
+
+    /// Reads a page of the expected orders; the list is linearizable, so it includes the page's `minPosition`.
+    private func purchaseOrders(_ page: PageRequest) async throws(EstoqueError) -> MirrorPage {
+        var query = ProtoListPurchaseOrdersRequest()
+        query.filter = .expected
+        query.locationID = location.text
+        query.page.size = UInt32(clamping: page.size ?? 0)
+        query.page.token = page.token ?? ""
+        var answer = ProtoListPurchaseOrdersResponse()
+        do throws(EstoqueError) {
+            answer = try await client.ask(
+                ServicePath.listPurchaseOrders,
+                query,
+                timeout: page.timeout
+            )
+        } catch {
+            // A node of an earlier release lacks the method, and its cluster has no orders.
+            guard error.code == .unimplemented else { throw error }
+        }
+        return MirrorPage(
+            position: Position(answer.stamp.position),
+            rows: .purchaseOrders(answer.orders.compactMap { PurchaseOrder($0) }),
+            nextToken: answer.nextPageToken.isEmpty ? nil : answer.nextPageToken
+        )
     }
 
     private static func page<Row: Sendable>(

@@ -57,6 +57,20 @@ extension AgentService {
         }
     }
 
+    package func purchaseOrders(
+        after id: PurchaseOrderID?,
+        limit: Int
+    ) async throws(AgentStopped) -> [PurchaseOrder] {
+        let limit = max(1, min(limit, Self.rowsMax))
+        return try await query { core throws(DatabaseError) in
+            try core.purchaseOrders(after: id, limit: limit)
+        }
+    }
+
+    package func purchaseOrder(_ id: PurchaseOrderID) async throws(AgentStopped) -> PurchaseOrder? {
+        try await query { core throws(DatabaseError) in try core.purchaseOrder(id) }
+    }
+
     package func sale(_ id: SaleID) async throws(AgentStopped) -> Sale? {
         try await query { core throws(DatabaseError) in try core.sale(id) }
     }
