@@ -17874,6 +17874,9 @@ function drawModes() {
   }
 }
 
+/** The purchase orders take the place of an empty basket under Receive. */
+const listsPurchases = () => slip.mode === "receive" && !isTransferOpen() && slip.lines.length === 0 && !slip.document && waitingCount("receive") > 0;
+
 function drawBody() {
   const { mode, lines, sale } = slip;
   const { waiting, hint } = MODES[mode];
@@ -17881,9 +17884,8 @@ function drawBody() {
   fill("caution", warning, warning && (() => caution(warning)));
   if (isTransferOpen() || slip.order) fill("view", null);
   else if (waiting) fill("view", {}, () => drawWaiting(mode));
-  else if (mode === "receive" && lines.length === 0 && waitingCount(mode) > 0) {
-    fill("view", {}, () => h("div", {}, h("p", { class: "slip-hint" }, t("tillPurchaseHint")), drawWaiting(mode)));
-  } else if (mode === "day") fill("view", mode, dayView);
+  else if (listsPurchases()) fill("view", {}, () => h("div", {}, h("p", { class: "slip-hint" }, t("tillPurchaseHint")), drawWaiting(mode)));
+  else if (mode === "day") fill("view", mode, dayView);
   else if (isReviewing()) fill("view", counted, countView);
   else if (sale) fill("view", sale, () => purchaseView(sale));
   else if (exchanged()) fill("view", exchanged(), () => exchangeView(exchanged()));
@@ -17948,10 +17950,10 @@ function drawEnd() {
 }
 
 export function draw() {
-  const hasLines = hasBasket();
+  const hasLines = hasBasket() && !listsPurchases();
   part("fields").disabled = part("end").disabled = isLocked();
   part("receipt").parentNode.hidden = slip.mode !== "return";
-  part("document").parentNode.hidden = slip.mode !== "receive" || isTransferOpen();
+  part("document").parentNode.hidden = slip.mode !== "receive" || isTransferOpen() || !hasLines;
   part("reason").parentNode.hidden = slip.mode !== "damage";
   part("condition").parentNode.hidden = slip.mode !== "count" && !(isTransferOpen() && slip.transfer.act !== "ship");
   part("end").hidden = !hasLines && !isTransferOpen();
