@@ -16139,7 +16139,7 @@ export const isPurchaseCode = (text) => INVOICE_KEY.test(normalized(text)) || (s
  */
 export async function takePurchaseCode(text) {
   if (!isPurchaseCode(text)) return false;
-  await askWaiting();
+  await askWaiting(true);
   const code = normalized(text);
   const card = purchaseCards().find((one) => one.id === code || one.invoices.includes(code));
   if (!card) return false;
@@ -16882,6 +16882,7 @@ import { send, settled } from "./tillsend.js";
 import { known, titleOf } from "./tillshelf.js";
 import { change, hasBasket, slip, soldLine, switchTo } from "./tillstate.js";
 import { addToTransfer, isTransferOpen } from "./tilltransfer.js";
+import { askWaiting } from "./tillwaiting.js";
 
 /** @typedef {import("./tillstate.js").Line} Line */
 
@@ -16999,6 +17000,7 @@ export function pick(mode) {
   change(() => {
     switchTo(mode);
     if (mode === "count") askCount();
+    if (mode === "receive") askWaiting();
   });
 }
 
@@ -18102,19 +18104,20 @@ export async function fetchOpenLines(id, act) {
   return found ? openLines(found, act) : [];
 }
 
-/** Asks for all lists. */
-export async function askWaiting() {
+/** Asks for the lists. Purchase orders can be long, so a till that is selling doesn't read them after each sale. */
+export async function askWaiting(needsPurchases = slip.mode === "receive") {
   const place = agent.status?.location;
   if (!place) return;
   try {
-    const [orders, transfers, purchases] = await Promise.all([all("/v1/pickups", "pickups"), all("/v1/transfers", "transfers"), allPurchaseOrders()]);
+    const [orders, transfers, purchases] = await Promise.all([
+      all("/v1/pickups", "pickups"), all("/v1/transfers", "transfers"), needsPurchases ? allPurchaseOrders() : null]);
     /** @type {(card: Card) => boolean} */
     const hasLines = (card) => card.lines.length > 0;
     cards = {
       // What nobody has confirmed is no order yet.
       pickups: orders.filter((found) => found.state === "CONFIRMED").map((found) => pickUp(found, place)).filter(hasLines),
       deliveries: transfers.map((found) => delivery(found, place)).filter(hasLines),
-      receive: purchases.map(purchase),
+      receive: purchases?.map(purchase) ?? cards.receive,
     };
     tellOrders(cards.pickups);
     const unseen = Object.values(cards).flat().flatMap((card) => card.lines.map((line) => line.sku)).filter((sku) => !known.has(sku));

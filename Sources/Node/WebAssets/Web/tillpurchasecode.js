@@ -29,7 +29,7 @@ export const isPurchaseCode = (text) => INVOICE_KEY.test(normalized(text)) || (s
  */
 export async function takePurchaseCode(text) {
   if (!isPurchaseCode(text)) return false;
-  await askWaiting();
+  await askWaiting(true);
   const code = normalized(text);
   const card = purchaseCards().find((one) => one.id === code || one.invoices.includes(code));
   if (!card) return false;

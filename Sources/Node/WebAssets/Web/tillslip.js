@@ -9,6 +9,7 @@ import { send, settled } from "./tillsend.js";
 import { known, titleOf } from "./tillshelf.js";
 import { change, hasBasket, slip, soldLine, switchTo } from "./tillstate.js";
 import { addToTransfer, isTransferOpen } from "./tilltransfer.js";
+import { askWaiting } from "./tillwaiting.js";
 
 /** @typedef {import("./tillstate.js").Line} Line */
 
@@ -126,5 +127,6 @@ export function pick(mode) {
   change(() => {
     switchTo(mode);
     if (mode === "count") askCount();
+    if (mode === "receive") askWaiting();
   });
 }

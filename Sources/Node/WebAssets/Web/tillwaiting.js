@@ -128,19 +128,20 @@ export async function fetchOpenLines(id, act) {
   return found ? openLines(found, act) : [];
 }
 
-/** Asks for all lists. */
-export async function askWaiting() {
+/** Asks for the lists. Purchase orders can be long, so a till that is selling doesn't read them after each sale. */
+export async function askWaiting(needsPurchases = slip.mode === "receive") {
   const place = agent.status?.location;
   if (!place) return;
   try {
-    const [orders, transfers, purchases] = await Promise.all([all("/v1/pickups", "pickups"), all("/v1/transfers", "transfers"), allPurchaseOrders()]);
+    const [orders, transfers, purchases] = await Promise.all([
+      all("/v1/pickups", "pickups"), all("/v1/transfers", "transfers"), needsPurchases ? allPurchaseOrders() : null]);
     /** @type {(card: Card) => boolean} */
     const hasLines = (card) => card.lines.length > 0;
     cards = {
       // What nobody has confirmed is no order yet.
       pickups: orders.filter((found) => found.state === "CONFIRMED").map((found) => pickUp(found, place)).filter(hasLines),
       deliveries: transfers.map((found) => delivery(found, place)).filter(hasLines),
-      receive: purchases.map(purchase),
+      receive: purchases?.map(purchase) ?? cards.receive,
     };
     tellOrders(cards.pickups);
     const unseen = Object.values(cards).flat().flatMap((card) => card.lines.map((line) => line.sku)).filter((sku) => !known.has(sku));
