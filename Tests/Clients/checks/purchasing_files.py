@@ -37,13 +37,14 @@ class Chain:
         return json.loads(result.stdout)
 
     def imports(self, kind, file, *options, token=None):
-        """Dry-runs and imports a path or a text, and returns the lines imported, the lines already there, and each refused line's reason."""
+        """Dry-runs and imports a path or a text, and returns the numbers imported and already there, and the refusals by line."""
         if isinstance(file, str):
             (self.folder / "file.csv").write_text(file, encoding="utf-8")
             file = self.folder / "file.csv"
         results = []
         for mode in (("--dry-run",), ()):
-            self.report = self.run("import", kind, file, "--accept-refused", "--rejects", self.folder / "rejects.csv", *options, *mode, token=token)
+            self.report = self.run("import", kind, file, "--accept-refused", "--rejects", self.folder / "rejects.csv",
+                                   *options, *mode, token=token)
             self.effects = self.report.get("effects") or self.effects
             with (self.folder / "rejects.csv").open(encoding="utf-8") as rejects:
                 refused = {int(row["line"]): row["reason"] for row in csv.DictReader(rejects)}
@@ -90,13 +91,15 @@ def purchasing_files_set_suppliers_their_items_and_minimums(cluster):
                  "nobody;tea;X;1;1;\nleaf;none;X;1;1;\nleaf;ham;M;1;1;\nfarm;mug;;1,5;;\nfarm;tea;;1;€ 2;\n")
         refused = {6: "INVALID_SUPPLIER", 7: "ITEM_NOT_FOUND", 8: "REPEATED", 9: "INVALID_NUMBER", 10: "INVALID_PRICE"}
         assert chain.imports("supplier-items", items) == (4, 0, refused)
-        assert packs() == [("tea", "T-12", "12", "39.00"), ("tea", "T-1", "1", "3.50"), ("mug", "M", "6", ""), ("ham", "", "2.500", "50.00")]
+        assert packs() == [("tea", "T-12", "12", "39.00"), ("tea", "T-1", "1", "3.50"), ("mug", "M", "6", ""),
+                           ("ham", "", "2.500", "50.00")]
         # Without a code, the first code changes. A code can move to another item.
         assert chain.imports("supplier-items", "supplier,sku,pack_size\nleaf,tea,24\n") == (1, 0, {})
         assert chain.imports("supplier-items", "supplier,sku,code,cost\nleaf,mug,T-1,4.00\nleaf,tea,T-12,\n") == (2, 0, {})
         assert packs()[:3] == [("tea", "T-12", "24", "78.00"), ("mug", "T-1", "1", "4.00"), ("mug", "M", "6", "")]
 
-        minimums = "sku,Loja,Estoque mínimo,Max\ntea,Loja Centro,6,30\nham,praia,1.250,4\nmug,praia,,\nmug,centro,5,4\ntea,praia,5,\ntea,none,1,2\n"
+        minimums = ("sku,Loja,Estoque mínimo,Max\n"
+                    "tea,Loja Centro,6,30\nham,praia,1.250,4\nmug,praia,,\nmug,centro,5,4\ntea,praia,5,\ntea,none,1,2\n")
         assert chain.imports("minmax", minimums) == (2, 0, {5: "INVALID_QUANTITY", 6: "INVALID_QUANTITY", 7: "LOCATION_NOT_FOUND"})
         assert chain.imports("minmax", "sku,min,max\ntea,0,0\nmug,0,0\n", "--at", "centro") == (1, 1, {})
         assert chain.exported("minmax", "sku", "location", "minimum", "maximum") == [("ham", "praia", "1.250", "4.000")]
@@ -117,7 +120,8 @@ def purchasing_files_create_each_order_whole_and_once(cluster):
 
         # The old system numbers its orders as the ledger does.
         head = "Pedido;Fornecedor;Loja;Código;Quantidade;Recebido;Valor unitário;Situação;Previsão;Obs\n"
-        file = head + ("PO1;Leaf;centro;tea;10;;1,00;;;\nPO2;Leaf;centro;tea;48;12;3,25;Em aberto;2031-02-03;Urgente\nPO3;Leaf;centro;tea;1;;;Cancelado;;\n"
+        file = head + ("PO1;Leaf;centro;tea;10;;1,00;;;\nPO2;Leaf;centro;tea;48;12;3,25;Em aberto;2031-02-03;Urgente\n"
+                       "PO3;Leaf;centro;tea;1;;;Cancelado;;\n"
                        "PO2;Leaf;centro;ham;2,5;;19,999;;;\nPO2;Leaf;centro;mug;6;6;1;;;\nPO1;Leaf;centro;mugs;1;;;;;\n")
         refused = {2: "ORDER_INCOMPLETE", 7: "ITEM_NOT_FOUND"}
         assert chain.imports("purchase-orders", file, "--mend", chain.folder / "mend.csv") == (2, 0, refused)
@@ -125,7 +129,8 @@ def purchasing_files_create_each_order_whole_and_once(cluster):
         assert chain.imports("purchase-orders", file) == (0, 2, refused)
         mended = (chain.folder / "mend.csv").read_text(encoding="utf-8-sig").replace("mugs", "mug")
         assert chain.imports("purchase-orders", mended) == (2, 0, {})
-        assert orders() == [("PO1", "ORDERED", "[PO2] Urgente", "tea", "36", "117.00"), ("PO1", "ORDERED", "[PO2] Urgente", "ham", "2.500", "50.00"),
+        assert orders() == [("PO1", "ORDERED", "[PO2] Urgente", "tea", "36", "117.00"),
+                            ("PO1", "ORDERED", "[PO2] Urgente", "ham", "2.500", "50.00"),
                             ("PO2", "DRAFT", "[PO1]", "tea", "10", "10.00"), ("PO2", "DRAFT", "[PO1]", "mug", "1", "")]
 
         # Another note changes the request id, so only the comparison with the ledger can recognize this order.
