@@ -13,7 +13,8 @@ from pages.shop import intercept, ready
 from pages.till import scan, till
 
 SOURCES = pathlib.Path(__file__).parents[3] / "Sources"
-FLAG_OR_CODE = re.compile(r"(?<![\w-])--[a-z]|\b[A-Z]+(?:_[A-Z]+)+\b|\b(?!TLS|HTTP|EUR|BRL|CEP|CNPJ|CPF|NIF)[A-Z]{3,}\b")
+ACRONYMS = "TLS|HTTP|EUR|BRL|CEP|CNPJ|CPF|NIF|XML|PDF|DTD|GTIN|DANFE|NFC"
+FLAG_OR_CODE = re.compile(rf"(?<![\w-])--[a-z]|\b[A-Z]+(?:_[A-Z]+)+\b|\b(?!{ACRONYMS})[A-Z]{{3,}}\b")
 #: Stands for any message of a server.
 ENGLISH = "the server says this in English"
 PHONE = {"width": 320, "height": 720}
