@@ -74,11 +74,12 @@ final class Chain {
 
     /// Applies a command, which must be accepted unless `isRefused`.
     func send(_ command: Command, isRefused: Bool? = false) throws {
-        let request = Request(
+        var request = Request(
             id: RequestID(unchecked: newID()),
             actor: Actor(unchecked: "test"),
             command: command
         )
+        request.handlesMeasured = usesStoreLinks
         var entry = LedgerEntry.request(request, stamp: now)
         entry.usesStoreLinks = usesStoreLinks
         var changes = LedgerChanges()

@@ -6,8 +6,12 @@ package struct Takings: Equatable, Sendable {
     package var currency: String
     /// The number of receipts and hand-overs.
     package var sales: Int64 = 0
+    /// The sold units, as ``Measure/units(in:)`` counts them.
     package var units: Quantity = 0
     package var returnedUnits: Quantity = 0
+    /// The sold quantity in the item's smallest steps, which has a meaning only in the figures of one item.
+    package var quantity: Quantity = 0
+    package var returnedQuantity: Quantity = 0
     /// The value of the sold units before discounts.
     package var gross: Int64 = 0
     package var discounts: Int64 = 0
@@ -21,6 +25,8 @@ package struct Takings: Equatable, Sendable {
         sales.addClamping(other.sales)
         units.addClamping(other.units)
         returnedUnits.addClamping(other.returnedUnits)
+        quantity.addClamping(other.quantity)
+        returnedQuantity.addClamping(other.returnedQuantity)
         gross.addClamping(other.gross)
         discounts.addClamping(other.discounts)
         refunds.addClamping(other.refunds)
@@ -37,6 +43,8 @@ package struct Figures: Equatable, Sendable {
     package var sales: Int64 { sum { $0.sales } }
     package var units: Quantity { sum { $0.units } }
     package var returnedUnits: Quantity { sum { $0.returnedUnits } }
+    package var quantity: Quantity { sum { $0.quantity } }
+    package var returnedQuantity: Quantity { sum { $0.returnedQuantity } }
     package var unpricedUnits: Quantity { self[""].units }
 
     package subscript(currency: String) -> Takings {
@@ -59,6 +67,13 @@ package struct Figures: Equatable, Sendable {
     private func sum(_ value: (Takings) -> Int64) -> Int64 {
         takings.reduce(into: 0) { $0.addClamping(value($1)) }
     }
+}
+
+extension Measure {
+    /// Returns the units that one line counts as where items are added up or ranked together.
+    ///
+    /// A measured line counts as one unit, whatever it weighs, because grams and pieces can't be added.
+    func units(in quantity: Quantity) -> Quantity { isMeasured ? quantity.signum() : quantity }
 }
 
 extension Int64 {

@@ -35,7 +35,10 @@ extension JournalRow {
     }
 
     /// Returns the lines that the row sold, handed over or took back, which is none for most kinds of row.
-    func trade(_ ledger: DatabaseReader) throws(DatabaseError) -> [TradeLine] {
+    func trade(
+        _ ledger: DatabaseReader,
+        _ measures: [ItemKey: Measure]
+    ) throws(DatabaseError) -> [TradeLine] {
         // A fact that doesn't match its document is booked as an adjustment, but its money did change hands.
         let hasMoney = trace.map { !$0.prices.isEmpty || $0.payment != nil } == true
         // The connector books a source's returns as adjustments, because it doesn't know their sales.
@@ -46,8 +49,7 @@ extension JournalRow {
         let moved = movements.filter { isSourceReturn ? $0.onHand > 0 : $0.onHand != 0 }
         guard let first = moved.first else { return [] }
         let purchase = changedSale?.purchase ?? reservation?.purchase
-        let prices = try prices(of: moved, in: purchase, ledger)
-        let lines = zip(moved, prices).map { PricedLine(units: abs($0.onHand), price: $1) }
+        let lines = try pricedLines(of: moved, in: purchase, ledger, measures)
         let takings = first.onHand < 0 ? sold(lines) : returned(lines, of: purchase)
         return zip(moved, takings).map { TradeLine(key: $0.key, takings: $1) }
     }
@@ -56,33 +58,71 @@ extension JournalRow {
         if case .fact(let trace, actor: _, outcome: _) = cause { trace } else { nil }
     }
 
-    /// Returns each movement's unit price: the one in the row's order or sale, or else the one that the till reported.
-    private func prices(
+    /// Prices each movement as the row's order or sale does, or else as the till reported.
+    private func pricedLines(
         of moved: [Movement],
         in purchase: Purchase?,
-        _ ledger: DatabaseReader
-    ) throws(DatabaseError) -> [Money?] {
+        _ ledger: DatabaseReader,
+        _ measures: [ItemKey: Measure]
+    ) throws(DatabaseError) -> [PricedLine] {
         // A hand-over's movements follow the order's lines, and the till's prices don't.
-        let reported = kind == .fulfill ? [] : trace?.prices ?? []
-        var prices: [Money?] = reported.count == moved.count ? reported : moved.map { _ in nil }
-        guard let purchase else { return prices }
-        let bought = Dictionary(grouping: purchase.lines.filter { $0.units > 0 }) { $0.sku }
-        for (index, movement) in moved.enumerated() {
-            guard let sku = try ledger.sku(movement.key.item), let lines = bought[sku] else {
-                continue
-            }
-            let location = try ledger.locationID(movement.key.location)
-            // Goods can come back to a store that didn't sell them.
-            let line = lines.first { $0.location == location } ?? lines[0]
-            prices[index] = line.price ?? prices[index]
+        let prices = kind == .fulfill ? [] : trace?.prices ?? []
+        let totals = kind == .fulfill ? [] : trace?.totals ?? []
+        let bought = Dictionary(grouping: (purchase?.lines ?? []).filter { $0.units > 0 }) {
+            $0.sku
         }
-        return prices
+        var lines: [PricedLine] = []
+        for (index, movement) in moved.enumerated() {
+            var line = PricedLine(
+                quantity: abs(movement.onHand),
+                measure: measures[movement.key.item] ?? .piece
+            )
+            if prices.count == moved.count { line.price = prices[index] }
+            // The total on a scale's label is charged as printed.
+            if totals.count == moved.count { line.total = Int128(totals[index]) }
+            if !bought.isEmpty, let sku = try ledger.sku(movement.key.item),
+                let candidates = bought[sku]
+            {
+                let location = try ledger.locationID(movement.key.location)
+                // Goods can come back to a store that didn't sell them.
+                let origin = candidates.first { $0.location == location } ?? candidates[0]
+                if let price = origin.price {
+                    line.price = price
+                    line.total = total(of: line.quantity, in: origin, at: price, line.measure)
+                }
+            }
+            lines.append(line)
+        }
+        return lines
+    }
+
+    /// Returns the value of the part of a purchase's line that the row moved, or nil unless the line's total is rounded.
+    ///
+    /// It is the difference between the values after and before the row, so the parts add up to the line's total.
+    private func total(
+        of part: Quantity,
+        in line: Purchase.Line,
+        at price: Money,
+        _ measure: Measure
+    ) -> Int128? {
+        guard let total = line.total.map({ Int128($0) }) else { return nil }
+        switch kind {
+        case .fulfill where part <= line.units:
+            return total - Int128(measure.total(of: line.units - part, at: price.amount))
+        case .returnGoods where part <= line.returned:
+            let whole = Int128(line.units)
+            func share(_ quantity: Quantity) -> Int128 {
+                (total * Int128(quantity) + whole / 2) / whole
+            }
+            return share(line.returned) - share(line.returned - part)
+        default: return nil
+        }
     }
 
     private func sold(_ lines: [PricedLine]) -> [Takings] {
         var takings = lines.map { line in
             var takings = Takings(currency: line.price?.currency ?? "")
-            takings.units = line.units
+            (takings.units, takings.quantity) = (line.units, line.quantity)
             takings.gross = Int64(clamping: line.value)
             return takings
         }
@@ -113,7 +153,7 @@ extension JournalRow {
         var rates: [String: (discount: Int128, whole: Int128)] = [:]
         return lines.enumerated().map { index, line in
             var takings = Takings(currency: paidBack?.currency ?? line.price?.currency ?? "")
-            takings.returnedUnits = line.units
+            (takings.returnedUnits, takings.returnedQuantity) = (line.units, line.quantity)
             if let parts {
                 takings.refunds = parts[index]
             } else {
@@ -138,16 +178,32 @@ extension JournalRow {
         let lines = (purchase?.lines ?? []).filter { $0.price?.currency == currency }
         return (
             payments.reduce(0) { $0 + Int128($1.listAmount) - Int128($1.amount.amount) },
-            lines.reduce(0) { $0 + PricedLine(units: $1.units, price: $1.price).value }
+            lines.reduce(0) { sum, line in
+                let total = line.total.map { Int128($0) }
+                return sum + PricedLine(quantity: line.units, price: line.price, total: total).value
+            }
         )
     }
 }
 
 private struct PricedLine {
-    let units: Quantity
-    let price: Money?
+    let quantity: Quantity
+    var measure = Measure.piece
+    /// The price of one whole unit.
+    var price: Money?
+    /// The recorded total, or nil if it follows from the price.
+    var total: Int128?
 
-    var value: Int128 { Int128(units) * Int128(price?.amount ?? 0) }
+    var units: Quantity { measure.units(in: quantity) }
+
+    var value: Int128 {
+        guard let price else { return 0 }
+        if let total { return total }
+        // The total of pieces is exact even beyond 64 bits, so that a discount is still divided in proportion.
+        return measure.isMeasured
+            ? Int128(measure.total(of: quantity, at: price.amount))
+            : Int128(quantity) * Int128(price.amount)
+    }
 }
 
 extension [PricedLine] {

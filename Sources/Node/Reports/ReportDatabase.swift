@@ -27,12 +27,13 @@ final class ReportDatabase {
     }
 
     /// The version of the tables and of the way of counting; a file of any other version is rebuilt.
-    private static let version: Int64 = 4
+    private static let version: Int64 = 5
 
     // The tables aren't STRICT, so that a sum which overflows becomes a float and is read as the largest integer.
     private static let saleColumns = """
         (day INTEGER, location INTEGER, item INTEGER, currency TEXT, sales INTEGER, units INTEGER,
         returned INTEGER, gross INTEGER, discounts INTEGER, refunds INTEGER,
+        quantity INTEGER, returned_quantity INTEGER,
         PRIMARY KEY (day, location, item, currency)) WITHOUT ROWID
         """
     private static let tables = """
@@ -42,7 +43,7 @@ final class ReportDatabase {
         CREATE TABLE sale \(saleColumns);
         CREATE TABLE store_sale \(saleColumns);
         CREATE TABLE refusal (day INTEGER, location INTEGER, item INTEGER, requests INTEGER, units INTEGER,
-            PRIMARY KEY (day, location, item)) WITHOUT ROWID;
+            quantity INTEGER, PRIMARY KEY (day, location, item)) WITHOUT ROWID;
         CREATE TABLE level (key INTEGER PRIMARY KEY, on_hand INTEGER, stocked INTEGER, sold INTEGER,
             changed INTEGER, out_since INTEGER, first INTEGER);
         CREATE INDEX level_out ON level (out_since) WHERE out_since IS NOT NULL;

@@ -85,6 +85,8 @@ extension ReportReader {
             takings.gross = row.integer(7)
             takings.discounts = row.integer(8)
             takings.refunds = row.integer(9)
+            takings.quantity = row.integer(10)
+            takings.returnedQuantity = row.integer(11)
             body(row.integer(0), row.levelKey(at: 1), takings)
         }
     }

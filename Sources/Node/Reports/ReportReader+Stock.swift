@@ -1,10 +1,13 @@
 package import Ledger
 import LedgerDatabase
+import LedgerQueries
 package import SQLiteSupport
 
 /// Stock that has not sold for some time.
 package struct IdleStock: Equatable, Sendable {
     package var onHand: Quantity
+    /// The units that `onHand` counts as; see ``Measure/units(in:)``.
+    package var units: Quantity
     package var lastSale: LogTime?
     /// The whole days since the last sale, or since the shelf was last empty if that is later.
     package var days: Int64
@@ -22,13 +25,17 @@ package struct Stockout: Equatable, Sendable {
 /// The sales and holds that were refused for lack of stock.
 package struct RefusedDemand: Equatable, Sendable {
     package var requests: Int64 = 0
+    /// The missing units, as ``Measure/units(in:)`` counts them.
     package var missingUnits: Quantity = 0
+    /// The missing quantity in the item's smallest steps, which has a meaning only in the demand for one item.
+    package var missingQuantity: Quantity = 0
 
     package init() {}
 
     package mutating func add(_ other: RefusedDemand) {
         requests.addClamping(other.requests)
         missingUnits.addClamping(other.missingUnits)
+        missingQuantity.addClamping(other.missingQuantity)
     }
 }
 
@@ -37,6 +44,7 @@ extension ReportReader {
     /// Returns the stock that has been on hand without a sale for the query's number of days, most units first.
     package func idleStock() throws(DatabaseError) -> [Ranked<IdleStock>] {
         let now = query.now.seconds
+        let measures = try ledger.measuresByKey()
         var rows: [Ranked<IdleStock>] = []
         try database.forEachRow(
             """
@@ -44,14 +52,16 @@ extension ReportReader {
             WHERE on_hand > 0 AND since <= \(now - query.days * Day.seconds) AND \(levelSelection)
             """
         ) { row in
+            let key = LevelKey(rawValue: row.unsigned(0))
             let idle = IdleStock(
                 onHand: row.integer(1),
+                units: (measures[key.item] ?? .piece).units(in: row.integer(1)),
                 lastSale: row.integer(2) == 0 ? nil : LogTime(seconds: row.integer(2)),
                 days: (now &- row.integer(3)) / Day.seconds
             )
-            rows.append(Ranked(key: LevelKey(rawValue: row.unsigned(0)), value: idle))
+            rows.append(Ranked(key: key, value: idle))
         }
-        rows.sort { ($1.value.onHand, $0.key) < ($0.value.onHand, $1.key) }
+        rows.sort { ($1.value.units, $0.key) < ($0.value.units, $1.key) }
         return rows
     }
 
@@ -101,6 +111,7 @@ extension ReportReader {
             var demand = RefusedDemand()
             demand.requests = row.integer(3)
             demand.missingUnits = row.integer(4)
+            demand.missingQuantity = row.integer(5)
             if key.item != .all { sums[key, default: RefusedDemand()].add(demand) }
             if key.item == item ?? .all, period.contains(row.integer(0)) {
                 days[Int(row.integer(0) - period.lowerBound)].add(demand)

@@ -11,6 +11,8 @@ struct ReportWriter {
     /// The locations that have a row in the table `zone`.
     private var zoned: Set<LocationKey> = []
     private var costs = CostWriter()
+    /// The measures of the items that are not sold by the piece, as of the current batch.
+    private var measures: [ItemKey: Measure] = [:]
     private let addSale: Statement
     private let addStoreSale: Statement
     private let addRefusal: Statement
@@ -25,16 +27,17 @@ struct ReportWriter {
         (self.database, self.ledger, self.stores) = (database, ledger, stores)
         let connection = database.connection
         let sums = """
-            VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10) ON CONFLICT DO UPDATE SET
+            VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12) ON CONFLICT DO UPDATE SET
             sales = sales + ?5, units = units + ?6, returned = returned + ?7, gross = gross + ?8,
-            discounts = discounts + ?9, refunds = refunds + ?10
+            discounts = discounts + ?9, refunds = refunds + ?10, quantity = quantity + ?11,
+            returned_quantity = returned_quantity + ?12
             """
         addSale = try connection.prepare("INSERT INTO sale \(sums)")
         addStoreSale = try connection.prepare("INSERT INTO store_sale \(sums)")
         addRefusal = try connection.prepare(
             """
-            INSERT INTO refusal VALUES (?1, ?2, ?3, 1, ?4)
-            ON CONFLICT DO UPDATE SET requests = requests + 1, units = units + ?4
+            INSERT INTO refusal VALUES (?1, ?2, ?3, 1, ?4, ?5)
+            ON CONFLICT DO UPDATE SET requests = requests + 1, units = units + ?4, quantity = quantity + ?5
             """
         )
         // A late fact can't make a level run out before a change that is already booked, so `changed` never falls.
@@ -111,6 +114,7 @@ struct ReportWriter {
             point = try ledger.rows.cut()
             try startWithoutHistory(at: rows.first?.logTime ?? point.logTime)
         }
+        measures = try ledger.measuresByKey()
         for row in rows { try add(row) }
         try costs.flush(to: database.connection)
         if let last = rows.last { point = try ledger.point(of: last.sequence) }
@@ -140,7 +144,7 @@ struct ReportWriter {
 
     private mutating func add(_ row: JournalRow) throws(DatabaseError) {
         let time = row.eventTime
-        let trade = try row.trade(ledger)
+        let trade = try row.trade(ledger, measures)
         let isSale = trade.contains { $0.takings.units > 0 }
         for movement in row.movements {
             try add(movement, at: time, isSale: isSale && movement.onHand < 0)
@@ -183,6 +187,8 @@ struct ReportWriter {
         statement.bind(8, takings.gross)
         statement.bind(9, takings.discounts)
         statement.bind(10, takings.refunds)
+        statement.bind(11, takings.quantity)
+        statement.bind(12, takings.returnedQuantity)
         try statement.run()
     }
 
@@ -209,24 +215,29 @@ struct ReportWriter {
     }
 
     private mutating func add(_ shortages: [Shortage], at time: LogTime) throws(DatabaseError) {
-        var missing: [LevelKey: Quantity] = [:]
+        var missing: [LevelKey: RefusedDemand] = [:]
         for shortage in shortages {
             guard let item = try ledger.itemKey(shortage.sku) else { continue }
             var location = LocationKey.unnamed
             if let id = shortage.location { location = try ledger.locationKey(id) ?? .unnamed }
             // If the ledger was to choose one location, several together may have had enough, but none alone.
             let lacking = shortage.requested - max(0, shortage.available)
+            var demand = RefusedDemand()
+            demand.missingQuantity = lacking > 0 ? lacking : shortage.requested
+            demand.missingUnits = (measures[item] ?? .piece).units(in: demand.missingQuantity)
             for item in [item, .all] {
-                missing[LevelKey(location: location, item: item), default: 0] +=
-                    lacking > 0 ? lacking : shortage.requested
+                missing[LevelKey(location: location, item: item), default: RefusedDemand()].add(
+                    demand
+                )
             }
         }
-        for (key, units) in missing {
+        for (key, demand) in missing {
             let day = try day(of: time, at: key.location)
             addRefusal.bind(1, day)
             addRefusal.bind(2, key.location.rawValue)
             addRefusal.bind(3, key.item.rawValue)
-            addRefusal.bind(4, units)
+            addRefusal.bind(4, demand.missingUnits)
+            addRefusal.bind(5, demand.missingQuantity)
             try addRefusal.run()
         }
     }

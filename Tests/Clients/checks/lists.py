@@ -151,6 +151,34 @@ def check_pages_and_files(node, admin):
     assert after == list(range(600, 0, -1))
 
 
+def check_measured_items(admin):
+    """Each list and report gives a weight with its unit, and a file gives it as a decimal number."""
+    def post(path, status=200, **body):
+        answer = admin.send(f"/v1/{path}?measured=true", body)
+        assert answer[0] == status, (path, answer)
+
+    def ham(quantity, **more):
+        return [{"sku": "ham", "quantity": quantity, **more}]
+
+    price = {"amount": 2490, "currency": "EUR"}
+    post("items:upsert", sku="ham", title="Ham", price=price, unit="kg", decimals=3)
+    post("prices", sku="ham", location="depot", price=price)
+    post("receipts", location="depot", lines=ham(4250))
+    post("sales", location="depot", lines=ham(350))
+    post("sales", 409, location="depot", lines=ham(4000))
+    post("transfers", transfer="ham", to="lisbon", lines=ham(1250), **{"from": "depot"})
+    post("orders", source="web", number="ham", payment="ham", lines=ham(500, location="depot", price=price))
+    for path, query, column, text in (
+            ("products", {"sku": "ham"}, "onHand", "3.900"), ("offers", {"sku": "ham"}, "price", "24.90"),
+            ("levels", {"filter": "low", "location": "depot"}, "sellable", "3.400"), ("level-history", {"sku": "ham"}, "reserved", "0.500"),
+            ("stock-movements", {"sku": "ham", "kind": "SELL"}, "onHand", "-0.350"), ("orders", {"number": "ham"}, "open", "0.500"),
+            ("transfers", {"transfer": "ham"}, "requested", "1.250"), ("reports/sales", {"sku": "ham", "days": 1}, "quantity", "0.350"),
+            ("reports/refused-demand", {"sku": "ham"}, "missing_quantity", "0.100")):
+        assert '"unit": "kg", "decimals": 3' in json.dumps(admin.get(f"/v1/{path}", **query)), path
+        record = admin.file(f"/v1/{path}", **query)[-1]
+        assert (record[column], record["unit"]) == (text, "kg"), (path, record)
+
+
 def check_bad_requests(admin):
     token = admin.get("/v1/levels", page_size=1)["nextPageToken"]
     for path, query in (
@@ -203,6 +231,7 @@ def the_lists_for_staff_are_as_described_and_show_a_store_only_its_own(cluster):
         check_store(lisbon)
         check_bad_requests(admin)
         check_pages_and_files(node, admin)
+        check_measured_items(admin)
         anonymous = Caller(own, "")
         for path in (*LISTS, "/v1/attention", "/v1/level-history"):
             assert (anonymous.refusal(path), reader.refusal(path)) == ((401, "UNAUTHENTICATED"), (403, "ROLE")), path

@@ -51,6 +51,27 @@ struct StaffListCaseTests {
         )
     }
 
+    @Test func `a measured level is low at five whole units`() throws {
+        var shop = try OrderShop()
+        shop.handlesMeasured = true
+        let ham = SKU(unchecked: "ham")
+        var edit = UpsertItem(sku: ham, title: "Ham")
+        edit.measure = Measure(unit: "kg", decimals: 3)
+        try shop.send(.upsertItem(edit))
+        func low(after change: Quantity) throws -> [String] {
+            let lines = [StockLine(sku: ham, location: OrderShop.place, quantity: change)]
+            try shop.send(.adjust(Adjust(lines: lines, reason: Reference(unchecked: "test"))))
+            try shop.twin.settle()
+            return try shop.reader.all(LevelList(filter: .low)).map {
+                $0.item.measure.label($0.level.sellable)
+            }
+        }
+        // As many pieces as the ham has grams are not low.
+        try shop.send(.sell(Sell(lines: line(95_000))))
+        #expect(try low(after: 5_001) == [])
+        #expect(try low(after: -1) == ["5.000 kg"])
+    }
+
     @Test func `a level's minimum decides whether it is low`() throws {
         var shop = try OrderShop()
         func filters(minimum: Quantity) throws -> [LevelFilter] {

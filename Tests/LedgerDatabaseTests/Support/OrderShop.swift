@@ -21,6 +21,7 @@ struct OrderShop {
     var day: UInt32 = 0
     /// Whether entries have feature version 9; without it, the ledger writes its rows as 0.2.0 did.
     var usesStoreLinks: Bool
+    var handlesMeasured = false
     private var facts: UInt64 = 0
 
     init(
@@ -81,11 +82,12 @@ struct OrderShop {
 
     /// Applies a command, which must be accepted.
     mutating func send(_ command: Command) throws {
-        let request = Request(
+        var request = Request(
             id: RequestID(unchecked: "r\(twin.log.count)"),
             actor: Actor(unchecked: "till"),
             command: command
         )
+        request.handlesMeasured = handlesMeasured
         var entry = try twin.withCopies(.request(request, stamp: now), reader)
         entry.usesStoreLinks = usesStoreLinks
         try twin.apply(entry)

@@ -12,6 +12,7 @@ package struct ConflictList: ListQuery {
         package var title: String?
         /// The item's current price at the location.
         package var price: Money?
+        package var measure = Measure.piece
     }
 
     package init() {}
@@ -60,7 +61,7 @@ package struct ConflictList: ListQuery {
             return row
         }
         let offer = try context.reader.offer(LevelKey(location: key.location, item: itemKey))
-        row.title = item.title
+        (row.title, row.measure) = (item.title, item.measure)
         row.price =
             offer?.price
             ?? (item.currency.isEmpty ? nil : Money(amount: item.price, currency: item.currency))

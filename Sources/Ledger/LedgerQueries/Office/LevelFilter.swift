@@ -12,12 +12,19 @@ package enum LevelFilter: String, CaseIterable, Sendable {
     case negative
     case inStock = "in_stock"
 
-    /// The largest quantity that is low without a safety stock.
+    /// The largest number of whole units that is low without a safety stock.
     package static let lowMax: Quantity = 5
 
-    package func matches(_ level: StockLevel, minimum: Quantity? = nil) -> Bool {
+    /// The measure with the smallest steps, with which `low` matches every level that is low in its own measure.
+    static let finestMeasure = Measure(unit: "", decimals: Measure.decimalsMax)
+
+    package func matches(_ level: StockLevel, in measure: Measure, minimum: Quantity? = nil) -> Bool
+    {
         switch self {
-        case .low: level.sellable > 0 && level.sellable <= minimum ?? max(Self.lowMax, level.safetyStock)
+        case .low:
+            level.sellable > 0
+                && level.sellable <= minimum
+                    ?? max(measure.steps(wholeUnits: Self.lowMax), level.safetyStock)
         case .atMinimum: minimum.map { level.sellable <= $0 } ?? false
         case .soldOut: level.sellable <= 0
         case .negative: level.onHand < 0
@@ -39,13 +46,20 @@ package enum LevelFilter: String, CaseIterable, Sendable {
         }
     }
 
-    /// The SQL condition that selects the matches among the rows of ``source``, except by their minimum.
-    var condition: String {
+    /// Returns the SQL condition that selects the candidates among the rows of ``source``, except by their minimum.
+    ///
+    /// A measured level is a candidate for `low` if it could be low in the finest measure.
+    func condition(hasMeasuredItems: Bool) -> String {
         let sellable = "on_hand - reserved - unavailable"
+        let isMeasured = "level.key & 4294967295 IN (\(DatabaseReader.measuredItemsQuery))"
+        let measuredMax = Self.finestMeasure.steps(wholeUnits: Self.lowMax)
+        let lowMax =
+            hasMeasuredItems
+            ? "iif(\(isMeasured), \(measuredMax), \(Self.lowMax))" : "\(Self.lowMax)"
         let isActive =
             "(SELECT state FROM item WHERE item.key = level.key & 4294967295) = \(Item.State.active.rawValue)"
         return switch self {
-        case .low: "\(sellable) BETWEEN 1 AND max(\(Self.lowMax), safety_stock) AND \(isActive)"
+        case .low: "\(sellable) BETWEEN 1 AND max(\(lowMax), safety_stock) AND \(isActive)"
         case .atMinimum: "0"
         case .soldOut: isActive
         case .negative: "on_hand < 0"

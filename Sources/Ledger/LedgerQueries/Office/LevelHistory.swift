@@ -10,6 +10,7 @@ package struct LevelHistory: ListQuery {
     package struct Row: Equatable, Sendable {
         package var time: LogTime
         package var total: StockTotal
+        package var measure: Measure
     }
 
     package static let pointCounts = 2...200
@@ -36,6 +37,7 @@ package struct LevelHistory: ListQuery {
         }
         let item = try context.reader.knownItem(sku)
         let keys = try context.levels(of: item).map(\.key)
+        let measure = try context.label(item).measure
         let history = HistoryReader(context.reader)
         var rows: [Row] = []
         var known: (end: UInt64, total: StockTotal)?
@@ -46,7 +48,7 @@ package struct LevelHistory: ListQuery {
                 total = try self.total(keys, before: end, history)
             }
             known = total.map { (end, $0) }
-            if let total { rows.append(Row(time: time, total: total)) }
+            if let total { rows.append(Row(time: time, total: total, measure: measure)) }
         }
         return context.page(rows)
     }

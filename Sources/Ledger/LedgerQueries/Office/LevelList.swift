@@ -67,9 +67,13 @@ package struct LevelList: ListQuery {
                 try context.reader.level(key)
             }
         let limits = end == nil ? try context.reader.reorderLimits(key) : nil
-        guard let level, filter?.matches(level, minimum: limits?.minimum) ?? true else { return nil }
+        guard let level else { return nil }
+        let item = try context.label(key.item)
+        guard filter?.matches(level, in: item.measure, minimum: limits?.minimum) ?? true else {
+            return nil
+        }
         var row = Row(
-            item: try context.label(key.item),
+            item: item,
             site: try context.site(key.location),
             level: level,
             limits: limits
@@ -154,16 +158,19 @@ private struct LevelScan {
         boundary = try context.reader.prepare(
             "SELECT count(*), max(key) FROM (SELECT key FROM \(rows) ORDER BY key LIMIT ?3)"
         )
-        matches = try context.reader.prepare(
-            "SELECT key FROM \(rows) AND \(filter?.condition ?? "1")"
-        )
+        let hasMeasuredItems = try context.reader.hasMeasuredItems()
+        let condition = filter?.condition(hasMeasuredItems: hasMeasuredItems) ?? "1"
+        matches = try context.reader.prepare("SELECT key FROM \(rows) AND \(condition)")
         points = filter?.usesMinimum == true ? try ReorderPointScan(context.reader) : nil
         var keys: [LevelKey] = []
         if let filter, let lowest = context.locations.first, let highest = context.locations.last {
             let start = StoreRecordKey.keyRange(min(max(lowest, first.location), highest))
                 .lowerBound
             let end = StoreRecordKey.keyRange(highest).upperBound
-            keys = try context.reader.overlay().keys(in: start...end) { filter.matches($0) }
+            let measure = hasMeasuredItems ? LevelFilter.finestMeasure : .piece
+            keys = try context.reader.overlay().keys(in: start...end) {
+                filter.matches($0, in: measure)
+            }
         }
         pending = Dictionary(grouping: keys, by: \.location)
     }

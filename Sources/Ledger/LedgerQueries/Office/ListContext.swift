@@ -20,6 +20,8 @@ package final class ListContext {
     private let fingerprint: UInt64
     private let refreshed: (StoreAgent) -> StoreAgent
     private let labelByKey: Statement
+    /// The lookup of an item's later fields, which the database of an older release lacks.
+    private let laterLabelByKey: Statement?
     private var labels: [ItemKey: ItemLabel] = [:]
     private var sites: [LocationKey: Site] = [:]
 
@@ -40,6 +42,9 @@ package final class ListContext {
         self.refreshed = refreshed
         (scansLeft, decodesLeft) = (limits.scannedMax, limits.decodedMax)
         labelByKey = try reader.prepare("SELECT sku, title, state FROM item WHERE key = ?1")
+        laterLabelByKey =
+            reader.rows.laterFields == nil
+            ? nil : try reader.prepare("SELECT name, value FROM item_field WHERE item = ?1")
         var selection = request.scope.map(Set.init)
         if let location = request.location {
             _ = try reader.knownLocation(location)
@@ -90,17 +95,38 @@ package final class ListContext {
         guard try labelByKey.step() else {
             throw DatabaseError(.corrupt, "item \(key.rawValue) is missing from the database")
         }
-        let label = ItemLabel(
+        var label = ItemLabel(
             sku: SKU(unchecked: labelByKey.text(0)),
             title: labelByKey.text(1),
             isArchived: labelByKey.integer(2) != Item.State.active.rawValue
         )
+        try addLaterFields(of: key, to: &label)
         labels[key] = label
         return label
     }
 
-    /// Returns the title of an item in a document; items are never deleted.
-    func title(_ sku: SKU) throws -> String { try label(try reader.knownItem(sku)).title }
+    private func addLaterFields(of key: ItemKey, to label: inout ItemLabel) throws(DatabaseError) {
+        guard let row = laterLabelByKey else { return }
+        row.bind(1, key.rawValue)
+        defer { row.reset() }
+        var (unit, decimals) = ("", 0)
+        while try row.step() {
+            switch row.text(0) {
+            case "unit": unit = row.text(1)
+            case "decimals": decimals = Int(row.integer(1))
+            case "tolerance": label.tolerance = row.integer(1)
+            case "product": label.product = row.text(1)
+            case "product_title": label.productTitle = row.text(1)
+            default: break
+            }
+        }
+        label.measure = Measure(unit: unit, decimals: decimals)
+    }
+
+    /// Returns the label of an item in a document; items are never deleted.
+    func label(of sku: SKU) throws -> ItemLabel { try label(try reader.knownItem(sku)) }
+
+    func title(_ sku: SKU) throws -> String { try label(of: sku).title }
 
     func site(_ key: LocationKey) throws(DatabaseError) -> Site {
         if let site = sites[key] { return site }

@@ -7,6 +7,12 @@ package struct ItemLabel: Equatable, Sendable {
     package var sku: SKU
     package var title: String
     package var isArchived: Bool
+    package var measure = Measure.piece
+    /// The percentage by which a hand-over may differ from the order.
+    package var tolerance: Int64 = 0
+    /// The product of which the item is a variant, or an empty string.
+    package var product = ""
+    package var productTitle = ""
 }
 
 /// A location with its agent, if it has one.

@@ -23,7 +23,7 @@ package struct OrderList: ListQuery {
 
     package struct Line: Equatable, Sendable {
         package var units: ReservationLine
-        package var title: String
+        package var item: ItemLabel
         /// The agreed unit price.
         package var price: Money?
     }
@@ -113,7 +113,7 @@ package struct OrderList: ListQuery {
         var lines: [Line] = []
         for (index, line) in order.lines.enumerated() where context.covers(line.location) {
             let price = index < prices.count ? prices[index] : nil
-            lines.append(Line(units: line, title: try context.title(line.sku), price: price))
+            lines.append(Line(units: line, item: try context.label(of: line.sku), price: price))
         }
         guard !lines.isEmpty else { return nil }
         return Row(order: try context.reader.withRecipient(order), times: times, lines: lines)

@@ -3,6 +3,8 @@ import LedgerDatabase
 import SQLiteSupport
 
 /// Lists the items of a search, each with its stock at the list's locations.
+///
+/// In a grouped search, all variants of a product follow each other, and count once towards the page's size.
 package struct ProductList: ListQuery {
     package struct Row: Equatable, Sendable {
         package var item: Item
@@ -33,7 +35,12 @@ package struct ProductList: ListQuery {
         search.pageSize = max(1, min(context.request.size, affordable))
         search.pageToken = context.request.token
         let found = try ItemSearcher(context.reader).search(search).page
-        let rows = try found.items.map { try row($0, context) }
+        let items = found.items.flatMap { item -> [Item] in
+            // The list of a product's variants is limited, so it may lack the one that matched.
+            let variants = found.variants[item.product] ?? []
+            return variants.contains { $0.sku == item.sku } ? variants : variants + [item]
+        }
+        let rows = try items.map { try row($0, context) }
         return ListPage(rows: rows, nextPageToken: found.nextPageToken, time: context.now)
     }
 
@@ -51,6 +58,7 @@ package struct OfferList: ListQuery {
     package struct Row: Equatable, Sendable {
         package var offer: Offer
         package var title: String
+        package var measure: Measure
     }
 
     package var sku: SKU?
@@ -76,7 +84,8 @@ package struct OfferList: ListQuery {
                 guard !context.isFull(rows) else { return context.page(rows, next: [key.rawValue]) }
                 let offer = try RowReader.offer(statement, 1)
                 context.decodesLeft -= 1 + offer.attributes.count
-                rows.append(Row(offer: offer, title: try context.label(key.item).title))
+                let item = try context.label(key.item)
+                rows.append(Row(offer: offer, title: item.title, measure: item.measure))
             }
         }
         return context.page(rows)

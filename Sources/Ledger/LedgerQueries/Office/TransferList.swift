@@ -19,8 +19,8 @@ package struct TransferList: ListQuery {
         package var transfer: Transfer
         package var times: DocumentTimes
         package var isOverdue: Bool
-        /// The title of each line's item.
-        package var titles: [String]
+        /// The item of each line.
+        package var items: [ItemLabel]
     }
 
     package static let overdueAfter = Milliseconds(3 * 86_400_000)
@@ -100,7 +100,7 @@ package struct TransferList: ListQuery {
             transfer: transfer,
             times: times,
             isOverdue: Self.isOverdue(transfer, times, at: context.now),
-            titles: try transfer.lines.map { try context.title($0.sku) }
+            items: try transfer.lines.map { try context.label(of: $0.sku) }
         )
     }
 }

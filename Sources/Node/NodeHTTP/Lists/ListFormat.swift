@@ -53,6 +53,15 @@ extension ListFormat<Int64> {
     )
 }
 
+extension ListFormat<(Quantity, Measure)> {
+    /// A number of smallest steps in JSON, and a decimal number in a file.
+    static let steps = Self(
+        schema: ["type": "integer", "format": "int64"],
+        json: { .integer($0.0) },
+        cells: { [$0.1.text($0.0)] }
+    )
+}
+
 extension ListFormat<Bool> {
     static let flag = Self(schema: ["type": "boolean"], json: { .bool($0) }, cells: { ["\($0)"] })
 }

@@ -17,7 +17,12 @@ extension StaffRoute {
             description:
                 "The stock is added up over the caller's locations. With `sku`, only that item is listed.",
             parameters: [
-                "sku", search, "attribute", "sort",
+                "sku", search, "attribute", "sort", "product",
+                choice(
+                    "group",
+                    "With `product`, the variants of a product follow each other, and count once towards `page_size`.",
+                    ["product"]
+                ),
                 choice(
                     "state",
                     "Which items to list. The default is `active`.",
@@ -43,7 +48,7 @@ extension StaffRoute {
                 "sku", search, "as_of",
                 choice(
                     "filter",
-                    "Which levels to list. `low` means from 1 sellable unit up to the level's minimum, or without one, up to 5 or the safety stock. `at_minimum` means at or below a stored minimum.",
+                    "Which levels to list. `low` means that some stock is sellable, but at most the level's minimum, or without one, 5 whole units or the safety stock. `at_minimum` means at or below a stored minimum.",
                     LevelFilter.allCases.map(\.rawValue)
                 ),
             ],

@@ -3,7 +3,13 @@ import LedgerAPI
 import LedgerQueries
 
 extension ListTable<OrderList.Row> {
-    static let orders = Self("orders", of: "ListedOrder", columns, lines: { $0.lines }, lineColumns)
+    static let orders = Self(
+        "orders",
+        of: "ListedOrder",
+        columns,
+        lines: { $0.lines },
+        lineColumns + measureColumns { $0.item.measure }
+    )
 
     private static let states: [Reservation.State] = [.confirmed, .fulfilled, .released, .expired]
 
@@ -48,14 +54,15 @@ extension ListTable<OrderList.Row> {
 
     private static let lineColumns: [ListColumn<OrderList.Line>] = [
         ListColumn("sku", .text) { $0.units.sku.text },
-        ListColumn("title", .text) { $0.title },
+        ListColumn("title", .text) { $0.item.title },
         ListColumn("location", .text) { $0.units.location.text },
-        ListColumn("requested", .integer) { $0.units.requested },
-        ListColumn("fulfilled", .integer) { $0.units.fulfilled },
-        ListColumn("released", .integer) { $0.units.released },
-        ListColumn("returned", .integer) { $0.units.returned },
-        ListColumn("open", .integer) { $0.units.open },
+        ListColumn("requested", .steps) { ($0.units.requested, $0.item.measure) },
+        ListColumn("fulfilled", .steps) { ($0.units.fulfilled, $0.item.measure) },
+        ListColumn("released", .steps) { ($0.units.released, $0.item.measure) },
+        ListColumn("returned", .steps) { ($0.units.returned, $0.item.measure) },
+        ListColumn("open", .steps) { ($0.units.open, $0.item.measure) },
         ListColumn("price", .price) { $0.price },
+        ListColumn("tolerance", .integer) { $0.item.tolerance },
     ]
 
     /// Returns a column of personal data, which a caller may see because a listed order has a line in its scope.
@@ -74,8 +81,8 @@ extension ListTable<TransferList.Row> {
         "transfers",
         of: "ListedTransfer",
         columns,
-        lines: { zip($0.transfer.lines, $0.titles).map { (units: $0, title: $1) } },
-        lineColumns
+        lines: { zip($0.transfer.lines, $0.items).map { (units: $0, item: $1) } },
+        lineColumns + measureColumns { $0.item.measure }
     )
 
     private static let states: [Transfer.State] = [.draft, .inTransit, .closed, .cancelled]
@@ -92,14 +99,14 @@ extension ListTable<TransferList.Row> {
         ListColumn("version", .integer) { Int64(clamping: $0.transfer.version) },
     ]
 
-    private static let lineColumns: [ListColumn<(units: TransferLine, title: String)>] = [
+    private static let lineColumns: [ListColumn<(units: TransferLine, item: ItemLabel)>] = [
         ListColumn("sku", .text) { $0.units.sku.text },
-        ListColumn("title", .text) { $0.title },
-        ListColumn("requested", .integer) { $0.units.requested },
-        ListColumn("shipped", .integer) { $0.units.shipped },
-        ListColumn("received", .integer) { $0.units.received },
-        ListColumn("rejected", .integer) { $0.units.rejected },
-        ListColumn("lost", .integer) { $0.units.lost },
-        ListColumn("inTransit", .integer) { $0.units.inTransit },
+        ListColumn("title", .text) { $0.item.title },
+        ListColumn("requested", .steps) { ($0.units.requested, $0.item.measure) },
+        ListColumn("shipped", .steps) { ($0.units.shipped, $0.item.measure) },
+        ListColumn("received", .steps) { ($0.units.received, $0.item.measure) },
+        ListColumn("rejected", .steps) { ($0.units.rejected, $0.item.measure) },
+        ListColumn("lost", .steps) { ($0.units.lost, $0.item.measure) },
+        ListColumn("inTransit", .steps) { ($0.units.inTransit, $0.item.measure) },
     ]
 }

@@ -29,7 +29,6 @@ extension ListTable<LocationList.Row> {
             $0.backlog.map { Int64(clamping: $0.rawValue) }
         },
         ListColumn("facts", .integer) { Int64(clamping: $0.site.agent?.factCount ?? 0) },
-        ListColumn("allotted", .integer) { $0.site.agent?.allottedUnits ?? 0 },
         ListColumn("quarantined", .integer) { Int64($0.quarantined) },
         ListColumn("openConflicts", .integer) { Int64($0.openConflicts) },
     ]
@@ -39,21 +38,23 @@ extension ListTable<ConflictList.Row> {
     static let conflicts = Self(
         "conflicts",
         of: "ListedConflict",
-        [
-            ListColumn("conflict", .text, "The id with which the conflict is resolved.") {
-                $0.key.description
-            },
-            ListColumn("kind", .word(Conflict.Kind.allCases.map(\.word))) { $0.conflict.kind.word },
-            ListColumn("location", .text) { $0.conflict.location.text },
-            ListColumn("locationName", .text) { $0.locationName },
-            ListColumn("sku", .optional(.text)) { $0.conflict.sku?.text },
-            ListColumn("title", .optional(.text)) { $0.title },
-            ListColumn("time", .time) { $0.conflict.openedTime },
-            ListColumn("quantity", .integer) { $0.conflict.quantity },
-            ListColumn("promises", .texts) { $0.conflict.promises.map(\.text) },
-            ListColumn("mismatch", .optional(.text)) { $0.conflict.mismatch?.word },
-            ListColumn("wanted", .price) { $0.conflict.wanted },
-            ListColumn("price", .price) { $0.price },
-        ]
+        columns + measureColumns { $0.measure }
     )
+
+    private static let columns: [ListColumn<Row>] = [
+        ListColumn("conflict", .text, "The id with which the conflict is resolved.") {
+            $0.key.description
+        },
+        ListColumn("kind", .word(Conflict.Kind.allCases.map(\.word))) { $0.conflict.kind.word },
+        ListColumn("location", .text) { $0.conflict.location.text },
+        ListColumn("locationName", .text) { $0.locationName },
+        ListColumn("sku", .optional(.text)) { $0.conflict.sku?.text },
+        ListColumn("title", .optional(.text)) { $0.title },
+        ListColumn("time", .time) { $0.conflict.openedTime },
+        ListColumn("quantity", .steps) { ($0.conflict.quantity, $0.measure) },
+        ListColumn("promises", .texts) { $0.conflict.promises.map(\.text) },
+        ListColumn("mismatch", .optional(.text)) { $0.conflict.mismatch?.word },
+        ListColumn("wanted", .price) { $0.conflict.wanted },
+        ListColumn("price", .price) { $0.price },
+    ]
 }

@@ -48,6 +48,14 @@ struct ListColumn<Row>: Sendable {
     }
 }
 
+/// Returns the columns `unit` and `decimals`, which are empty and 0 for pieces.
+func measureColumns<Row>(_ measure: @escaping @Sendable (Row) -> Measure) -> [ListColumn<Row>] {
+    [
+        ListColumn("unit", .text) { measure($0).unit },
+        ListColumn("decimals", .integer) { Int64(measure($0).decimals) },
+    ]
+}
+
 /// The form of a list: its name, and how its rows appear in JSON, in the OpenAPI description and in a CSV file.
 struct ListTable<Row>: Sendable {
     /// The member of a page that holds the rows, which also names the file.

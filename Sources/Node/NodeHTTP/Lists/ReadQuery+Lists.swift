@@ -9,7 +9,7 @@ extension ReadQuery {
         try checkAlone(
             "sku",
             isGiven: !skus.isEmpty,
-            without: ["q", "state", "sort", "page_token"]
+            without: ["q", "state", "sort", "product", "group", "page_token"]
         )
         guard skus.isEmpty || attributes.isEmpty else {
             throw .invalid("attribute", "can't be combined with sku")
@@ -20,6 +20,8 @@ extension ReadQuery {
         search.isForgiving = searchText != nil
         search.attributes = try searchAttributes()
         search.sort = try choice("sort")
+        search.product = others["product"]
+        search.groupsProducts = try choice("group", of: ["product"]) != nil
         return ProductList(sku: skus.first, search: search)
     }
 

@@ -126,25 +126,6 @@ extension ListTable<ListedReorderPoint> {
     ]
 }
 
-/// Returns the columns `unit` and `decimals`, which are empty and 0 for pieces.
-private func measureColumns<Row>(
-    _ measure: @escaping @Sendable (Row) -> Measure
-) -> [ListColumn<Row>] {
-    [
-        ListColumn("unit", .text) { measure($0).unit },
-        ListColumn("decimals", .integer) { Int64(measure($0).decimals) },
-    ]
-}
-
-extension ListFormat<(Quantity, Measure)> {
-    /// A number of smallest steps in JSON, and a decimal number in a file.
-    fileprivate static let steps = Self(
-        schema: ["type": "integer", "format": "int64"],
-        json: { .integer($0.0) },
-        cells: { [$0.1.text($0.0)] }
-    )
-}
-
 extension ListFormat<(Int64?, String)> {
     /// A cost in minor units in JSON, and as a decimal number of its currency in a file.
     fileprivate static let minorUnits = Self(

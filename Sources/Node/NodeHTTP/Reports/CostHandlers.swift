@@ -91,7 +91,10 @@ enum CostHandlers {
             return report.response(
                 members + common,
                 rows: rows.map {
-                    ReportRow(json: json($0.cells(by: grouping)) + json($0.measure), records: [])
+                    ReportRow(
+                        json: json($0.cells(by: grouping)) + $0.measure.members(),
+                        records: []
+                    )
                 },
                 of: ranking.rows.count
             )
@@ -113,11 +116,6 @@ enum CostHandlers {
                 try await send(ByteBuffer(bytes: bytes))
             }
         }
-    }
-
-    private static func json(_ measure: Measure) -> JSONValue {
-        measure.isMeasured
-            ? ["unit": .text(measure.unit), "decimals": .integer(Int64(measure.decimals))] : [:]
     }
 
     private static func json(_ cells: [CostCell]) -> JSONValue {

@@ -17,14 +17,16 @@ extension OpenAPI {
             of: ref("SalesRow")
         ),
         "IdleStockReport": report(
-            ["days": number, "units": number],
-            of: levelRow([
-                "onHand": number, "lastSale": optionalTime,
-                "idleDays": count(
-                    "The days since the last sale, or since the shelf was last empty."
-                ),
-                "value": ["oneOf": [ref("Price"), ["type": "null"]]],
-            ])
+            ["days": number, "units": units],
+            of: measured(
+                levelRow([
+                    "onHand": number, "lastSale": optionalTime,
+                    "idleDays": count(
+                        "The days since the last sale, or since the shelf was last empty."
+                    ),
+                    "value": ["oneOf": [ref("Price"), ["type": "null"]]],
+                ])
+            )
         ),
         "StockoutReport": report(
             ["from": day, "to": day, "waitingFor": list(of: "LateStore")],
@@ -32,14 +34,14 @@ extension OpenAPI {
         ),
         "RefusedDemandReport": report(
             [
-                "from": day, "to": day, "total": closed(demand),
-                "days": ["type": "array", "items": closed(["day": day] + demand)],
+                "from": day, "to": day, "total": demand([:]),
+                "days": ["type": "array", "items": demand(["day": day])],
             ],
-            of: levelRow(demand)
+            of: demand(levelNames)
         ),
-        "SalesFigures": closed(figures),
-        "SalesRow": closed(
-            salesNames + figures + [
+        "SalesFigures": sales([:]),
+        "SalesRow": sales(
+            salesNames + [
                 "incomplete": typed(
                     "boolean",
                     "Whether a store has yet to report sales that belong in this row."
@@ -67,25 +69,38 @@ extension OpenAPI {
     private static let optionalTime: JSONValue = [
         "type": ["string", "null"], "format": "date-time",
     ]
-    private static let demand: JSONValue = ["requests": number, "missingUnits": number]
+    private static let units = typed("integer", "Each line of a measured item counts as one unit.")
+    private static let quantity = typed(
+        "integer",
+        "For one measured item, the quantity in its smallest steps."
+    )
+    private static let levelNames: JSONValue = [
+        "sku": string, "title": string, "location": optionalText, "name": optionalText,
+    ]
     private static let salesNames: JSONValue = [
         "day": day, "month": string, "location": string, "name": string, "sku": string,
         "title": string,
     ]
     private static let figures: JSONValue = [
         "sales": count("The number of receipts and of orders that were shipped or handed over."),
-        "units": number, "returnedUnits": number,
+        "units": units, "returnedUnits": units, "quantity": quantity, "returnedQuantity": quantity,
         "unpricedUnits": count(
             "The units that were sold without a recorded price, which `money` lacks."
         ),
         "money": list(of: "Takings"),
     ]
 
-    private static func levelRow(_ members: JSONValue) -> JSONValue {
-        let names: JSONValue = [
-            "sku": string, "title": string, "location": optionalText, "name": optionalText,
+    private static func levelRow(_ members: JSONValue) -> JSONValue { closed(levelNames + members) }
+
+    private static func sales(_ members: JSONValue, optional: [String] = []) -> JSONValue {
+        measured(closed(members + figures, optional: optional + ["quantity", "returnedQuantity"]))
+    }
+
+    private static func demand(_ names: JSONValue) -> JSONValue {
+        let sums: JSONValue = [
+            "requests": number, "missingUnits": units, "missingQuantity": quantity,
         ]
-        return closed(names + members)
+        return measured(closed(names + sums, optional: ["missingQuantity"]))
     }
 
     static func report(_ members: JSONValue, of row: JSONValue) -> JSONValue {

@@ -17,13 +17,14 @@ enum ReportHandlers {
         let total = Figures(summing: report.value.map { $0.figures })
         return try call.respond(
             report,
-            ["total": total.json] + report.waitingFor.json,
+            ["total": total.json(in: .piece)] + report.waitingFor.json,
             named: "sales-today",
             columns: ["location", "name", "day"] + ReportRow.salesColumns,
             rows: report.value.map { store in
                 ReportRow(
                     store.names + [("day", store.today.dayText)],
                     store.figures,
+                    in: .piece,
                     isIncomplete: late.contains(store.location.id)
                 )
             }
@@ -64,13 +65,18 @@ enum ReportHandlers {
         }
         return try call.respond(
             report,
-            report.salesJSON(by: grouping, total: Figures(summing: report.value)),
+            report.salesJSON(
+                by: grouping,
+                total: Figures(summing: report.value),
+                in: call.reportMeasure
+            ),
             named: "sales-by-\(grouping)",
             columns: [grouping] + ReportRow.salesColumns,
             rows: groups.map {
                 ReportRow(
                     [(grouping, $0.name)],
                     $0.figures,
+                    in: call.reportMeasure,
                     isIncomplete: report.isIncomplete($0.days)
                 )
             }
@@ -84,11 +90,20 @@ enum ReportHandlers {
         let late = Set(report.waitingFor.map { $0.location.id })
         return try call.respond(
             report,
-            report.salesJSON(by: "store", total: Figures(summing: report.value.map { $0.figures })),
+            report.salesJSON(
+                by: "store",
+                total: Figures(summing: report.value.map { $0.figures }),
+                in: call.reportMeasure
+            ),
             named: "sales-by-store",
             columns: ["location", "name"] + ReportRow.salesColumns,
             rows: report.value.map {
-                ReportRow($0.names, $0.figures, isIncomplete: late.contains($0.location.id))
+                ReportRow(
+                    $0.names,
+                    $0.figures,
+                    in: call.reportMeasure,
+                    isIncomplete: late.contains($0.location.id)
+                )
             }
         )
     }
@@ -104,18 +119,22 @@ enum ReportHandlers {
         let isIncomplete = report.isIncomplete(report.period)
         return try await call.respond(
             report,
-            report.salesJSON(by: "product", total: Figures(summing: report.value.days)),
+            report.salesJSON(
+                by: "product",
+                total: Figures(summing: report.value.days),
+                in: call.reportMeasure
+            ),
             named: "sales-by-product",
             columns: ["sku", "title"] + ReportRow.salesColumns,
             ranking: report.value.ranking
-        ) { ReportRow($0.itemNames, $1, isIncomplete: isIncomplete) }
+        ) { ReportRow($0.itemNames, $1, in: $0.item.measure, isIncomplete: isIncomplete) }
     }
 
     static func idleStock(_ call: StaffCall) async throws(HTTPProblem) -> HTTPResponse {
         let report = try await call.report { (reader) throws(DatabaseError) in
             let ranking = try reader.idleStock()
             return (
-                ranking: ranking, units: ranking.reduce(Int128(0)) { $0 + Int128($1.value.onHand) }
+                ranking: ranking, units: ranking.reduce(Int128(0)) { $0 + Int128($1.value.units) }
             )
         }
         return try await call.respond(
@@ -149,11 +168,13 @@ enum ReportHandlers {
         }
         let total = report.value.days.reduce(into: RefusedDemand()) { $0.add($1) }
         let days: [JSONValue] = zip(report.period, report.value.days).map { day, demand in
-            ["day": .text(day.dayText)] + demand.json
+            ["day": .text(day.dayText)] + demand.json(in: call.reportMeasure)
         }
         return try await call.respond(
             report,
-            report.periodJSON + ["total": total.json, "days": .array(days)],
+            report.periodJSON + [
+                "total": total.json(in: call.reportMeasure), "days": .array(days),
+            ],
             named: "refused-demand",
             columns: ReportRow.refusedColumns,
             ranking: report.value.rows
@@ -162,8 +183,12 @@ enum ReportHandlers {
 }
 
 extension Report {
-    fileprivate func salesJSON(by grouping: String, total: Figures) -> JSONValue {
-        let own: JSONValue = ["by": .text(grouping), "total": total.json]
+    fileprivate func salesJSON(
+        by grouping: String,
+        total: Figures,
+        in measure: Measure
+    ) -> JSONValue {
+        let own: JSONValue = ["by": .text(grouping), "total": total.json(in: measure)]
         return periodJSON + own + waitingFor.json
     }
 }

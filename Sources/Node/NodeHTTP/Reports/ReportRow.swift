@@ -25,12 +25,13 @@ extension ReportRow {
     static let levelColumns = ["sku", "title", "location", "name"]
     static let salesColumns = [
         "currency", "sales", "units", "returned_units", "gross", "discounts", "refunds", "net",
-        "incomplete",
+        "incomplete", "quantity", "returned_quantity", "unit",
     ]
     static let idleColumns =
-        levelColumns + ["on_hand", "last_sale", "idle_days", "value", "currency"]
+        levelColumns + ["on_hand", "last_sale", "idle_days", "value", "currency", "unit"]
     static let stockoutColumns = levelColumns + ["days_out", "times", "still_out"]
-    static let refusedColumns = levelColumns + ["requests", "missing_units"]
+    static let refusedColumns =
+        levelColumns + ["requests", "missing_units", "missing_quantity", "unit"]
 
     private init(_ names: Names, _ values: JSONValue, _ records: [[String]]) {
         json = .object(names.map { .init(name: $0.key, value: .text($0.text)) }) + values
@@ -39,40 +40,41 @@ extension ReportRow {
     }
 
     /// Creates a row of sales, which has one record for each currency, because amounts in two can't share a column.
-    init(_ names: Names, _ figures: Figures, isIncomplete: Bool) {
+    ///
+    /// If the row is about one measured item, it also has that item's quantities.
+    init(_ names: Names, _ figures: Figures, in measure: Measure, isIncomplete: Bool) {
         let takings = figures.takings.isEmpty ? [Takings(currency: "")] : figures.takings
         let records = takings.map { part in
             let amounts = [part.gross, part.discounts, part.refunds, part.net].map {
                 part.currency.isEmpty ? "" : MinorUnits.number($0, currency: part.currency)
             }
             let counts = [part.sales, part.units, part.returnedUnits].map { "\($0)" }
-            return [part.currency] + counts + amounts + ["\(isIncomplete)"]
+            let measured = measure.cells([part.quantity, part.returnedQuantity])
+            let cells = [part.currency] + counts + amounts
+            return cells + ["\(isIncomplete)"] + measured
         }
-        self.init(names, ["incomplete": .bool(isIncomplete)] + figures.json, records)
+        self.init(names, ["incomplete": .bool(isIncomplete)] + figures.json(in: measure), records)
     }
 
     init(_ label: RowLabel, _ idle: IdleStock) {
-        let value = label.price.map { price in
-            Money(
-                amount: Int64(clamping: Int128(price.amount) * Int128(idle.onHand)),
-                currency: price.currency
-            )
-        }
+        let measure = label.item.measure
+        let value: Money? = label.price.map { measure.total(of: idle.onHand, at: $0) }
         let valueJSON: JSONValue? = value.map {
             ["amount": .integer($0.amount), "currency": .text($0.currency)]
         }
         let lastSale = idle.lastSale?.rfc3339
         let amount = value.map { MinorUnits.number($0.amount, currency: $0.currency) }
+        let values: JSONValue = [
+            "onHand": .integer(idle.onHand), "lastSale": .text(lastSale),
+            "idleDays": .integer(idle.days), "value": valueJSON ?? .null,
+        ]
         self.init(
             label.names,
-            [
-                "onHand": .integer(idle.onHand), "lastSale": .text(lastSale),
-                "idleDays": .integer(idle.days), "value": valueJSON ?? .null,
-            ],
+            values + measure.members(),
             [
                 [
-                    "\(idle.onHand)", lastSale ?? "", "\(idle.days)", amount ?? "",
-                    value?.currency ?? "",
+                    measure.text(idle.onHand), lastSale ?? "", "\(idle.days)", amount ?? "",
+                    value?.currency ?? "", measure.unit,
                 ]
             ]
         )
@@ -91,7 +93,13 @@ extension ReportRow {
     }
 
     init(_ label: RowLabel, _ demand: RefusedDemand) {
-        self.init(label.names, demand.json, [["\(demand.requests)", "\(demand.missingUnits)"]])
+        let measure = label.item.measure
+        let counts = ["\(demand.requests)", "\(demand.missingUnits)"]
+        self.init(
+            label.names,
+            demand.json(in: measure),
+            [counts + measure.cells([demand.missingQuantity])]
+        )
     }
 }
 
@@ -109,7 +117,7 @@ extension Figures {
         for part in parts { add(part) }
     }
 
-    var json: JSONValue {
+    func json(in measure: Measure) -> JSONValue {
         let money: [JSONValue] = takings.filter { !$0.currency.isEmpty }.map { part in
             [
                 "currency": .text(part.currency), "gross": .integer(part.gross),
@@ -117,16 +125,37 @@ extension Figures {
                 "net": .integer(part.net),
             ]
         }
-        return [
+        let sums: JSONValue = [
             "sales": .integer(sales), "units": .integer(units),
             "returnedUnits": .integer(returnedUnits), "unpricedUnits": .integer(unpricedUnits),
             "money": .array(money),
         ]
+        return sums
+            + measure.members([
+                "quantity": .integer(quantity), "returnedQuantity": .integer(returnedQuantity),
+            ])
     }
 }
 
 extension RefusedDemand {
-    var json: JSONValue {
-        ["requests": .integer(requests), "missingUnits": .integer(missingUnits)]
+    func json(in measure: Measure) -> JSONValue {
+        let sums: JSONValue = [
+            "requests": .integer(requests), "missingUnits": .integer(missingUnits),
+        ]
+        return sums + measure.members(["missingQuantity": .integer(missingQuantity)])
+    }
+}
+
+extension Measure {
+    /// Returns the quantities with `unit` and `decimals`, or no members for pieces.
+    func members(_ quantities: JSONValue = [:]) -> JSONValue {
+        guard isMeasured else { return [:] }
+        let names: JSONValue = ["unit": .text(unit), "decimals": .integer(Int64(decimals))]
+        return quantities + names
+    }
+
+    /// Returns the cells of some quantities and of the unit, which are all empty for pieces.
+    fileprivate func cells(_ quantities: [Quantity]) -> [String] {
+        quantities.map { isMeasured ? text($0) : "" } + [unit]
     }
 }

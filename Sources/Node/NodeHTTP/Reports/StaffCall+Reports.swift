@@ -100,6 +100,9 @@ extension StaffCall {
         }
     }
 
+    /// The measure of the one item to which the report is narrowed; a report about all items counts only units.
+    var reportMeasure: Measure { query.skus.first.map { measures[$0] } ?? .piece }
+
     func header(_ columns: [String]) -> [UInt8] {
         var bytes = CSVRecord.byteOrderMark
         CSVRecord.append(columns, to: &bytes)

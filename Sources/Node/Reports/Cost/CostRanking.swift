@@ -17,8 +17,8 @@ package struct CostRanking<Figures: CostCells>: Sendable {
     package var rows: [Row] = []
 
     /// Sorts the rows with the highest score first, and those with equal scores in the order of their keys.
-    mutating func rank(by score: (Figures) -> Int64) {
-        rows.sort { (score($1.figures), $0.key) < (score($0.figures), $1.key) }
+    mutating func rank(by score: (Row) -> Int64) {
+        rows.sort { (score($1), $0.key) < (score($0), $1.key) }
     }
 }
 

@@ -41,7 +41,7 @@ extension ReportReader {
             ranking.rows.removeAll {
                 onlyShrinkage ? !$0.figures.hasShrinkage : $0.figures == CostFigures()
             }
-            ranking.rank { onlyShrinkage ? $0.shrinkage : $0.margin }
+            ranking.rank { onlyShrinkage ? $0.figures.shrinkage : $0.figures.margin }
         }
         let after = try valueAfterPeriod()
         return PeriodCosts(

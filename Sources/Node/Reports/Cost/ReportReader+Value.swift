@@ -1,5 +1,6 @@
 package import Ledger
 import LedgerDatabase
+import LedgerQueries
 package import SQLiteSupport
 
 /// The report about the stock's value.
@@ -52,9 +53,11 @@ extension ReportReader {
             add(key, now: now, less: later[key] ?? CostSums())
         }
         ranking.rows += groups.map { .init(key: $0.key, figures: $0.value) }
-        ranking.rank {
-            !onlyUncosted
-                ? $0.value &+ $0.inTransit : grouping.hasItem ? $0.uncostedUnits : $0.uncostedLevels
+        let measures = try ledger.measuresByKey()
+        ranking.rank { row in
+            guard onlyUncosted else { return row.figures.value &+ row.figures.inTransit }
+            guard grouping.hasItem else { return row.figures.uncostedLevels }
+            return (measures[row.key.item] ?? .piece).units(in: row.figures.uncostedUnits)
         }
         return ranking
     }

@@ -54,7 +54,7 @@ struct LevelFactsReader {
         // An item has one row for each currency in which it was sold on that day.
         sales = try reports.prepare(
             """
-            SELECT item, total(units) FROM sale
+            SELECT item, total(quantity) FROM sale
             WHERE day = ?1 AND location = ?2 AND item BETWEEN ?3 AND ?4 GROUP BY item
             """
         )
