@@ -34,6 +34,7 @@ struct DemoHistory {
     private(set) var commands: [PastCommand] = []
     /// The units that can be sold at the end.
     private(set) var stock: [DemoLevelKey: Quantity] = [:]
+    private var items: [SKU: UpsertItem] = [:]
     private var random = SplitMix64(seed: 1)
     private var time: LogTime
     private var orders = 1_000
@@ -43,6 +44,7 @@ struct DemoHistory {
         let today = now.microseconds / 86_400_000_000
         time = LogTime(microseconds: (today - Self.days) * 86_400_000_000)
         open()
+        for command in DemoBuying.setup { add(command) }
         for day in today - Self.days..<today {
             let age = today - day
             time = LogTime(microseconds: day * 86_400_000_000).advanced(
@@ -55,10 +57,12 @@ struct DemoHistory {
         }
         leaveOrdersOpen()
         deliver()
+        for command in DemoBuying.orders(on: CalendarDate(time)) { add(command) }
     }
 
     private mutating func add(_ command: Command) {
         time = time.advanced(by: Milliseconds(1_000))
+        if case .upsertItem(let item) = command { items[item.sku] = item }
         commands.append(PastCommand(time: time, command: command))
     }
 
@@ -105,7 +109,11 @@ struct DemoHistory {
     private mutating func receive(_ lines: [StockLine]) {
         guard !lines.isEmpty else { return }
         for line in lines { stock[line.levelKey, default: 0] += line.quantity }
-        add(.receive(Receive(lines: lines, document: Reference(unchecked: "delivery-\(orders)"))))
+        let costs = lines.map { line in
+            items[line.sku].map { DemoBuying.cost(of: line.quantity, $0) }
+        }
+        let document = Reference(unchecked: "delivery-\(orders)")
+        add(.receive(Receive(lines: lines, document: document, costs: costs)))
     }
 
     /// Fills each shop's shelves up to the opening stock.
@@ -196,6 +204,19 @@ struct DemoHistory {
         for (shop, recipient) in customers {
             _ = book([Self.apron.line(2, at: DemoCatalogue.shops[shop].id)], for: recipient)
         }
+        let cheese = DemoGoods.all[0].item
+        let price = Money(amount: cheese.price, currency: "EUR")
+        _ = book(
+            [
+                OrderLine(
+                    sku: cheese.sku,
+                    location: DemoCatalogue.shops[0].id,
+                    quantity: 500,
+                    price: price
+                )
+            ],
+            for: Recipient(name: "Marta Leal", contact: "marta@example.com")
+        )
     }
 
     private mutating func book(
