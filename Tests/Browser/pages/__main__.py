@@ -14,7 +14,7 @@ from pages import (shelves, carts, language, accessible, operations, description
 from pages import deli, expected, tillpurchases, variants, weights  # noqa: F401
 from pages import office_transfers, office_orders, office_conflicts, office_morning  # noqa: F401
 from pages import office_buying, office_costs, office_desk, office_purchasing_files, office_reorder, office_screens, office_week  # noqa: F401
-from pages import office_frame, office_products, office_stock  # noqa: F401
+from pages import office_frame, office_goods, office_products, office_stock  # noqa: F401
 
 
 def main():

@@ -60,28 +60,28 @@ def office_writes_whose_answers_are_lost_are_applied_once(shop):
         route.abort()
 
     with office(shop) as one, one.visit("/stock/product/tea") as page:
-        intercept(page, "**/v1/receipts", lambda route: route.fulfill(status=503, json={"reason": "NO_LEADER"}))
+        intercept(page, "**/v1/receipts?*", lambda route: route.fulfill(status=503, json={"reason": "NO_LEADER"}))
         dialog = fill_update(page, "lisbon", "Receive", 5)
         dialog.get_by_role("button", name="Save").click()
         expect(dialog.get_by_role("alert")).to_contain_text("no leader right now, so nothing was changed")
         expect(dialog.get_by_label("Quantity", exact=True)).to_be_enabled()
 
-        intercept(page, "**/v1/receipts", lose_answer)
+        intercept(page, "**/v1/receipts?*", lose_answer)
         dialog.get_by_role("button", name="Save").click()
         expect(dialog.get_by_role("alert")).to_contain_text("We don’t know whether this was saved")
         expect(dialog.get_by_label("Quantity", exact=True)).to_be_disabled()
-        page.unroute("**/v1/receipts")
+        page.unroute("**/v1/receipts?*")
         dialog.get_by_role("button", name="Try again").click()
         expect(dialog).to_have_count(0)
         assert one.level("lisbon", "tea")["onHand"] == 45
 
         # The same request again is a new delivery. Its unknown outcome stays on the page after the dialog is closed.
-        intercept(page, "**/v1/receipts", lose_answer)
+        intercept(page, "**/v1/receipts?*", lose_answer)
         fill_update(page, "lisbon", "Receive", 5).get_by_role("button", name="Save").click()
         expect(dialog.get_by_role("alert")).to_contain_text("We don’t know")
         page.keyboard.press("Escape")
         page.get_by_role("link", name="Products").click()
-        page.unroute("**/v1/receipts")
+        page.unroute("**/v1/receipts?*")
         expect(page.locator("#unknown")).to_contain_text("whether “Green tea · Lisboa” was saved")
         page.locator("#unknown").get_by_role("button", name="Try again").click()
         expect(page.locator("#unknown")).to_be_empty()

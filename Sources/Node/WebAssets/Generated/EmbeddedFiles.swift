@@ -2054,8 +2054,14 @@ export const portuguese = {
   "Stock levels, now or at a past moment": "Níveis de estoque, agora ou em um momento passado",
   "Use `sku` for one item at all locations, and `location` for all items at one location.":
     "Use `sku` para um item em todos os locais, e `location` para todos os itens de um local.",
-  "Which levels to list. `low` means from 1 sellable unit up to the level's minimum, or without one, up to 5 or the safety stock. `at_minimum` means at or below a stored minimum.":
-    "Quais níveis listar. `low` significa de 1 unidade vendável até o mínimo do nível ou, sem ele, até 5 ou o estoque de segurança. `at_minimum` significa no mínimo definido ou abaixo dele.",
+  "Which levels to list. `low` means that some stock is sellable, but at most the level's minimum, or without one, 5 whole units or the safety stock. `at_minimum` means at or below a stored minimum.":
+    "Quais níveis listar. `low` significa que há estoque vendável, mas só até o mínimo do nível ou, sem ele, 5 unidades inteiras ou o estoque de segurança. `at_minimum` significa no mínimo definido ou abaixo dele.",
+  "With `product`, the variants of a product follow each other, and count once towards `page_size`.":
+    "Com `product`, as variantes de um produto vêm em sequência e contam uma só vez para `page_size`.",
+  "Each line of a measured item counts as one unit.":
+    "Cada linha de um item vendido por medida conta como uma unidade.",
+  "For one measured item, the quantity in its smallest steps.":
+    "Para um único item vendido por medida, a quantidade nos seus menores passos.",
   "An item's total stock at evenly spaced times": "O estoque total de um item em intervalos iguais",
   "The points come in one page, oldest first. An item at many locations gets fewer points.":
     "Os pontos vêm em uma só página, a partir do mais antigo. Um item em muitos locais tem menos pontos.",
@@ -3906,7 +3912,6 @@ addWords({
   buyChoose: ["Choose…", "Escolha…"],
   buyChooseProduct: ["Search for a product and choose it.", "Busque um produto e escolha-o."],
   buyAboveZero: ["Enter a quantity above zero.", "Informe uma quantidade maior que zero."],
-  buyBadNumber: ["Enter a number such as {example}.", "Informe um número como {example}."],
   invoiceImport: ["Import invoice", "Importar nota fiscal"],
 
   suppliersNone: ["No suppliers yet", "Nenhum fornecedor ainda"],
@@ -4017,37 +4022,12 @@ text: ##"""
 // What the screens "Purchases", "Suppliers" and "Invoices" share: fields for amounts, and links to their records.
 import "./office-buying-words.js";
 import { segment } from "./api.js";
-import { h } from "./dom.js";
-import { formatQuantity, isMeasured, parseQuantity, quantityText, unitSymbol } from "./measure.js";
 import { readRows } from "./office-data.js";
-import { input, Invalid } from "./office-forms.js";
 import { link } from "./office-parts.js";
-import { dateFormat, decimalsOf, money, t } from "./text.js";
-
-/** @typedef {import("./measure.js").Measured} Measured */
+import { decimalField } from "./office-quantities.js";
+import { dateFormat, decimalsOf, money } from "./text.js";
 
 const SUPPLIERS_MAX = 5000;
-
-/**
- * Returns a field for a number with a fixed number of decimals, such as a weight or a cost.
- * `get` returns it in its smallest step, or null if the field is empty, or throws `Invalid`.
- * @param {number | null | undefined} value
- * @param {Measured} measure
- * @param {Record<string, unknown>} [attributes]
- */
-export function decimalField(value, measure, attributes) {
-  const control = input("", { inputmode: measure?.decimals ? "decimal" : "numeric", class: "decimal", ...attributes });
-  /** @param {number | null | undefined} next */
-  const set = (next) => { control.value = next === null || next === undefined ? "" : quantityText(next, measure); };
-  const get = () => {
-    if (!control.value.trim()) return null;
-    const parsed = parseQuantity(control.value, measure);
-    if (Number.isNaN(parsed)) throw new Invalid(t("buyBadNumber", { example: quantityText(1250, measure) }), control);
-    return parsed;
-  };
-  set(value);
-  return { control, get, set, node: isMeasured(measure) ? h("span", { class: "with-unit" }, control, unitSymbol(measure)) : control };
-}
 
 /**
  * @param {number | null | undefined} amount
@@ -4061,14 +4041,6 @@ export const costField = (amount, currency, attributes) => decimalField(amount, 
  * @param {string} currency
  */
 export const costText = (amount, currency) => (amount === null || amount === undefined ? "–" : money({ amount, currency }));
-
-/**
- * Returns a column that shows one of a line's quantities in the line's unit.
- * @param {string} key The key of the column's label.
- * @param {string} member
- * @returns {import("./office-parts.js").Column}
- */
-export const quantityColumn = (key, member) => ({ label: t(key), kind: "number", cell: (line) => formatQuantity(line[member], line) });
 
 /** @param {string | null} day A date without a time, which is the same day in every time zone. */
 export const dayText = (day) => (day ? dateFormat({ dateStyle: "medium", timeZone: "UTC" }).format(new Date(day)) : "–");
@@ -4112,11 +4084,12 @@ text: ##"""
 .office .with-picture .picture { width: 5.5rem; height: 5.5rem; font-size: 2rem; }
 .selection { display: flex; flex-wrap: wrap; align-items: center; gap: .25rem 1rem; }
 .editor { display: grid; grid-template-columns: minmax(0, 3fr) minmax(0, 2fr); gap: 1rem; align-items: start; }
+.editor > .beside { display: grid; grid-template-columns: minmax(0, 1fr); gap: 1rem; }
 .group { display: grid; grid-template-columns: minmax(0, 1fr); gap: .5rem; justify-items: start; min-width: 0; margin: 0; padding: 0; border: 0; }
 .group legend { padding: 0; margin-bottom: .2rem; }
 .pairs { display: grid; gap: .5rem; width: 100%; }
 .pair { display: grid; grid-template-columns: minmax(0, 2fr) minmax(0, 3fr) auto; gap: .5rem; align-items: center; }
-.pair.delivery { grid-template-columns: minmax(0, 1fr) 6rem auto; overflow-wrap: anywhere; }
+.pair.delivery { grid-template-columns: minmax(0, 1fr) 7rem auto; overflow-wrap: anywhere; }
 .changes { margin: .4rem 0 0; padding-left: 1.2rem; }
 .table:not(.stacked) td .named .badge { white-space: normal; }
 .sellable { display: inline-flex; flex-wrap: nowrap; align-items: center; gap: .5rem; }
@@ -4254,12 +4227,18 @@ addWords({
       other: "{store} has sold or promised {count} more units of {product} than it has. Bring in more, or cancel an order." },
     { one: "{store} vendeu ou prometeu {count} unidade de {product} a mais do que tem. Reponha o estoque ou cancele um pedido.",
       other: "{store} vendeu ou prometeu {count} unidades de {product} a mais do que tem. Reponha o estoque ou cancele um pedido." }],
+  conflictOversoldTextMeasured: [
+    "{store} has sold or promised {count} more of {product} than it has. Bring in more, or cancel an order.",
+    "{store} vendeu ou prometeu {count} de {product} a mais do que tem. Reponha o estoque ou cancele um pedido."],
   conflictNegative: ["Stock below zero", "Estoque negativo"],
   conflictNegativeText: [
     { one: "{store} sold {count} more unit of {product} than the books had. Usually a delivery wasn’t recorded.",
       other: "{store} sold {count} more units of {product} than the books had. Usually a delivery wasn’t recorded." },
     { one: "{store} vendeu {count} unidade de {product} a mais do que constava no estoque. Em geral, uma entrega não foi registrada.",
       other: "{store} vendeu {count} unidades de {product} a mais do que constava no estoque. Em geral, uma entrega não foi registrada." }],
+  conflictNegativeTextMeasured: [
+    "{store} sold {count} more of {product} than the books had. Usually a delivery wasn’t recorded.",
+    "{store} vendeu {count} de {product} a mais do que constava no estoque. Em geral, uma entrega não foi registrada."],
   conflictCount: ["Stock moved during a count", "O estoque mudou durante uma contagem"],
   conflictCountText: [
     "{product} was sold or moved at {store} at about the time of a count. If that was before the shelf was counted, the stock must change by {change}. If you don’t know, count again.",
@@ -4337,15 +4316,18 @@ name: "office-conflicts.js",
 text: ##"""
 // The back office's screen "Conflicts": each conflict in a sentence, with the remedies of docs/runbooks.md as buttons.
 import "./office-conflicts-words.js";
+import { unitPrice } from "./amounts.js";
 import { segment } from "./api.js";
 import { h } from "./dom.js";
+import { formatQuantity, isMeasured } from "./measure.js";
 import { locationName, may, myLocations, readRows, url } from "./office-data.js";
-import { dialog, field, input, locationFilter, quantityInput, toolbar } from "./office-forms.js";
+import { dialog, field, input, locationFilter, toolbar } from "./office-forms.js";
 import { signed, unusualQuantities } from "./office-lines.js";
 import { button, card, emptyState, exportLink, link, notice, when } from "./office-parts.js";
+import { labelIn, quantityField } from "./office-quantities.js";
 import { write } from "./office-write.js";
 import { reasonLabel } from "./reasons.js";
-import { money, t } from "./text.js";
+import { hasText, t } from "./text.js";
 
 /**
  * @typedef {object} Explanation
@@ -4362,9 +4344,10 @@ const CONFLICTS_MAX = 100;
  * Returns the values for the placeholders of a conflict's texts.
  * @param {any} conflict
  */
-const wording = ({ location, sku, title, quantity, wanted, price, mismatch }) => ({
-  store: locationName(location), product: title || sku || t("conflictSomeGoods"), count: Math.abs(quantity), change: signed(quantity),
-  price: money(wanted), current: money(price) || t("conflictCataloguePrice"), why: mismatch ? reasonLabel(mismatch) : t("reasonOther"),
+const wording = ({ location, sku, title, quantity, wanted, price, mismatch, ...measure }) => ({
+  store: locationName(location), product: title || sku || t("conflictSomeGoods"), change: signed(quantity, measure),
+  count: isMeasured(measure) ? formatQuantity(Math.abs(quantity), measure) : Math.abs(quantity),
+  price: unitPrice(wanted, measure), current: unitPrice(price, measure) || t("conflictCataloguePrice"), why: mismatch ? reasonLabel(mismatch) : t("reasonOther"),
 });
 
 /**
@@ -4387,11 +4370,12 @@ const decide = (conflict, decision, reason, label, effect = "conflictStockStays"
 const receive = (conflict) => may("stock") && button(t("conflictReceive"), () => {
   const { location, sku, quantity } = conflict;
   const unusual = unusualQuantities();
+  const units = quantityField(conflict, { value: quantity });
   dialog({
     title: t("conflictReceive"), lead: t("conflictReceiveText", wording(conflict)), submit: t("conflictReceive"),
-    body: [field(t("conflictReceiveUnits"), quantityInput("units", { value: quantity })), unusual.node],
-    action: async ({ units, really }) => {
-      await unusual.guard(write("/v1/receipts", { location, lines: [{ sku, quantity: Number(units) }], really: Boolean(really) }));
+    body: [field(labelIn(t("conflictReceiveUnits"), conflict), units.control), unusual.node],
+    action: async ({ really }) => {
+      await unusual.guard(write("/v1/receipts", { location, lines: [{ sku, quantity: units.get() }], really: Boolean(really) }));
       return t("conflictReceived");
     },
   });
@@ -4469,8 +4453,10 @@ function explain(conflict) {
 function conflictCard(conflict) {
   const { title, text, decisions = [], steps = [], closesItself } = explain(conflict);
   const remark = closesItself ? "conflictClosesItself" : decisions.length > 0 && !may("conflicts") && "conflictNeedsManager";
+  const sentence = text ?? `${title}Text`;
   const node = card({ title: t(title), lead: `${locationName(conflict.location)} · ${when(conflict.time)}` },
-    h("p", {}, t(text ?? `${title}Text`, wording(conflict)), remark && h("span", { class: "muted" }, ` ${t(remark)}`)),
+    h("p", {}, t(isMeasured(conflict) && hasText(`${sentence}Measured`) ? `${sentence}Measured` : sentence, wording(conflict)),
+      remark && h("span", { class: "muted" }, ` ${t(remark)}`)),
     h("div", { class: "actions" }, may("conflicts") && decisions, steps));
   node.classList.add("conflict");
   node.dataset.key = conflict.conflict;
@@ -4581,6 +4567,7 @@ text: ##"""
 // The back office's screen "Costs": the stock's value, margin, shrinkage, and the stock that has no cost yet.
 import "./office-costs-words.js";
 import "./office-products-words.js";
+import { unitPrice } from "./amounts.js";
 import { h } from "./dom.js";
 import { formatQuantity, unitSymbol } from "./measure.js";
 import { locationName, may, read, url } from "./office-data.js";
@@ -4679,7 +4666,8 @@ const CONTENTS = {
         link(url("/office/costs/uncosted", { location, sku }), t("costsSeeUncosted"), "button"))],
       columns: [
         ofItems && quantityColumn("onHand"), ofItems && count > 0 && quantityColumn("uncostedUnits"),
-        ofItems && { label: t("costs_unitCost"), kind: "number", cell: (row) => amountOf(answer, row.unitCost) },
+        ofItems && { label: t("costs_unitCost"), kind: "number", cell: (row) => (answer.currency && row.unitCost !== null
+          ? unitPrice({ amount: row.unitCost, currency: answer.currency }, row) : "–") },
         ...columns, !asOf && editColumn(view, answer, true)],
     };
   },
@@ -4824,12 +4812,13 @@ name: "office-counts-draft.js",
 text: ##"""
 // The counts that are in progress. The browser stores them, one for each location, until they are booked.
 import { uuid } from "./api.js";
+import { measureOf } from "./measure.js";
 import { read } from "./office-data.js";
 import { LINES_MAX } from "./office-lines.js";
 import { UnknownOutcome, write } from "./office-write.js";
 
 /**
- * @typedef {{ sku: string, title: string, counted: number, book: number }} CountLine
+ * @typedef {{ sku: string, title: string, unit?: string, decimals?: number, counted: number, book: number }} CountLine
  *   `book` is the stock on hand when the number was entered.
  * @typedef {{ key: string, time: number, really: boolean }} Attempt A booking whose outcome isn't known yet.
  * @typedef {{ lines: CountLine[], attempt?: Attempt }} Draft While there is an attempt, the lines don't change.
@@ -4886,16 +4875,17 @@ export const recorded = () => recording;
 /**
  * Records a product's count together with its stock at this moment. Null removes the product from the count.
  * @param {string} location
- * @param {{ sku: string, title: string }} product
+ * @param {{ sku: string, title: string, unit?: string, decimals?: number }} product
  * @param {number | null} counted
  */
-export function record(location, { sku, title }, counted) {
+export function record(location, product, counted) {
+  const { sku, title } = product;
   const done = recording.then(async () => {
     const levels = counted === null ? null : (await read("/v1/levels", { location, sku })).levels;
     const { lines, attempt } = draftAt(location);
     if (attempt) throw new UnknownOutcome();
     const others = lines.filter((line) => line.sku !== sku);
-    save(location, { lines: levels ? [...others, { sku, title, counted, book: levels[0]?.onHand ?? 0 }] : others });
+    save(location, { lines: levels ? [...others, { ...measureOf(product), sku, title, counted, book: levels[0]?.onHand ?? 0 }] : others });
   });
   recording = done.catch(() => {});
   return done;
@@ -5017,11 +5007,13 @@ text: ##"""
 import "./office-counts-words.js";
 import { segment } from "./api.js";
 import { h, say } from "./dom.js";
+import { isMeasured } from "./measure.js";
 import { book, canRetry, discard, draftAt, isUnsaved, record, recorded } from "./office-counts-draft.js";
 import { locationName, may, myLocations, read } from "./office-data.js";
-import { dialog, field, form, locationFilter, locationOptions, quantityInput, searchFilter, select, toolbar } from "./office-forms.js";
-import { LINES_MAX, productName, signed, sum, titleOf, unusualQuantities } from "./office-lines.js";
+import { dialog, field, form, locationFilter, locationOptions, searchFilter, select, toolbar } from "./office-forms.js";
+import { LINES_MAX, productName, signed, titleOf, unusualQuantities } from "./office-lines.js";
 import { badge, button, card, emptyState, failureText, figures, link, locationCell, notice, productCell, table, when } from "./office-parts.js";
+import { labelIn, quantityColumn, quantityField, quantityTotal } from "./office-quantities.js";
 import { go } from "./office-view.js";
 import { t } from "./text.js";
 
@@ -5034,8 +5026,13 @@ import { t } from "./text.js";
 const sheetPath = (location) => `/office/counts/${segment(location)}`;
 /** @param {CountLine} line */
 const difference = (line) => line.counted - line.book;
-/** @param {number} change */
-const differenceBadge = (change) => (change ? badge(change < 0 ? "bad" : "warn", signed(change)) : badge("good", t("countMatches")));
+/**
+ * @param {number} change
+ * @param {import("./measure.js").Measured} measure
+ */
+const differenceBadge = (change, measure) => (change ? badge(change < 0 ? "bad" : "warn", signed(change, measure)) : badge("good", t("countMatches")));
+/** Returns the units by which a line differs, where a measured line counts as one, as in the reports. */
+const unitsOff = (/** @type {CountLine} */ line) => Math.abs(isMeasured(line) ? Math.sign(difference(line)) : difference(line));
 
 /** @param {HTMLInputElement} control */
 function startTyping(control) {
@@ -5079,8 +5076,8 @@ function showOverview(view) {
         { label: t("officeLocation"), cell: (row) => locationCell(row.location) },
         { label: t("officeWhen"), cell: (row) => when(row.time) },
         { label: t("countWho"), cell: (row) => row.actor },
-        { label: t("countDifference"), kind: "number", cell: (row) => differenceBadge(row.onHand) },
-        { label: t("countAfter"), kind: "number", cell: (row) => row.onHandAfter },
+        { label: t("countDifference"), kind: "number", cell: (row) => differenceBadge(row.onHand, row) },
+        quantityColumn("countAfter", "onHandAfter"),
       ],
       empty: () => emptyState(t("countsNone"), t("countsNoneHint"), startButton("")),
     })));
@@ -5101,15 +5098,15 @@ function showSheet(view, location) {
    * @param {Map<string, number>} counts
    */
   function countField(product, counts) {
-    const control = quantityInput("", {
+    const { control, node, get, set } = quantityField(product, {
       min: 0, required: false, placeholder: "–", enterkeyhint: "next", value: counts.get(product.sku),
-      "aria-label": t("linesField", { column: t("countCounted"), title: titleOf(product) }),
+      "aria-label": labelIn(t("linesField", { column: t("countCounted"), title: titleOf(product) }), product),
       onchange: async () => {
         if (!control.reportValidity()) return;
         try {
-          await record(location, product, control.value === "" ? null : Number(control.value));
+          await record(location, product, get());
         } catch (failure) {
-          control.value = String(draftAt(location).lines.find(({ sku }) => sku === product.sku)?.counted ?? "");
+          set(draftAt(location).lines.find(({ sku }) => sku === product.sku)?.counted);
           complaint.replaceChildren(notice("bad", `${t("countEnterAgain", { title: titleOf(product) })} ${failureText(failure)}`));
           complaint.scrollIntoView({ block: "nearest" });
         }
@@ -5121,7 +5118,7 @@ function showSheet(view, location) {
         startTyping(control.closest("tr").nextElementSibling?.querySelector("input") ?? search.querySelector("input"));
       },
     });
-    return control;
+    return node;
   }
 
   const review = () => {
@@ -5180,19 +5177,18 @@ function showReview(view, location) {
     card(null, figures([
       [t("countProductsCounted"), lines.length],
       [t("countDifferent"), lines.filter(difference).length],
-      [t("countMissing"), sum(lines, (line) => Math.max(0, -difference(line)))],
-      [t("countExtra"), sum(lines, (line) => Math.max(0, difference(line)))],
+      [t("countMissing"), quantityTotal(lines, (line) => Math.max(0, -difference(line)))],
+      [t("countExtra"), quantityTotal(lines, (line) => Math.max(0, difference(line)))],
     ]), canRetry(draft) ? form({
       body: [h("p", { class: "muted" }, t("countBookText")), unusual.node], action, actions: !attempt && discardButton(location),
       submit: lines.length > LINES_MAX ? t("countBookPart", { count: LINES_MAX }) : t("countBook"),
     }) : h("div", { class: "actions" }, discardButton(location))),
     card(t("countProducts"), table({
-      label: t("countProducts"), key: (line) => line.sku, rows: [...lines].sort((one, other) => Math.abs(difference(other)) - Math.abs(difference(one))),
+      label: t("countProducts"), key: (line) => line.sku, rows: [...lines].sort((one, other) => unitsOff(other) - unitsOff(one)),
       columns: [
         { label: t("officeProduct"), cell: (line) => productCell(line) },
-        { label: t("countExpected"), kind: "number", cell: (line) => line.book },
-        { label: t("countCounted"), kind: "number", cell: (line) => line.counted },
-        { label: t("countDifference"), kind: "number", cell: (line) => differenceBadge(difference(line)) },
+        quantityColumn("countExpected", "book"), quantityColumn("countCounted", "counted"),
+        { label: t("countDifference"), kind: "number", cell: (line) => differenceBadge(difference(line), line) },
       ],
     })));
 }
@@ -5391,9 +5387,11 @@ text: ##"""
 .count-sheet tr:has(input:not(:placeholder-shown)) > th::after { content: " ✓"; color: var(--good); }
 .count-sheet tbody th > .named { display: inline-grid; }
 
-/* The screens Purchases, Invoices and Suppliers. */
-.office .table input.decimal { width: 6.5rem; max-width: 100%; text-align: right; }
-.with-unit { display: inline-flex; align-items: center; gap: .35rem; max-width: 100%; }
+/* The screens Reordering, Purchases, Invoices and Suppliers. */
+:is([data-screen="reorder"], [data-screen="suppliers"]) .table:not(.stacked) .actions { flex-wrap: nowrap; }
+/* The table is stacked before its sentences shrink to a word on each line. */
+[data-screen="reorder"] .table:not(.stacked) td[data-long] { min-width: 14rem; }
+[data-screen="reorder"] .table.stacked tbody tr { grid-template-columns: repeat(auto-fill, minmax(9rem, 1fr)); }
 .states { display: flex; flex-wrap: wrap; gap: .5rem; }
 .review:empty { display: none; }
 @media print {
@@ -6226,16 +6224,15 @@ export function searchFilter(view, label, placeholder, onEnter) {
  * Returns a field that finds products by title, SKU or barcode. Enter picks the best match, so a scanner works too.
  * @param {(item: any) => void} onPick Receives an item of `/v1/items`.
  * @param {string} [label]
- * @param {{ measured?: boolean }} [scope] With `measured`, it also finds goods that are sold by weight, length or volume.
  */
-export function productPicker(onPick, label = t("officeFindProduct"), scope = {}) {
+export function productPicker(onPick, label = t("officeFindProduct")) {
   const results = h("div", { class: "matches", "aria-live": "polite" });
   /** @type {ReturnType<typeof setTimeout>} */
   let timer;
   /** @param {string} text */
   const find = async (text) => {
     const [exact, { items }] = await Promise.all([
-      read(`/v1/items/${segment(text)}`, scope).catch(() => null), read("/v1/items", { ...scope, q: text, match: "forgiving", page_size: 6 })]);
+      read(`/v1/items/${segment(text)}`).catch(() => null), read("/v1/items", { q: text, match: "forgiving", page_size: 6 })]);
     return exact?.sku ? [exact, ...items.filter((/** @type {any} */ item) => item.sku !== exact.sku)] : items;
   };
   /** @param {any} item */
@@ -6370,11 +6367,12 @@ text: ##"""
 import { post } from "./api.js";
 import { h } from "./dom.js";
 import { formatQuantity } from "./measure.js";
-import { costText, dayText, decimalField, orderLink } from "./office-buying.js";
+import { costText, dayText, orderLink } from "./office-buying.js";
 import { myLocations } from "./office-data.js";
 import { checkbox, dialog, field, form, Invalid, locationOptions, productPicker, select } from "./office-forms.js";
 import { productName } from "./office-lines.js";
 import { badge, button, card, facts, failureText, notice, table, toast } from "./office-parts.js";
+import { decimalField } from "./office-quantities.js";
 import { go } from "./office-view.js";
 import { write } from "./office-write.js";
 import { currentLanguage, named, number, t } from "./text.js";
@@ -6421,7 +6419,7 @@ function askAbout(line, send) {
     chosen.replaceChildren(productName(item), field(t(item.unit ? "invoiceAmountIn" : "invoiceUnitsIn", { pack: line.countUnit, unit: item.unit }),
       pack.control, t("invoicePackHint")));
   };
-  const picker = productPicker(choose, undefined, { measured: true });
+  const picker = productPicker(choose);
   if (line.sku) choose(line);
   const skip = () => send({ line: line.line, skip: true }).then(() => node.close(), (failure) => toast(failureText(failure)));
   const node = dialog({
@@ -6684,10 +6682,12 @@ name: "office-lines.js",
 text: ##"""
 // The parts of the forms that move goods: a table of units for each product, and the confirmation of unusual quantities.
 import { h } from "./dom.js";
-import { checkbox, input, Invalid, quantityInput } from "./office-forms.js";
+import { formatQuantity } from "./measure.js";
+import { checkbox, input, Invalid } from "./office-forms.js";
 import { table } from "./office-parts.js";
+import { labelIn, quantityField } from "./office-quantities.js";
 import { addWords } from "./office-words.js";
-import { number, t } from "./text.js";
+import { t } from "./text.js";
 
 /** One request to the HTTP API books at most this many lines. */
 export const LINES_MAX = 200;
@@ -6710,8 +6710,11 @@ export const titleOf = ({ sku, title }) => title || sku;
  */
 export const productName = (product) => h("div", { class: "named" }, titleOf(product), product.title ? h("span", { class: "muted small" }, product.sku) : null);
 
-/** @param {number} change */
-export const signed = (change) => number(change, { signDisplay: "exceptZero" });
+/**
+ * @param {number} change
+ * @param {import("./measure.js").Measured} measure
+ */
+export const signed = (change, measure) => formatQuantity(change, measure, { signDisplay: "exceptZero" });
 
 /**
  * @param {any[]} lines
@@ -6733,33 +6736,36 @@ export const referenceInput = (name, attributes) => input(name, { maxlength: 64,
  * @param {any[]} content.lines
  * @param {string} content.limitLabel
  * @param {(line: any) => number} content.limit The maximum sum of a line's columns.
+ * @param {(line: any) => number} [content.excess] By how much that sum may exceed the limit.
  * @param {Record<string, string>} content.columns The labels, by name.
  * @param {boolean} [content.isFilled] Whether the first column starts at the limit.
  */
-export function unitsTable({ lines, limitLabel, limit, columns, isFilled = true }) {
+export function unitsTable({ lines, limitLabel, limit, excess = () => 0, columns, isFilled = true }) {
   const names = Object.keys(columns);
+  /** @param {any} line */
+  const most = (line) => limit(line) + excess(line);
   const rows = lines.filter((line) => limit(line) > 0).map((line, index) => ({
     line,
-    inputs: names.map((name, column) => quantityInput("", {
-      min: 0, max: limit(line), required: false, placeholder: "0",
+    fields: names.map((name, column) => quantityField(line, {
+      min: 0, max: most(line), required: false, placeholder: "0",
       value: isFilled && column === 0 && index < LINES_MAX ? limit(line) : null,
-      "aria-label": t("linesField", { column: columns[name], title: titleOf(line) }),
+      "aria-label": labelIn(t("linesField", { column: columns[name], title: titleOf(line) }), line),
     })),
   }));
   const node = table({ label: limitLabel, rows, columns: [
     { label: t("officeProduct"), cell: ({ line }) => productName(line) },
-    { label: limitLabel, kind: "number", cell: ({ line }) => limit(line) },
-    ...names.map((name, column) => ({ label: columns[name], kind: /** @type {"number"} */ ("number"), cell: (/** @type {any} */ row) => row.inputs[column] })),
+    { label: limitLabel, kind: "number", cell: ({ line }) => formatQuantity(limit(line), line) },
+    ...names.map((name, column) => ({ label: columns[name], kind: /** @type {"number"} */ ("number"), cell: (/** @type {any} */ row) => row.fields[column].node })),
   ] });
   /** @param {(typeof rows)[0]} row */
-  const unitsOf = (row) => sum(row.inputs, (control) => Number(control.value));
+  const unitsOf = (row) => sum(row.fields, ({ control, get }) => (control.validity.valid ? get() ?? 0 : 0));
   const entered = () => {
     const filled = rows.filter((row) => unitsOf(row) > 0);
-    const excess = filled.find((row) => unitsOf(row) > limit(row.line));
-    if (excess) throw new Invalid(t("linesAboveLimit", { title: titleOf(excess.line), count: limit(excess.line) }), excess.inputs[0]);
-    if (!filled.length) throw new Invalid(t("linesNothing"), rows[0]?.inputs[0]);
+    const over = filled.find((row) => unitsOf(row) > most(row.line));
+    if (over) throw new Invalid(t("linesAboveLimit", { title: titleOf(over.line), count: formatQuantity(most(over.line), over.line) }), over.fields[0].control);
+    if (!filled.length) throw new Invalid(t("linesNothing"), rows[0]?.fields[0].control);
     if (filled.length > LINES_MAX) throw new Invalid(t("linesTooMany", { count: LINES_MAX }));
-    return filled.map(({ line, inputs }) => ({ ...line, ...Object.fromEntries(names.map((name, column) => [name, Number(inputs[column].value)])) }));
+    return filled.map(({ line, fields }) => ({ ...line, ...Object.fromEntries(names.map((name, column) => [name, fields[column].get() ?? 0])) }));
   };
   return { node, entered, totals: () => rows.map((row) => ({ line: row.line, units: unitsOf(row) })) };
 }
@@ -6784,9 +6790,10 @@ text: ##"""
 // The dialogs that change an order: ship or hand over, cancel, record a payment, take a return, and erase its customer.
 import { segment, uuid } from "./api.js";
 import { h } from "./dom.js";
+import { formatQuantity, isMeasured, lineTotal } from "./measure.js";
 import { locationName, myLocations } from "./office-data.js";
 import { dialog, field, input, locationOptions, select } from "./office-forms.js";
-import { referenceInput, sum, unitsTable } from "./office-lines.js";
+import { referenceInput, sum, titleOf, unitsTable } from "./office-lines.js";
 import { notice } from "./office-parts.js";
 import { write } from "./office-write.js";
 import { money, t } from "./text.js";
@@ -6800,8 +6807,17 @@ export const returnable = (line) => line.fulfilled - line.returned;
 /** @param {{ amount: number, currency: string }[]} prices One for each currency. */
 export const amounts = (prices) => prices.map((price) => money(price)).join(" + ") || "–";
 
-/** @param {any[]} lines */
-const openUnits = (lines) => unitsTable({ lines, limitLabel: t("orderOpen"), limit: (line) => line.open, columns: { quantity: t("orderUnits") } });
+/**
+ * Returns the most by which the hand-over of a line may differ from its open quantity, as the ledger calculates it.
+ * @param {any} line
+ */
+const allowance = (line) => (isMeasured(line) ? Math.floor(((line.requested - line.released) * line.tolerance) / 100) : 0);
+
+/**
+ * @param {any[]} lines
+ * @param {(line: any) => number} [excess]
+ */
+const openUnits = (lines, excess) => unitsTable({ lines, limitLabel: t("orderOpen"), limit: (line) => line.open, excess, columns: { quantity: t("orderUnits") } });
 
 /**
  * @param {any} order
@@ -6809,11 +6825,13 @@ const openUnits = (lines) => unitsTable({ lines, limitLabel: t("orderOpen"), lim
  * @param {any[]} lines The order's lines at that location.
  */
 export function fulfil(order, location, lines) {
-  const units = openUnits(lines);
+  const units = openUnits(lines, allowance);
+  const ranges = lines.filter((line) => line.open > 0 && allowance(line) > 0).map((line) => h("p", { class: "muted small" }, t("orderTolerance", {
+    title: titleOf(line), least: formatQuantity(Math.max(1, line.open - allowance(line)), line), most: formatQuantity(line.open + allowance(line), line) })));
   const step = isDelivery(order) ? "orderShip" : "orderHandOver";
   dialog({
     title: t(`${step}Title`, { number: numberOf(order) }), lead: t("orderFulfilText", { store: locationName(location) }), isWide: true, submit: t(step),
-    body: [!order.paid && order.amountDue.length > 0 && notice("warn", t("orderUnpaidWarning", { amount: amounts(order.amountDue) })), units.node],
+    body: [!order.paid && order.amountDue.length > 0 && notice("warn", t("orderUnpaidWarning", { amount: amounts(order.amountDue) })), units.node, ranges],
     action: async () => {
       await write(`/v1/pickups/${segment(order.reservation)}/fulfill`, { location, lines: units.entered().map(({ sku, quantity }) => ({ sku, quantity })) });
       return t(`${step}Done`);
@@ -6847,6 +6865,18 @@ export const markPaid = (order) => dialog({
 });
 
 /**
+ * Returns the value of a further part of a line that comes back. It is a share of the line's total, so all parts add up to that.
+ * @param {any} line
+ * @param {number} part
+ */
+function refundOf(line, part) {
+  const [total, whole] = [lineTotal(line.price.amount, line.fulfilled, line), line.fulfilled].map(BigInt);
+  /** @param {number} quantity */
+  const share = (quantity) => Number((total * BigInt(quantity) + whole / 2n) / whole);
+  return share(line.returned + part) - share(line.returned);
+}
+
+/**
  * Returns a field for a refund, which follows the price of the returned units until the user edits it.
  * @param {string} currency
  * @param {ReturnType<typeof unitsTable>} units
@@ -6855,7 +6885,7 @@ function refundField(currency, units) {
   const decimals = money({ amount: 1, currency }).replace(/\D/g, "").length - 1;
   const control = input("", { type: "number", inputmode: "decimal", min: 0, max: 1_000_000_000, step: (10 ** -decimals).toFixed(decimals) });
   const suggest = () => {
-    const amount = sum(units.totals(), ({ line, units }) => (line.price?.currency === currency ? line.price.amount * units : 0));
+    const amount = sum(units.totals(), ({ line, units }) => (line.price?.currency === currency ? refundOf(line, units) : 0));
     control.value = (amount / 10 ** decimals).toFixed(decimals);
   };
   units.node.addEventListener("input", suggest);
@@ -6969,6 +6999,9 @@ addWords({
   orderFulfilText: [
     "These units leave the stock of {store}. Units that you leave out stay reserved.",
     "Estas unidades saem do estoque de {store}. As que você não informar continuam reservadas."],
+  orderTolerance: [
+    "{title}: enter what you measured. From {least} to {most} completes the line, and the total follows.",
+    "{title}: informe o que você mediu. De {least} a {most} conclui a linha, e o total acompanha."],
   orderUnpaidWarning: ["This order isn’t paid yet. {amount} is still due.", "Este pedido ainda não foi pago. Falta pagar {amount}."],
   orderShipDone: ["Goods shipped.", "Mercadorias enviadas."],
   orderHandOverDone: ["Goods handed over.", "Mercadorias entregues."],
@@ -7046,15 +7079,18 @@ name: "office-orders.js",
 text: ##"""
 // The back office's screen "Orders": the list, the picking list, and one order.
 import "./office-orders-words.js";
+import { unitPrice } from "./amounts.js";
 import { segment } from "./api.js";
 import { h } from "./dom.js";
+import { formatQuantity } from "./measure.js";
 import { locationName, may, read, readRows, url } from "./office-data.js";
 import { filter, locationFilter, searchFilter, toolbar } from "./office-forms.js";
 import { sum, titleOf } from "./office-lines.js";
 import { amounts, cancel, erase, fulfil, isDelivery, markPaid, numberOf, returnable, takeReturn } from "./office-orders-actions.js";
 import { badge, button, card, emptyState, exportLink, facts, link, notice, productCell, table, when } from "./office-parts.js";
+import { quantityColumn } from "./office-quantities.js";
 import { go } from "./office-view.js";
-import { money, number, t } from "./text.js";
+import { t } from "./text.js";
 
 /** @typedef {import("./office-view.js").View} View */
 
@@ -7104,12 +7140,9 @@ function goods(order, location) {
     label: title, rows: lines, key: (line) => `${location}/${line.sku}`,
     columns: [
       { label: t("officeProduct"), cell: (line) => productCell(line) },
-      { label: t("orderUnitPrice"), kind: "number", cell: (line) => money(line.price) || "–" },
-      { label: t("orderOrdered"), kind: "number", cell: (line) => line.requested },
-      { label: t("orderOpen"), kind: "number", cell: open },
-      { label: t("orderFulfilled"), kind: "number", cell: (line) => line.fulfilled },
-      { label: t("orderReleased"), kind: "number", cell: (line) => line.released },
-      { label: t("orderReturned"), kind: "number", cell: (line) => line.returned },
+      { label: t("orderUnitPrice"), kind: "number", cell: (line) => unitPrice(line.price, line) || "–" },
+      quantityColumn("orderOrdered", "requested"), quantityColumn("orderOpen", "open"), quantityColumn("orderFulfilled", "fulfilled"),
+      quantityColumn("orderReleased", "released"), quantityColumn("orderReturned", "returned"),
     ],
   }));
   node.dataset.key = location;
@@ -7176,8 +7209,8 @@ function pickingCard(lines, location) {
     rows: [...products.values()].sort(([one], [other]) => titleOf(one).localeCompare(titleOf(other))),
     columns: [
       { label: t("officeProduct"), cell: (row) => [productCell(row[0]), h("div", { class: "references small" }, t("pickingOrders"),
-        row.map((/** @type {any} */ line) => h("span", {}, orderLink(line.order), `\u00a0×\u00a0${number(line.open)}`)))] },
-      { label: t("pickingUnits"), kind: "number", cell: (row) => h("strong", {}, number(sum(row, open))) },
+        row.map((/** @type {any} */ line) => h("span", {}, orderLink(line.order), `\u00a0×\u00a0${formatQuantity(line.open, line)}`)))] },
+      { label: t("pickingUnits"), kind: "number", cell: (row) => h("strong", {}, formatQuantity(sum(row, open), row[0])) },
     ],
   }));
 }
@@ -7279,7 +7312,7 @@ text: ##"""
 .table thead th { position: relative; color: var(--muted); font-size: .8rem; font-weight: 600; line-height: 1.25; vertical-align: bottom; }
 .table tbody th { min-width: 8rem; overflow-wrap: anywhere; }
 .table td:not([data-kind]) { min-width: 6.5rem; overflow-wrap: anywhere; }
-.table tbody tr:last-child > * { border-bottom: 0; }
+.table tbody:last-child tr:last-child > * { border-bottom: 0; }
 .table a:not(.button) { display: inline-block; min-height: 24px; min-width: 24px; text-decoration: none; }
 .table a:not(.button):hover { text-decoration: underline; }
 .table tbody th a { font-weight: 600; }
@@ -7290,13 +7323,18 @@ text: ##"""
 .table [data-kind="check"] { width: 2rem; }
 .table .button { min-height: 32px; white-space: nowrap; }
 .table:not(.stacked) :is(td .badge, time) { white-space: nowrap; }
+.table .group-head > th > div { display: flex; flex-wrap: wrap; align-items: baseline; gap: 0 .75rem; }
+.table:not(.stacked) .group-head > th { padding-left: .6rem; background: var(--raised); }
+.table:not(.stacked) [data-group] > tr:not(.group-head) > :first-child { padding-left: .6rem; }
+.table [data-group] { border-left: 3px solid var(--line); }
+.table.stacked [data-group] { padding-left: .6rem; }
 .named { display: grid; justify-items: start; line-height: 1.35; }
 .pager { display: flex; flex-wrap: wrap; justify-content: space-between; gap: .5rem; }
 .pager:empty { display: none; }
 .pager .actions { margin-left: auto; }
 /* A table that lacks the width for its columns becomes a list of blocks. `table` in office-parts.js sets the class. */
 .table.stacked :is(table, tbody) { display: block; }
-:is(.card, .card > .region:first-child) > .table.stacked:first-child tbody tr:first-child { border-top: 0; }
+:is(.card, .card > .region:first-child) > .table.stacked:first-child tbody:first-of-type tr:first-child { border-top: 0; }
 .table.stacked thead { display: none; }
 .table.stacked tbody tr { position: relative; display: grid; grid-template-columns: repeat(auto-fill, minmax(6rem, 1fr)); gap: .35rem .75rem; padding: .7rem 0; border-top: 1px solid var(--line); }
 .table.stacked tbody tr > * { display: block; min-width: 0; padding: 0; border: 0; text-align: left; white-space: normal; overflow-wrap: anywhere; }
@@ -7322,10 +7360,13 @@ text: ##"""
 .office ::placeholder { color: var(--muted); }
 .office input:is([type="checkbox"], [type="radio"]) { flex: none; width: 24px; height: 24px; margin: 0; vertical-align: middle; accent-color: var(--accent); }
 .office .table input[type="number"] { width: 6rem; text-align: right; }
+.office .table input.decimal { width: 6.5rem; max-width: 100%; text-align: right; }
+.with-unit { display: inline-flex; align-items: center; gap: .35rem; max-width: 100%; white-space: nowrap; }
 .check { display: flex; align-items: center; gap: .6rem; min-height: 38px; cursor: pointer; }
 .form, .fields { display: grid; grid-template-columns: minmax(0, 1fr); gap: 1rem; min-width: 0; margin: 0; padding: 0; border: 0; }
 .fields:empty, .complaint:empty { position: absolute; }
 .row { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(100%, 10rem), 1fr)); gap: .75rem; }
+.row:not(:has(> :not([hidden]))) { display: none; }
 .matches { display: grid; }
 .matches > * { min-height: 40px; padding: .5rem .6rem; border: 0; border-bottom: 1px solid var(--line); background: none; text-align: left; overflow-wrap: anywhere; }
 .matches button:hover { background: var(--accent-soft); cursor: pointer; }
@@ -7378,6 +7419,7 @@ text: ##"""
 // The parts from which the back office's screens are built: tables, badges, notices and the like.
 import { segment } from "./api.js";
 import { h } from "./dom.js";
+import { formatQuantity } from "./measure.js";
 import { isMine, locationName, url } from "./office-data.js";
 import { presentable, reasonLabel } from "./reasons.js";
 import { currentLanguage, dateFormat, hasText, number, t } from "./text.js";
@@ -7389,6 +7431,9 @@ import { currentLanguage, dateFormat, hasText, number, t } from "./text.js";
  * @property {(row: any) => unknown} cell A number is formatted for the reader's language.
  * @property {"number" | "actions" | "check"} [kind] The labels of actions and check boxes are only read aloud.
  * @property {unknown} [head] Replaces the label in the table's head.
+ * @typedef {object} Grouping
+ * @property {(row: any) => string} key The rows with the same key are listed together, unless it is empty.
+ * @property {(rows: any[]) => unknown} heading
  */
 
 /** In a stacked table, a cell with more characters than this gets a line of its own. */
@@ -7464,10 +7509,27 @@ export const tabs = (label, parts) => h("nav", { class: "tabs", "aria-label": la
   parts.map((part) => h("a", { href: part.href, "aria-current": part.isCurrent && "page" }, part.label)));
 
 /**
- * Returns a table whose first column names the row. Where it is narrow, each row becomes a block of labelled values.
- * @param {{ label: string, columns: (Column | false | null)[], rows: any[], key?: (row: any) => string }} content
+ * Splits rows into groups, each at the place of its first row, and into the runs of other rows between them.
+ * @param {any[]} rows
+ * @param {Grouping} [group]
  */
-export function table({ label, columns: all, rows, key }) {
+function sections(rows, group) {
+  /** @type {{ key: string, rows: any[] }[]} */
+  const all = [];
+  for (const row of rows) {
+    const key = group?.key(row) ?? "";
+    const section = key ? all.find((one) => one.key === key) : all.at(-1);
+    if (section?.key === key) section.rows.push(row);
+    else all.push({ key, rows: [row] });
+  }
+  return all;
+}
+
+/**
+ * Returns a table whose first column names the row. Where it is narrow, each row becomes a block of labelled values.
+ * @param {{ label: string, columns: (Column | false | null)[], rows: any[], key?: (row: any) => string, group?: Grouping }} content
+ */
+export function table({ label, columns: all, rows, key, group }) {
   const columns = all.flatMap((column) => (column ? [column] : []));
   const first = columns.find(({ kind }) => kind !== "check");
   /** @param {Column} column */
@@ -7486,7 +7548,9 @@ export function table({ label, columns: all, rows, key }) {
     h("table", { "aria-label": label },
       h("thead", {}, h("tr", {}, columns.map((column) => h("th", { scope: "col", "data-kind": column.kind },
         column.head ?? h("span", { class: isQuiet(column) && "hidden" }, column.label))))),
-      h("tbody", {}, rows.map((row) => h("tr", { "data-key": key?.(row) }, columns.map((column) => cell(row, column)))))));
+      sections(rows, group).map((section) => h("tbody", { "data-group": section.key || null },
+        section.key !== "" && h("tr", { class: "group-head" }, h("th", { scope: "rowgroup", colspan: columns.length }, h("div", {}, group.heading(section.rows)))),
+        section.rows.map((row) => h("tr", { "data-key": key?.(row) }, columns.map((column) => cell(row, column))))))));
 }
 
 /** Stacks each table that is wider than its place. CSS can't do this, because the width depends on the content. */
@@ -7556,7 +7620,9 @@ export function failureText(failure) {
   if (status === 429 || status >= 500) return t("officeBusy");
   if (problem.violations?.[0]?.field === "command") return t("officeUpgrading");
   if (reason === "INSUFFICIENT_STOCK" && problem.lines?.length) {
-    return problem.lines.map((/** @type {any} */ line) => t("officeShort", { ...line, location: locationName(line.location) })).join(" ");
+    return problem.lines.map((/** @type {any} */ line) => t("officeShort", {
+      sku: line.sku, location: locationName(line.location), requested: formatQuantity(line.requested, line), available: formatQuantity(line.available, line),
+    })).join(" ");
   }
   const isInvalid = reason === "INVALID_ARGUMENT" || reason === "MALFORMED";
   if (status === 404 && !hasText(`reason_${reason}`)) return t("officeNotFound");
@@ -7902,6 +7968,7 @@ export function show(view) {
 name: "office-products-bulk.js",
 text: ##"""
 // Selecting products in the list, and changing them all in one batch.
+import { unitPrice } from "./amounts.js";
 import { segment } from "./api.js";
 import { h, say } from "./dom.js";
 import { read } from "./office-data.js";
@@ -7909,7 +7976,7 @@ import { checkbox, dialog, field, input, Invalid, select } from "./office-forms.
 import { button, failureText, table, toast } from "./office-parts.js";
 import { priceEditor } from "./office-products-fields.js";
 import { write } from "./office-write.js";
-import { money, t } from "./text.js";
+import { t } from "./text.js";
 
 /**
  * @typedef {object} Change
@@ -7930,7 +7997,7 @@ function changes(currency) {
   const price = priceEditor(currency);
   const [name, value] = [input(""), input("")];
   /** @param {any} item */
-  const priceText = (item) => money(item.price) || "–";
+  const priceText = (item) => unitPrice(item.price, item) || "–";
   /** @param {string} state */
   const stateChange = (state) => ({
     node: h("p", { class: "muted" }, t(state === "ACTIVE" ? "productsRestoreHint" : "productsArchiveHint")),
@@ -8081,8 +8148,9 @@ import { h } from "./dom.js";
 import { may, read } from "./office-data.js";
 import { dialog, field, form, input, Invalid } from "./office-forms.js";
 import { badge, button, card, facts, link, notice } from "./office-parts.js";
-import { productEditors } from "./office-products-fields.js";
+import { layOut, priceLabel, productEditors } from "./office-products-fields.js";
 import { storePrices } from "./office-products-prices.js";
+import { productTitleOf, readVariants, variantsCard } from "./office-variants.js";
 import { go } from "./office-view.js";
 import { write } from "./office-write.js";
 import { presentable } from "./reasons.js";
@@ -8104,11 +8172,10 @@ class Draft {
    */
   constructor(item, currency) {
     this.editors = productEditors(currency);
+    this.nodes = layOut(this.editors);
     this.item = item;
     this.adopt(item, []);
   }
-
-  get nodes() { return Object.values(this.editors).map(({ node }) => node); }
 
   /** Returns the names of the members that the user has changed. */
   get changed() { return Object.keys(this.editors).filter((name) => this.#text(name) !== this.#untouched[name]); }
@@ -8146,10 +8213,11 @@ class Draft {
    * @param {any} failure
    */
   explain(failure) {
-    const [name] = /^[a-z]*/.exec(failure.problem?.violations?.[0]?.field ?? "");
+    const [path] = /^\w*/.exec(failure.problem?.violations?.[0]?.field ?? "");
+    const name = path.replace(/_(\w)/g, (_, letter) => letter.toUpperCase());
     if (!Object.hasOwn(this.editors, name)) return failure;
     const text = [t("productsBadMember", { name: t(`productsMember_${name}`) }), presentable(failure.problem.detail)].filter(Boolean).join(" ");
-    return new Invalid(text, this.editors[name].node.querySelector("input, textarea"));
+    return new Invalid(text, this.editors[name].node.querySelector("input, select, textarea"));
   }
 
   /**
@@ -8157,24 +8225,61 @@ class Draft {
    * @param {any} item
    */
   differences(item) {
-    return Object.entries(this.editors).filter(([name]) => JSON.stringify(item[name]) !== JSON.stringify(this.item[name]))
+    return Object.entries(this.editors).filter(([name, { describe }]) => describe(item[name]) !== describe(this.item[name]))
       .map(([name, editor]) => `${t(`productsMember_${name}`)}: ${editor.describe(item[name]) || "–"}`);
   }
 }
 
+/**
+ * Returns the members that a new variant takes over from another variant of its product.
+ * @param {any} sibling
+ */
+const inherited = (sibling) => Object.fromEntries(["price", "unit", "decimals", "tolerance", "product", "productTitle", "options", "image", "attributes"]
+  .filter((name) => sibling[name]).map((name) => [name, sibling[name]]));
+
+/**
+ * Makes a new variant's name follow its options, until the user edits the name.
+ * @param {Draft} draft
+ */
+function suggestTitle({ editors: { title, options }, item }) {
+  const choices = () => [...options.node.querySelectorAll("input")].filter((control) => control.matches("input + input")).map(({ value }) => value.trim());
+  const suggest = () => title.set([productTitleOf(item), ...choices()].filter(Boolean).join(", "));
+  suggest();
+  options.node.addEventListener("input", suggest);
+  title.node.addEventListener("input", () => options.node.removeEventListener("input", suggest));
+}
+
+/**
+ * Throws `Invalid` if another variant of the draft's product has the same options, because customers couldn't choose between them.
+ * @param {Draft} draft
+ * @param {string} sku
+ */
+async function checkOptionsDiffer({ editors: { product, options } }, sku) {
+  if (!product.get() || !options.get().length) return;
+  // After a lost answer, the variant itself may exist already.
+  const twin = (await readVariants(product.get())).find((variant) => variant.sku !== sku && options.describe(variant.options) === options.describe(options.get()));
+  if (twin) throw new Invalid(t("productsSameOptions", twin), options.node.querySelector("input + input"));
+}
+
 /** @param {View} view */
 async function showNew(view) {
-  view.title(t("productsAdd"), { back: backToList() });
+  const { like } = view.query;
+  const label = t(like ? "variantsAdd" : "productsAdd");
+  view.title(label, { back: backToList() });
+  const start = like ? inherited(await read(`/v1/items/${segment(like)}`)) : {};
   const { items } = await read("/v1/items", { page_size: 20 });
-  const draft = new Draft({}, items.find((/** @type {any} */ item) => item.price)?.price.currency);
+  const draft = new Draft(start, items.find((/** @type {any} */ item) => item.price)?.price.currency);
+  if (start.product) suggestTitle(draft);
   const sku = input("sku", { required: true, autocapitalize: "none", spellcheck: "false" });
-  view.hasUnsavedChanges = () => draft.changed.length > 0;
+  // A variant's name starts as a suggestion, which is no work of the user's.
+  view.hasUnsavedChanges = () => draft.changed.some((name) => !start.product || name !== "title");
   const [title, ...rest] = draft.nodes;
   view.add(h("div", { class: "editor" }, card(null, form({
-    body: [title, field(t("productsCode"), sku, t("productsCodeHint")), rest], submit: t("productsAdd"),
+    body: [title, field(t("productsCode"), sku, t("productsCodeHint")), rest], submit: label,
     action: async (values) => {
+      await checkOptionsDiffer(draft, values.sku);
       try {
-        await write("/v1/items:upsert", { sku: values.sku, ...draft.values(draft.changed), expectedVersion: 0 });
+        await write("/v1/items:upsert", { sku: values.sku, ...draft.values([...Object.keys(start), ...draft.changed]), expectedVersion: 0 });
       } catch (failure) {
         if (failure.reason === "VERSION_MISMATCH") throw new Invalid(t("productsCodeTaken", { sku: values.sku }), sku);
         if (failure.problem?.violations?.[0]?.field === "sku") throw new Invalid(t("productsBadCode"), sku);
@@ -8259,8 +8364,10 @@ export async function showEditor(view, sku) {
   };
   const details = may("catalogue")
     ? form({ body: draft.nodes, submit: t("officeSave"), action })
-    : view.live(() => read(path), (item) => facts(Object.entries(draft.editors).map(([name, editor]) => [t(`productsMember_${name}`), editor.describe(item[name]) || "–"])));
-  view.add(news, h("div", { class: "editor" }, card(t("productsDetails"), details), storePrices(view, sku, () => draft.item.price)));
+    : view.live(() => read(path), (item) => facts(Object.entries(draft.editors).map(([name, editor]) => [
+      name === "price" ? priceLabel(item) : t(`productsMember_${name}`), editor.describe(item[name]) || "–"])));
+  view.add(news, h("div", { class: "editor" }, card(t("productsDetails"), details), h("div", { class: "beside" },
+    variantsCard(view, () => draft.item, "/office/products"), storePrices(view, sku, () => draft.item))));
 }
 
 """##
@@ -8269,9 +8376,11 @@ export async function showEditor(view, sku) {
 name: "office-products-fields.js",
 text: ##"""
 // The fields in which a product's members are edited.
-import { h } from "./dom.js";
+import { h, say } from "./dom.js";
+import { isMeasured, unitSymbol } from "./measure.js";
 import { field, input, Invalid } from "./office-forms.js";
 import { button } from "./office-parts.js";
+import { measureEditors, variantEditors } from "./office-products-goods.js";
 import { hasPicture, picture } from "./picture.js";
 import { decimalsOf, money, number, t } from "./text.js";
 
@@ -8401,19 +8510,159 @@ function attributesEditor() {
   };
 }
 
+/** @param {import("./measure.js").Measured} measure */
+export const priceLabel = (measure) => (isMeasured(measure) ? t("productsPricePer", { unit: unitSymbol(measure) }) : t("productsPrice"));
+
 /**
- * Returns an editor for each member of an item, in the order of the form.
+ * Returns an editor for each member of an item.
  * @param {string} [currency]
  * @returns {Record<string, Editor>}
  */
-export const productEditors = (currency) => ({
-  title: titleEditor(),
-  price: priceEditor(currency),
-  barcodes: codesEditor(t("productsMember_barcodes"), t("productsBarcodesHint")),
-  cases: codesEditor(t("productsMember_cases"), t("productsCasesHint")),
-  image: imageEditor(),
-  attributes: attributesEditor(),
+export function productEditors(currency) {
+  const price = priceEditor(currency);
+  return {
+    title: titleEditor(),
+    price,
+    ...measureEditors((unit) => say(price.node.querySelector("label"), priceLabel({ unit }))),
+    ...variantEditors(),
+    barcodes: codesEditor(t("productsMember_barcodes"), t("productsBarcodesHint")),
+    cases: codesEditor(t("productsMember_cases"), t("productsCasesHint")),
+    image: imageEditor(),
+    attributes: attributesEditor(),
+  };
+}
+
+/**
+ * Returns the nodes of the editors in the order of the form, with short fields side by side.
+ * @param {Record<string, Editor>} editors
+ */
+export const layOut = (editors) => [
+  ["title"], ["price"], ["unit", "scaleCode"], ["decimals", "tolerance"], ["product", "productTitle"], ["options"], ["barcodes"], ["cases"], ["image"], ["attributes"],
+].map((names) => (names.length === 1 ? editors[names[0]].node : h("div", { class: "row" }, names.map((name) => editors[name].node))));
+
+"""##
+        ),
+        EmbeddedFile(
+name: "office-products-goods.js",
+text: ##"""
+// The fields of a product that say how it is measured, and of which product it is a variant.
+import { h } from "./dom.js";
+import { unitSymbol } from "./measure.js";
+import { field, input, Invalid, quantityInput, select } from "./office-forms.js";
+import { button } from "./office-parts.js";
+import { t } from "./text.js";
+
+/** @typedef {import("./office-products-fields.js").Editor} Editor */
+
+/** The units, each with the decimal places that suit it. */
+const UNITS = new Map(Object.entries({ kg: 3, g: 0, l: 3, ml: 0, m: 2, cm: 0, m2: 2, m3: 3, lb: 3, oz: 0, ft: 2, yd: 2, gal: 3 }));
+const OPTIONS_MAX = 8;
+
+/**
+ * @param {string} member
+ * @param {HTMLInputElement | HTMLSelectElement} control
+ * @param {() => void} [onSet]
+ * @returns {Editor}
+ */
+const textEditor = (member, control, onSet) => ({
+  node: field(t(`productsMember_${member}`), control, t(`productsHint_${member}`)),
+  get: () => control.value.trim(),
+  set(text) {
+    control.value = text ?? "";
+    onSet?.();
+  },
+  describe: (text) => text ?? "",
 });
+
+/**
+ * @param {string} member
+ * @param {HTMLInputElement} control
+ * @returns {Editor}
+ */
+const numberEditor = (member, control) => ({
+  node: field(t(`productsMember_${member}`), control, t(`productsHint_${member}`)),
+  get: () => Number(control.value),
+  set(value) { control.value = String(value ?? 0); },
+  describe: (value) => (value ? String(value) : ""),
+});
+
+/**
+ * Returns the editors of the unit and of what depends on it. Pieces have neither decimal places nor a tolerance.
+ * @param {(unit: string) => void} onUnit
+ * @returns {Record<string, Editor>}
+ */
+export function measureEditors(onUnit) {
+  const decimals = numberEditor("decimals", quantityInput("", { min: 0, max: 4 }));
+  const tolerance = numberEditor("tolerance", quantityInput("", { min: 0, max: 100 }));
+  const reveal = () => {
+    for (const { node } of [decimals, tolerance]) node.hidden = !control.value;
+    onUnit(control.value);
+  };
+  const control = select("", [["", t("productsPiece")], ...[...UNITS.keys()].map((unit) => [unit, unitSymbol({ unit })])], { onchange: () => {
+    decimals.set(UNITS.get(control.value));
+    if (!control.value) tolerance.set(0);
+    reveal();
+  } });
+  const scaleCode = textEditor("scaleCode", input("", { inputmode: "numeric", maxlength: 6 }));
+  return { unit: textEditor("unit", control, reveal), decimals, tolerance, scaleCode };
+}
+
+/**
+ * @param {() => void} onSet
+ * @returns {Editor}
+ */
+function optionsEditor(onSet) {
+  const rows = h("div", { class: "pairs" });
+  /** @param {{ name: string, value: string }} option */
+  const append = ({ name, value }) => {
+    const row = h("div", { class: "pair" },
+      input("", { value: name, "aria-label": t("productsOptionName"), placeholder: t("productsOptionName") }),
+      input("", { value, "aria-label": t("productsOptionValue"), placeholder: t("productsOptionValue") }),
+      button("✕", () => {
+        row.remove();
+        add.focus();
+      }, { kind: "quiet", "aria-label": `${t("officeRemove")} ${name}`.trim() }));
+    rows.append(row);
+    return row;
+  };
+  const add = button(t("productsAddOption"), () => append({ name: "", value: "" }).firstChild.focus());
+  return {
+    node: h("fieldset", { class: "group" }, h("legend", {}, t("productsMember_options")), h("p", { class: "muted small" }, t("productsHint_options")), rows, add),
+    get() {
+      /** @type {{ name: string, value: string }[]} */
+      const options = [];
+      for (const { children: [first, second] } of rows.children) {
+        const [name, value] = [first.value.trim(), second.value.trim()];
+        if (!name && !value) continue;
+        const isBadName = !name || /[=|]/.test(name) || options.some((option) => option.name === name) || options.length === OPTIONS_MAX;
+        if (isBadName || !value || value.includes("|")) throw new Invalid(t("productsBadOption", { count: OPTIONS_MAX }), isBadName ? first : second);
+        options.push({ name, value });
+      }
+      return options;
+    },
+    set(options = []) {
+      rows.replaceChildren();
+      options.forEach(append);
+      onSet();
+    },
+    describe: (options = []) => options.map((/** @type {any} */ { name, value }) => `${name}: ${value}`).join(", "),
+  };
+}
+
+/**
+ * Returns the editors of a variant. All but the first stay hidden until one of them has a value.
+ * @returns {Record<string, Editor>}
+ */
+export function variantEditors() {
+  const reveal = () => {
+    const isUsed = Boolean(product.get() || productTitle.get() || options.node.querySelector("input"));
+    for (const { node } of [productTitle, options]) node.hidden = !isUsed;
+  };
+  const product = textEditor("product", input("", { autocapitalize: "none", spellcheck: "false", oninput: reveal }), reveal);
+  const productTitle = textEditor("productTitle", input(""), reveal);
+  const options = optionsEditor(reveal);
+  return { product, productTitle, options };
+}
 
 """##
         ),
@@ -8421,20 +8670,21 @@ export const productEditors = (currency) => ({
 name: "office-products-prices.js",
 text: ##"""
 // The prices that single stores have for a product, in place of its usual price.
+import { unitPrice } from "./amounts.js";
 import { h } from "./dom.js";
 import { locationName, may, myLocations, readRows, url } from "./office-data.js";
 import { dialog, field, Invalid, locationOptions, select } from "./office-forms.js";
 import { button, card, exportLink, table } from "./office-parts.js";
-import { priceEditor } from "./office-products-fields.js";
+import { priceEditor, priceLabel } from "./office-products-fields.js";
 import { write } from "./office-write.js";
-import { money, t } from "./text.js";
+import { t } from "./text.js";
 
 /**
  * @param {import("./office-view.js").View} view
  * @param {string} sku
- * @param {() => { currency: string } | null} usualPrice
+ * @param {() => any} current Returns the item.
  */
-export function storePrices(view, sku, usualPrice) {
+export function storePrices(view, sku, current) {
   /** @type {any[]} */
   let shown = [];
   const load = async (consistency = "") => (await readRows("/v1/offers", "offers", { sku, consistency }, Infinity)).rows;
@@ -8444,7 +8694,7 @@ export function storePrices(view, sku, usualPrice) {
     // The dialog keeps the versions that it opened with, so it can't overwrite a change that the user hasn't seen.
     let offers = shown;
     const offer = () => offers.find((one) => one.location === place.value);
-    const price = priceEditor(usualPrice()?.currency);
+    const price = priceEditor(current().price?.currency, priceLabel(current()));
     const place = select("location", locationOptions(), { value: location, onchange: () => price.set(offer()?.price) });
     price.set(offer()?.price);
     dialog({
@@ -8456,7 +8706,7 @@ export function storePrices(view, sku, usualPrice) {
         } catch (failure) {
           if (failure.reason !== "VERSION_MISMATCH") throw failure;
           offers = await load("linearizable");
-          throw new Invalid(t("productsNotSaved", { differences: `${t("productsPrice")}: ${money(offer()?.price) || "–"}` }));
+          throw new Invalid(t("productsNotSaved", { differences: `${t("productsPrice")}: ${unitPrice(offer()?.price, current()) || "–"}` }));
         }
         return t("officeSaved");
       },
@@ -8473,7 +8723,7 @@ export function storePrices(view, sku, usualPrice) {
         label: t("productsStorePrices"), rows, key: (row) => row.location,
         columns: [
           { label: t("officeLocation"), cell: (row) => locationName(row.location) },
-          { label: t("productsPrice"), kind: "number", cell: (row) => money(row.price) },
+          { label: t("productsPrice"), kind: "number", cell: (row) => unitPrice(row.price, row) },
           mayEdit && { label: t("officeActions"), kind: "actions", cell: (row) => button(t("productsChange"), () => edit(row.location), { kind: "quiet" }) },
         ],
       }), h("div", { class: "pager" }, exportLink(url("/v1/offers", { sku })))];
@@ -8582,6 +8832,29 @@ addWords({
   productsPreview: ["Preview", "Prévia"],
   productsBefore: ["Now", "Agora"],
   productsAfter: ["After", "Depois"],
+  productsPricePer: ["Price per {unit}", "Preço por {unit}"],
+  productsPiece: ["Piece", "Peça"],
+  productsMember_unit: ["Sold by", "Vendido por"],
+  productsMember_decimals: ["Decimal places", "Casas decimais"],
+  productsMember_tolerance: ["Tolerance (%)", "Tolerância (%)"],
+  productsMember_scaleCode: ["Number on scales", "Número na balança"],
+  productsMember_product: ["Variant of", "Variante de"],
+  productsMember_productTitle: ["Shared title", "Título em comum"],
+  productsMember_options: ["Options", "Opções"],
+  productsHint_unit: ["It can’t change once there has been stock.", "Não pode mudar depois de haver estoque."],
+  productsHint_decimals: ["With 3, a quantity looks like 1.250.", "Com 3, uma quantidade fica assim: 1,250."],
+  productsHint_tolerance: ["How far a hand-over may differ from the order.", "Quanto a entrega pode diferir do pedido."],
+  productsHint_scaleCode: ["Up to six digits, as on a scale’s labels.", "Até seis dígitos, como nas etiquetas da balança."],
+  productsHint_product: ["For sizes or colours: a code that all of them share.", "Para tamanhos ou cores: um código comum a todos."],
+  productsHint_productTitle: ["Without size or colour, such as T-shirt.", "Sem tamanho nem cor, como Camiseta."],
+  productsHint_options: ["What sets this variant apart, such as Size and M.", "O que distingue esta variante, como Tamanho e M."],
+  productsOptionName: ["Option", "Opção"],
+  productsOptionValue: ["Choice", "Escolha"],
+  productsAddOption: ["Add option", "Adicionar opção"],
+  productsBadOption: [
+    "Enter up to {count} different options, each with a choice. Use no | in either, and no = in an option.",
+    "Informe até {count} opções diferentes, cada uma com uma escolha. Não use | em nenhuma delas, nem = na opção."],
+  productsSameOptions: ["The variant {sku} has these options already. Change at least one choice.", "A variante {sku} já tem estas opções. Altere pelo menos uma escolha."],
 });
 
 """##
@@ -8591,6 +8864,7 @@ name: "office-products.js",
 text: ##"""
 // The screen "Products": the catalogue as a list, from which one product or many are changed.
 import "./office-products-words.js";
+import { unitPrice } from "./amounts.js";
 import { segment } from "./api.js";
 import { h } from "./dom.js";
 import { may, read } from "./office-data.js";
@@ -8598,9 +8872,11 @@ import { filter, searchFilter, toolbar } from "./office-forms.js";
 import { badge, card, emptyState, link, productCell } from "./office-parts.js";
 import { selection } from "./office-products-bulk.js";
 import { showEditor } from "./office-products-edit.js";
+import { quantityColumn } from "./office-quantities.js";
+import { variantsHeading } from "./office-variants.js";
 import { picture } from "./picture.js";
 import { settings } from "./settings.js";
-import { money, t } from "./text.js";
+import { t } from "./text.js";
 
 /** @typedef {import("./office-view.js").View} View */
 
@@ -8626,15 +8902,15 @@ async function showList(view) {
   const chosen = mayEdit ? selection() : null;
   const list = view.list({
     path: "/v1/products", member: "products", label: t("officeScreen_products"), key: (product) => product.sku,
-    parameters: () => ({ q: view.query.q, state: view.query.state, attribute: view.query.attribute, sort: view.query.sort ?? "title" }),
+    parameters: () => ({ q: view.query.q, state: view.query.state, attribute: view.query.attribute, sort: view.query.sort ?? "title", group: "product" }),
+    group: { key: (variant) => variant.product, heading: variantsHeading },
     above: (page) => chosen?.showing(page.products),
     columns: [
       chosen?.column,
       { label: t("officeProduct"), cell: (product) => h("div", { class: "product-name" }, picture(product),
         productCell(product, `/office/products/${segment(product.sku)}`), product.state === "ARCHIVED" && badge("plain", t("productsArchived"))) },
-      { label: t("productsPrice"), kind: "number", cell: (product) => money(product.price) || "–" },
-      { label: t("productsSellable"), kind: "number", cell: (product) => product.sellable },
-      { label: t("productsIncoming"), kind: "number", cell: (product) => product.incoming },
+      { label: t("productsPrice"), kind: "number", cell: (product) => unitPrice(product.price, product) || "–" },
+      quantityColumn("productsSellable", "sellable"), quantityColumn("productsIncoming", "incoming"),
     ],
     empty: () => (view.query.q || view.query.state || view.query.attribute
       ? emptyState(t("productsNoMatch"), t("productsNoMatchHint"), link("/office/products", t("productsShowAll"), "button"))
@@ -8658,14 +8934,15 @@ export function show(view) {
 name: "office-purchases-actions.js",
 text: ##"""
 // The buttons of a purchase order: place, receive, close and cancel.
+import "./office-buying-words.js";
 import { segment } from "./api.js";
 import { formatQuantity, measureOf } from "./measure.js";
-import { decimalField, quantityColumn } from "./office-buying.js";
 import { isMine, locationName, may, url } from "./office-data.js";
 import { checkbox, dialog, Invalid } from "./office-forms.js";
 import { productName, titleOf } from "./office-lines.js";
 import { button, link, table } from "./office-parts.js";
 import { editOrder } from "./office-purchases-draft.js";
+import { decimalField, quantityColumn } from "./office-quantities.js";
 import { write } from "./office-write.js";
 import { t } from "./text.js";
 
@@ -8749,11 +9026,12 @@ text: ##"""
 import { segment } from "./api.js";
 import { h } from "./dom.js";
 import { measureOf, parseQuantity, wholeUnit } from "./measure.js";
-import { costField, decimalField, readSuppliers } from "./office-buying.js";
+import { costField, readSuppliers } from "./office-buying.js";
 import { myLocations, readRows } from "./office-data.js";
 import { dialog, field, input, Invalid, locationOptions, productPicker, select } from "./office-forms.js";
 import { productName, titleOf } from "./office-lines.js";
 import { button, link, table } from "./office-parts.js";
+import { decimalField } from "./office-quantities.js";
 import { go } from "./office-view.js";
 import { write } from "./office-write.js";
 import { t } from "./text.js";
@@ -8833,7 +9111,7 @@ function linesEditor({ supplier, currency }, given) {
     draw();
   }
 
-  const picker = productPicker(add, t("supplierAddItem"), { measured: true });
+  const picker = productPicker(add, t("supplierAddItem"));
   draw();
   const entered = () => {
     if (!lines.size) throw new Invalid(t("buyChooseProduct"), picker.querySelector("input"));
@@ -8914,12 +9192,13 @@ name: "office-purchases.js",
 text: ##"""
 // The back office's screen "Purchases": the list of purchase orders, and one order as it is shown and printed.
 import { h } from "./dom.js";
-import { costText, dayText, orderLink, quantityColumn, readSuppliers, supplierLink } from "./office-buying.js";
+import { costText, dayText, orderLink, readSuppliers, supplierLink } from "./office-buying.js";
 import { locationName, may, read, session } from "./office-data.js";
 import { filter, locationFilter, toolbar } from "./office-forms.js";
 import { badge, button, card, emptyState, facts, failureText, locationCell, productCell, table, toast, when } from "./office-parts.js";
 import { orderActions } from "./office-purchases-actions.js";
 import { newOrder } from "./office-purchases-draft.js";
+import { quantityColumn } from "./office-quantities.js";
 import { t } from "./text.js";
 
 /** @typedef {import("./office-view.js").View} View */
@@ -9016,6 +9295,115 @@ async function showList(view) {
 export function show(view) {
   return view.path.length ? showOrder(view, view.path[0]) : showList(view);
 }
+
+"""##
+        ),
+        EmbeddedFile(
+name: "office-quantities.js",
+text: ##"""
+// Quantities in the back office, of pieces or of goods that are sold by measure: their fields, columns and totals.
+import { h } from "./dom.js";
+import { formatQuantity, isMeasured, parseQuantity, quantityText, unitSymbol } from "./measure.js";
+import { input, Invalid, quantityInput } from "./office-forms.js";
+import { t } from "./text.js";
+
+/** @typedef {import("./measure.js").Measured} Measured */
+
+/** The most steps that one line holds. */
+const QUANTITY_MAX = 1_000_000_000;
+
+/**
+ * Returns a field for a number with a fixed number of decimals, such as a weight or a cost.
+ * `get` returns it in its smallest step, or null if the field is empty, or throws `Invalid`.
+ * @param {number | null | undefined} value
+ * @param {Measured} measure
+ * @param {Record<string, unknown>} [attributes]
+ */
+export function decimalField(value, measure, attributes) {
+  const control = input("", { inputmode: measure?.decimals ? "decimal" : "numeric", class: "decimal", ...attributes });
+  /** @param {number | null | undefined} next */
+  const set = (next) => { control.value = next === null || next === undefined ? "" : quantityText(next, measure); };
+  const get = () => {
+    if (!control.value.trim()) return null;
+    const parsed = parseQuantity(control.value, measure);
+    if (Number.isNaN(parsed)) throw new Invalid(t("officeBadNumber", { example: quantityText(1250, measure) }), control);
+    return parsed;
+  };
+  set(value);
+  return { control, get, set, node: isMeasured(measure) ? h("span", { class: "with-unit" }, control, unitSymbol(measure)) : control };
+}
+
+/**
+ * Returns a field for a product's quantity, which the browser validates. It is required and above zero by default.
+ * @param {Measured} measure
+ * @param {{ value?: number | null, min?: number, max?: number, [attribute: string]: unknown }} options The numbers count steps.
+ * @returns {ReturnType<typeof decimalField>}
+ */
+export function quantityField(measure, { value, min = 1, max = QUANTITY_MAX, ...attributes } = {}) {
+  if (!isMeasured(measure)) {
+    const control = quantityInput("", { value, min, max, ...attributes });
+    return { control, node: control, get: () => (control.value === "" ? null : control.valueAsNumber), set: (next) => { control.value = String(next ?? ""); } };
+  }
+  // A field of type "number" accepts only the decimal mark of the browser's language.
+  const result = decimalField(value, measure, { required: true, ...attributes });
+  const { control } = result;
+  control.addEventListener("input", () => {
+    const quantity = parseQuantity(control.value, measure);
+    control.setCustomValidity(!control.value.trim() || (quantity >= min && quantity <= max) ? ""
+      : t("officeQuantityRange", { least: formatQuantity(min, measure), most: `${quantityText(max, measure)}\u00a0${unitSymbol(measure)}` }));
+  });
+  return result;
+}
+
+/**
+ * Handles a second scan of a product that has a field already: it adds a piece, or lets the user correct a measured quantity.
+ * @param {ReturnType<typeof quantityField>} quantity
+ * @param {Measured} measure
+ */
+export function pickAgain(quantity, measure) {
+  if (isMeasured(measure)) quantity.control.focus();
+  else quantity.set((quantity.get() ?? 0) + 1);
+}
+
+/**
+ * Returns a field's label with the unit of its quantity, such as "Quantity (kg)".
+ * @param {string} label
+ * @param {Measured} measure
+ */
+export const labelIn = (label, measure) => (isMeasured(measure) ? `${label} (${unitSymbol(measure)})` : label);
+
+/**
+ * Returns a column that shows one of a row's quantities in the row's unit.
+ * @param {string} key The key of the column's label.
+ * @param {string} member
+ * @returns {import("./office-parts.js").Column}
+ */
+export const quantityColumn = (key, member) => ({ label: t(key), kind: "number", cell: (row) => formatQuantity(row[member], row) });
+
+/**
+ * Adds up the quantities of some lines. The result is a number if all count pieces, or else a text such as "12 + 1.250 kg".
+ * @param {any[]} lines
+ * @param {(line: any) => number} quantityOf
+ * @returns {number | string}
+ */
+export function quantityTotal(lines, quantityOf) {
+  /** @type {Map<string, { measure: Measured, sum: number }>} */
+  const totals = new Map([["", { measure: null, sum: 0 }]]);
+  for (const line of lines.filter(quantityOf)) {
+    const key = isMeasured(line) ? `${line.unit} ${line.decimals}` : "";
+    totals.set(key, { measure: line, sum: (totals.get(key)?.sum ?? 0) + quantityOf(line) });
+  }
+  if (totals.size === 1) return totals.get("").sum;
+  return [...totals.values()].filter(({ sum }) => sum).map(({ measure, sum }) => formatQuantity(sum, measure)).join(" + ");
+}
+
+/**
+ * Returns a text about a total of `quantityTotal`. A total that names its own units takes the text whose key ends in "Measured".
+ * @param {string} key
+ * @param {number | string} count
+ * @param {Record<string, unknown>} values
+ */
+export const totalText = (key, count, values) => t(typeof count === "number" ? key : `${key}Measured`, { ...values, count });
 
 """##
         ),
@@ -9361,10 +9749,12 @@ name: "office-reports-kinds.js",
 text: ##"""
 // The five reports: for each, its route, its chart and its table.
 import { h } from "./dom.js";
+import { formatQuantity, isMeasured } from "./measure.js";
 import { chart, shareBar } from "./office-chart.js";
 import { isMine, may, url } from "./office-data.js";
 import { field, filter, select, toolbar } from "./office-forms.js";
 import { badge, figures, link, locationCell, productCell, table, when } from "./office-parts.js";
+import { quantityColumn } from "./office-quantities.js";
 import { dateFormat, money, number, t } from "./text.js";
 
 /**
@@ -9405,13 +9795,13 @@ const levelLabel = (row) => `${row.title || row.sku} · ${row.name || row.locati
 /**
  * Returns a chart of the largest values, as horizontal bars with their names.
  * @param {string} label
- * @param {{ label: string, value: number }[]} points
+ * @param {{ label: string, value: number, text?: string }[]} points `text` replaces the formatted value.
  * @param {(value: number) => string} format
  */
 function ranking(label, points, format = number) {
   const top = [...points].sort((one, other) => other.value - one.value).slice(0, RANKED);
   return h("ol", { class: "ranking", "aria-label": label }, top.map((point) => h("li", {},
-    h("span", {}, point.label), shareBar(point.value, top[0].value), h("span", { class: "number" }, format(point.value)))));
+    h("span", {}, point.label), shareBar(point.value, top[0].value), h("span", { class: "number" }, point.text ?? format(point.value)))));
 }
 
 /**
@@ -9421,6 +9811,28 @@ function ranking(label, points, format = number) {
  */
 const amounts = (row, name) => (row.money.length
   ? row.money.map((/** @type {any} */ one) => h("div", {}, money({ amount: one[name], currency: one.currency }))) : "–");
+
+/**
+ * Returns a row's true quantity if it is about one measured product, and otherwise its units.
+ * @param {any} row
+ * @param {string} units
+ * @param {string} quantity
+ */
+const counted = (row, units, quantity) => formatQuantity(row[isMeasured(row) ? quantity : units], row);
+
+/** @param {any} row */
+const sold = (row) => counted(row, "units", "quantity");
+/** @param {any} row */
+const returned = (row) => counted(row, "returnedUnits", "returnedQuantity");
+/** @param {any} row */
+const missing = (row) => counted(row, "missingUnits", "missingQuantity");
+
+/**
+ * Explains the totals of a report in which measured products appear beside others.
+ * @param {any[]} rows
+ * @param {any} [total]
+ */
+const unitsRule = (rows, total) => !isMeasured(total) && rows.some(isMeasured) && h("p", { class: "muted small" }, t("reportsUnitsRule"));
 
 /** @returns {Column} */
 const productColumn = () => ({ label: t("officeProduct"), cell: (row) => productCell(row) });
@@ -9462,11 +9874,16 @@ function sales(answer, view, preferred) {
   const measures = [...currencies.map((currency) => [currency, t("reportsNetIn", { currency })]), ["units", t("reportsNetUnits")]];
   const [measure, label] = measures.find(([value]) => value === preferred) ?? measures[0];
   /** @param {number} amount */
-  const format = (amount) => (measure === "units" ? number(amount) : money({ amount, currency: measure }));
-  const points = rows.map((/** @type {any} */ row) => ({
-    label: salesLabel(row), isIncomplete: row.incomplete,
-    value: measure === "units" ? row.units - row.returnedUnits : row.money.find((/** @type {any} */ one) => one.currency === measure)?.net ?? 0,
-  }));
+  const format = (amount) => (measure === "units" ? formatQuantity(amount, total) : money({ amount, currency: measure }));
+  /** @param {any} row */
+  const pointOf = (row) => {
+    if (measure !== "units") return { value: row.money.find((/** @type {any} */ one) => one.currency === measure)?.net ?? 0 };
+    // The total has a unit only if the whole report is about one measured product.
+    if (isMeasured(total)) return { value: row.quantity - row.returnedQuantity };
+    const value = row.units - row.returnedUnits;
+    return { value, text: isMeasured(row) ? `${number(value)} (${formatQuantity(row.quantity - row.returnedQuantity, row)})` : undefined };
+  };
+  const points = rows.map((/** @type {any} */ row) => ({ label: salesLabel(row), isIncomplete: row.incomplete, ...pointOf(row) }));
   const isOverTime = by === "day" || by === "month";
   const control = select("measure", measures, { value: measure, onchange: () => view.setQuery({ measure: control.value }) });
   /** @param {any} row */
@@ -9474,8 +9891,9 @@ function sales(answer, view, preferred) {
   return {
     title: periodLabel(answer),
     summary: [
-      figures([[t("reportsNet"), amounts(total, "net")], [t("reportsSales"), total.sales], [t("reportsUnits"), total.units],
-        [t("reportsReturned"), total.returnedUnits]]),
+      figures([[t("reportsNet"), amounts(total, "net")], [t("reportsSales"), total.sales], [t("reportsUnits"), sold(total)],
+        [t("reportsReturned"), returned(total)]]),
+      unitsRule(rows, total),
       total.unpricedUnits > 0 && h("p", { class: "muted small" }, t("reportsUnpriced", { count: total.unpricedUnits })),
       measures.length > 1 && toolbar(field(t(by === "product" ? "reportsRankBy" : "reportsMeasure"), control)),
       isOverTime ? chart({ label, points, format }) : ranking(label, points, format),
@@ -9486,8 +9904,8 @@ function sales(answer, view, preferred) {
         { label: t(`reportsBy_${by}`), cell: name },
         { label: t("reportsNet"), kind: "number", cell: (row) => amounts(row, "net") },
         { label: t("reportsSales"), kind: "number", cell: (row) => row.sales },
-        { label: t("reportsUnits"), kind: "number", cell: (row) => row.units },
-        total.returnedUnits > 0 && { label: t("reportsReturned"), kind: "number", cell: (row) => row.returnedUnits },
+        { label: t("reportsUnits"), kind: "number", cell: sold },
+        total.returnedUnits > 0 && { label: t("reportsReturned"), kind: "number", cell: returned },
         ...(/** @type {const} */ (["discounts", "refunds"])).map((kind) => total.money.some((/** @type {any} */ one) => one[kind] !== 0)
           && /** @type {Column} */ ({ label: t(`reportsMoney_${kind}`), kind: "number", cell: (row) => amounts(row, kind) })),
       ],
@@ -9502,7 +9920,9 @@ function idleStock({ rows, rowCount, units, days }) {
     title: t("reportsIdleTitle", { count: days }),
     summary: [
       figures([[t("reportsOnHand"), units], [t("reportsLevels"), rowCount]]),
-      ranking(t("reportsOnHand"), rows.map((/** @type {any} */ row) => ({ label: levelLabel(row), value: row.onHand }))),
+      unitsRule(rows),
+      ranking(t("reportsOnHand"), rows.map((/** @type {any} */ row) => ({
+        label: levelLabel(row), value: isMeasured(row) ? 1 : row.onHand, text: formatQuantity(row.onHand, row) }))),
     ],
     table: table({
       label: t("reportsName_idle-stock"), rows, key: levelKey,
@@ -9510,7 +9930,7 @@ function idleStock({ rows, rowCount, units, days }) {
         productColumn(), locationColumn(),
         { label: t("reportsLastSale"), cell: (row) => (row.lastSale ? when(row.lastSale) : t("reportsNever")) },
         { label: t("reportsIdleDays"), kind: "number", cell: (row) => row.idleDays },
-        { label: t("reportsOnHand"), kind: "number", cell: (row) => row.onHand },
+        quantityColumn("reportsOnHand", "onHand"),
         { label: t("reportsValue"), kind: "number", cell: (row) => money(row.value) || "–" },
       ],
     }),
@@ -9550,14 +9970,16 @@ function refusedDemand(answer) {
   return {
     title: periodLabel(answer),
     summary: [
-      figures([[t("reportsMissing"), total.missingUnits], [t("reportsRequests"), total.requests]]),
-      chart({ label: t("reportsMissing"), points: days.map((/** @type {any} */ row) => ({ label: dayLabel(row.day), value: row.missingUnits })) }),
+      figures([[t("reportsMissing"), missing(total)], [t("reportsRequests"), total.requests]]),
+      unitsRule(rows, total),
+      chart({ label: t("reportsMissing"), format: (value) => formatQuantity(value, total),
+        points: days.map((/** @type {any} */ row) => ({ label: dayLabel(row.day), value: row.missingQuantity ?? row.missingUnits })) }),
     ],
     table: table({
       label: t("reportsName_refused-demand"), rows, key: levelKey,
       columns: [
         productColumn(), locationColumn(),
-        { label: t("reportsMissing"), kind: "number", cell: (row) => row.missingUnits },
+        { label: t("reportsMissing"), kind: "number", cell: missing },
         { label: t("reportsRequests"), kind: "number", cell: (row) => row.requests },
         restockColumn((row) => row.location !== null),
       ],
@@ -9663,6 +10085,9 @@ addWords({
       other: "{count} units were sold without a recorded price, and aren’t in the amounts." },
     { one: "{count} unidade foi vendida sem preço registrado e não entra nos valores.",
       other: "{count} unidades foram vendidas sem preço registrado e não entram nos valores." }],
+  reportsUnitsRule: [
+    "In totals and rankings, each line of a product that is sold by measure counts as one unit.",
+    "Nos totais e nas classificações, cada linha de um produto vendido por medida conta como uma unidade."],
   reportsIdleTitle: ["No sale for {count} days or more", "Sem vendas há {count} dias ou mais"],
   reportsOnHand: ["Units on hand", "Unidades em estoque"],
   reportsLevels: ["Products by location", "Produtos por local"],
@@ -9823,9 +10248,11 @@ text: ##"""
 // The dialogs that change stock: a delivery of many products, and the corrections of one level.
 import { segment } from "./api.js";
 import { h } from "./dom.js";
+import { formatQuantity, isMeasured, measureOf, parseQuantity } from "./measure.js";
 import { locationName, read } from "./office-data.js";
-import { checkbox, dialog, field, input, Invalid, locationOptions, productPicker, quantityInput, select } from "./office-forms.js";
+import { checkbox, dialog, field, input, Invalid, locationOptions, productPicker, select } from "./office-forms.js";
 import { button, figures } from "./office-parts.js";
+import { labelIn, pickAgain, quantityField, quantityTotal, totalText } from "./office-quantities.js";
 import { write } from "./office-write.js";
 import { t } from "./text.js";
 
@@ -9867,21 +10294,24 @@ function confirmable() {
  * @param {any} [firstItem]
  */
 export function receiveGoods(location, firstItem) {
-  /** @type {Map<string, HTMLInputElement>} */
+  /** @type {Map<string, { item: any, quantity: ReturnType<typeof quantityField> }>} */
   const quantities = new Map();
   const rows = h("div", { class: "pairs" });
   const unusual = confirmable();
   /** @param {any} item */
-  const add = ({ sku, title }) => {
-    if (quantities.has(sku)) return quantities.get(sku).stepUp();
-    quantities.set(sku, quantityInput("", { value: 1, "aria-label": `${t("officeQuantity")}: ${title || sku}` }));
-    const row = h("div", { class: "pair delivery" }, h("div", { class: "named" }, title || sku, h("span", { class: "muted small" }, sku)), quantities.get(sku),
+  const add = (item) => {
+    const { sku, title } = item;
+    if (quantities.has(sku)) return pickAgain(quantities.get(sku).quantity, item);
+    const quantity = quantityField(item, { value: isMeasured(item) ? null : 1, "aria-label": labelIn(`${t("officeQuantity")}: ${title || sku}`, item) });
+    quantities.set(sku, { item, quantity });
+    const row = h("div", { class: "pair delivery" }, h("div", { class: "named" }, title || sku, h("span", { class: "muted small" }, sku)), quantity.node,
       button("✕", () => {
         quantities.delete(sku);
         row.remove();
         picker.querySelector("input").focus();
       }, { kind: "quiet", "aria-label": `${t("officeRemove")} ${title || sku}` }));
     rows.append(row);
+    if (isMeasured(item)) quantity.control.focus();
   };
   const picker = productPicker(add);
   if (firstItem) add(firstItem);
@@ -9891,10 +10321,10 @@ export function receiveGoods(location, firstItem) {
     body: [field(t("officeLocation"), select("location", places.length > 1 ? [["", t("stockChooseLocation")], ...places] : places, { value: location, required: true })),
       picker, rows, documentField(), unusual.node],
     action: async (values) => {
-      const lines = [...quantities].map(([sku, control]) => ({ sku, quantity: control.valueAsNumber }));
+      const lines = [...quantities].map(([sku, { item, quantity }]) => ({ ...measureOf(item), sku, quantity: quantity.get() }));
       if (!lines.length) throw new Invalid(t("stockNeedsProduct"), picker.querySelector("input"));
-      await unusual.send("/v1/receipts", { location: values.location, lines, document: values.document || undefined });
-      return t("stockReceived", { count: lines.reduce((sum, { quantity }) => sum + quantity, 0), location: locationName(values.location) });
+      await unusual.send("/v1/receipts", { location: values.location, lines: lines.map(({ sku, quantity }) => ({ sku, quantity })), document: values.document || undefined });
+      return totalText("stockReceived", quantityTotal(lines, (line) => line.quantity), { location: locationName(values.location) });
     },
   });
 }
@@ -9908,20 +10338,23 @@ export function receiveGoods(location, firstItem) {
 function policyAction(level) {
   const { sku, location } = level;
   let known = level;
+  const [safety, backorders] = [level.safetyStock, level.backorderLimit].map((value) => quantityField(level, { min: 0, value }));
   return {
     body: [h("div", { class: "row" },
-      field(t("stockBucket_safetyStock"), quantityInput("safetyStock", { min: 0, value: level.safetyStock }), t("stockAbout_safetyStock")),
-      field(t("stockBackorders"), quantityInput("backorderLimit", { min: 0, value: level.backorderLimit }), t("stockBackordersHint")))],
-    async send(values) {
+      field(labelIn(t("stockBucket_safetyStock"), level), safety.control, t("stockAbout_safetyStock")),
+      field(labelIn(t("stockBackorders"), level), backorders.control, t("stockBackordersHint")))],
+    async send() {
       for (let attempt = 1; ; attempt += 1) {
         try {
           return await write("/v1/stock-policies", {
-            location, sku, safetyStock: Number(values.safetyStock), backorderLimit: Number(values.backorderLimit), expectedVersion: known.version });
+            location, sku, safetyStock: safety.get(), backorderLimit: backorders.get(), expectedVersion: known.version });
         } catch (failure) {
           if (failure.reason !== "VERSION_MISMATCH" || attempt === POLICY_ATTEMPTS) throw failure;
           const before = known;
           known = await read(`/v1/stock/${segment(location)}/${segment(sku)}`, { consistency: "linearizable" });
-          if (known.safetyStock !== before.safetyStock || known.backorderLimit !== before.backorderLimit) throw new Invalid(t("stockPolicyChanged", known));
+          if (known.safetyStock !== before.safetyStock || known.backorderLimit !== before.backorderLimit) {
+            throw new Invalid(t("stockPolicyChanged", { safetyStock: formatQuantity(known.safetyStock, level), backorderLimit: formatQuantity(known.backorderLimit, level) }));
+          }
         }
       }
     },
@@ -9939,9 +10372,9 @@ function levelActions(level) {
    * @param {Record<string, string>} values
    * @param {number} [sign]
    */
-  const body = ({ quantity, reason, document }, sign = 1) => ({ location, lines: [{ sku, quantity: sign * Number(quantity) }], reason, document: document || undefined });
+  const body = ({ quantity, reason, document }, sign = 1) => ({ location, lines: [{ sku, quantity: sign * (isMeasured(level) ? parseQuantity(quantity, level) : Number(quantity)) }], reason, document: document || undefined });
   /** @param {number} [max] */
-  const quantityField = (max) => field(t("officeQuantity"), quantityInput("quantity", max ? { max } : {}));
+  const askQuantity = (max) => field(labelIn(t("officeQuantity"), level), quantityField(level, { name: "quantity", max }).control);
   /**
    * @param {string} path
    * @param {number} sign
@@ -9950,21 +10383,21 @@ function levelActions(level) {
    */
   const booking = (path, sign, reasons) => () => {
     const unusual = confirmable();
-    return { body: [quantityField(), reasons && reasonField(reasons), documentField(), unusual.node], send: (values) => unusual.send(path, body(values, sign)) };
+    return { body: [askQuantity(), reasons && reasonField(reasons), documentField(), unusual.node], send: (values) => unusual.send(path, body(values, sign)) };
   };
   return {
     receive: booking("/v1/receipts", 1),
     add: booking("/v1/adjustments", 1, ["found", "correction"]),
     remove: booking("/v1/adjustments", -1, ["lost", "stolen", "own-use", "correction"]),
-    damage: () => ({ body: [quantityField(), reasonField(DAMAGE_REASONS)], send: (values) => write("/v1/damage", body(values)) }),
+    damage: () => ({ body: [askQuantity(), reasonField(DAMAGE_REASONS)], send: (values) => write("/v1/damage", body(values)) }),
     // The ledger writes off only damaged units, so others are marked as damaged in the same batch.
     writeOff: () => ({
-      body: [quantityField(), reasonField(DAMAGE_REASONS)],
+      body: [askQuantity(), reasonField(DAMAGE_REASONS)],
       send: (values) => write("/v1/batches", { writes: ["/v1/damage", "/v1/write-offs"].map((path) => ({ path, body: body(values) })) }),
     }),
     ...(level.unavailable > 0 && {
-      writeOffDamaged: () => ({ body: [quantityField(level.unavailable), reasonField(DAMAGE_REASONS)], send: (values) => write("/v1/write-offs", body(values)) }),
-      repair: () => ({ body: [quantityField(level.unavailable)], send: (values) => write("/v1/damage", body({ ...values, reason: "repaired" }, -1)) }),
+      writeOffDamaged: () => ({ body: [askQuantity(level.unavailable), reasonField(DAMAGE_REASONS)], send: (values) => write("/v1/write-offs", body(values)) }),
+      repair: () => ({ body: [askQuantity(level.unavailable)], send: (values) => write("/v1/damage", body({ ...values, reason: "repaired" }, -1)) }),
     }),
     policy: () => policyAction(level),
   };
@@ -9987,7 +10420,7 @@ export function updateLevel(level) {
   choose();
   dialog({
     title: `${level.title || level.sku}\u00a0· ${locationName(level.location)}`, submit: t("officeSave"),
-    body: [figures(["sellable", "onHand", "unavailable"].map((bucket) => [t(`stockBucket_${bucket}`), level[bucket]])), field(t("stockWhat"), kind), fields],
+    body: [figures(["sellable", "onHand", "unavailable"].map((bucket) => [t(`stockBucket_${bucket}`), formatQuantity(level[bucket], level)])), field(t("stockWhat"), kind), fields],
     action: async (values) => {
       await chosen.send(values);
       return t("stockUpdated");
@@ -10003,10 +10436,13 @@ text: ##"""
 // The tables of stock levels and of movements, and the explanation of their columns.
 import { segment } from "./api.js";
 import { h } from "./dom.js";
+import { formatQuantity } from "./measure.js";
 import { locationName, may } from "./office-data.js";
+import { signed } from "./office-lines.js";
 import { badge, button, emptyState, facts, freshness, link, locationCell, productCell, when } from "./office-parts.js";
+import { quantityColumn } from "./office-quantities.js";
 import { updateLevel } from "./office-stock-actions.js";
-import { hasText, named, number, t } from "./text.js";
+import { hasText, named, t } from "./text.js";
 
 const BUCKETS = ["onHand", "reserved", "unavailable", "incoming", "allotted", "safetyStock"];
 
@@ -10015,9 +10451,9 @@ export const legend = () => h("details", {}, h("summary", {}, t("stockLegend")),
   facts(["sellable", ...BUCKETS, "freshness"].map((bucket) => [t(`stockBucket_${bucket}`), t(`stockAbout_${bucket}`)])));
 
 /** @param {any} level */
-const sellableCell = ({ sellable, status, archived }) => h("span", { class: "sellable" },
+const sellableCell = ({ sellable, status, archived, ...level }) => h("span", { class: "sellable" },
   archived ? badge("plain", t("stockArchived")) : status !== "IN_STOCK" && badge(status === "LOW_STOCK" ? "warn" : "bad", t(status === "LOW_STOCK" ? "stockLow" : "stockSoldOut")),
-  h("strong", {}, number(sellable)));
+  h("strong", {}, formatQuantity(sellable, level)));
 
 /**
  * @param {{ hasProduct: boolean, hasLocation: boolean, isPast: boolean }} layout
@@ -10032,13 +10468,11 @@ export function levelColumns({ hasProduct, hasLocation, isPast }) {
       !isPast && (!isChain || level.connected === false) && freshness(level)) },
     { label: t("stockBucket_sellable"), kind: "number", cell: sellableCell },
     ...BUCKETS.slice(0, isChain ? 4 : BUCKETS.length).map((bucket) => /** @type {import("./office-parts.js").Column} */ ({
-      label: t(`stockBucket_${bucket}`), kind: "number", cell: (level) => level[bucket] || h("span", { class: bucket === "onHand" ? "muted" : "muted zero" }, "0") })),
+      label: t(`stockBucket_${bucket}`), kind: "number",
+      cell: (level) => (level[bucket] ? formatQuantity(level[bucket], level) : h("span", { class: bucket === "onHand" ? "muted" : "muted zero" }, "0")) })),
     !isPast && may("stock") && { label: t("officeActions"), kind: "actions", cell: (level) => button(t("stockUpdate"), () => updateLevel(level), { kind: "update" }) },
   ];
 }
-
-/** @param {number} change */
-const signed = (change) => number(change, { signDisplay: "exceptZero" });
 
 /** @param {any} movement */
 function causeCell({ kind, reason, document, transfer }) {
@@ -10052,8 +10486,8 @@ function causeCell({ kind, reason, document, transfer }) {
 /** @param {any} movement */
 function changeCell(movement) {
   const others = BUCKETS.filter((bucket) => bucket !== "onHand" && movement[bucket]);
-  return [movement.onHand !== 0 && h("strong", {}, signed(movement.onHand)),
-    others.map((bucket) => h("div", { class: "muted small" }, `${t(`stockBucket_${bucket}`)} ${signed(movement[bucket])}`))];
+  return [movement.onHand !== 0 && h("strong", {}, signed(movement.onHand, movement)),
+    others.map((bucket) => h("div", { class: "muted small" }, `${t(`stockBucket_${bucket}`)} ${signed(movement[bucket], movement)}`))];
 }
 
 /**
@@ -10071,7 +10505,7 @@ export const movementList = (view, sku) => view.list({
     { label: t("officeWhen"), cell: ({ time, actor }) => h("div", { class: "named" }, h("time", {}, when(time)), actor ? h("span", { class: "muted small" }, actor) : null) },
     { label: t("officeLocation"), cell: (movement) => locationName(movement.location) },
     { label: t("stockChange"), kind: "number", cell: changeCell },
-    { label: t("stockOnHandAfter"), kind: "number", cell: (movement) => movement.onHandAfter },
+    quantityColumn("stockOnHandAfter", "onHandAfter"),
   ],
   empty: () => emptyState(t("stockNoMovements"), t("stockNoMovementsHint")),
 });
@@ -10126,7 +10560,9 @@ addWords({
   stockAbout_onHand: ["Every unit that is physically there.", "Todas as unidades que estão no local."],
   stockAbout_reserved: ["Promised to orders, or held in customers’ carts.", "Prometido a pedidos ou guardado em carrinhos de clientes."],
   stockAbout_unavailable: ["Still there, but not fit for sale.", "Ainda está no local, mas não pode ser vendido."],
-  stockAbout_incoming: ["Shipped from another location, and not yet received.", "Enviado de outro local e ainda não recebido."],
+  stockAbout_incoming: [
+    "Shipped from another location or ordered from a supplier, and not yet received.",
+    "Enviado de outro local ou pedido a um fornecedor, e ainda não recebido."],
   stockAbout_allotted: [
     "The part of the units for sale that the store’s till can sell even without a connection.",
     "A parte das unidades à venda que o caixa da loja pode vender mesmo sem conexão."],
@@ -10167,6 +10603,7 @@ addWords({
   stockReceived: [
     { one: "{count} unit received at {location}.", other: "{count} units received at {location}." },
     { one: "{count} unidade recebida em {location}.", other: "{count} unidades recebidas em {location}." }],
+  stockReceivedMeasured: ["Received at {location}: {count}.", "Recebido em {location}: {count}."],
   stockNeedsProduct: ["Add at least one product.", "Adicione pelo menos um produto."],
   stockChooseLocation: ["Choose a location", "Escolha um local"],
   stockDocument: ["Reference (optional)", "Referência (opcional)"],
@@ -10220,12 +10657,15 @@ text: ##"""
 import "./office-stock-words.js";
 import { segment } from "./api.js";
 import { h } from "./dom.js";
+import { formatQuantity } from "./measure.js";
 import { chart } from "./office-chart.js";
 import { locationName, may, myLocations, read, readRows, url } from "./office-data.js";
 import { field, filter, input, locationFilter, searchFilter, toolbar } from "./office-forms.js";
+import { sum } from "./office-lines.js";
 import { button, card, emptyState, exportLink, figures, freshness, link, notice, table, tabs, when } from "./office-parts.js";
 import { receiveGoods } from "./office-stock-actions.js";
 import { legend, levelColumns, movementList } from "./office-stock-tables.js";
+import { productTitleOf, variantsCard } from "./office-variants.js";
 import { t } from "./text.js";
 
 /** @typedef {import("./office-view.js").View} View */
@@ -10285,6 +10725,8 @@ function showLevels(view) {
     view.list({
       path: "/v1/levels", member: "levels", label: t("stockLevels"), key: (level) => `${level.sku}@${level.location}`,
       parameters: () => ({ q: view.query.q, location: view.query.location, filter: view.query.filter, as_of: view.query.as_of }),
+      // A search lists each item at all its locations, and any other list takes one location after another.
+      group: { key: ({ product, location }) => product && (view.query.q ? product : `${product}@${location}`), heading: ([first]) => h("strong", {}, productTitleOf(first)) },
       above: ({ levels: [first] }) => pastNotice(view) || (isOneLocation() && first && h("p", {}, `${locationName(first.location)} `, freshness(first))),
       columns: () => levelColumns({ hasProduct: true, hasLocation: !isOneLocation(), isPast: Boolean(view.query.as_of) }),
       empty: () => (view.query.q || view.query.filter || view.query.as_of
@@ -10296,9 +10738,10 @@ function showLevels(view) {
 /**
  * Returns the chart of the units for sale over time.
  * @param {View} view
- * @param {string} sku
+ * @param {any} item
  */
-function history(view, sku) {
+function history(view, item) {
+  const { sku } = item;
   let cached = { key: "", points: /** @type {any[]} */ ([]) };
   const load = async () => {
     const { location, as_of: until, days = "30" } = view.query;
@@ -10312,7 +10755,8 @@ function history(view, sku) {
     return points;
   };
   return view.live(load, (/** @type {any[]} */ points) => chart({
-    label: t("stockHistory"), kind: "steps", points: points.map(({ time, sellable }) => ({ time: Date.parse(time), label: when(time), value: sellable })) }));
+    label: t("stockHistory"), kind: "steps", format: (quantity) => formatQuantity(quantity, item, { minimumFractionDigits: 0 }),
+    points: points.map(({ time, sellable }) => ({ time: Date.parse(time), label: when(time), value: sellable })) }));
 }
 
 /**
@@ -10330,7 +10774,7 @@ async function showProduct(view, sku) {
   const parameters = () => ({ sku, location: view.query.location, as_of: view.query.as_of });
   const levels = view.live(() => readRows("/v1/levels", "levels", parameters(), Infinity), ({ rows }) => [
     pastNotice(view),
-    figures(["sellable", "onHand", "reserved", "incoming"].map((bucket) => [t(`stockBucket_${bucket}`), rows.reduce((sum, row) => sum + row[bucket], 0)])),
+    figures(["sellable", "onHand", "reserved", "incoming"].map((bucket) => [t(`stockBucket_${bucket}`), formatQuantity(sum(rows, (row) => row[bucket]), item)])),
     rows.length
       ? [table({ label: t("stockByLocation"), rows: rows.sort(byLocationName), key: (level) => level.location,
         columns: levelColumns({ hasProduct: false, hasLocation: true, isPast: Boolean(view.query.as_of) }) }),
@@ -10340,8 +10784,9 @@ async function showProduct(view, sku) {
   view.add(
     toolbar(locationFilter(view), momentFilter(view)),
     card(t("stockByLocation"), levels, legend()),
+    Boolean(item.product) && variantsCard(view, () => item, "/office/stock/product"),
     card({ title: t("stockHistory"), actions: filter(view, "days", t("stockPeriod"), ["1", "7", "", "90", "365"].map((days) => [days, t("stockDays", { count: Number(days || 30) })])) },
-      history(view, sku)),
+      history(view, item)),
     card({ title: t("stockMovements"), actions: movementFilter(view) }, movementList(view, sku)));
 }
 
@@ -10403,6 +10848,17 @@ addWords({
       other: "{count} records couldn’t be read. Ask your administrator to review them." },
     { one: "{count} registro não pôde ser lido. Peça ao administrador que o revise.",
       other: "{count} registros não puderam ser lidos. Peça ao administrador que os revise." }],
+  storesSettings: ["Settings", "Configurar"],
+  storesSettingsTitle: ["Settings of {store}", "Configurações de {store}"],
+  storesTaxId: ["Tax number", "CNPJ ou número fiscal"],
+  storesTaxIdHint: ["A supplier’s invoice finds this location by it.", "A nota fiscal do fornecedor encontra este local por ele."],
+  storesScaleLabels: ["Layouts of scale labels", "Formatos das etiquetas de balança"],
+  storesScaleLabelsHint: [
+    "Such as 20IIIIIWWWWWC 21IIIIIPPPPPC. I is the product’s number on the scale, W the weight, P the price, X a digit to skip, and C the check digit.",
+    "Como 20IIIIIWWWWWC 21IIIIIPPPPPC. I é o número do produto na balança, W o peso, P o preço, X um dígito ignorado e C o dígito verificador."],
+  storesBadScaleLabels: [
+    "Each layout needs 13 characters: it begins with 2, has I and either W or P, and ends with C.",
+    "Cada formato precisa de 13 caracteres: começa com 2, tem I e também W ou P, e termina com C."],
 });
 
 """##
@@ -10413,9 +10869,10 @@ text: ##"""
 // The back office's screen "Stores": each location's connection and backlog, and what to do about them.
 import "./office-stores-words.js";
 import { h } from "./dom.js";
-import { may, url } from "./office-data.js";
-import { filter, locationFilter, toolbar } from "./office-forms.js";
-import { ago, badge, card, emptyState, link, locationCell, when } from "./office-parts.js";
+import { loadLocations, locationName, may, url } from "./office-data.js";
+import { dialog, field, filter, input, Invalid, locationFilter, toolbar } from "./office-forms.js";
+import { ago, badge, button, card, emptyState, link, locationCell, when } from "./office-parts.js";
+import { write } from "./office-write.js";
 import { t } from "./text.js";
 
 /** A connected store's `knownThrough` trails by up to 15 seconds, so only a longer delay is a backlog. */
@@ -10454,6 +10911,28 @@ function attention({ location, frozen, silent, openConflicts, quarantined }) {
 const name = ({ location, kind, state }) => h("div", { class: "named" }, locationCell(location),
   state === "CLOSED" ? note(t("storesClosed")) : kind === "WAREHOUSE" && note(t("storesWarehouse")));
 
+/**
+ * Opens the form of a location's tax number and scale labels.
+ * @param {any} store
+ */
+function editSettings({ location, version, ...store }) {
+  const labels = input("scaleLabels", { value: store.scaleLabels, autocapitalize: "characters", spellcheck: "false" });
+  dialog({
+    title: t("storesSettingsTitle", { store: locationName(location) }), submit: t("officeSave"),
+    body: [field(t("storesTaxId"), input("taxId", { value: store.taxId, maxlength: 32 }), t("storesTaxIdHint")),
+      field(t("storesScaleLabels"), labels, t("storesScaleLabelsHint"))],
+    action: async (values) => {
+      const settings = { taxId: values.taxId.toUpperCase().replace(/[^0-9A-Z]/g, ""), scaleLabels: values.scaleLabels.toUpperCase().split(/[\s,;]+/).filter(Boolean).join(" ") };
+      await write("/v1/locations:upsert", { location, ...settings, only: Object.keys(settings), expectedVersion: version }).catch((failure) => {
+        throw /^scale/.test(failure.problem?.violations?.[0]?.field) ? new Invalid(t("storesBadScaleLabels"), labels) : failure;
+      });
+      // A printed purchase order has the tax number. If this fails, the next change of screen loads it.
+      await loadLocations().catch(() => {});
+      return t("officeSaved");
+    },
+  });
+}
+
 /** @param {import("./office-view.js").View} view */
 export function show(view) {
   view.title(t("officeScreen_stores"), { lead: t("storesIntro") });
@@ -10467,6 +10946,7 @@ export function show(view) {
         { label: t("storesConnection"), cell: connection },
         { label: t("storesBacklog"), cell: backlog },
         { label: t("storesAttention"), cell: attention },
+        may("catalogue") && { label: t("officeActions"), kind: "actions", cell: (store) => button(t("storesSettings"), () => editSettings(store)) },
       ],
       empty: () => (view.query.filter ? emptyState(t("storesNoneSilent"), t("storesNoneSilentHint"))
         : emptyState(t("storesNone"), t("storesNoneHint"), may("catalogue") && link("/office/files?kind=locations", t("storesNoneNext"), "button"))),
@@ -10482,11 +10962,12 @@ text: ##"""
 import { uuid } from "./api.js";
 import { h } from "./dom.js";
 import { formatQuantity, wholeUnit } from "./measure.js";
-import { costField, costText, decimalField, supplierLink } from "./office-buying.js";
+import { costField, costText, supplierLink } from "./office-buying.js";
 import { may, read, readRows, url } from "./office-data.js";
 import { dialog, field, input, Invalid, productPicker, quantityInput } from "./office-forms.js";
 import { productName, titleOf } from "./office-lines.js";
 import { button, card, emptyState, facts, link, productCell } from "./office-parts.js";
+import { decimalField } from "./office-quantities.js";
 import { go } from "./office-view.js";
 import { write } from "./office-write.js";
 import { t } from "./text.js";
@@ -10553,7 +11034,7 @@ function editItem({ supplier, currency }, known) {
     product = { sku: item.sku, pack };
     chosen.replaceChildren(productName(item), field(item.unit ? t("supplierPackIn", item) : t("supplierPack"), pack.control));
   };
-  const picker = !known && productPicker(choose, undefined, { measured: true });
+  const picker = !known && productPicker(choose);
   if (known) choose(known);
   dialog({
     title: t(known ? "supplierEditItem" : "supplierAddItem"), submit: t("officeSave"),
@@ -10677,7 +11158,6 @@ addWords({
   todayLastSeen: ["last seen {time}", "último contato {time}"],
   todayOfMinimum: ["{sellable} left, minimum {minimum}", "saldo {sellable}, mínimo {minimum}"],
   todayComing: ["{quantity} on the way", "{quantity} a caminho"],
-  todayIncoming: ["{count} on the way", "{count} a caminho"],
   todaySales: ["Today’s sales", "Vendas de hoje"],
   todaySalesHint: ["Live, by each store’s own clock.", "Ao vivo, pelo horário de cada loja."],
   todayTakings: ["Net sales", "Vendas líquidas"],
@@ -10741,7 +11221,7 @@ const TASKS = [
       level.incoming > 0 && t("todayComing", { quantity: formatQuantity(level.incoming, level) })].filter(Boolean).join(" · ")] },
   { name: "soldOut", tone: "warn", href: "/office/stock?filter=sold_out", row: (level) => [
     `/office/stock/product/${segment(level.sku)}`, level.title || level.sku,
-    [locationName(level.location), level.incoming > 0 && t("todayIncoming", { count: level.incoming })].filter(Boolean).join(" · ")] },
+    [locationName(level.location), level.incoming > 0 && t("todayComing", { quantity: formatQuantity(level.incoming, level) })].filter(Boolean).join(" · ")] },
 ];
 
 /** @param {any} attention */
@@ -10815,15 +11295,17 @@ text: ##"""
 // The form that creates a transfer.
 import { uuid } from "./api.js";
 import { h, say } from "./dom.js";
+import { formatQuantity, isMeasured, measureOf } from "./measure.js";
 import { allLocations, myLocations, read } from "./office-data.js";
-import { dialog, field, Invalid, locationOptions, productPicker, quantityInput, select } from "./office-forms.js";
+import { dialog, field, Invalid, locationOptions, productPicker, select } from "./office-forms.js";
 import { LINES_MAX, productName, referenceInput, titleOf } from "./office-lines.js";
 import { button, table } from "./office-parts.js";
+import { labelIn, pickAgain, quantityField } from "./office-quantities.js";
 import { go } from "./office-view.js";
 import { write } from "./office-write.js";
-import { number, t } from "./text.js";
+import { t } from "./text.js";
 
-/** @typedef {{ sku: string, title: string, units: HTMLInputElement, stock: HTMLElement }} Line */
+/** @typedef {{ sku: string, title: string, unit?: string, decimals?: number, units: ReturnType<typeof quantityField>, stock: HTMLElement }} Line */
 
 /** Returns an id that people can read aloud, such as T-270104-3FA9C1. */
 const newID = () => `T-${new Date().toISOString().slice(2, 10).replaceAll("-", "")}-${uuid().slice(0, 6).toUpperCase()}`;
@@ -10848,12 +11330,13 @@ export function newTransfer(given) {
   const listed = h("div");
 
   /** @param {Line} line */
-  async function showStock({ sku, stock }) {
+  async function showStock(line) {
+    const { sku, stock } = line;
     const location = from.value;
     say(stock, "–");
     // The number is only advice, because the ledger checks the stock when the goods are shipped.
     const page = location && await read("/v1/levels", { location, sku }).catch(() => null);
-    if (page && location === from.value) say(stock, number(page.levels[0]?.sellable ?? 0));
+    if (page && location === from.value) say(stock, formatQuantity(page.levels[0]?.sellable ?? 0, line));
   }
 
   /** @param {Line} line */
@@ -10869,7 +11352,7 @@ export function newTransfer(given) {
       columns: [
         { label: t("officeProduct"), cell: productName },
         { label: t("transferAtSource"), kind: "number", cell: (line) => line.stock },
-        { label: t("transferUnits"), kind: "number", cell: (line) => line.units },
+        { label: t("transferUnits"), kind: "number", cell: (line) => line.units.node },
         { label: t("officeActions"), kind: "actions",
           cell: (line) => button(t("officeRemove"), () => remove(line), { kind: "quiet", "aria-label": t("transferRemoveProduct", { title: titleOf(line) }) }) },
       ],
@@ -10878,19 +11361,17 @@ export function newTransfer(given) {
 
   /**
    * Adds a product, or one more unit of it, as a second scan should.
-   * @param {{ sku: string, title: string }} item
+   * @param {any} item
    */
-  function add({ sku, title }) {
-    const known = lines.get(sku);
-    if (known) {
-      known.units.value = String(Number(known.units.value) + 1);
-      return;
-    }
-    const label = t("linesField", { column: t("transferUnits"), title: title || sku });
-    const line = { sku, title, units: quantityInput("", { value: 1, "aria-label": label }), stock: h("span") };
+  function add(item) {
+    const { sku, title } = item;
+    if (lines.has(sku)) return pickAgain(lines.get(sku).units, item);
+    const label = labelIn(t("linesField", { column: t("transferUnits"), title: title || sku }), item);
+    const line = { ...measureOf(item), sku, title, units: quantityField(item, { value: isMeasured(item) ? null : 1, "aria-label": label }), stock: h("span") };
     lines.set(sku, line);
     showStock(line);
     draw();
+    if (isMeasured(item)) line.units.control.focus();
   }
 
   const picker = productPicker(add, t("transferAddProduct"));
@@ -10907,7 +11388,7 @@ export function newTransfer(given) {
       if (lines.size > LINES_MAX) throw new Invalid(t("linesTooMany", { count: LINES_MAX }));
       await write("/v1/transfers", {
         transfer, from: values.from, to: values.to, document: values.document || undefined,
-        lines: [...lines.values()].map(({ sku, units }) => ({ sku, quantity: Number(units.value) })),
+        lines: [...lines.values()].map(({ sku, units }) => ({ sku, quantity: units.get() })),
       });
       go(`/office/transfers/${transfer}`);
       return t("transferCreated");
@@ -10992,6 +11473,8 @@ addWords({
     { one: "The {count} unit that is on the way goes back into the stock of {store}.",
       other: "The {count} units that are on the way go back into the stock of {store}." },
     { one: "A {count} unidade a caminho volta para o estoque de {store}.", other: "As {count} unidades a caminho voltam para o estoque de {store}." }],
+  transferCancelReturnsMeasured: [
+    "The goods that are on the way ({count}) go back into the stock of {store}.", "As mercadorias a caminho ({count}) voltam para o estoque de {store}."],
   transferCancelDone: ["Transfer cancelled.", "Transferência cancelada."],
   transferShipTitle: ["Ship transfer {id}", "Enviar a transferência {id}"],
   transferReceiveTitle: ["Receive transfer {id}", "Receber a transferência {id}"],
@@ -11011,6 +11494,7 @@ import { isMine, locationName, may, read } from "./office-data.js";
 import { dialog, filter, locationFilter, toolbar } from "./office-forms.js";
 import { sum, unitsTable } from "./office-lines.js";
 import { badge, button, card, emptyState, facts, link, locationCell, productCell, table, when } from "./office-parts.js";
+import { quantityColumn, quantityTotal, totalText } from "./office-quantities.js";
 import { newTransfer } from "./office-transfers-new.js";
 import { write } from "./office-write.js";
 import { t } from "./text.js";
@@ -11060,10 +11544,10 @@ function receive({ transfer, to, lines }) {
 
 /** @param {any} transfer */
 function cancel({ transfer, from, lines }) {
-  const count = sum(lines, inTransit);
+  const count = quantityTotal(lines, inTransit);
   dialog({
     title: t("transferCancelTitle", { id: transfer }), lead: t("transferCancelText"), isDangerous: true,
-    body: count > 0 && h("p", {}, t("transferCancelReturns", { count, store: locationName(from) })), submit: t("transferCancel"), dismiss: t("transferKeep"),
+    body: count !== 0 && h("p", {}, totalText("transferCancelReturns", count, { store: locationName(from) })), submit: t("transferCancel"), dismiss: t("transferKeep"),
     action: async () => {
       await write(`/v1/transfers/${segment(transfer)}/cancel`, {});
       return t("transferCancelDone");
@@ -11099,12 +11583,8 @@ const details = (transfer) => [
     label: t("transferProducts"), rows: transfer.lines, key: (line) => line.sku,
     columns: [
       { label: t("officeProduct"), cell: (line) => productCell(line) },
-      { label: t("transferRequested"), kind: "number", cell: (line) => line.requested },
-      { label: t("transferShipped"), kind: "number", cell: (line) => line.shipped },
-      { label: t("transferInTransit"), kind: "number", cell: inTransit },
-      { label: t("transferReceived"), kind: "number", cell: (line) => line.received },
-      { label: t("transferDamaged"), kind: "number", cell: (line) => line.rejected },
-      { label: t("transferLost"), kind: "number", cell: (line) => line.lost },
+      quantityColumn("transferRequested", "requested"), quantityColumn("transferShipped", "shipped"), quantityColumn("transferInTransit", "inTransit"),
+      quantityColumn("transferReceived", "received"), quantityColumn("transferDamaged", "rejected"), quantityColumn("transferLost", "lost"),
     ],
   })),
 ];
@@ -11136,7 +11616,7 @@ async function showList(view) {
         { label: t("transferTo"), cell: (row) => locationName(row.to) },
         { label: t("officeStatus"), cell: status },
         { label: t("transferChangedAt"), cell: (row) => when(row.changedAt) },
-        { label: t("transferUnits"), kind: "number", cell: (row) => sum(row.lines, (line) => line.requested) },
+        { label: t("transferUnits"), kind: "number", cell: (row) => quantityTotal(row.lines, (line) => line.requested) },
       ],
       empty: () => emptyState(t("transfersNone"), t("transfersNoneHint"), create("")),
     })));
@@ -11151,6 +11631,83 @@ async function showList(view) {
 /** @param {View} view */
 export function show(view) {
   return view.path.length ? showTransfer(view, view.path[0]) : showList(view);
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "office-variants.js",
+text: ##"""
+// The variants of one product, as the screens "Products" and "Stock" show them.
+import { unitPrice } from "./amounts.js";
+import { segment } from "./api.js";
+import { h } from "./dom.js";
+import { may, readRows, url } from "./office-data.js";
+import { card, link, productCell, table } from "./office-parts.js";
+import { quantityColumn } from "./office-quantities.js";
+import { addWords } from "./office-words.js";
+import { t } from "./text.js";
+
+const VARIANTS_MAX = 250;
+
+addWords({
+  variantsOf: ["Variants of {title}", "Variantes de {title}"],
+  variantsName: ["Variant", "Variante"],
+  variantsAdd: ["Add variant", "Adicionar variante"],
+  variantsPrice: ["Price", "Preço"],
+  variantsSellable: ["For sale", "À venda"],
+  variantsCount: [{ one: "{count} variant", other: "{count} variants" }, { one: "{count} variante", other: "{count} variantes" }],
+});
+
+/** @param {{ product: string, productTitle?: string }} variant */
+export const productTitleOf = ({ product, productTitle }) => productTitle || product;
+
+/**
+ * Returns the link to the form for another variant of the same product, which starts with this one's values.
+ * @param {{ sku: string }} variant
+ * @param {string} [className]
+ */
+const addLink = ({ sku }, className) => may("catalogue") && link(url("/office/products", { new: 1, like: sku }), t("variantsAdd"), className);
+
+/**
+ * Returns the heading of a product's variants in the list of products.
+ * @param {any[]} variants
+ */
+export const variantsHeading = (variants) => [
+  h("strong", {}, productTitleOf(variants[0])), h("span", { class: "muted small" }, t("variantsCount", { count: variants.length })), addLink(variants.at(-1), "small")];
+
+/**
+ * Returns the active variants of a product, oldest first.
+ * @param {string} product
+ * @param {string} [location] Narrows their stock to one location.
+ * @returns {Promise<any[]>}
+ */
+export const readVariants = async (product, location) => (await readRows("/v1/products", "products", { product, location }, VARIANTS_MAX)).rows;
+
+/**
+ * Returns a panel that lists the variants of an item's product, and is empty for an item that is no variant.
+ * @param {import("./office-view.js").View} view
+ * @param {() => any} current Returns the item, whose product may change.
+ * @param {string} path The address that each variant's SKU is appended to.
+ */
+export function variantsCard(view, current, path) {
+  /** @returns {Promise<any[]>} Nothing at a past moment, whose stock would be mixed up with today's. */
+  const load = async () => (current().product && !view.query.as_of ? readVariants(current().product, view.query.location) : []);
+  /** @param {any} variant */
+  const name = ({ sku, title, options }) => productCell({ sku, title: options.map((/** @type {any} */ { value }) => value).join(" · ") || title }, `${path}/${segment(sku)}`);
+  const region = view.live(load, (variants) => {
+    region.hidden = !variants.length;
+    const title = t("variantsOf", { title: productTitleOf(current()) });
+    return variants.length > 0 && card({ title, actions: addLink(current(), "button") }, table({
+      label: title, rows: variants, key: (variant) => variant.sku,
+      columns: [
+        { label: t("variantsName"), cell: name },
+        { label: t("variantsPrice"), kind: "number", cell: (variant) => unitPrice(variant.price, variant) || "–" },
+        quantityColumn("variantsSellable", "sellable"),
+      ],
+    }));
+  });
+  return region;
 }
 
 """##
@@ -11366,6 +11923,7 @@ export class View {
    * @param {string} list.label
    * @param {import("./office-parts.js").Column[] | ((page: any) => import("./office-parts.js").Column[])} list.columns
    * @param {(row: any) => string} list.key
+   * @param {import("./office-parts.js").Grouping} [list.group]
    * @param {() => unknown} list.empty
    * @param {(page: any) => unknown} [list.above] Draws what belongs above the table.
    * @param {boolean} [list.exports]
@@ -11373,7 +11931,7 @@ export class View {
    * @param {boolean} [list.isLive] A list with input fields must not be redrawn while the user types.
    * @param {(failure: Failure) => boolean} [list.isNoMatch] Whether a failed read means that the list is empty.
    */
-  list({ path, parameters = () => ({}), member, label, columns, key, empty, above, exports = true, pageSize = PAGE_SIZE, isLive = true, isNoMatch }) {
+  list({ path, parameters = () => ({}), member, label, columns, key, group, empty, above, exports = true, pageSize = PAGE_SIZE, isLive = true, isNoMatch }) {
     /** @type {string[]} The tokens that led to the current page. */
     let tokens = [];
     let address = "";
@@ -11399,7 +11957,7 @@ export class View {
     };
     const region = this.live(load, ({ page, depth }) => {
       if (!page[member].length && !depth) return [above?.(page), empty()];
-      return [above?.(page), table({ label, columns: Array.isArray(columns) ? columns : columns(page), rows: page[member], key }),
+      return [above?.(page), table({ label, columns: Array.isArray(columns) ? columns : columns(page), rows: page[member], key, group }),
         h("div", { class: "pager" }, exports && exportLink(address),
           (depth > 0 || Boolean(page.nextPageToken)) && h("div", { class: "actions" },
             button(t("officePrevious"), () => turnTo(tokens.slice(0, depth - 1)), { disabled: !depth }),
@@ -11472,6 +12030,10 @@ addWords({
   officeLocation: ["Location", "Local"],
   officeAllLocations: ["All locations", "Todos os locais"],
   officeQuantity: ["Quantity", "Quantidade"],
+  officeBadNumber: ["Enter a number such as {example}.", "Informe um número como {example}."],
+  officeQuantityRange: [
+    "Enter a quantity from {least} to {most}, with no more decimal places than that.",
+    "Informe uma quantidade de {least} a {most}, sem mais casas decimais do que isso."],
   officeStatus: ["Status", "Situação"],
   officeReason: ["Reason", "Motivo"],
   officeWhen: ["When", "Quando"],
@@ -11519,6 +12081,9 @@ addWords({
   officeFailure_STOCK_REMAINS: [
     "There is still stock, so nothing was changed. Sell the remaining units or write them off first.",
     "Ainda há estoque, então nada foi alterado. Venda as unidades restantes ou dê baixa nelas antes."],
+  officeFailure_UNIT_FIXED: [
+    "The unit and the decimal places can’t change once a product has had stock. Add a new product, and archive this one.",
+    "A unidade e as casas decimais não podem mudar depois que o produto teve estoque. Cadastre um novo produto e arquive este."],
   officeFailure_UNREACHABLE: ["The server isn’t answering. Check your connection.", "O servidor não responde. Confira sua conexão."],
   officeFailure_VERSION_MISMATCH: [
     "Someone else changed this in the meantime, so nothing was saved. Review the current values, and try again.",
@@ -11705,6 +12270,7 @@ text: ##"""
 <link rel="stylesheet" href="/assets/office-desk.css">
 <link rel="modulepreload" href="/assets/api.js">
 <link rel="modulepreload" href="/assets/dom.js">
+<link rel="modulepreload" href="/assets/measure.js">
 <link rel="modulepreload" href="/assets/reasons.js">
 <link rel="modulepreload" href="/assets/signin.js">
 <link rel="modulepreload" href="/assets/text.js">
@@ -11750,6 +12316,7 @@ name: "office.js",
 text: ##"""
 // The back office's frame: it signs the user in, shows the screen that the URL names, and reports the connection's state.
 import "./office-words.js";
+import { includeMeasured } from "./api.js";
 import { h, s, say } from "./dom.js";
 import { loadLocations, loadSession, may, session, watchLedger } from "./office-data.js";
 import { emptyState, failureText, link, notice } from "./office-parts.js";
@@ -11880,6 +12447,7 @@ async function start() {
   watchLedger(showConnection);
 }
 
+includeMeasured();
 startLanguage();
 offerSignOut();
 menu.addEventListener("click", () => menu.setAttribute("aria-expanded", String(menu.getAttribute("aria-expanded") !== "true")));

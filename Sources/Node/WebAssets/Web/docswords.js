@@ -420,8 +420,14 @@ export const portuguese = {
   "Stock levels, now or at a past moment": "Níveis de estoque, agora ou em um momento passado",
   "Use `sku` for one item at all locations, and `location` for all items at one location.":
     "Use `sku` para um item em todos os locais, e `location` para todos os itens de um local.",
-  "Which levels to list. `low` means from 1 sellable unit up to the level's minimum, or without one, up to 5 or the safety stock. `at_minimum` means at or below a stored minimum.":
-    "Quais níveis listar. `low` significa de 1 unidade vendável até o mínimo do nível ou, sem ele, até 5 ou o estoque de segurança. `at_minimum` significa no mínimo definido ou abaixo dele.",
+  "Which levels to list. `low` means that some stock is sellable, but at most the level's minimum, or without one, 5 whole units or the safety stock. `at_minimum` means at or below a stored minimum.":
+    "Quais níveis listar. `low` significa que há estoque vendável, mas só até o mínimo do nível ou, sem ele, 5 unidades inteiras ou o estoque de segurança. `at_minimum` significa no mínimo definido ou abaixo dele.",
+  "With `product`, the variants of a product follow each other, and count once towards `page_size`.":
+    "Com `product`, as variantes de um produto vêm em sequência e contam uma só vez para `page_size`.",
+  "Each line of a measured item counts as one unit.":
+    "Cada linha de um item vendido por medida conta como uma unidade.",
+  "For one measured item, the quantity in its smallest steps.":
+    "Para um único item vendido por medida, a quantidade nos seus menores passos.",
   "An item's total stock at evenly spaced times": "O estoque total de um item em intervalos iguais",
   "The points come in one page, oldest first. An item at many locations gets fewer points.":
     "Os pontos vêm em uma só página, a partir do mais antigo. Um item em muitos locais tem menos pontos.",

@@ -9,7 +9,6 @@ addWords({
   buyChoose: ["Choose…", "Escolha…"],
   buyChooseProduct: ["Search for a product and choose it.", "Busque um produto e escolha-o."],
   buyAboveZero: ["Enter a quantity above zero.", "Informe uma quantidade maior que zero."],
-  buyBadNumber: ["Enter a number such as {example}.", "Informe um número como {example}."],
   invoiceImport: ["Import invoice", "Importar nota fiscal"],
 
   suppliersNone: ["No suppliers yet", "Nenhum fornecedor ainda"],

@@ -20,12 +20,18 @@ addWords({
       other: "{store} has sold or promised {count} more units of {product} than it has. Bring in more, or cancel an order." },
     { one: "{store} vendeu ou prometeu {count} unidade de {product} a mais do que tem. Reponha o estoque ou cancele um pedido.",
       other: "{store} vendeu ou prometeu {count} unidades de {product} a mais do que tem. Reponha o estoque ou cancele um pedido." }],
+  conflictOversoldTextMeasured: [
+    "{store} has sold or promised {count} more of {product} than it has. Bring in more, or cancel an order.",
+    "{store} vendeu ou prometeu {count} de {product} a mais do que tem. Reponha o estoque ou cancele um pedido."],
   conflictNegative: ["Stock below zero", "Estoque negativo"],
   conflictNegativeText: [
     { one: "{store} sold {count} more unit of {product} than the books had. Usually a delivery wasn’t recorded.",
       other: "{store} sold {count} more units of {product} than the books had. Usually a delivery wasn’t recorded." },
     { one: "{store} vendeu {count} unidade de {product} a mais do que constava no estoque. Em geral, uma entrega não foi registrada.",
       other: "{store} vendeu {count} unidades de {product} a mais do que constava no estoque. Em geral, uma entrega não foi registrada." }],
+  conflictNegativeTextMeasured: [
+    "{store} sold {count} more of {product} than the books had. Usually a delivery wasn’t recorded.",
+    "{store} vendeu {count} de {product} a mais do que constava no estoque. Em geral, uma entrega não foi registrada."],
   conflictCount: ["Stock moved during a count", "O estoque mudou durante uma contagem"],
   conflictCountText: [
     "{product} was sold or moved at {store} at about the time of a count. If that was before the shelf was counted, the stock must change by {change}. If you don’t know, count again.",

@@ -1,14 +1,17 @@
 // The back office's screen "Conflicts": each conflict in a sentence, with the remedies of docs/runbooks.md as buttons.
 import "./office-conflicts-words.js";
+import { unitPrice } from "./amounts.js";
 import { segment } from "./api.js";
 import { h } from "./dom.js";
+import { formatQuantity, isMeasured } from "./measure.js";
 import { locationName, may, myLocations, readRows, url } from "./office-data.js";
-import { dialog, field, input, locationFilter, quantityInput, toolbar } from "./office-forms.js";
+import { dialog, field, input, locationFilter, toolbar } from "./office-forms.js";
 import { signed, unusualQuantities } from "./office-lines.js";
 import { button, card, emptyState, exportLink, link, notice, when } from "./office-parts.js";
+import { labelIn, quantityField } from "./office-quantities.js";
 import { write } from "./office-write.js";
 import { reasonLabel } from "./reasons.js";
-import { money, t } from "./text.js";
+import { hasText, t } from "./text.js";
 
 /**
  * @typedef {object} Explanation
@@ -25,9 +28,10 @@ const CONFLICTS_MAX = 100;
  * Returns the values for the placeholders of a conflict's texts.
  * @param {any} conflict
  */
-const wording = ({ location, sku, title, quantity, wanted, price, mismatch }) => ({
-  store: locationName(location), product: title || sku || t("conflictSomeGoods"), count: Math.abs(quantity), change: signed(quantity),
-  price: money(wanted), current: money(price) || t("conflictCataloguePrice"), why: mismatch ? reasonLabel(mismatch) : t("reasonOther"),
+const wording = ({ location, sku, title, quantity, wanted, price, mismatch, ...measure }) => ({
+  store: locationName(location), product: title || sku || t("conflictSomeGoods"), change: signed(quantity, measure),
+  count: isMeasured(measure) ? formatQuantity(Math.abs(quantity), measure) : Math.abs(quantity),
+  price: unitPrice(wanted, measure), current: unitPrice(price, measure) || t("conflictCataloguePrice"), why: mismatch ? reasonLabel(mismatch) : t("reasonOther"),
 });
 
 /**
@@ -50,11 +54,12 @@ const decide = (conflict, decision, reason, label, effect = "conflictStockStays"
 const receive = (conflict) => may("stock") && button(t("conflictReceive"), () => {
   const { location, sku, quantity } = conflict;
   const unusual = unusualQuantities();
+  const units = quantityField(conflict, { value: quantity });
   dialog({
     title: t("conflictReceive"), lead: t("conflictReceiveText", wording(conflict)), submit: t("conflictReceive"),
-    body: [field(t("conflictReceiveUnits"), quantityInput("units", { value: quantity })), unusual.node],
-    action: async ({ units, really }) => {
-      await unusual.guard(write("/v1/receipts", { location, lines: [{ sku, quantity: Number(units) }], really: Boolean(really) }));
+    body: [field(labelIn(t("conflictReceiveUnits"), conflict), units.control), unusual.node],
+    action: async ({ really }) => {
+      await unusual.guard(write("/v1/receipts", { location, lines: [{ sku, quantity: units.get() }], really: Boolean(really) }));
       return t("conflictReceived");
     },
   });
@@ -132,8 +137,10 @@ function explain(conflict) {
 function conflictCard(conflict) {
   const { title, text, decisions = [], steps = [], closesItself } = explain(conflict);
   const remark = closesItself ? "conflictClosesItself" : decisions.length > 0 && !may("conflicts") && "conflictNeedsManager";
+  const sentence = text ?? `${title}Text`;
   const node = card({ title: t(title), lead: `${locationName(conflict.location)} · ${when(conflict.time)}` },
-    h("p", {}, t(text ?? `${title}Text`, wording(conflict)), remark && h("span", { class: "muted" }, ` ${t(remark)}`)),
+    h("p", {}, t(isMeasured(conflict) && hasText(`${sentence}Measured`) ? `${sentence}Measured` : sentence, wording(conflict)),
+      remark && h("span", { class: "muted" }, ` ${t(remark)}`)),
     h("div", { class: "actions" }, may("conflicts") && decisions, steps));
   node.classList.add("conflict");
   node.dataset.key = conflict.conflict;

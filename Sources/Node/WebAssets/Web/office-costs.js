@@ -1,6 +1,7 @@
 // The back office's screen "Costs": the stock's value, margin, shrinkage, and the stock that has no cost yet.
 import "./office-costs-words.js";
 import "./office-products-words.js";
+import { unitPrice } from "./amounts.js";
 import { h } from "./dom.js";
 import { formatQuantity, unitSymbol } from "./measure.js";
 import { locationName, may, read, url } from "./office-data.js";
@@ -99,7 +100,8 @@ const CONTENTS = {
         link(url("/office/costs/uncosted", { location, sku }), t("costsSeeUncosted"), "button"))],
       columns: [
         ofItems && quantityColumn("onHand"), ofItems && count > 0 && quantityColumn("uncostedUnits"),
-        ofItems && { label: t("costs_unitCost"), kind: "number", cell: (row) => amountOf(answer, row.unitCost) },
+        ofItems && { label: t("costs_unitCost"), kind: "number", cell: (row) => (answer.currency && row.unitCost !== null
+          ? unitPrice({ amount: row.unitCost, currency: answer.currency }, row) : "–") },
         ...columns, !asOf && editColumn(view, answer, true)],
     };
   },

@@ -1,11 +1,12 @@
 // The counts that are in progress. The browser stores them, one for each location, until they are booked.
 import { uuid } from "./api.js";
+import { measureOf } from "./measure.js";
 import { read } from "./office-data.js";
 import { LINES_MAX } from "./office-lines.js";
 import { UnknownOutcome, write } from "./office-write.js";
 
 /**
- * @typedef {{ sku: string, title: string, counted: number, book: number }} CountLine
+ * @typedef {{ sku: string, title: string, unit?: string, decimals?: number, counted: number, book: number }} CountLine
  *   `book` is the stock on hand when the number was entered.
  * @typedef {{ key: string, time: number, really: boolean }} Attempt A booking whose outcome isn't known yet.
  * @typedef {{ lines: CountLine[], attempt?: Attempt }} Draft While there is an attempt, the lines don't change.
@@ -62,16 +63,17 @@ export const recorded = () => recording;
 /**
  * Records a product's count together with its stock at this moment. Null removes the product from the count.
  * @param {string} location
- * @param {{ sku: string, title: string }} product
+ * @param {{ sku: string, title: string, unit?: string, decimals?: number }} product
  * @param {number | null} counted
  */
-export function record(location, { sku, title }, counted) {
+export function record(location, product, counted) {
+  const { sku, title } = product;
   const done = recording.then(async () => {
     const levels = counted === null ? null : (await read("/v1/levels", { location, sku })).levels;
     const { lines, attempt } = draftAt(location);
     if (attempt) throw new UnknownOutcome();
     const others = lines.filter((line) => line.sku !== sku);
-    save(location, { lines: levels ? [...others, { sku, title, counted, book: levels[0]?.onHand ?? 0 }] : others });
+    save(location, { lines: levels ? [...others, { ...measureOf(product), sku, title, counted, book: levels[0]?.onHand ?? 0 }] : others });
   });
   recording = done.catch(() => {});
   return done;

@@ -2,11 +2,13 @@
 import "./office-counts-words.js";
 import { segment } from "./api.js";
 import { h, say } from "./dom.js";
+import { isMeasured } from "./measure.js";
 import { book, canRetry, discard, draftAt, isUnsaved, record, recorded } from "./office-counts-draft.js";
 import { locationName, may, myLocations, read } from "./office-data.js";
-import { dialog, field, form, locationFilter, locationOptions, quantityInput, searchFilter, select, toolbar } from "./office-forms.js";
-import { LINES_MAX, productName, signed, sum, titleOf, unusualQuantities } from "./office-lines.js";
+import { dialog, field, form, locationFilter, locationOptions, searchFilter, select, toolbar } from "./office-forms.js";
+import { LINES_MAX, productName, signed, titleOf, unusualQuantities } from "./office-lines.js";
 import { badge, button, card, emptyState, failureText, figures, link, locationCell, notice, productCell, table, when } from "./office-parts.js";
+import { labelIn, quantityColumn, quantityField, quantityTotal } from "./office-quantities.js";
 import { go } from "./office-view.js";
 import { t } from "./text.js";
 
@@ -19,8 +21,13 @@ import { t } from "./text.js";
 const sheetPath = (location) => `/office/counts/${segment(location)}`;
 /** @param {CountLine} line */
 const difference = (line) => line.counted - line.book;
-/** @param {number} change */
-const differenceBadge = (change) => (change ? badge(change < 0 ? "bad" : "warn", signed(change)) : badge("good", t("countMatches")));
+/**
+ * @param {number} change
+ * @param {import("./measure.js").Measured} measure
+ */
+const differenceBadge = (change, measure) => (change ? badge(change < 0 ? "bad" : "warn", signed(change, measure)) : badge("good", t("countMatches")));
+/** Returns the units by which a line differs, where a measured line counts as one, as in the reports. */
+const unitsOff = (/** @type {CountLine} */ line) => Math.abs(isMeasured(line) ? Math.sign(difference(line)) : difference(line));
 
 /** @param {HTMLInputElement} control */
 function startTyping(control) {
@@ -64,8 +71,8 @@ function showOverview(view) {
         { label: t("officeLocation"), cell: (row) => locationCell(row.location) },
         { label: t("officeWhen"), cell: (row) => when(row.time) },
         { label: t("countWho"), cell: (row) => row.actor },
-        { label: t("countDifference"), kind: "number", cell: (row) => differenceBadge(row.onHand) },
-        { label: t("countAfter"), kind: "number", cell: (row) => row.onHandAfter },
+        { label: t("countDifference"), kind: "number", cell: (row) => differenceBadge(row.onHand, row) },
+        quantityColumn("countAfter", "onHandAfter"),
       ],
       empty: () => emptyState(t("countsNone"), t("countsNoneHint"), startButton("")),
     })));
@@ -86,15 +93,15 @@ function showSheet(view, location) {
    * @param {Map<string, number>} counts
    */
   function countField(product, counts) {
-    const control = quantityInput("", {
+    const { control, node, get, set } = quantityField(product, {
       min: 0, required: false, placeholder: "–", enterkeyhint: "next", value: counts.get(product.sku),
-      "aria-label": t("linesField", { column: t("countCounted"), title: titleOf(product) }),
+      "aria-label": labelIn(t("linesField", { column: t("countCounted"), title: titleOf(product) }), product),
       onchange: async () => {
         if (!control.reportValidity()) return;
         try {
-          await record(location, product, control.value === "" ? null : Number(control.value));
+          await record(location, product, get());
         } catch (failure) {
-          control.value = String(draftAt(location).lines.find(({ sku }) => sku === product.sku)?.counted ?? "");
+          set(draftAt(location).lines.find(({ sku }) => sku === product.sku)?.counted);
           complaint.replaceChildren(notice("bad", `${t("countEnterAgain", { title: titleOf(product) })} ${failureText(failure)}`));
           complaint.scrollIntoView({ block: "nearest" });
         }
@@ -106,7 +113,7 @@ function showSheet(view, location) {
         startTyping(control.closest("tr").nextElementSibling?.querySelector("input") ?? search.querySelector("input"));
       },
     });
-    return control;
+    return node;
   }
 
   const review = () => {
@@ -165,19 +172,18 @@ function showReview(view, location) {
     card(null, figures([
       [t("countProductsCounted"), lines.length],
       [t("countDifferent"), lines.filter(difference).length],
-      [t("countMissing"), sum(lines, (line) => Math.max(0, -difference(line)))],
-      [t("countExtra"), sum(lines, (line) => Math.max(0, difference(line)))],
+      [t("countMissing"), quantityTotal(lines, (line) => Math.max(0, -difference(line)))],
+      [t("countExtra"), quantityTotal(lines, (line) => Math.max(0, difference(line)))],
     ]), canRetry(draft) ? form({
       body: [h("p", { class: "muted" }, t("countBookText")), unusual.node], action, actions: !attempt && discardButton(location),
       submit: lines.length > LINES_MAX ? t("countBookPart", { count: LINES_MAX }) : t("countBook"),
     }) : h("div", { class: "actions" }, discardButton(location))),
     card(t("countProducts"), table({
-      label: t("countProducts"), key: (line) => line.sku, rows: [...lines].sort((one, other) => Math.abs(difference(other)) - Math.abs(difference(one))),
+      label: t("countProducts"), key: (line) => line.sku, rows: [...lines].sort((one, other) => unitsOff(other) - unitsOff(one)),
       columns: [
         { label: t("officeProduct"), cell: (line) => productCell(line) },
-        { label: t("countExpected"), kind: "number", cell: (line) => line.book },
-        { label: t("countCounted"), kind: "number", cell: (line) => line.counted },
-        { label: t("countDifference"), kind: "number", cell: (line) => differenceBadge(difference(line)) },
+        quantityColumn("countExpected", "book"), quantityColumn("countCounted", "counted"),
+        { label: t("countDifference"), kind: "number", cell: (line) => differenceBadge(difference(line), line) },
       ],
     })));
 }

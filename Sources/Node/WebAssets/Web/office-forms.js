@@ -123,16 +123,15 @@ export function searchFilter(view, label, placeholder, onEnter) {
  * Returns a field that finds products by title, SKU or barcode. Enter picks the best match, so a scanner works too.
  * @param {(item: any) => void} onPick Receives an item of `/v1/items`.
  * @param {string} [label]
- * @param {{ measured?: boolean }} [scope] With `measured`, it also finds goods that are sold by weight, length or volume.
  */
-export function productPicker(onPick, label = t("officeFindProduct"), scope = {}) {
+export function productPicker(onPick, label = t("officeFindProduct")) {
   const results = h("div", { class: "matches", "aria-live": "polite" });
   /** @type {ReturnType<typeof setTimeout>} */
   let timer;
   /** @param {string} text */
   const find = async (text) => {
     const [exact, { items }] = await Promise.all([
-      read(`/v1/items/${segment(text)}`, scope).catch(() => null), read("/v1/items", { ...scope, q: text, match: "forgiving", page_size: 6 })]);
+      read(`/v1/items/${segment(text)}`).catch(() => null), read("/v1/items", { q: text, match: "forgiving", page_size: 6 })]);
     return exact?.sku ? [exact, ...items.filter((/** @type {any} */ item) => item.sku !== exact.sku)] : items;
   };
   /** @param {any} item */

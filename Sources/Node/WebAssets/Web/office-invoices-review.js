@@ -2,11 +2,12 @@
 import { post } from "./api.js";
 import { h } from "./dom.js";
 import { formatQuantity } from "./measure.js";
-import { costText, dayText, decimalField, orderLink } from "./office-buying.js";
+import { costText, dayText, orderLink } from "./office-buying.js";
 import { myLocations } from "./office-data.js";
 import { checkbox, dialog, field, form, Invalid, locationOptions, productPicker, select } from "./office-forms.js";
 import { productName } from "./office-lines.js";
 import { badge, button, card, facts, failureText, notice, table, toast } from "./office-parts.js";
+import { decimalField } from "./office-quantities.js";
 import { go } from "./office-view.js";
 import { write } from "./office-write.js";
 import { currentLanguage, named, number, t } from "./text.js";
@@ -53,7 +54,7 @@ function askAbout(line, send) {
     chosen.replaceChildren(productName(item), field(t(item.unit ? "invoiceAmountIn" : "invoiceUnitsIn", { pack: line.countUnit, unit: item.unit }),
       pack.control, t("invoicePackHint")));
   };
-  const picker = productPicker(choose, undefined, { measured: true });
+  const picker = productPicker(choose);
   if (line.sku) choose(line);
   const skip = () => send({ line: line.line, skip: true }).then(() => node.close(), (failure) => toast(failureText(failure)));
   const node = dialog({

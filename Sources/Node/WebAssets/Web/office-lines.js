@@ -1,9 +1,11 @@
 // The parts of the forms that move goods: a table of units for each product, and the confirmation of unusual quantities.
 import { h } from "./dom.js";
-import { checkbox, input, Invalid, quantityInput } from "./office-forms.js";
+import { formatQuantity } from "./measure.js";
+import { checkbox, input, Invalid } from "./office-forms.js";
 import { table } from "./office-parts.js";
+import { labelIn, quantityField } from "./office-quantities.js";
 import { addWords } from "./office-words.js";
-import { number, t } from "./text.js";
+import { t } from "./text.js";
 
 /** One request to the HTTP API books at most this many lines. */
 export const LINES_MAX = 200;
@@ -26,8 +28,11 @@ export const titleOf = ({ sku, title }) => title || sku;
  */
 export const productName = (product) => h("div", { class: "named" }, titleOf(product), product.title ? h("span", { class: "muted small" }, product.sku) : null);
 
-/** @param {number} change */
-export const signed = (change) => number(change, { signDisplay: "exceptZero" });
+/**
+ * @param {number} change
+ * @param {import("./measure.js").Measured} measure
+ */
+export const signed = (change, measure) => formatQuantity(change, measure, { signDisplay: "exceptZero" });
 
 /**
  * @param {any[]} lines
@@ -49,33 +54,36 @@ export const referenceInput = (name, attributes) => input(name, { maxlength: 64,
  * @param {any[]} content.lines
  * @param {string} content.limitLabel
  * @param {(line: any) => number} content.limit The maximum sum of a line's columns.
+ * @param {(line: any) => number} [content.excess] By how much that sum may exceed the limit.
  * @param {Record<string, string>} content.columns The labels, by name.
  * @param {boolean} [content.isFilled] Whether the first column starts at the limit.
  */
-export function unitsTable({ lines, limitLabel, limit, columns, isFilled = true }) {
+export function unitsTable({ lines, limitLabel, limit, excess = () => 0, columns, isFilled = true }) {
   const names = Object.keys(columns);
+  /** @param {any} line */
+  const most = (line) => limit(line) + excess(line);
   const rows = lines.filter((line) => limit(line) > 0).map((line, index) => ({
     line,
-    inputs: names.map((name, column) => quantityInput("", {
-      min: 0, max: limit(line), required: false, placeholder: "0",
+    fields: names.map((name, column) => quantityField(line, {
+      min: 0, max: most(line), required: false, placeholder: "0",
       value: isFilled && column === 0 && index < LINES_MAX ? limit(line) : null,
-      "aria-label": t("linesField", { column: columns[name], title: titleOf(line) }),
+      "aria-label": labelIn(t("linesField", { column: columns[name], title: titleOf(line) }), line),
     })),
   }));
   const node = table({ label: limitLabel, rows, columns: [
     { label: t("officeProduct"), cell: ({ line }) => productName(line) },
-    { label: limitLabel, kind: "number", cell: ({ line }) => limit(line) },
-    ...names.map((name, column) => ({ label: columns[name], kind: /** @type {"number"} */ ("number"), cell: (/** @type {any} */ row) => row.inputs[column] })),
+    { label: limitLabel, kind: "number", cell: ({ line }) => formatQuantity(limit(line), line) },
+    ...names.map((name, column) => ({ label: columns[name], kind: /** @type {"number"} */ ("number"), cell: (/** @type {any} */ row) => row.fields[column].node })),
   ] });
   /** @param {(typeof rows)[0]} row */
-  const unitsOf = (row) => sum(row.inputs, (control) => Number(control.value));
+  const unitsOf = (row) => sum(row.fields, ({ control, get }) => (control.validity.valid ? get() ?? 0 : 0));
   const entered = () => {
     const filled = rows.filter((row) => unitsOf(row) > 0);
-    const excess = filled.find((row) => unitsOf(row) > limit(row.line));
-    if (excess) throw new Invalid(t("linesAboveLimit", { title: titleOf(excess.line), count: limit(excess.line) }), excess.inputs[0]);
-    if (!filled.length) throw new Invalid(t("linesNothing"), rows[0]?.inputs[0]);
+    const over = filled.find((row) => unitsOf(row) > most(row.line));
+    if (over) throw new Invalid(t("linesAboveLimit", { title: titleOf(over.line), count: formatQuantity(most(over.line), over.line) }), over.fields[0].control);
+    if (!filled.length) throw new Invalid(t("linesNothing"), rows[0]?.fields[0].control);
     if (filled.length > LINES_MAX) throw new Invalid(t("linesTooMany", { count: LINES_MAX }));
-    return filled.map(({ line, inputs }) => ({ ...line, ...Object.fromEntries(names.map((name, column) => [name, Number(inputs[column].value)])) }));
+    return filled.map(({ line, fields }) => ({ ...line, ...Object.fromEntries(names.map((name, column) => [name, fields[column].get() ?? 0])) }));
   };
   return { node, entered, totals: () => rows.map((row) => ({ line: row.line, units: unitsOf(row) })) };
 }

@@ -1,9 +1,10 @@
 // The dialogs that change an order: ship or hand over, cancel, record a payment, take a return, and erase its customer.
 import { segment, uuid } from "./api.js";
 import { h } from "./dom.js";
+import { formatQuantity, isMeasured, lineTotal } from "./measure.js";
 import { locationName, myLocations } from "./office-data.js";
 import { dialog, field, input, locationOptions, select } from "./office-forms.js";
-import { referenceInput, sum, unitsTable } from "./office-lines.js";
+import { referenceInput, sum, titleOf, unitsTable } from "./office-lines.js";
 import { notice } from "./office-parts.js";
 import { write } from "./office-write.js";
 import { money, t } from "./text.js";
@@ -17,8 +18,17 @@ export const returnable = (line) => line.fulfilled - line.returned;
 /** @param {{ amount: number, currency: string }[]} prices One for each currency. */
 export const amounts = (prices) => prices.map((price) => money(price)).join(" + ") || "–";
 
-/** @param {any[]} lines */
-const openUnits = (lines) => unitsTable({ lines, limitLabel: t("orderOpen"), limit: (line) => line.open, columns: { quantity: t("orderUnits") } });
+/**
+ * Returns the most by which the hand-over of a line may differ from its open quantity, as the ledger calculates it.
+ * @param {any} line
+ */
+const allowance = (line) => (isMeasured(line) ? Math.floor(((line.requested - line.released) * line.tolerance) / 100) : 0);
+
+/**
+ * @param {any[]} lines
+ * @param {(line: any) => number} [excess]
+ */
+const openUnits = (lines, excess) => unitsTable({ lines, limitLabel: t("orderOpen"), limit: (line) => line.open, excess, columns: { quantity: t("orderUnits") } });
 
 /**
  * @param {any} order
@@ -26,11 +36,13 @@ const openUnits = (lines) => unitsTable({ lines, limitLabel: t("orderOpen"), lim
  * @param {any[]} lines The order's lines at that location.
  */
 export function fulfil(order, location, lines) {
-  const units = openUnits(lines);
+  const units = openUnits(lines, allowance);
+  const ranges = lines.filter((line) => line.open > 0 && allowance(line) > 0).map((line) => h("p", { class: "muted small" }, t("orderTolerance", {
+    title: titleOf(line), least: formatQuantity(Math.max(1, line.open - allowance(line)), line), most: formatQuantity(line.open + allowance(line), line) })));
   const step = isDelivery(order) ? "orderShip" : "orderHandOver";
   dialog({
     title: t(`${step}Title`, { number: numberOf(order) }), lead: t("orderFulfilText", { store: locationName(location) }), isWide: true, submit: t(step),
-    body: [!order.paid && order.amountDue.length > 0 && notice("warn", t("orderUnpaidWarning", { amount: amounts(order.amountDue) })), units.node],
+    body: [!order.paid && order.amountDue.length > 0 && notice("warn", t("orderUnpaidWarning", { amount: amounts(order.amountDue) })), units.node, ranges],
     action: async () => {
       await write(`/v1/pickups/${segment(order.reservation)}/fulfill`, { location, lines: units.entered().map(({ sku, quantity }) => ({ sku, quantity })) });
       return t(`${step}Done`);
@@ -64,6 +76,18 @@ export const markPaid = (order) => dialog({
 });
 
 /**
+ * Returns the value of a further part of a line that comes back. It is a share of the line's total, so all parts add up to that.
+ * @param {any} line
+ * @param {number} part
+ */
+function refundOf(line, part) {
+  const [total, whole] = [lineTotal(line.price.amount, line.fulfilled, line), line.fulfilled].map(BigInt);
+  /** @param {number} quantity */
+  const share = (quantity) => Number((total * BigInt(quantity) + whole / 2n) / whole);
+  return share(line.returned + part) - share(line.returned);
+}
+
+/**
  * Returns a field for a refund, which follows the price of the returned units until the user edits it.
  * @param {string} currency
  * @param {ReturnType<typeof unitsTable>} units
@@ -72,7 +96,7 @@ function refundField(currency, units) {
   const decimals = money({ amount: 1, currency }).replace(/\D/g, "").length - 1;
   const control = input("", { type: "number", inputmode: "decimal", min: 0, max: 1_000_000_000, step: (10 ** -decimals).toFixed(decimals) });
   const suggest = () => {
-    const amount = sum(units.totals(), ({ line, units }) => (line.price?.currency === currency ? line.price.amount * units : 0));
+    const amount = sum(units.totals(), ({ line, units }) => (line.price?.currency === currency ? refundOf(line, units) : 0));
     control.value = (amount / 10 ** decimals).toFixed(decimals);
   };
   units.node.addEventListener("input", suggest);

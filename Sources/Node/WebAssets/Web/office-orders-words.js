@@ -56,6 +56,9 @@ addWords({
   orderFulfilText: [
     "These units leave the stock of {store}. Units that you leave out stay reserved.",
     "Estas unidades saem do estoque de {store}. As que você não informar continuam reservadas."],
+  orderTolerance: [
+    "{title}: enter what you measured. From {least} to {most} completes the line, and the total follows.",
+    "{title}: informe o que você mediu. De {least} a {most} conclui a linha, e o total acompanha."],
   orderUnpaidWarning: ["This order isn’t paid yet. {amount} is still due.", "Este pedido ainda não foi pago. Falta pagar {amount}."],
   orderShipDone: ["Goods shipped.", "Mercadorias enviadas."],
   orderHandOverDone: ["Goods handed over.", "Mercadorias entregues."],

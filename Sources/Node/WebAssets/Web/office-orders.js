@@ -1,14 +1,17 @@
 // The back office's screen "Orders": the list, the picking list, and one order.
 import "./office-orders-words.js";
+import { unitPrice } from "./amounts.js";
 import { segment } from "./api.js";
 import { h } from "./dom.js";
+import { formatQuantity } from "./measure.js";
 import { locationName, may, read, readRows, url } from "./office-data.js";
 import { filter, locationFilter, searchFilter, toolbar } from "./office-forms.js";
 import { sum, titleOf } from "./office-lines.js";
 import { amounts, cancel, erase, fulfil, isDelivery, markPaid, numberOf, returnable, takeReturn } from "./office-orders-actions.js";
 import { badge, button, card, emptyState, exportLink, facts, link, notice, productCell, table, when } from "./office-parts.js";
+import { quantityColumn } from "./office-quantities.js";
 import { go } from "./office-view.js";
-import { money, number, t } from "./text.js";
+import { t } from "./text.js";
 
 /** @typedef {import("./office-view.js").View} View */
 
@@ -58,12 +61,9 @@ function goods(order, location) {
     label: title, rows: lines, key: (line) => `${location}/${line.sku}`,
     columns: [
       { label: t("officeProduct"), cell: (line) => productCell(line) },
-      { label: t("orderUnitPrice"), kind: "number", cell: (line) => money(line.price) || "–" },
-      { label: t("orderOrdered"), kind: "number", cell: (line) => line.requested },
-      { label: t("orderOpen"), kind: "number", cell: open },
-      { label: t("orderFulfilled"), kind: "number", cell: (line) => line.fulfilled },
-      { label: t("orderReleased"), kind: "number", cell: (line) => line.released },
-      { label: t("orderReturned"), kind: "number", cell: (line) => line.returned },
+      { label: t("orderUnitPrice"), kind: "number", cell: (line) => unitPrice(line.price, line) || "–" },
+      quantityColumn("orderOrdered", "requested"), quantityColumn("orderOpen", "open"), quantityColumn("orderFulfilled", "fulfilled"),
+      quantityColumn("orderReleased", "released"), quantityColumn("orderReturned", "returned"),
     ],
   }));
   node.dataset.key = location;
@@ -130,8 +130,8 @@ function pickingCard(lines, location) {
     rows: [...products.values()].sort(([one], [other]) => titleOf(one).localeCompare(titleOf(other))),
     columns: [
       { label: t("officeProduct"), cell: (row) => [productCell(row[0]), h("div", { class: "references small" }, t("pickingOrders"),
-        row.map((/** @type {any} */ line) => h("span", {}, orderLink(line.order), `\u00a0×\u00a0${number(line.open)}`)))] },
-      { label: t("pickingUnits"), kind: "number", cell: (row) => h("strong", {}, number(sum(row, open))) },
+        row.map((/** @type {any} */ line) => h("span", {}, orderLink(line.order), `\u00a0×\u00a0${formatQuantity(line.open, line)}`)))] },
+      { label: t("pickingUnits"), kind: "number", cell: (row) => h("strong", {}, formatQuantity(sum(row, open), row[0])) },
     ],
   }));
 }

@@ -1,6 +1,7 @@
 // The parts from which the back office's screens are built: tables, badges, notices and the like.
 import { segment } from "./api.js";
 import { h } from "./dom.js";
+import { formatQuantity } from "./measure.js";
 import { isMine, locationName, url } from "./office-data.js";
 import { presentable, reasonLabel } from "./reasons.js";
 import { currentLanguage, dateFormat, hasText, number, t } from "./text.js";
@@ -12,6 +13,9 @@ import { currentLanguage, dateFormat, hasText, number, t } from "./text.js";
  * @property {(row: any) => unknown} cell A number is formatted for the reader's language.
  * @property {"number" | "actions" | "check"} [kind] The labels of actions and check boxes are only read aloud.
  * @property {unknown} [head] Replaces the label in the table's head.
+ * @typedef {object} Grouping
+ * @property {(row: any) => string} key The rows with the same key are listed together, unless it is empty.
+ * @property {(rows: any[]) => unknown} heading
  */
 
 /** In a stacked table, a cell with more characters than this gets a line of its own. */
@@ -87,10 +91,27 @@ export const tabs = (label, parts) => h("nav", { class: "tabs", "aria-label": la
   parts.map((part) => h("a", { href: part.href, "aria-current": part.isCurrent && "page" }, part.label)));
 
 /**
- * Returns a table whose first column names the row. Where it is narrow, each row becomes a block of labelled values.
- * @param {{ label: string, columns: (Column | false | null)[], rows: any[], key?: (row: any) => string }} content
+ * Splits rows into groups, each at the place of its first row, and into the runs of other rows between them.
+ * @param {any[]} rows
+ * @param {Grouping} [group]
  */
-export function table({ label, columns: all, rows, key }) {
+function sections(rows, group) {
+  /** @type {{ key: string, rows: any[] }[]} */
+  const all = [];
+  for (const row of rows) {
+    const key = group?.key(row) ?? "";
+    const section = key ? all.find((one) => one.key === key) : all.at(-1);
+    if (section?.key === key) section.rows.push(row);
+    else all.push({ key, rows: [row] });
+  }
+  return all;
+}
+
+/**
+ * Returns a table whose first column names the row. Where it is narrow, each row becomes a block of labelled values.
+ * @param {{ label: string, columns: (Column | false | null)[], rows: any[], key?: (row: any) => string, group?: Grouping }} content
+ */
+export function table({ label, columns: all, rows, key, group }) {
   const columns = all.flatMap((column) => (column ? [column] : []));
   const first = columns.find(({ kind }) => kind !== "check");
   /** @param {Column} column */
@@ -109,7 +130,9 @@ export function table({ label, columns: all, rows, key }) {
     h("table", { "aria-label": label },
       h("thead", {}, h("tr", {}, columns.map((column) => h("th", { scope: "col", "data-kind": column.kind },
         column.head ?? h("span", { class: isQuiet(column) && "hidden" }, column.label))))),
-      h("tbody", {}, rows.map((row) => h("tr", { "data-key": key?.(row) }, columns.map((column) => cell(row, column)))))));
+      sections(rows, group).map((section) => h("tbody", { "data-group": section.key || null },
+        section.key !== "" && h("tr", { class: "group-head" }, h("th", { scope: "rowgroup", colspan: columns.length }, h("div", {}, group.heading(section.rows)))),
+        section.rows.map((row) => h("tr", { "data-key": key?.(row) }, columns.map((column) => cell(row, column))))))));
 }
 
 /** Stacks each table that is wider than its place. CSS can't do this, because the width depends on the content. */
@@ -179,7 +202,9 @@ export function failureText(failure) {
   if (status === 429 || status >= 500) return t("officeBusy");
   if (problem.violations?.[0]?.field === "command") return t("officeUpgrading");
   if (reason === "INSUFFICIENT_STOCK" && problem.lines?.length) {
-    return problem.lines.map((/** @type {any} */ line) => t("officeShort", { ...line, location: locationName(line.location) })).join(" ");
+    return problem.lines.map((/** @type {any} */ line) => t("officeShort", {
+      sku: line.sku, location: locationName(line.location), requested: formatQuantity(line.requested, line), available: formatQuantity(line.available, line),
+    })).join(" ");
   }
   const isInvalid = reason === "INVALID_ARGUMENT" || reason === "MALFORMED";
   if (status === 404 && !hasText(`reason_${reason}`)) return t("officeNotFound");

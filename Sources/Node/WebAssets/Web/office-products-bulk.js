@@ -1,4 +1,5 @@
 // Selecting products in the list, and changing them all in one batch.
+import { unitPrice } from "./amounts.js";
 import { segment } from "./api.js";
 import { h, say } from "./dom.js";
 import { read } from "./office-data.js";
@@ -6,7 +7,7 @@ import { checkbox, dialog, field, input, Invalid, select } from "./office-forms.
 import { button, failureText, table, toast } from "./office-parts.js";
 import { priceEditor } from "./office-products-fields.js";
 import { write } from "./office-write.js";
-import { money, t } from "./text.js";
+import { t } from "./text.js";
 
 /**
  * @typedef {object} Change
@@ -27,7 +28,7 @@ function changes(currency) {
   const price = priceEditor(currency);
   const [name, value] = [input(""), input("")];
   /** @param {any} item */
-  const priceText = (item) => money(item.price) || "–";
+  const priceText = (item) => unitPrice(item.price, item) || "–";
   /** @param {string} state */
   const stateChange = (state) => ({
     node: h("p", { class: "muted" }, t(state === "ACTIVE" ? "productsRestoreHint" : "productsArchiveHint")),

@@ -4,8 +4,9 @@ import { h } from "./dom.js";
 import { may, read } from "./office-data.js";
 import { dialog, field, form, input, Invalid } from "./office-forms.js";
 import { badge, button, card, facts, link, notice } from "./office-parts.js";
-import { productEditors } from "./office-products-fields.js";
+import { layOut, priceLabel, productEditors } from "./office-products-fields.js";
 import { storePrices } from "./office-products-prices.js";
+import { productTitleOf, readVariants, variantsCard } from "./office-variants.js";
 import { go } from "./office-view.js";
 import { write } from "./office-write.js";
 import { presentable } from "./reasons.js";
@@ -27,11 +28,10 @@ class Draft {
    */
   constructor(item, currency) {
     this.editors = productEditors(currency);
+    this.nodes = layOut(this.editors);
     this.item = item;
     this.adopt(item, []);
   }
-
-  get nodes() { return Object.values(this.editors).map(({ node }) => node); }
 
   /** Returns the names of the members that the user has changed. */
   get changed() { return Object.keys(this.editors).filter((name) => this.#text(name) !== this.#untouched[name]); }
@@ -69,10 +69,11 @@ class Draft {
    * @param {any} failure
    */
   explain(failure) {
-    const [name] = /^[a-z]*/.exec(failure.problem?.violations?.[0]?.field ?? "");
+    const [path] = /^\w*/.exec(failure.problem?.violations?.[0]?.field ?? "");
+    const name = path.replace(/_(\w)/g, (_, letter) => letter.toUpperCase());
     if (!Object.hasOwn(this.editors, name)) return failure;
     const text = [t("productsBadMember", { name: t(`productsMember_${name}`) }), presentable(failure.problem.detail)].filter(Boolean).join(" ");
-    return new Invalid(text, this.editors[name].node.querySelector("input, textarea"));
+    return new Invalid(text, this.editors[name].node.querySelector("input, select, textarea"));
   }
 
   /**
@@ -80,24 +81,61 @@ class Draft {
    * @param {any} item
    */
   differences(item) {
-    return Object.entries(this.editors).filter(([name]) => JSON.stringify(item[name]) !== JSON.stringify(this.item[name]))
+    return Object.entries(this.editors).filter(([name, { describe }]) => describe(item[name]) !== describe(this.item[name]))
       .map(([name, editor]) => `${t(`productsMember_${name}`)}: ${editor.describe(item[name]) || "–"}`);
   }
 }
 
+/**
+ * Returns the members that a new variant takes over from another variant of its product.
+ * @param {any} sibling
+ */
+const inherited = (sibling) => Object.fromEntries(["price", "unit", "decimals", "tolerance", "product", "productTitle", "options", "image", "attributes"]
+  .filter((name) => sibling[name]).map((name) => [name, sibling[name]]));
+
+/**
+ * Makes a new variant's name follow its options, until the user edits the name.
+ * @param {Draft} draft
+ */
+function suggestTitle({ editors: { title, options }, item }) {
+  const choices = () => [...options.node.querySelectorAll("input")].filter((control) => control.matches("input + input")).map(({ value }) => value.trim());
+  const suggest = () => title.set([productTitleOf(item), ...choices()].filter(Boolean).join(", "));
+  suggest();
+  options.node.addEventListener("input", suggest);
+  title.node.addEventListener("input", () => options.node.removeEventListener("input", suggest));
+}
+
+/**
+ * Throws `Invalid` if another variant of the draft's product has the same options, because customers couldn't choose between them.
+ * @param {Draft} draft
+ * @param {string} sku
+ */
+async function checkOptionsDiffer({ editors: { product, options } }, sku) {
+  if (!product.get() || !options.get().length) return;
+  // After a lost answer, the variant itself may exist already.
+  const twin = (await readVariants(product.get())).find((variant) => variant.sku !== sku && options.describe(variant.options) === options.describe(options.get()));
+  if (twin) throw new Invalid(t("productsSameOptions", twin), options.node.querySelector("input + input"));
+}
+
 /** @param {View} view */
 async function showNew(view) {
-  view.title(t("productsAdd"), { back: backToList() });
+  const { like } = view.query;
+  const label = t(like ? "variantsAdd" : "productsAdd");
+  view.title(label, { back: backToList() });
+  const start = like ? inherited(await read(`/v1/items/${segment(like)}`)) : {};
   const { items } = await read("/v1/items", { page_size: 20 });
-  const draft = new Draft({}, items.find((/** @type {any} */ item) => item.price)?.price.currency);
+  const draft = new Draft(start, items.find((/** @type {any} */ item) => item.price)?.price.currency);
+  if (start.product) suggestTitle(draft);
   const sku = input("sku", { required: true, autocapitalize: "none", spellcheck: "false" });
-  view.hasUnsavedChanges = () => draft.changed.length > 0;
+  // A variant's name starts as a suggestion, which is no work of the user's.
+  view.hasUnsavedChanges = () => draft.changed.some((name) => !start.product || name !== "title");
   const [title, ...rest] = draft.nodes;
   view.add(h("div", { class: "editor" }, card(null, form({
-    body: [title, field(t("productsCode"), sku, t("productsCodeHint")), rest], submit: t("productsAdd"),
+    body: [title, field(t("productsCode"), sku, t("productsCodeHint")), rest], submit: label,
     action: async (values) => {
+      await checkOptionsDiffer(draft, values.sku);
       try {
-        await write("/v1/items:upsert", { sku: values.sku, ...draft.values(draft.changed), expectedVersion: 0 });
+        await write("/v1/items:upsert", { sku: values.sku, ...draft.values([...Object.keys(start), ...draft.changed]), expectedVersion: 0 });
       } catch (failure) {
         if (failure.reason === "VERSION_MISMATCH") throw new Invalid(t("productsCodeTaken", { sku: values.sku }), sku);
         if (failure.problem?.violations?.[0]?.field === "sku") throw new Invalid(t("productsBadCode"), sku);
@@ -182,6 +220,8 @@ export async function showEditor(view, sku) {
   };
   const details = may("catalogue")
     ? form({ body: draft.nodes, submit: t("officeSave"), action })
-    : view.live(() => read(path), (item) => facts(Object.entries(draft.editors).map(([name, editor]) => [t(`productsMember_${name}`), editor.describe(item[name]) || "–"])));
-  view.add(news, h("div", { class: "editor" }, card(t("productsDetails"), details), storePrices(view, sku, () => draft.item.price)));
+    : view.live(() => read(path), (item) => facts(Object.entries(draft.editors).map(([name, editor]) => [
+      name === "price" ? priceLabel(item) : t(`productsMember_${name}`), editor.describe(item[name]) || "–"])));
+  view.add(news, h("div", { class: "editor" }, card(t("productsDetails"), details), h("div", { class: "beside" },
+    variantsCard(view, () => draft.item, "/office/products"), storePrices(view, sku, () => draft.item))));
 }

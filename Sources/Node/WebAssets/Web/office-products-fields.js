@@ -1,7 +1,9 @@
 // The fields in which a product's members are edited.
-import { h } from "./dom.js";
+import { h, say } from "./dom.js";
+import { isMeasured, unitSymbol } from "./measure.js";
 import { field, input, Invalid } from "./office-forms.js";
 import { button } from "./office-parts.js";
+import { measureEditors, variantEditors } from "./office-products-goods.js";
 import { hasPicture, picture } from "./picture.js";
 import { decimalsOf, money, number, t } from "./text.js";
 
@@ -131,16 +133,32 @@ function attributesEditor() {
   };
 }
 
+/** @param {import("./measure.js").Measured} measure */
+export const priceLabel = (measure) => (isMeasured(measure) ? t("productsPricePer", { unit: unitSymbol(measure) }) : t("productsPrice"));
+
 /**
- * Returns an editor for each member of an item, in the order of the form.
+ * Returns an editor for each member of an item.
  * @param {string} [currency]
  * @returns {Record<string, Editor>}
  */
-export const productEditors = (currency) => ({
-  title: titleEditor(),
-  price: priceEditor(currency),
-  barcodes: codesEditor(t("productsMember_barcodes"), t("productsBarcodesHint")),
-  cases: codesEditor(t("productsMember_cases"), t("productsCasesHint")),
-  image: imageEditor(),
-  attributes: attributesEditor(),
-});
+export function productEditors(currency) {
+  const price = priceEditor(currency);
+  return {
+    title: titleEditor(),
+    price,
+    ...measureEditors((unit) => say(price.node.querySelector("label"), priceLabel({ unit }))),
+    ...variantEditors(),
+    barcodes: codesEditor(t("productsMember_barcodes"), t("productsBarcodesHint")),
+    cases: codesEditor(t("productsMember_cases"), t("productsCasesHint")),
+    image: imageEditor(),
+    attributes: attributesEditor(),
+  };
+}
+
+/**
+ * Returns the nodes of the editors in the order of the form, with short fields side by side.
+ * @param {Record<string, Editor>} editors
+ */
+export const layOut = (editors) => [
+  ["title"], ["price"], ["unit", "scaleCode"], ["decimals", "tolerance"], ["product", "productTitle"], ["options"], ["barcodes"], ["cases"], ["image"], ["attributes"],
+].map((names) => (names.length === 1 ? editors[names[0]].node : h("div", { class: "row" }, names.map((name) => editors[name].node))));

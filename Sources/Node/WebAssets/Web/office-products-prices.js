@@ -1,18 +1,19 @@
 // The prices that single stores have for a product, in place of its usual price.
+import { unitPrice } from "./amounts.js";
 import { h } from "./dom.js";
 import { locationName, may, myLocations, readRows, url } from "./office-data.js";
 import { dialog, field, Invalid, locationOptions, select } from "./office-forms.js";
 import { button, card, exportLink, table } from "./office-parts.js";
-import { priceEditor } from "./office-products-fields.js";
+import { priceEditor, priceLabel } from "./office-products-fields.js";
 import { write } from "./office-write.js";
-import { money, t } from "./text.js";
+import { t } from "./text.js";
 
 /**
  * @param {import("./office-view.js").View} view
  * @param {string} sku
- * @param {() => { currency: string } | null} usualPrice
+ * @param {() => any} current Returns the item.
  */
-export function storePrices(view, sku, usualPrice) {
+export function storePrices(view, sku, current) {
   /** @type {any[]} */
   let shown = [];
   const load = async (consistency = "") => (await readRows("/v1/offers", "offers", { sku, consistency }, Infinity)).rows;
@@ -22,7 +23,7 @@ export function storePrices(view, sku, usualPrice) {
     // The dialog keeps the versions that it opened with, so it can't overwrite a change that the user hasn't seen.
     let offers = shown;
     const offer = () => offers.find((one) => one.location === place.value);
-    const price = priceEditor(usualPrice()?.currency);
+    const price = priceEditor(current().price?.currency, priceLabel(current()));
     const place = select("location", locationOptions(), { value: location, onchange: () => price.set(offer()?.price) });
     price.set(offer()?.price);
     dialog({
@@ -34,7 +35,7 @@ export function storePrices(view, sku, usualPrice) {
         } catch (failure) {
           if (failure.reason !== "VERSION_MISMATCH") throw failure;
           offers = await load("linearizable");
-          throw new Invalid(t("productsNotSaved", { differences: `${t("productsPrice")}: ${money(offer()?.price) || "–"}` }));
+          throw new Invalid(t("productsNotSaved", { differences: `${t("productsPrice")}: ${unitPrice(offer()?.price, current()) || "–"}` }));
         }
         return t("officeSaved");
       },
@@ -51,7 +52,7 @@ export function storePrices(view, sku, usualPrice) {
         label: t("productsStorePrices"), rows, key: (row) => row.location,
         columns: [
           { label: t("officeLocation"), cell: (row) => locationName(row.location) },
-          { label: t("productsPrice"), kind: "number", cell: (row) => money(row.price) },
+          { label: t("productsPrice"), kind: "number", cell: (row) => unitPrice(row.price, row) },
           mayEdit && { label: t("officeActions"), kind: "actions", cell: (row) => button(t("productsChange"), () => edit(row.location), { kind: "quiet" }) },
         ],
       }), h("div", { class: "pager" }, exportLink(url("/v1/offers", { sku })))];

@@ -1,5 +1,6 @@
 // The screen "Products": the catalogue as a list, from which one product or many are changed.
 import "./office-products-words.js";
+import { unitPrice } from "./amounts.js";
 import { segment } from "./api.js";
 import { h } from "./dom.js";
 import { may, read } from "./office-data.js";
@@ -7,9 +8,11 @@ import { filter, searchFilter, toolbar } from "./office-forms.js";
 import { badge, card, emptyState, link, productCell } from "./office-parts.js";
 import { selection } from "./office-products-bulk.js";
 import { showEditor } from "./office-products-edit.js";
+import { quantityColumn } from "./office-quantities.js";
+import { variantsHeading } from "./office-variants.js";
 import { picture } from "./picture.js";
 import { settings } from "./settings.js";
-import { money, t } from "./text.js";
+import { t } from "./text.js";
 
 /** @typedef {import("./office-view.js").View} View */
 
@@ -35,15 +38,15 @@ async function showList(view) {
   const chosen = mayEdit ? selection() : null;
   const list = view.list({
     path: "/v1/products", member: "products", label: t("officeScreen_products"), key: (product) => product.sku,
-    parameters: () => ({ q: view.query.q, state: view.query.state, attribute: view.query.attribute, sort: view.query.sort ?? "title" }),
+    parameters: () => ({ q: view.query.q, state: view.query.state, attribute: view.query.attribute, sort: view.query.sort ?? "title", group: "product" }),
+    group: { key: (variant) => variant.product, heading: variantsHeading },
     above: (page) => chosen?.showing(page.products),
     columns: [
       chosen?.column,
       { label: t("officeProduct"), cell: (product) => h("div", { class: "product-name" }, picture(product),
         productCell(product, `/office/products/${segment(product.sku)}`), product.state === "ARCHIVED" && badge("plain", t("productsArchived"))) },
-      { label: t("productsPrice"), kind: "number", cell: (product) => money(product.price) || "–" },
-      { label: t("productsSellable"), kind: "number", cell: (product) => product.sellable },
-      { label: t("productsIncoming"), kind: "number", cell: (product) => product.incoming },
+      { label: t("productsPrice"), kind: "number", cell: (product) => unitPrice(product.price, product) || "–" },
+      quantityColumn("productsSellable", "sellable"), quantityColumn("productsIncoming", "incoming"),
     ],
     empty: () => (view.query.q || view.query.state || view.query.attribute
       ? emptyState(t("productsNoMatch"), t("productsNoMatchHint"), link("/office/products", t("productsShowAll"), "button"))

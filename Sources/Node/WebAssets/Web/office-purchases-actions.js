@@ -1,12 +1,13 @@
 // The buttons of a purchase order: place, receive, close and cancel.
+import "./office-buying-words.js";
 import { segment } from "./api.js";
 import { formatQuantity, measureOf } from "./measure.js";
-import { decimalField, quantityColumn } from "./office-buying.js";
 import { isMine, locationName, may, url } from "./office-data.js";
 import { checkbox, dialog, Invalid } from "./office-forms.js";
 import { productName, titleOf } from "./office-lines.js";
 import { button, link, table } from "./office-parts.js";
 import { editOrder } from "./office-purchases-draft.js";
+import { decimalField, quantityColumn } from "./office-quantities.js";
 import { write } from "./office-write.js";
 import { t } from "./text.js";
 

@@ -2,11 +2,12 @@
 import { segment } from "./api.js";
 import { h } from "./dom.js";
 import { measureOf, parseQuantity, wholeUnit } from "./measure.js";
-import { costField, decimalField, readSuppliers } from "./office-buying.js";
+import { costField, readSuppliers } from "./office-buying.js";
 import { myLocations, readRows } from "./office-data.js";
 import { dialog, field, input, Invalid, locationOptions, productPicker, select } from "./office-forms.js";
 import { productName, titleOf } from "./office-lines.js";
 import { button, link, table } from "./office-parts.js";
+import { decimalField } from "./office-quantities.js";
 import { go } from "./office-view.js";
 import { write } from "./office-write.js";
 import { t } from "./text.js";
@@ -86,7 +87,7 @@ function linesEditor({ supplier, currency }, given) {
     draw();
   }
 
-  const picker = productPicker(add, t("supplierAddItem"), { measured: true });
+  const picker = productPicker(add, t("supplierAddItem"));
   draw();
   const entered = () => {
     if (!lines.size) throw new Invalid(t("buyChooseProduct"), picker.querySelector("input"));

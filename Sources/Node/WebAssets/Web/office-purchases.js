@@ -1,11 +1,12 @@
 // The back office's screen "Purchases": the list of purchase orders, and one order as it is shown and printed.
 import { h } from "./dom.js";
-import { costText, dayText, orderLink, quantityColumn, readSuppliers, supplierLink } from "./office-buying.js";
+import { costText, dayText, orderLink, readSuppliers, supplierLink } from "./office-buying.js";
 import { locationName, may, read, session } from "./office-data.js";
 import { filter, locationFilter, toolbar } from "./office-forms.js";
 import { badge, button, card, emptyState, facts, failureText, locationCell, productCell, table, toast, when } from "./office-parts.js";
 import { orderActions } from "./office-purchases-actions.js";
 import { newOrder } from "./office-purchases-draft.js";
+import { quantityColumn } from "./office-quantities.js";
 import { t } from "./text.js";
 
 /** @typedef {import("./office-view.js").View} View */

@@ -1,9 +1,11 @@
 // The five reports: for each, its route, its chart and its table.
 import { h } from "./dom.js";
+import { formatQuantity, isMeasured } from "./measure.js";
 import { chart, shareBar } from "./office-chart.js";
 import { isMine, may, url } from "./office-data.js";
 import { field, filter, select, toolbar } from "./office-forms.js";
 import { badge, figures, link, locationCell, productCell, table, when } from "./office-parts.js";
+import { quantityColumn } from "./office-quantities.js";
 import { dateFormat, money, number, t } from "./text.js";
 
 /**
@@ -44,13 +46,13 @@ const levelLabel = (row) => `${row.title || row.sku} · ${row.name || row.locati
 /**
  * Returns a chart of the largest values, as horizontal bars with their names.
  * @param {string} label
- * @param {{ label: string, value: number }[]} points
+ * @param {{ label: string, value: number, text?: string }[]} points `text` replaces the formatted value.
  * @param {(value: number) => string} format
  */
 function ranking(label, points, format = number) {
   const top = [...points].sort((one, other) => other.value - one.value).slice(0, RANKED);
   return h("ol", { class: "ranking", "aria-label": label }, top.map((point) => h("li", {},
-    h("span", {}, point.label), shareBar(point.value, top[0].value), h("span", { class: "number" }, format(point.value)))));
+    h("span", {}, point.label), shareBar(point.value, top[0].value), h("span", { class: "number" }, point.text ?? format(point.value)))));
 }
 
 /**
@@ -60,6 +62,28 @@ function ranking(label, points, format = number) {
  */
 const amounts = (row, name) => (row.money.length
   ? row.money.map((/** @type {any} */ one) => h("div", {}, money({ amount: one[name], currency: one.currency }))) : "–");
+
+/**
+ * Returns a row's true quantity if it is about one measured product, and otherwise its units.
+ * @param {any} row
+ * @param {string} units
+ * @param {string} quantity
+ */
+const counted = (row, units, quantity) => formatQuantity(row[isMeasured(row) ? quantity : units], row);
+
+/** @param {any} row */
+const sold = (row) => counted(row, "units", "quantity");
+/** @param {any} row */
+const returned = (row) => counted(row, "returnedUnits", "returnedQuantity");
+/** @param {any} row */
+const missing = (row) => counted(row, "missingUnits", "missingQuantity");
+
+/**
+ * Explains the totals of a report in which measured products appear beside others.
+ * @param {any[]} rows
+ * @param {any} [total]
+ */
+const unitsRule = (rows, total) => !isMeasured(total) && rows.some(isMeasured) && h("p", { class: "muted small" }, t("reportsUnitsRule"));
 
 /** @returns {Column} */
 const productColumn = () => ({ label: t("officeProduct"), cell: (row) => productCell(row) });
@@ -101,11 +125,16 @@ function sales(answer, view, preferred) {
   const measures = [...currencies.map((currency) => [currency, t("reportsNetIn", { currency })]), ["units", t("reportsNetUnits")]];
   const [measure, label] = measures.find(([value]) => value === preferred) ?? measures[0];
   /** @param {number} amount */
-  const format = (amount) => (measure === "units" ? number(amount) : money({ amount, currency: measure }));
-  const points = rows.map((/** @type {any} */ row) => ({
-    label: salesLabel(row), isIncomplete: row.incomplete,
-    value: measure === "units" ? row.units - row.returnedUnits : row.money.find((/** @type {any} */ one) => one.currency === measure)?.net ?? 0,
-  }));
+  const format = (amount) => (measure === "units" ? formatQuantity(amount, total) : money({ amount, currency: measure }));
+  /** @param {any} row */
+  const pointOf = (row) => {
+    if (measure !== "units") return { value: row.money.find((/** @type {any} */ one) => one.currency === measure)?.net ?? 0 };
+    // The total has a unit only if the whole report is about one measured product.
+    if (isMeasured(total)) return { value: row.quantity - row.returnedQuantity };
+    const value = row.units - row.returnedUnits;
+    return { value, text: isMeasured(row) ? `${number(value)} (${formatQuantity(row.quantity - row.returnedQuantity, row)})` : undefined };
+  };
+  const points = rows.map((/** @type {any} */ row) => ({ label: salesLabel(row), isIncomplete: row.incomplete, ...pointOf(row) }));
   const isOverTime = by === "day" || by === "month";
   const control = select("measure", measures, { value: measure, onchange: () => view.setQuery({ measure: control.value }) });
   /** @param {any} row */
@@ -113,8 +142,9 @@ function sales(answer, view, preferred) {
   return {
     title: periodLabel(answer),
     summary: [
-      figures([[t("reportsNet"), amounts(total, "net")], [t("reportsSales"), total.sales], [t("reportsUnits"), total.units],
-        [t("reportsReturned"), total.returnedUnits]]),
+      figures([[t("reportsNet"), amounts(total, "net")], [t("reportsSales"), total.sales], [t("reportsUnits"), sold(total)],
+        [t("reportsReturned"), returned(total)]]),
+      unitsRule(rows, total),
       total.unpricedUnits > 0 && h("p", { class: "muted small" }, t("reportsUnpriced", { count: total.unpricedUnits })),
       measures.length > 1 && toolbar(field(t(by === "product" ? "reportsRankBy" : "reportsMeasure"), control)),
       isOverTime ? chart({ label, points, format }) : ranking(label, points, format),
@@ -125,8 +155,8 @@ function sales(answer, view, preferred) {
         { label: t(`reportsBy_${by}`), cell: name },
         { label: t("reportsNet"), kind: "number", cell: (row) => amounts(row, "net") },
         { label: t("reportsSales"), kind: "number", cell: (row) => row.sales },
-        { label: t("reportsUnits"), kind: "number", cell: (row) => row.units },
-        total.returnedUnits > 0 && { label: t("reportsReturned"), kind: "number", cell: (row) => row.returnedUnits },
+        { label: t("reportsUnits"), kind: "number", cell: sold },
+        total.returnedUnits > 0 && { label: t("reportsReturned"), kind: "number", cell: returned },
         ...(/** @type {const} */ (["discounts", "refunds"])).map((kind) => total.money.some((/** @type {any} */ one) => one[kind] !== 0)
           && /** @type {Column} */ ({ label: t(`reportsMoney_${kind}`), kind: "number", cell: (row) => amounts(row, kind) })),
       ],
@@ -141,7 +171,9 @@ function idleStock({ rows, rowCount, units, days }) {
     title: t("reportsIdleTitle", { count: days }),
     summary: [
       figures([[t("reportsOnHand"), units], [t("reportsLevels"), rowCount]]),
-      ranking(t("reportsOnHand"), rows.map((/** @type {any} */ row) => ({ label: levelLabel(row), value: row.onHand }))),
+      unitsRule(rows),
+      ranking(t("reportsOnHand"), rows.map((/** @type {any} */ row) => ({
+        label: levelLabel(row), value: isMeasured(row) ? 1 : row.onHand, text: formatQuantity(row.onHand, row) }))),
     ],
     table: table({
       label: t("reportsName_idle-stock"), rows, key: levelKey,
@@ -149,7 +181,7 @@ function idleStock({ rows, rowCount, units, days }) {
         productColumn(), locationColumn(),
         { label: t("reportsLastSale"), cell: (row) => (row.lastSale ? when(row.lastSale) : t("reportsNever")) },
         { label: t("reportsIdleDays"), kind: "number", cell: (row) => row.idleDays },
-        { label: t("reportsOnHand"), kind: "number", cell: (row) => row.onHand },
+        quantityColumn("reportsOnHand", "onHand"),
         { label: t("reportsValue"), kind: "number", cell: (row) => money(row.value) || "–" },
       ],
     }),
@@ -189,14 +221,16 @@ function refusedDemand(answer) {
   return {
     title: periodLabel(answer),
     summary: [
-      figures([[t("reportsMissing"), total.missingUnits], [t("reportsRequests"), total.requests]]),
-      chart({ label: t("reportsMissing"), points: days.map((/** @type {any} */ row) => ({ label: dayLabel(row.day), value: row.missingUnits })) }),
+      figures([[t("reportsMissing"), missing(total)], [t("reportsRequests"), total.requests]]),
+      unitsRule(rows, total),
+      chart({ label: t("reportsMissing"), format: (value) => formatQuantity(value, total),
+        points: days.map((/** @type {any} */ row) => ({ label: dayLabel(row.day), value: row.missingQuantity ?? row.missingUnits })) }),
     ],
     table: table({
       label: t("reportsName_refused-demand"), rows, key: levelKey,
       columns: [
         productColumn(), locationColumn(),
-        { label: t("reportsMissing"), kind: "number", cell: (row) => row.missingUnits },
+        { label: t("reportsMissing"), kind: "number", cell: missing },
         { label: t("reportsRequests"), kind: "number", cell: (row) => row.requests },
         restockColumn((row) => row.location !== null),
       ],

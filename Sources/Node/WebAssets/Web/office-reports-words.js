@@ -68,6 +68,9 @@ addWords({
       other: "{count} units were sold without a recorded price, and aren’t in the amounts." },
     { one: "{count} unidade foi vendida sem preço registrado e não entra nos valores.",
       other: "{count} unidades foram vendidas sem preço registrado e não entram nos valores." }],
+  reportsUnitsRule: [
+    "In totals and rankings, each line of a product that is sold by measure counts as one unit.",
+    "Nos totais e nas classificações, cada linha de um produto vendido por medida conta como uma unidade."],
   reportsIdleTitle: ["No sale for {count} days or more", "Sem vendas há {count} dias ou mais"],
   reportsOnHand: ["Units on hand", "Unidades em estoque"],
   reportsLevels: ["Products by location", "Produtos por local"],

@@ -1,9 +1,11 @@
 // The dialogs that change stock: a delivery of many products, and the corrections of one level.
 import { segment } from "./api.js";
 import { h } from "./dom.js";
+import { formatQuantity, isMeasured, measureOf, parseQuantity } from "./measure.js";
 import { locationName, read } from "./office-data.js";
-import { checkbox, dialog, field, input, Invalid, locationOptions, productPicker, quantityInput, select } from "./office-forms.js";
+import { checkbox, dialog, field, input, Invalid, locationOptions, productPicker, select } from "./office-forms.js";
 import { button, figures } from "./office-parts.js";
+import { labelIn, pickAgain, quantityField, quantityTotal, totalText } from "./office-quantities.js";
 import { write } from "./office-write.js";
 import { t } from "./text.js";
 
@@ -45,21 +47,24 @@ function confirmable() {
  * @param {any} [firstItem]
  */
 export function receiveGoods(location, firstItem) {
-  /** @type {Map<string, HTMLInputElement>} */
+  /** @type {Map<string, { item: any, quantity: ReturnType<typeof quantityField> }>} */
   const quantities = new Map();
   const rows = h("div", { class: "pairs" });
   const unusual = confirmable();
   /** @param {any} item */
-  const add = ({ sku, title }) => {
-    if (quantities.has(sku)) return quantities.get(sku).stepUp();
-    quantities.set(sku, quantityInput("", { value: 1, "aria-label": `${t("officeQuantity")}: ${title || sku}` }));
-    const row = h("div", { class: "pair delivery" }, h("div", { class: "named" }, title || sku, h("span", { class: "muted small" }, sku)), quantities.get(sku),
+  const add = (item) => {
+    const { sku, title } = item;
+    if (quantities.has(sku)) return pickAgain(quantities.get(sku).quantity, item);
+    const quantity = quantityField(item, { value: isMeasured(item) ? null : 1, "aria-label": labelIn(`${t("officeQuantity")}: ${title || sku}`, item) });
+    quantities.set(sku, { item, quantity });
+    const row = h("div", { class: "pair delivery" }, h("div", { class: "named" }, title || sku, h("span", { class: "muted small" }, sku)), quantity.node,
       button("✕", () => {
         quantities.delete(sku);
         row.remove();
         picker.querySelector("input").focus();
       }, { kind: "quiet", "aria-label": `${t("officeRemove")} ${title || sku}` }));
     rows.append(row);
+    if (isMeasured(item)) quantity.control.focus();
   };
   const picker = productPicker(add);
   if (firstItem) add(firstItem);
@@ -69,10 +74,10 @@ export function receiveGoods(location, firstItem) {
     body: [field(t("officeLocation"), select("location", places.length > 1 ? [["", t("stockChooseLocation")], ...places] : places, { value: location, required: true })),
       picker, rows, documentField(), unusual.node],
     action: async (values) => {
-      const lines = [...quantities].map(([sku, control]) => ({ sku, quantity: control.valueAsNumber }));
+      const lines = [...quantities].map(([sku, { item, quantity }]) => ({ ...measureOf(item), sku, quantity: quantity.get() }));
       if (!lines.length) throw new Invalid(t("stockNeedsProduct"), picker.querySelector("input"));
-      await unusual.send("/v1/receipts", { location: values.location, lines, document: values.document || undefined });
-      return t("stockReceived", { count: lines.reduce((sum, { quantity }) => sum + quantity, 0), location: locationName(values.location) });
+      await unusual.send("/v1/receipts", { location: values.location, lines: lines.map(({ sku, quantity }) => ({ sku, quantity })), document: values.document || undefined });
+      return totalText("stockReceived", quantityTotal(lines, (line) => line.quantity), { location: locationName(values.location) });
     },
   });
 }
@@ -86,20 +91,23 @@ export function receiveGoods(location, firstItem) {
 function policyAction(level) {
   const { sku, location } = level;
   let known = level;
+  const [safety, backorders] = [level.safetyStock, level.backorderLimit].map((value) => quantityField(level, { min: 0, value }));
   return {
     body: [h("div", { class: "row" },
-      field(t("stockBucket_safetyStock"), quantityInput("safetyStock", { min: 0, value: level.safetyStock }), t("stockAbout_safetyStock")),
-      field(t("stockBackorders"), quantityInput("backorderLimit", { min: 0, value: level.backorderLimit }), t("stockBackordersHint")))],
-    async send(values) {
+      field(labelIn(t("stockBucket_safetyStock"), level), safety.control, t("stockAbout_safetyStock")),
+      field(labelIn(t("stockBackorders"), level), backorders.control, t("stockBackordersHint")))],
+    async send() {
       for (let attempt = 1; ; attempt += 1) {
         try {
           return await write("/v1/stock-policies", {
-            location, sku, safetyStock: Number(values.safetyStock), backorderLimit: Number(values.backorderLimit), expectedVersion: known.version });
+            location, sku, safetyStock: safety.get(), backorderLimit: backorders.get(), expectedVersion: known.version });
         } catch (failure) {
           if (failure.reason !== "VERSION_MISMATCH" || attempt === POLICY_ATTEMPTS) throw failure;
           const before = known;
           known = await read(`/v1/stock/${segment(location)}/${segment(sku)}`, { consistency: "linearizable" });
-          if (known.safetyStock !== before.safetyStock || known.backorderLimit !== before.backorderLimit) throw new Invalid(t("stockPolicyChanged", known));
+          if (known.safetyStock !== before.safetyStock || known.backorderLimit !== before.backorderLimit) {
+            throw new Invalid(t("stockPolicyChanged", { safetyStock: formatQuantity(known.safetyStock, level), backorderLimit: formatQuantity(known.backorderLimit, level) }));
+          }
         }
       }
     },
@@ -117,9 +125,9 @@ function levelActions(level) {
    * @param {Record<string, string>} values
    * @param {number} [sign]
    */
-  const body = ({ quantity, reason, document }, sign = 1) => ({ location, lines: [{ sku, quantity: sign * Number(quantity) }], reason, document: document || undefined });
+  const body = ({ quantity, reason, document }, sign = 1) => ({ location, lines: [{ sku, quantity: sign * (isMeasured(level) ? parseQuantity(quantity, level) : Number(quantity)) }], reason, document: document || undefined });
   /** @param {number} [max] */
-  const quantityField = (max) => field(t("officeQuantity"), quantityInput("quantity", max ? { max } : {}));
+  const askQuantity = (max) => field(labelIn(t("officeQuantity"), level), quantityField(level, { name: "quantity", max }).control);
   /**
    * @param {string} path
    * @param {number} sign
@@ -128,21 +136,21 @@ function levelActions(level) {
    */
   const booking = (path, sign, reasons) => () => {
     const unusual = confirmable();
-    return { body: [quantityField(), reasons && reasonField(reasons), documentField(), unusual.node], send: (values) => unusual.send(path, body(values, sign)) };
+    return { body: [askQuantity(), reasons && reasonField(reasons), documentField(), unusual.node], send: (values) => unusual.send(path, body(values, sign)) };
   };
   return {
     receive: booking("/v1/receipts", 1),
     add: booking("/v1/adjustments", 1, ["found", "correction"]),
     remove: booking("/v1/adjustments", -1, ["lost", "stolen", "own-use", "correction"]),
-    damage: () => ({ body: [quantityField(), reasonField(DAMAGE_REASONS)], send: (values) => write("/v1/damage", body(values)) }),
+    damage: () => ({ body: [askQuantity(), reasonField(DAMAGE_REASONS)], send: (values) => write("/v1/damage", body(values)) }),
     // The ledger writes off only damaged units, so others are marked as damaged in the same batch.
     writeOff: () => ({
-      body: [quantityField(), reasonField(DAMAGE_REASONS)],
+      body: [askQuantity(), reasonField(DAMAGE_REASONS)],
       send: (values) => write("/v1/batches", { writes: ["/v1/damage", "/v1/write-offs"].map((path) => ({ path, body: body(values) })) }),
     }),
     ...(level.unavailable > 0 && {
-      writeOffDamaged: () => ({ body: [quantityField(level.unavailable), reasonField(DAMAGE_REASONS)], send: (values) => write("/v1/write-offs", body(values)) }),
-      repair: () => ({ body: [quantityField(level.unavailable)], send: (values) => write("/v1/damage", body({ ...values, reason: "repaired" }, -1)) }),
+      writeOffDamaged: () => ({ body: [askQuantity(level.unavailable), reasonField(DAMAGE_REASONS)], send: (values) => write("/v1/write-offs", body(values)) }),
+      repair: () => ({ body: [askQuantity(level.unavailable)], send: (values) => write("/v1/damage", body({ ...values, reason: "repaired" }, -1)) }),
     }),
     policy: () => policyAction(level),
   };
@@ -165,7 +173,7 @@ export function updateLevel(level) {
   choose();
   dialog({
     title: `${level.title || level.sku}\u00a0· ${locationName(level.location)}`, submit: t("officeSave"),
-    body: [figures(["sellable", "onHand", "unavailable"].map((bucket) => [t(`stockBucket_${bucket}`), level[bucket]])), field(t("stockWhat"), kind), fields],
+    body: [figures(["sellable", "onHand", "unavailable"].map((bucket) => [t(`stockBucket_${bucket}`), formatQuantity(level[bucket], level)])), field(t("stockWhat"), kind), fields],
     action: async (values) => {
       await chosen.send(values);
       return t("stockUpdated");

@@ -1,10 +1,13 @@
 // The tables of stock levels and of movements, and the explanation of their columns.
 import { segment } from "./api.js";
 import { h } from "./dom.js";
+import { formatQuantity } from "./measure.js";
 import { locationName, may } from "./office-data.js";
+import { signed } from "./office-lines.js";
 import { badge, button, emptyState, facts, freshness, link, locationCell, productCell, when } from "./office-parts.js";
+import { quantityColumn } from "./office-quantities.js";
 import { updateLevel } from "./office-stock-actions.js";
-import { hasText, named, number, t } from "./text.js";
+import { hasText, named, t } from "./text.js";
 
 const BUCKETS = ["onHand", "reserved", "unavailable", "incoming", "allotted", "safetyStock"];
 
@@ -13,9 +16,9 @@ export const legend = () => h("details", {}, h("summary", {}, t("stockLegend")),
   facts(["sellable", ...BUCKETS, "freshness"].map((bucket) => [t(`stockBucket_${bucket}`), t(`stockAbout_${bucket}`)])));
 
 /** @param {any} level */
-const sellableCell = ({ sellable, status, archived }) => h("span", { class: "sellable" },
+const sellableCell = ({ sellable, status, archived, ...level }) => h("span", { class: "sellable" },
   archived ? badge("plain", t("stockArchived")) : status !== "IN_STOCK" && badge(status === "LOW_STOCK" ? "warn" : "bad", t(status === "LOW_STOCK" ? "stockLow" : "stockSoldOut")),
-  h("strong", {}, number(sellable)));
+  h("strong", {}, formatQuantity(sellable, level)));
 
 /**
  * @param {{ hasProduct: boolean, hasLocation: boolean, isPast: boolean }} layout
@@ -30,13 +33,11 @@ export function levelColumns({ hasProduct, hasLocation, isPast }) {
       !isPast && (!isChain || level.connected === false) && freshness(level)) },
     { label: t("stockBucket_sellable"), kind: "number", cell: sellableCell },
     ...BUCKETS.slice(0, isChain ? 4 : BUCKETS.length).map((bucket) => /** @type {import("./office-parts.js").Column} */ ({
-      label: t(`stockBucket_${bucket}`), kind: "number", cell: (level) => level[bucket] || h("span", { class: bucket === "onHand" ? "muted" : "muted zero" }, "0") })),
+      label: t(`stockBucket_${bucket}`), kind: "number",
+      cell: (level) => (level[bucket] ? formatQuantity(level[bucket], level) : h("span", { class: bucket === "onHand" ? "muted" : "muted zero" }, "0")) })),
     !isPast && may("stock") && { label: t("officeActions"), kind: "actions", cell: (level) => button(t("stockUpdate"), () => updateLevel(level), { kind: "update" }) },
   ];
 }
-
-/** @param {number} change */
-const signed = (change) => number(change, { signDisplay: "exceptZero" });
 
 /** @param {any} movement */
 function causeCell({ kind, reason, document, transfer }) {
@@ -50,8 +51,8 @@ function causeCell({ kind, reason, document, transfer }) {
 /** @param {any} movement */
 function changeCell(movement) {
   const others = BUCKETS.filter((bucket) => bucket !== "onHand" && movement[bucket]);
-  return [movement.onHand !== 0 && h("strong", {}, signed(movement.onHand)),
-    others.map((bucket) => h("div", { class: "muted small" }, `${t(`stockBucket_${bucket}`)} ${signed(movement[bucket])}`))];
+  return [movement.onHand !== 0 && h("strong", {}, signed(movement.onHand, movement)),
+    others.map((bucket) => h("div", { class: "muted small" }, `${t(`stockBucket_${bucket}`)} ${signed(movement[bucket], movement)}`))];
 }
 
 /**
@@ -69,7 +70,7 @@ export const movementList = (view, sku) => view.list({
     { label: t("officeWhen"), cell: ({ time, actor }) => h("div", { class: "named" }, h("time", {}, when(time)), actor ? h("span", { class: "muted small" }, actor) : null) },
     { label: t("officeLocation"), cell: (movement) => locationName(movement.location) },
     { label: t("stockChange"), kind: "number", cell: changeCell },
-    { label: t("stockOnHandAfter"), kind: "number", cell: (movement) => movement.onHandAfter },
+    quantityColumn("stockOnHandAfter", "onHandAfter"),
   ],
   empty: () => emptyState(t("stockNoMovements"), t("stockNoMovementsHint")),
 });

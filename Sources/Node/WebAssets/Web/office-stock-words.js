@@ -43,7 +43,9 @@ addWords({
   stockAbout_onHand: ["Every unit that is physically there.", "Todas as unidades que estão no local."],
   stockAbout_reserved: ["Promised to orders, or held in customers’ carts.", "Prometido a pedidos ou guardado em carrinhos de clientes."],
   stockAbout_unavailable: ["Still there, but not fit for sale.", "Ainda está no local, mas não pode ser vendido."],
-  stockAbout_incoming: ["Shipped from another location, and not yet received.", "Enviado de outro local e ainda não recebido."],
+  stockAbout_incoming: [
+    "Shipped from another location or ordered from a supplier, and not yet received.",
+    "Enviado de outro local ou pedido a um fornecedor, e ainda não recebido."],
   stockAbout_allotted: [
     "The part of the units for sale that the store’s till can sell even without a connection.",
     "A parte das unidades à venda que o caixa da loja pode vender mesmo sem conexão."],
@@ -84,6 +86,7 @@ addWords({
   stockReceived: [
     { one: "{count} unit received at {location}.", other: "{count} units received at {location}." },
     { one: "{count} unidade recebida em {location}.", other: "{count} unidades recebidas em {location}." }],
+  stockReceivedMeasured: ["Received at {location}: {count}.", "Recebido em {location}: {count}."],
   stockNeedsProduct: ["Add at least one product.", "Adicione pelo menos um produto."],
   stockChooseLocation: ["Choose a location", "Escolha um local"],
   stockDocument: ["Reference (optional)", "Referência (opcional)"],

@@ -2,12 +2,15 @@
 import "./office-stock-words.js";
 import { segment } from "./api.js";
 import { h } from "./dom.js";
+import { formatQuantity } from "./measure.js";
 import { chart } from "./office-chart.js";
 import { locationName, may, myLocations, read, readRows, url } from "./office-data.js";
 import { field, filter, input, locationFilter, searchFilter, toolbar } from "./office-forms.js";
+import { sum } from "./office-lines.js";
 import { button, card, emptyState, exportLink, figures, freshness, link, notice, table, tabs, when } from "./office-parts.js";
 import { receiveGoods } from "./office-stock-actions.js";
 import { legend, levelColumns, movementList } from "./office-stock-tables.js";
+import { productTitleOf, variantsCard } from "./office-variants.js";
 import { t } from "./text.js";
 
 /** @typedef {import("./office-view.js").View} View */
@@ -67,6 +70,8 @@ function showLevels(view) {
     view.list({
       path: "/v1/levels", member: "levels", label: t("stockLevels"), key: (level) => `${level.sku}@${level.location}`,
       parameters: () => ({ q: view.query.q, location: view.query.location, filter: view.query.filter, as_of: view.query.as_of }),
+      // A search lists each item at all its locations, and any other list takes one location after another.
+      group: { key: ({ product, location }) => product && (view.query.q ? product : `${product}@${location}`), heading: ([first]) => h("strong", {}, productTitleOf(first)) },
       above: ({ levels: [first] }) => pastNotice(view) || (isOneLocation() && first && h("p", {}, `${locationName(first.location)} `, freshness(first))),
       columns: () => levelColumns({ hasProduct: true, hasLocation: !isOneLocation(), isPast: Boolean(view.query.as_of) }),
       empty: () => (view.query.q || view.query.filter || view.query.as_of
@@ -78,9 +83,10 @@ function showLevels(view) {
 /**
  * Returns the chart of the units for sale over time.
  * @param {View} view
- * @param {string} sku
+ * @param {any} item
  */
-function history(view, sku) {
+function history(view, item) {
+  const { sku } = item;
   let cached = { key: "", points: /** @type {any[]} */ ([]) };
   const load = async () => {
     const { location, as_of: until, days = "30" } = view.query;
@@ -94,7 +100,8 @@ function history(view, sku) {
     return points;
   };
   return view.live(load, (/** @type {any[]} */ points) => chart({
-    label: t("stockHistory"), kind: "steps", points: points.map(({ time, sellable }) => ({ time: Date.parse(time), label: when(time), value: sellable })) }));
+    label: t("stockHistory"), kind: "steps", format: (quantity) => formatQuantity(quantity, item, { minimumFractionDigits: 0 }),
+    points: points.map(({ time, sellable }) => ({ time: Date.parse(time), label: when(time), value: sellable })) }));
 }
 
 /**
@@ -112,7 +119,7 @@ async function showProduct(view, sku) {
   const parameters = () => ({ sku, location: view.query.location, as_of: view.query.as_of });
   const levels = view.live(() => readRows("/v1/levels", "levels", parameters(), Infinity), ({ rows }) => [
     pastNotice(view),
-    figures(["sellable", "onHand", "reserved", "incoming"].map((bucket) => [t(`stockBucket_${bucket}`), rows.reduce((sum, row) => sum + row[bucket], 0)])),
+    figures(["sellable", "onHand", "reserved", "incoming"].map((bucket) => [t(`stockBucket_${bucket}`), formatQuantity(sum(rows, (row) => row[bucket]), item)])),
     rows.length
       ? [table({ label: t("stockByLocation"), rows: rows.sort(byLocationName), key: (level) => level.location,
         columns: levelColumns({ hasProduct: false, hasLocation: true, isPast: Boolean(view.query.as_of) }) }),
@@ -122,8 +129,9 @@ async function showProduct(view, sku) {
   view.add(
     toolbar(locationFilter(view), momentFilter(view)),
     card(t("stockByLocation"), levels, legend()),
+    Boolean(item.product) && variantsCard(view, () => item, "/office/stock/product"),
     card({ title: t("stockHistory"), actions: filter(view, "days", t("stockPeriod"), ["1", "7", "", "90", "365"].map((days) => [days, t("stockDays", { count: Number(days || 30) })])) },
-      history(view, sku)),
+      history(view, item)),
     card({ title: t("stockMovements"), actions: movementFilter(view) }, movementList(view, sku)));
 }
 

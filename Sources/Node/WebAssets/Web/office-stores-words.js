@@ -38,4 +38,15 @@ addWords({
       other: "{count} records couldn’t be read. Ask your administrator to review them." },
     { one: "{count} registro não pôde ser lido. Peça ao administrador que o revise.",
       other: "{count} registros não puderam ser lidos. Peça ao administrador que os revise." }],
+  storesSettings: ["Settings", "Configurar"],
+  storesSettingsTitle: ["Settings of {store}", "Configurações de {store}"],
+  storesTaxId: ["Tax number", "CNPJ ou número fiscal"],
+  storesTaxIdHint: ["A supplier’s invoice finds this location by it.", "A nota fiscal do fornecedor encontra este local por ele."],
+  storesScaleLabels: ["Layouts of scale labels", "Formatos das etiquetas de balança"],
+  storesScaleLabelsHint: [
+    "Such as 20IIIIIWWWWWC 21IIIIIPPPPPC. I is the product’s number on the scale, W the weight, P the price, X a digit to skip, and C the check digit.",
+    "Como 20IIIIIWWWWWC 21IIIIIPPPPPC. I é o número do produto na balança, W o peso, P o preço, X um dígito ignorado e C o dígito verificador."],
+  storesBadScaleLabels: [
+    "Each layout needs 13 characters: it begins with 2, has I and either W or P, and ends with C.",
+    "Cada formato precisa de 13 caracteres: começa com 2, tem I e também W ou P, e termina com C."],
 });

@@ -1,9 +1,10 @@
 // The back office's screen "Stores": each location's connection and backlog, and what to do about them.
 import "./office-stores-words.js";
 import { h } from "./dom.js";
-import { may, url } from "./office-data.js";
-import { filter, locationFilter, toolbar } from "./office-forms.js";
-import { ago, badge, card, emptyState, link, locationCell, when } from "./office-parts.js";
+import { loadLocations, locationName, may, url } from "./office-data.js";
+import { dialog, field, filter, input, Invalid, locationFilter, toolbar } from "./office-forms.js";
+import { ago, badge, button, card, emptyState, link, locationCell, when } from "./office-parts.js";
+import { write } from "./office-write.js";
 import { t } from "./text.js";
 
 /** A connected store's `knownThrough` trails by up to 15 seconds, so only a longer delay is a backlog. */
@@ -42,6 +43,28 @@ function attention({ location, frozen, silent, openConflicts, quarantined }) {
 const name = ({ location, kind, state }) => h("div", { class: "named" }, locationCell(location),
   state === "CLOSED" ? note(t("storesClosed")) : kind === "WAREHOUSE" && note(t("storesWarehouse")));
 
+/**
+ * Opens the form of a location's tax number and scale labels.
+ * @param {any} store
+ */
+function editSettings({ location, version, ...store }) {
+  const labels = input("scaleLabels", { value: store.scaleLabels, autocapitalize: "characters", spellcheck: "false" });
+  dialog({
+    title: t("storesSettingsTitle", { store: locationName(location) }), submit: t("officeSave"),
+    body: [field(t("storesTaxId"), input("taxId", { value: store.taxId, maxlength: 32 }), t("storesTaxIdHint")),
+      field(t("storesScaleLabels"), labels, t("storesScaleLabelsHint"))],
+    action: async (values) => {
+      const settings = { taxId: values.taxId.toUpperCase().replace(/[^0-9A-Z]/g, ""), scaleLabels: values.scaleLabels.toUpperCase().split(/[\s,;]+/).filter(Boolean).join(" ") };
+      await write("/v1/locations:upsert", { location, ...settings, only: Object.keys(settings), expectedVersion: version }).catch((failure) => {
+        throw /^scale/.test(failure.problem?.violations?.[0]?.field) ? new Invalid(t("storesBadScaleLabels"), labels) : failure;
+      });
+      // A printed purchase order has the tax number. If this fails, the next change of screen loads it.
+      await loadLocations().catch(() => {});
+      return t("officeSaved");
+    },
+  });
+}
+
 /** @param {import("./office-view.js").View} view */
 export function show(view) {
   view.title(t("officeScreen_stores"), { lead: t("storesIntro") });
@@ -55,6 +78,7 @@ export function show(view) {
         { label: t("storesConnection"), cell: connection },
         { label: t("storesBacklog"), cell: backlog },
         { label: t("storesAttention"), cell: attention },
+        may("catalogue") && { label: t("officeActions"), kind: "actions", cell: (store) => button(t("storesSettings"), () => editSettings(store)) },
       ],
       empty: () => (view.query.filter ? emptyState(t("storesNoneSilent"), t("storesNoneSilentHint"))
         : emptyState(t("storesNone"), t("storesNoneHint"), may("catalogue") && link("/office/files?kind=locations", t("storesNoneNext"), "button"))),

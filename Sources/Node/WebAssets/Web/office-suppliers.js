@@ -2,11 +2,12 @@
 import { uuid } from "./api.js";
 import { h } from "./dom.js";
 import { formatQuantity, wholeUnit } from "./measure.js";
-import { costField, costText, decimalField, supplierLink } from "./office-buying.js";
+import { costField, costText, supplierLink } from "./office-buying.js";
 import { may, read, readRows, url } from "./office-data.js";
 import { dialog, field, input, Invalid, productPicker, quantityInput } from "./office-forms.js";
 import { productName, titleOf } from "./office-lines.js";
 import { button, card, emptyState, facts, link, productCell } from "./office-parts.js";
+import { decimalField } from "./office-quantities.js";
 import { go } from "./office-view.js";
 import { write } from "./office-write.js";
 import { t } from "./text.js";
@@ -73,7 +74,7 @@ function editItem({ supplier, currency }, known) {
     product = { sku: item.sku, pack };
     chosen.replaceChildren(productName(item), field(item.unit ? t("supplierPackIn", item) : t("supplierPack"), pack.control));
   };
-  const picker = !known && productPicker(choose, undefined, { measured: true });
+  const picker = !known && productPicker(choose);
   if (known) choose(known);
   dialog({
     title: t(known ? "supplierEditItem" : "supplierAddItem"), submit: t("officeSave"),

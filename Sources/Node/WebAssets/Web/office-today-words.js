@@ -30,7 +30,6 @@ addWords({
   todayLastSeen: ["last seen {time}", "último contato {time}"],
   todayOfMinimum: ["{sellable} left, minimum {minimum}", "saldo {sellable}, mínimo {minimum}"],
   todayComing: ["{quantity} on the way", "{quantity} a caminho"],
-  todayIncoming: ["{count} on the way", "{count} a caminho"],
   todaySales: ["Today’s sales", "Vendas de hoje"],
   todaySalesHint: ["Live, by each store’s own clock.", "Ao vivo, pelo horário de cada loja."],
   todayTakings: ["Net sales", "Vendas líquidas"],

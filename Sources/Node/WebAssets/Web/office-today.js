@@ -34,7 +34,7 @@ const TASKS = [
       level.incoming > 0 && t("todayComing", { quantity: formatQuantity(level.incoming, level) })].filter(Boolean).join(" · ")] },
   { name: "soldOut", tone: "warn", href: "/office/stock?filter=sold_out", row: (level) => [
     `/office/stock/product/${segment(level.sku)}`, level.title || level.sku,
-    [locationName(level.location), level.incoming > 0 && t("todayIncoming", { count: level.incoming })].filter(Boolean).join(" · ")] },
+    [locationName(level.location), level.incoming > 0 && t("todayComing", { quantity: formatQuantity(level.incoming, level) })].filter(Boolean).join(" · ")] },
 ];
 
 /** @param {any} attention */

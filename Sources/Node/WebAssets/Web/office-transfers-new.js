@@ -1,15 +1,17 @@
 // The form that creates a transfer.
 import { uuid } from "./api.js";
 import { h, say } from "./dom.js";
+import { formatQuantity, isMeasured, measureOf } from "./measure.js";
 import { allLocations, myLocations, read } from "./office-data.js";
-import { dialog, field, Invalid, locationOptions, productPicker, quantityInput, select } from "./office-forms.js";
+import { dialog, field, Invalid, locationOptions, productPicker, select } from "./office-forms.js";
 import { LINES_MAX, productName, referenceInput, titleOf } from "./office-lines.js";
 import { button, table } from "./office-parts.js";
+import { labelIn, pickAgain, quantityField } from "./office-quantities.js";
 import { go } from "./office-view.js";
 import { write } from "./office-write.js";
-import { number, t } from "./text.js";
+import { t } from "./text.js";
 
-/** @typedef {{ sku: string, title: string, units: HTMLInputElement, stock: HTMLElement }} Line */
+/** @typedef {{ sku: string, title: string, unit?: string, decimals?: number, units: ReturnType<typeof quantityField>, stock: HTMLElement }} Line */
 
 /** Returns an id that people can read aloud, such as T-270104-3FA9C1. */
 const newID = () => `T-${new Date().toISOString().slice(2, 10).replaceAll("-", "")}-${uuid().slice(0, 6).toUpperCase()}`;
@@ -34,12 +36,13 @@ export function newTransfer(given) {
   const listed = h("div");
 
   /** @param {Line} line */
-  async function showStock({ sku, stock }) {
+  async function showStock(line) {
+    const { sku, stock } = line;
     const location = from.value;
     say(stock, "–");
     // The number is only advice, because the ledger checks the stock when the goods are shipped.
     const page = location && await read("/v1/levels", { location, sku }).catch(() => null);
-    if (page && location === from.value) say(stock, number(page.levels[0]?.sellable ?? 0));
+    if (page && location === from.value) say(stock, formatQuantity(page.levels[0]?.sellable ?? 0, line));
   }
 
   /** @param {Line} line */
@@ -55,7 +58,7 @@ export function newTransfer(given) {
       columns: [
         { label: t("officeProduct"), cell: productName },
         { label: t("transferAtSource"), kind: "number", cell: (line) => line.stock },
-        { label: t("transferUnits"), kind: "number", cell: (line) => line.units },
+        { label: t("transferUnits"), kind: "number", cell: (line) => line.units.node },
         { label: t("officeActions"), kind: "actions",
           cell: (line) => button(t("officeRemove"), () => remove(line), { kind: "quiet", "aria-label": t("transferRemoveProduct", { title: titleOf(line) }) }) },
       ],
@@ -64,19 +67,17 @@ export function newTransfer(given) {
 
   /**
    * Adds a product, or one more unit of it, as a second scan should.
-   * @param {{ sku: string, title: string }} item
+   * @param {any} item
    */
-  function add({ sku, title }) {
-    const known = lines.get(sku);
-    if (known) {
-      known.units.value = String(Number(known.units.value) + 1);
-      return;
-    }
-    const label = t("linesField", { column: t("transferUnits"), title: title || sku });
-    const line = { sku, title, units: quantityInput("", { value: 1, "aria-label": label }), stock: h("span") };
+  function add(item) {
+    const { sku, title } = item;
+    if (lines.has(sku)) return pickAgain(lines.get(sku).units, item);
+    const label = labelIn(t("linesField", { column: t("transferUnits"), title: title || sku }), item);
+    const line = { ...measureOf(item), sku, title, units: quantityField(item, { value: isMeasured(item) ? null : 1, "aria-label": label }), stock: h("span") };
     lines.set(sku, line);
     showStock(line);
     draw();
+    if (isMeasured(item)) line.units.control.focus();
   }
 
   const picker = productPicker(add, t("transferAddProduct"));
@@ -93,7 +94,7 @@ export function newTransfer(given) {
       if (lines.size > LINES_MAX) throw new Invalid(t("linesTooMany", { count: LINES_MAX }));
       await write("/v1/transfers", {
         transfer, from: values.from, to: values.to, document: values.document || undefined,
-        lines: [...lines.values()].map(({ sku, units }) => ({ sku, quantity: Number(units.value) })),
+        lines: [...lines.values()].map(({ sku, units }) => ({ sku, quantity: units.get() })),
       });
       go(`/office/transfers/${transfer}`);
       return t("transferCreated");

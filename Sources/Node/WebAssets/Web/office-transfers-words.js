@@ -70,6 +70,8 @@ addWords({
     { one: "The {count} unit that is on the way goes back into the stock of {store}.",
       other: "The {count} units that are on the way go back into the stock of {store}." },
     { one: "A {count} unidade a caminho volta para o estoque de {store}.", other: "As {count} unidades a caminho voltam para o estoque de {store}." }],
+  transferCancelReturnsMeasured: [
+    "The goods that are on the way ({count}) go back into the stock of {store}.", "As mercadorias a caminho ({count}) voltam para o estoque de {store}."],
   transferCancelDone: ["Transfer cancelled.", "Transferência cancelada."],
   transferShipTitle: ["Ship transfer {id}", "Enviar a transferência {id}"],
   transferReceiveTitle: ["Receive transfer {id}", "Receber a transferência {id}"],

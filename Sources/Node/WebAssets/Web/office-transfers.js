@@ -6,6 +6,7 @@ import { isMine, locationName, may, read } from "./office-data.js";
 import { dialog, filter, locationFilter, toolbar } from "./office-forms.js";
 import { sum, unitsTable } from "./office-lines.js";
 import { badge, button, card, emptyState, facts, link, locationCell, productCell, table, when } from "./office-parts.js";
+import { quantityColumn, quantityTotal, totalText } from "./office-quantities.js";
 import { newTransfer } from "./office-transfers-new.js";
 import { write } from "./office-write.js";
 import { t } from "./text.js";
@@ -55,10 +56,10 @@ function receive({ transfer, to, lines }) {
 
 /** @param {any} transfer */
 function cancel({ transfer, from, lines }) {
-  const count = sum(lines, inTransit);
+  const count = quantityTotal(lines, inTransit);
   dialog({
     title: t("transferCancelTitle", { id: transfer }), lead: t("transferCancelText"), isDangerous: true,
-    body: count > 0 && h("p", {}, t("transferCancelReturns", { count, store: locationName(from) })), submit: t("transferCancel"), dismiss: t("transferKeep"),
+    body: count !== 0 && h("p", {}, totalText("transferCancelReturns", count, { store: locationName(from) })), submit: t("transferCancel"), dismiss: t("transferKeep"),
     action: async () => {
       await write(`/v1/transfers/${segment(transfer)}/cancel`, {});
       return t("transferCancelDone");
@@ -94,12 +95,8 @@ const details = (transfer) => [
     label: t("transferProducts"), rows: transfer.lines, key: (line) => line.sku,
     columns: [
       { label: t("officeProduct"), cell: (line) => productCell(line) },
-      { label: t("transferRequested"), kind: "number", cell: (line) => line.requested },
-      { label: t("transferShipped"), kind: "number", cell: (line) => line.shipped },
-      { label: t("transferInTransit"), kind: "number", cell: inTransit },
-      { label: t("transferReceived"), kind: "number", cell: (line) => line.received },
-      { label: t("transferDamaged"), kind: "number", cell: (line) => line.rejected },
-      { label: t("transferLost"), kind: "number", cell: (line) => line.lost },
+      quantityColumn("transferRequested", "requested"), quantityColumn("transferShipped", "shipped"), quantityColumn("transferInTransit", "inTransit"),
+      quantityColumn("transferReceived", "received"), quantityColumn("transferDamaged", "rejected"), quantityColumn("transferLost", "lost"),
     ],
   })),
 ];
@@ -131,7 +128,7 @@ async function showList(view) {
         { label: t("transferTo"), cell: (row) => locationName(row.to) },
         { label: t("officeStatus"), cell: status },
         { label: t("transferChangedAt"), cell: (row) => when(row.changedAt) },
-        { label: t("transferUnits"), kind: "number", cell: (row) => sum(row.lines, (line) => line.requested) },
+        { label: t("transferUnits"), kind: "number", cell: (row) => quantityTotal(row.lines, (line) => line.requested) },
       ],
       empty: () => emptyState(t("transfersNone"), t("transfersNoneHint"), create("")),
     })));

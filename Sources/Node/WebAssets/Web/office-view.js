@@ -206,6 +206,7 @@ export class View {
    * @param {string} list.label
    * @param {import("./office-parts.js").Column[] | ((page: any) => import("./office-parts.js").Column[])} list.columns
    * @param {(row: any) => string} list.key
+   * @param {import("./office-parts.js").Grouping} [list.group]
    * @param {() => unknown} list.empty
    * @param {(page: any) => unknown} [list.above] Draws what belongs above the table.
    * @param {boolean} [list.exports]
@@ -213,7 +214,7 @@ export class View {
    * @param {boolean} [list.isLive] A list with input fields must not be redrawn while the user types.
    * @param {(failure: Failure) => boolean} [list.isNoMatch] Whether a failed read means that the list is empty.
    */
-  list({ path, parameters = () => ({}), member, label, columns, key, empty, above, exports = true, pageSize = PAGE_SIZE, isLive = true, isNoMatch }) {
+  list({ path, parameters = () => ({}), member, label, columns, key, group, empty, above, exports = true, pageSize = PAGE_SIZE, isLive = true, isNoMatch }) {
     /** @type {string[]} The tokens that led to the current page. */
     let tokens = [];
     let address = "";
@@ -239,7 +240,7 @@ export class View {
     };
     const region = this.live(load, ({ page, depth }) => {
       if (!page[member].length && !depth) return [above?.(page), empty()];
-      return [above?.(page), table({ label, columns: Array.isArray(columns) ? columns : columns(page), rows: page[member], key }),
+      return [above?.(page), table({ label, columns: Array.isArray(columns) ? columns : columns(page), rows: page[member], key, group }),
         h("div", { class: "pager" }, exports && exportLink(address),
           (depth > 0 || Boolean(page.nextPageToken)) && h("div", { class: "actions" },
             button(t("officePrevious"), () => turnTo(tokens.slice(0, depth - 1)), { disabled: !depth }),

@@ -56,6 +56,10 @@ addWords({
   officeLocation: ["Location", "Local"],
   officeAllLocations: ["All locations", "Todos os locais"],
   officeQuantity: ["Quantity", "Quantidade"],
+  officeBadNumber: ["Enter a number such as {example}.", "Informe um número como {example}."],
+  officeQuantityRange: [
+    "Enter a quantity from {least} to {most}, with no more decimal places than that.",
+    "Informe uma quantidade de {least} a {most}, sem mais casas decimais do que isso."],
   officeStatus: ["Status", "Situação"],
   officeReason: ["Reason", "Motivo"],
   officeWhen: ["When", "Quando"],
@@ -103,6 +107,9 @@ addWords({
   officeFailure_STOCK_REMAINS: [
     "There is still stock, so nothing was changed. Sell the remaining units or write them off first.",
     "Ainda há estoque, então nada foi alterado. Venda as unidades restantes ou dê baixa nelas antes."],
+  officeFailure_UNIT_FIXED: [
+    "The unit and the decimal places can’t change once a product has had stock. Add a new product, and archive this one.",
+    "A unidade e as casas decimais não podem mudar depois que o produto teve estoque. Cadastre um novo produto e arquive este."],
   officeFailure_UNREACHABLE: ["The server isn’t answering. Check your connection.", "O servidor não responde. Confira sua conexão."],
   officeFailure_VERSION_MISMATCH: [
     "Someone else changed this in the meantime, so nothing was saved. Review the current values, and try again.",
