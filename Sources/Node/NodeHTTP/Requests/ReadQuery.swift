@@ -58,6 +58,8 @@ struct ReadQuery {
             }
         }
         includesMeasured = try includesMeasured(on: target.route)
+        // An import takes all other parameters as its options.
+        others[MeasureView.parameter] = nil
     }
 
     private func includesMeasured(on route: Route) throws(HTTPProblem) -> Bool {
