@@ -79,6 +79,21 @@ def transfer_and_count(page):
     expect(page.get_by_role("table", name="Booked counts")).to_contain_text("-0.350 kg")
 
 
+def oversell_and_deliver(o, page):
+    line = {"sku": "ham", "location": "porto", "quantity": 1500, "price": PRICE}
+    o.post("/v1/orders", {"source": "web", "number": "A-2", "payment": "paid-2", "lines": [line]})
+    expect(go_to(page, "/conflicts").locator(".conflict")).to_contain_text("0.300 kg more of Smoked ham")
+    page.get_by_role("button", name="Record a delivery").click()
+    page.get_by_label("Units delivered (kg)").fill("0,75")
+    submit(page, "Record a delivery")
+    row(go_to(page, "/stock/product/ham"), "porto").get_by_role("button", name="Update").click()
+    page.get_by_label("What do you want to do?").select_option(label="Mark as damaged")
+    page.get_by_label("Reason").select_option(label="Broken")
+    page.get_by_label("Quantity (kg)").fill("0,1")
+    submit(page, "Save")
+    expect(cell(page, "porto", "For sale")).to_have_text("Low0.350 kg")
+
+
 @check
 def office_goods_by_weight_are_added_moved_handed_over_and_reported(shop):
     with office(shop) as o, o.visit("/products?new=1") as page:
@@ -88,6 +103,7 @@ def office_goods_by_weight_are_added_moved_handed_over_and_reported(shop):
         hand_over_more_and_take_some_back(o, page)
         transfer_and_count(page)
         assert o.get("/v1/stock/lisbon/ham?measured=true&consistency=linearizable")["onHand"] == 2250
+        oversell_and_deliver(o, page)
 
         sell(o, "lisbon", "tea", 2, 350)
         go_to(page, "/reports/best-sellers")
@@ -104,7 +120,7 @@ def office_goods_by_weight_are_added_moved_handed_over_and_reported(shop):
 
         go_to(page, "/stores")
         row(page, "lisbon").get_by_role("button", name="Settings").click()
-        page.get_by_label("Tax number").fill("12.345.678/0001-95")
+        page.get_by_label("Tax ID").fill("12.345.678/0001-95")
         page.get_by_label("Layouts of scale labels").fill("20iiiiiwwwwwc 21PPC")
         page.get_by_role("button", name="Save").click()
         expect(page.get_by_role("dialog").get_by_role("alert")).to_contain_text("13 characters")

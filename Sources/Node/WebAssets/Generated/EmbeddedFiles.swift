@@ -2058,6 +2058,22 @@ export const portuguese = {
     "Quais níveis listar. `low` significa que há estoque vendável, mas só até o mínimo do nível ou, sem ele, 5 unidades inteiras ou o estoque de segurança. `at_minimum` significa no mínimo definido ou abaixo dele.",
   "With `product`, the variants of a product follow each other, and count once towards `page_size`.":
     "Com `product`, as variantes de um produto vêm em sequência e contam uma só vez para `page_size`.",
+  "Cancels the order's units that no invoice announces.":
+    "Cancela as unidades do pedido que nenhuma nota anuncia.",
+  "The units to buy, in whole packs.":
+    "As unidades a comprar, em embalagens inteiras.",
+  "The number of a purchase order, or `new`.":
+    "O número de um pedido de compra, ou `new`.",
+  "The XML file of at most 4 MiB, in base64.":
+    "O arquivo XML de no máximo 4 MiB, em base64.",
+  "The quantity in one of the units that the invoice counts.":
+    "A quantidade em uma das unidades que a nota conta.",
+  "Why, in one English sentence.":
+    "O motivo, em uma frase em inglês.",
+  "The units that were sold in `daysInStock` days with stock.":
+    "As unidades vendidas em `daysInStock` dias com estoque.",
+  "The units that drafts and unshipped transfers will bring, less those that they will take away.":
+    "As unidades que rascunhos e transferências não enviadas vão trazer, menos as que vão levar.",
   "Each line of a measured item counts as one unit.":
     "Cada linha de um item vendido por medida conta como uma unidade.",
   "For one measured item, the quantity in its smallest steps.":
@@ -2137,16 +2153,12 @@ export const portuguese = {
     "Atribui um custo ao estoque sem custo",
   "For admins and managers. The answer has the levels that changed. With `revalue`, units that have a cost get the new one too.":
     "Para administradores e gerentes. A resposta traz os níveis que mudaram. Com `revalue`, as unidades que já têm custo também recebem o novo.",
-  "The number of whole units that `cost` buys. The default is 1.":
-    "O número de unidades inteiras que `cost` compra. O padrão é 1.",
   "The value on hand and in transit before the period.":
     "O valor em estoque e em trânsito antes do período.",
   "The value on hand and in transit at the period's end.":
     "O valor em estoque e em trânsito no fim do período.",
   "The currency of all amounts. Null until the ledger has a cost.":
     "A moeda de todos os valores. É nula até o primeiro custo ser lançado.",
-  "The total cost of the line's units.":
-    "O custo total das unidades da linha.",
   "Stock that doesn't sell": "Estoque parado",
   "The stock that has been on hand for `days` days without a sale, with the most units first.":
     "O estoque que está há `days` dias sem nenhuma venda, com as maiores quantidades primeiro.",
@@ -6656,23 +6668,26 @@ export async function show(view) {
     if (!view.mayLeave()) return;
     view.hasUnsavedChanges = () => false;
     review.replaceChildren();
+    // The review takes the place of the list, which it would otherwise push off the screen.
+    booked.hidden = true;
     status.replaceChildren(notice("info", t("invoiceReading", { name: file.name })));
     const refusal = await reviewInvoice(view, file, sellers, review).catch((failure) => notice("bad", failureText(failure)));
     status.replaceChildren(refusal ?? "");
+    booked.hidden = !refusal;
   };
-  view.add(may("purchasing") && card(null, dropzone({ accept: ".xml", label: t("invoiceDrop"), hint: t("invoiceDropHint") }, open), status), review,
-    card(t("invoicesBooked"), toolbar(locationFilter(view)), view.list({
-      path: "/v1/invoices", parameters: () => ({ location: view.query.location }), member: "invoices", label: t("invoicesBooked"), key: (row) => row.key,
-      columns: [
-        { label: t("invoiceName"), cell: (row) => h("div", { class: "named" }, row.number, h("span", { class: "muted small" }, row.key)) },
-        { label: t("buySupplier"), cell: (row) => supplierLink(row.supplier, names.get(row.supplier)) },
-        { label: t("purchaseName"), cell: (row) => orderLink(row.order) },
-        { label: t("officeLocation"), cell: (row) => locationName(row.location) },
-        { label: t("invoiceIssued"), cell: (row) => dayText(row.issued) },
-        { label: t("buyTotal"), kind: "number", cell: (row) => costText(row.total, row.currency) },
-      ],
-      empty: () => emptyState(t("invoicesNone")),
-    })));
+  const booked = card(t("invoicesBooked"), toolbar(locationFilter(view)), view.list({
+    path: "/v1/invoices", parameters: () => ({ location: view.query.location }), member: "invoices", label: t("invoicesBooked"), key: (row) => row.key,
+    columns: [
+      { label: t("invoiceName"), cell: (row) => h("div", { class: "named" }, row.number, h("span", { class: "muted small" }, row.key)) },
+      { label: t("buySupplier"), cell: (row) => supplierLink(row.supplier, names.get(row.supplier)) },
+      { label: t("purchaseName"), cell: (row) => orderLink(row.order) },
+      { label: t("officeLocation"), cell: (row) => locationName(row.location) },
+      { label: t("invoiceIssued"), cell: (row) => dayText(row.issued) },
+      { label: t("buyTotal"), kind: "number", cell: (row) => costText(row.total, row.currency) },
+    ],
+    empty: () => emptyState(t("invoicesNone")),
+  }));
+  view.add(may("purchasing") && card(null, dropzone({ accept: ".xml", label: t("invoiceDrop"), hint: t("invoiceDropHint") }, open), status), review, booked);
 }
 
 """##
@@ -10850,7 +10865,7 @@ addWords({
       other: "{count} registros não puderam ser lidos. Peça ao administrador que os revise." }],
   storesSettings: ["Settings", "Configurar"],
   storesSettingsTitle: ["Settings of {store}", "Configurações de {store}"],
-  storesTaxId: ["Tax number", "CNPJ ou número fiscal"],
+  storesTaxId: ["Tax ID", "CNPJ ou CPF"],
   storesTaxIdHint: ["A supplier’s invoice finds this location by it.", "A nota fiscal do fornecedor encontra este local por ele."],
   storesScaleLabels: ["Layouts of scale labels", "Formatos das etiquetas de balança"],
   storesScaleLabelsHint: [

@@ -424,6 +424,22 @@ export const portuguese = {
     "Quais níveis listar. `low` significa que há estoque vendável, mas só até o mínimo do nível ou, sem ele, 5 unidades inteiras ou o estoque de segurança. `at_minimum` significa no mínimo definido ou abaixo dele.",
   "With `product`, the variants of a product follow each other, and count once towards `page_size`.":
     "Com `product`, as variantes de um produto vêm em sequência e contam uma só vez para `page_size`.",
+  "Cancels the order's units that no invoice announces.":
+    "Cancela as unidades do pedido que nenhuma nota anuncia.",
+  "The units to buy, in whole packs.":
+    "As unidades a comprar, em embalagens inteiras.",
+  "The number of a purchase order, or `new`.":
+    "O número de um pedido de compra, ou `new`.",
+  "The XML file of at most 4 MiB, in base64.":
+    "O arquivo XML de no máximo 4 MiB, em base64.",
+  "The quantity in one of the units that the invoice counts.":
+    "A quantidade em uma das unidades que a nota conta.",
+  "Why, in one English sentence.":
+    "O motivo, em uma frase em inglês.",
+  "The units that were sold in `daysInStock` days with stock.":
+    "As unidades vendidas em `daysInStock` dias com estoque.",
+  "The units that drafts and unshipped transfers will bring, less those that they will take away.":
+    "As unidades que rascunhos e transferências não enviadas vão trazer, menos as que vão levar.",
   "Each line of a measured item counts as one unit.":
     "Cada linha de um item vendido por medida conta como uma unidade.",
   "For one measured item, the quantity in its smallest steps.":
@@ -503,16 +519,12 @@ export const portuguese = {
     "Atribui um custo ao estoque sem custo",
   "For admins and managers. The answer has the levels that changed. With `revalue`, units that have a cost get the new one too.":
     "Para administradores e gerentes. A resposta traz os níveis que mudaram. Com `revalue`, as unidades que já têm custo também recebem o novo.",
-  "The number of whole units that `cost` buys. The default is 1.":
-    "O número de unidades inteiras que `cost` compra. O padrão é 1.",
   "The value on hand and in transit before the period.":
     "O valor em estoque e em trânsito antes do período.",
   "The value on hand and in transit at the period's end.":
     "O valor em estoque e em trânsito no fim do período.",
   "The currency of all amounts. Null until the ledger has a cost.":
     "A moeda de todos os valores. É nula até o primeiro custo ser lançado.",
-  "The total cost of the line's units.":
-    "O custo total das unidades da linha.",
   "Stock that doesn't sell": "Estoque parado",
   "The stock that has been on hand for `days` days without a sale, with the most units first.":
     "O estoque que está há `days` dias sem nenhuma venda, com as maiores quantidades primeiro.",

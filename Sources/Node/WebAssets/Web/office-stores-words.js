@@ -40,7 +40,7 @@ addWords({
       other: "{count} registros não puderam ser lidos. Peça ao administrador que os revise." }],
   storesSettings: ["Settings", "Configurar"],
   storesSettingsTitle: ["Settings of {store}", "Configurações de {store}"],
-  storesTaxId: ["Tax number", "CNPJ ou número fiscal"],
+  storesTaxId: ["Tax ID", "CNPJ ou CPF"],
   storesTaxIdHint: ["A supplier’s invoice finds this location by it.", "A nota fiscal do fornecedor encontra este local por ele."],
   storesScaleLabels: ["Layouts of scale labels", "Formatos das etiquetas de balança"],
   storesScaleLabelsHint: [
