@@ -18,7 +18,12 @@ import Testing
         try chain.send(.setReorderPoints(SetReorderPoints(points: [point])))
     }
 
-    private func addSupplier(_ name: String, leadDays: UInt32, packCost: Int64, to chain: Chain)
+    private func addSupplier(
+        _ name: String,
+        leadDays: UInt32,
+        packCost: Int64,
+        to chain: Chain
+    )
         throws
     {
         let tea = SupplierItem(sku: .tea, code: "", packSize: 12, packCost: packCost)
@@ -63,6 +68,26 @@ import Testing
         )
     }
 
+    @Test func `a supplier in another currency than the costs is never suggested`() async throws {
+        let chain = try Chain(units: 3)
+        try addSupplier("near", leadDays: 1, packCost: 900, to: chain)
+        try addSupplier("far", leadDays: 1, packCost: 100, to: chain)
+        try chain.send(
+            .setSupplier(SetSupplier(supplier: SupplierID(unchecked: "far"), currency: "USD"))
+        )
+        let cost = Money(amount: 75, currency: "EUR")
+        try chain.send(
+            .setOpeningCost(
+                SetOpeningCost(
+                    lines: [.init(sku: .tea, location: .lisbon, cost: cost, per: 1)],
+                    revalues: false
+                )
+            )
+        )
+        try setPoint(.tea, 10, 30, in: chain)
+        #expect(try await chain.suggestions().map(\.supplier?.text) == ["near"])
+    }
+
     @Test func `drafts count until they ship or are ordered, and then count as incoming`()
         async throws
     {
@@ -105,7 +130,8 @@ import Testing
         #expect(try await chain.suggestions().map { [$0.sellable, $0.purchase] } == [[10, 20]])
     }
 
-    @Test func `neither the days before the first delivery nor those without stock lower the demand`()
+    @Test
+    func `neither the days before the first delivery nor those without stock lower the demand`()
         async throws
     {
         let chain = try Chain(units: 0)
@@ -144,7 +170,9 @@ import Testing
         try setPoint(.pot, 1, 3, in: chain)
         #expect(try await chain.suggestions().map(\.purchase) == [3])
         try pass(days: 58, in: chain)
-        #expect(try await chain.suggestions().map(\.transfers) == [[.init(from: .tokyo, quantity: 3)]])
+        #expect(
+            try await chain.suggestions().map(\.transfers) == [[.init(from: .tokyo, quantity: 3)]]
+        )
     }
 
     @Test func `archived items get nothing, and a draining location gives everything`() async throws

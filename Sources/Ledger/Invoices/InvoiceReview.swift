@@ -62,7 +62,14 @@ package struct InvoiceReview: Sendable {
             guard let item = match.item, let quantity = match.quantity, let pack = match.pack
             else { return nil }
             let (cost, code) = (match.line.cost, match.line.code)
-            return InvoiceLine(sku: item.sku, quantity: quantity, cost: cost, code: code, packSize: pack.size, packUnit: pack.unit)
+            return InvoiceLine(
+                sku: item.sku,
+                quantity: quantity,
+                cost: cost,
+                code: code,
+                packSize: pack.size,
+                packUnit: pack.unit
+            )
         }
         guard !matched.isEmpty else { return nil }
         var booking = BookInvoice(
@@ -81,7 +88,10 @@ package struct InvoiceReview: Sendable {
         return .batch(Batch(commands: [.setSupplier(supplierChange), .bookInvoice(booking)]))
     }
 
-    private mutating func match(_ choices: InvoiceChoices, in source: any InvoiceSource) async throws {
+    private mutating func match(
+        _ choices: InvoiceChoices,
+        in source: any InvoiceSource
+    ) async throws {
         let locations = try await source.locations()
         if let own = locations.first(where: { $0.taxId == invoice.supplierTaxID }) {
             throw InvoiceError(
@@ -101,7 +111,9 @@ package struct InvoiceReview: Sendable {
         try findSupplier(among: suppliers, choices.supplier ?? attached?.supplier)
         try findLocation(among: locations, choices.location ?? attached?.location)
         if !isNewSupplier {
-            openOrders = try await source.openOrders(of: supplier).filter { $0.location == location }.map(\.id)
+            openOrders = try await source.openOrders(of: supplier).filter {
+                $0.location == location
+            }.map(\.id)
         }
         if let attached {
             try attach(attached)
@@ -112,7 +124,9 @@ package struct InvoiceReview: Sendable {
         let listed = isNewSupplier ? [] : try await source.items(of: supplier)
         lines = try await LineMatcher(source: source, listed: listed, answers: choices.answers)
             .match(invoice.lines)
-        if invoice.lines.reduce(0, { $0 + $1.cost }) != invoice.total { warnings.append(.totalDiffers) }
+        if invoice.lines.reduce(0, { $0 + $1.cost }) != invoice.total {
+            warnings.append(.totalDiffers)
+        }
     }
 
     private func refused(_ reason: String) -> InvoiceError { InvoiceError(.choiceRefused, reason) }
@@ -120,7 +134,9 @@ package struct InvoiceReview: Sendable {
     private mutating func findSupplier(among suppliers: [Supplier], _ chosen: SupplierID?) throws {
         let taxID = invoice.supplierTaxID
         let id = chosen ?? supplier
-        guard let known = suppliers.first(where: { $0.taxID == taxID }) ?? suppliers.first(where: { $0.id == id })
+        guard
+            let known = suppliers.first(where: { $0.taxID == taxID })
+                ?? suppliers.first(where: { $0.id == id })
         else {
             guard id == supplier else { throw refused("there is no supplier \(id)") }
             isNewSupplier = true
@@ -128,7 +144,8 @@ package struct InvoiceReview: Sendable {
                 supplier: id,
                 name: invoice.supplierName,
                 taxID: taxID,
-                currency: NFe.currency
+                currency: NFe.currency,
+                leadDays: Supplier.leadDaysIfUnknown
             )
             return
         }
@@ -136,7 +153,9 @@ package struct InvoiceReview: Sendable {
             throw refused("\(invoice.name) is from supplier \(known.id), not from \(id)")
         }
         guard known.currency == NFe.currency else {
-            throw refused("supplier \(known.id) sells in \(known.currency), and an NF-e is in \(NFe.currency)")
+            throw refused(
+                "supplier \(known.id) sells in \(known.currency), and an NF-e is in \(NFe.currency)"
+            )
         }
         supplier = known.id
         // A supplier that has another tax id keeps it, because each of its branches has its own.
@@ -161,7 +180,9 @@ package struct InvoiceReview: Sendable {
     }
 
     private mutating func findLocation(among locations: [Location], _ chosen: LocationID?) throws {
-        let addressed = locations.filter { $0.taxId == invoice.recipientTaxID && $0.state != .closed }
+        let addressed = locations.filter {
+            $0.taxId == invoice.recipientTaxID && $0.state != .closed
+        }
         guard let chosen else {
             if addressed.count == 1 { location = addressed[0].id }
             return
@@ -176,9 +197,13 @@ package struct InvoiceReview: Sendable {
     }
 
     private mutating func attach(_ attached: PurchaseOrder) throws {
-        guard attached.state != .cancelled else { throw refused("order \(attached.id) is cancelled") }
+        guard attached.state != .cancelled else {
+            throw refused("order \(attached.id) is cancelled")
+        }
         guard attached.supplier == supplier, attached.location == location else {
-            throw refused("order \(attached.id) is with supplier \(attached.supplier), for \(attached.location)")
+            throw refused(
+                "order \(attached.id) is with supplier \(attached.supplier), for \(attached.location)"
+            )
         }
         order = .existing(attached.id)
         if attached.state == .closed { warnings.append(.orderClosed) }

@@ -31,7 +31,9 @@ package struct LineMatch: Equatable, Sendable {
     package var isOpen: Bool { !isSkipped && quantity == nil }
 
     /// The suppliers' names for a single piece.
-    private static let pieces: Set = ["UN", "UN1", "UND", "UNI", "UNID", "PC", "PÇ", "PCA", "PECA", "PEÇA"]
+    private static let pieces: Set = [
+        "UN", "UN1", "UND", "UNI", "UNID", "PC", "PÇ", "PCA", "PECA", "PEÇA",
+    ]
 
     /// Converts the invoiced count to the item's quantity, and leaves it unknown rather than guess.
     ///
@@ -42,11 +44,16 @@ package struct LineMatch: Equatable, Sendable {
         let entry = listed.first { $0.code == line.code } ?? listed.first { $0.code.isEmpty }
         if answered == nil, sold.amount > 0, let taxed = taxedQuantity(of: item) {
             let size = Self.rounded(Int128(taxed) * Int128(NFe.Count.one), over: sold.amount)
-            (quantity, pack) = (taxed, Pack(size: max(1, Quantity(clamping: size)), unit: sold.unit))
+            (quantity, pack) = (
+                taxed, Pack(size: max(1, Quantity(clamping: size)), unit: sold.unit)
+            )
         } else if let size = answered ?? sizeOfUnit(of: item, entry) {
-            (quantity, pack) = (Self.quantity(of: sold, each: size), Pack(size: size, unit: sold.unit))
+            (quantity, pack) = (
+                Self.quantity(of: sold, each: size, item), Pack(size: size, unit: sold.unit)
+            )
             // An invoice in single units doesn't change the pack in which the item is ordered.
-            if let entry, size == one, entry.packUnit != sold.unit, Self.isUnit(sold.unit, of: item) {
+            if let entry, size == one, entry.packUnit != sold.unit, Self.isUnit(sold.unit, of: item)
+            {
                 pack = Pack(size: entry.packSize, unit: entry.packUnit)
             }
         }
@@ -66,7 +73,7 @@ package struct LineMatch: Equatable, Sendable {
         }
         // Many suppliers copy the count of cases into the field for the unit of taxation.
         guard taxed.amount != sold.amount else { return nil }
-        return Self.quantity(of: taxed, each: item.measure.one)
+        return Self.quantity(of: taxed, each: item.measure.one, item)
     }
 
     /// Returns the quantity in one invoiced unit, or nil if neither the catalogue nor an earlier answer gives it.
@@ -93,10 +100,16 @@ package struct LineMatch: Equatable, Sendable {
     /// Returns a count times a size, or nil unless that is a whole number of steps above zero.
     ///
     /// A count has four decimals, so a third of a dozen is 0.3333; an error that this rounding explains is accepted.
-    private static func quantity(of count: NFe.Count, each size: Quantity) -> Quantity? {
+    /// A weight may have more decimals than its item, and is rounded.
+    private static func quantity(
+        of count: NFe.Count,
+        each size: Quantity,
+        _ item: Item
+    ) -> Quantity? {
         let exact = Int128(count.amount) * Int128(size)
         let steps = rounded(exact, over: NFe.Count.one)
-        guard abs(steps * Int128(NFe.Count.one) - exact) < size, steps > 0 else { return nil }
+        let isWhole = abs(steps * Int128(NFe.Count.one) - exact) < size
+        guard isWhole || item.decimals > 0, steps > 0 else { return nil }
         return Quantity(exactly: steps)
     }
 }

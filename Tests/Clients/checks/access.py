@@ -116,6 +116,8 @@ METHODS = {
     "ListSupplierItems": (BOOKS, lambda p: purchasing_pb2.ListSupplierItemsRequest()),
     "ListPurchaseOrders": (BOOKS, lambda p: purchasing_pb2.ListPurchaseOrdersRequest()),
     "ListInvoices": (BOOKS, lambda p: purchasing_pb2.ListInvoicesRequest()),
+    "ListSuggestions": (BOOKS, lambda p: reordering_pb2.ListSuggestionsRequest()),
+    "GetMinimums": (BOOKS, lambda p: reordering_pb2.GetMinimumsRequest(levels=[{"sku": p.sku, "location_id": p.location}])),
     "ListReorderPoints": (BOOKS, lambda p: purchasing_pb2.ListReorderPointsRequest()),
     "AtomicBatch": (SHOP, lambda p: tried("AtomicBatch", commands=[
         commands_pb2.Command(sell=commands_pb2.SellRequest(lines=lines(p)))])),

@@ -96,6 +96,22 @@ struct InvoiceTests {
         try scene.expectSoundJournal()
     }
 
+    @Test mutating func `an invoice or a new price without a pack size keeps the listed pack`() {
+        let line = InvoiceLine(sku: .apple, quantity: 24, cost: 300, code: "A 12")
+        scene.run(BookInvoice("k", order: nil, line).command)
+        #expect(
+            scene.supplierItems == [
+                SupplierItem(sku: .apple, code: "A 12", packSize: 12, packCost: 150)
+            ]
+        )
+        let dearer = SupplierItem(sku: .apple, code: "A 12", packSize: 0, packCost: 160)
+        scene.run(SetSupplier(supplier: .farm, items: [dearer]).command)
+        #expect(scene.supplierItems.map(\.packSize) == [12])
+        #expect(
+            LedgerRules.withPack(dearer, [], Measure(unit: "kg", decimals: 3)).packSize == 1_000
+        )
+    }
+
     @Test mutating func `a key is never booked twice, however long ago it was booked`() {
         let invoice = BookInvoice("k", order: nil, Self.apples(1, for: 1)).command
         scene.run(.setRetention(SetRetention(days: 8)), invoice, .act(.cancel))

@@ -61,7 +61,7 @@ package nonisolated struct ProtoSupplierItem: Sendable {
   /// The supplier's own code. May be empty.
   package var code: String = String()
 
-  /// The quantity in one pack; at least 1.
+  /// The quantity in one pack. In a command, 0 keeps the listed pack, or else means one whole unit.
   package var packSize: Int64 = 0
 
   /// The supplier's name for the pack, such as CX. May be empty.
@@ -589,7 +589,7 @@ package nonisolated struct ProtoInvoiceLine: Sendable {
 
   package var code: String = String()
 
-  /// The quantity in one of the units that the invoice counts; at least 1.
+  /// The quantity in one of the units that the invoice counts, or 0 to keep the listed pack.
   package var packSize: Int64 = 0
 
   package var packUnit: String = String()

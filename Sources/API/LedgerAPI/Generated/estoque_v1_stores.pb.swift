@@ -136,8 +136,8 @@ package nonisolated struct ProtoSubmitFactsRequest: Sendable {
 
 /// The content of a fact. The fact's kind is the field number of the `what` member that is set.
 ///
-/// A payload has version 3 if it uses releases_rest, return_id or refund, otherwise version 2 if it has a payment, and
-/// otherwise version 1.
+/// A payload has version 4 if it is `measured`, otherwise version 3 if it uses releases_rest, return_id or refund,
+/// otherwise version 2 if it has a payment, and otherwise version 1.
 ///
 /// A payload with unknown fields is quarantined, so that a node never ignores data that it can't read.
 package nonisolated struct ProtoFactPayload: @unchecked Sendable {

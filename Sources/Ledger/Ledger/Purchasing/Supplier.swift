@@ -37,6 +37,8 @@ public struct SupplierItem: Equatable, Sendable {
     /// The supplier's own code, or an empty string.
     public var code: String
     /// The quantity in one pack, in the item's smallest step.
+    ///
+    /// In a command, 0 keeps the listed pack, which is one whole unit for an item that isn't listed yet.
     public var packSize: Quantity
     /// The supplier's name for the pack, such as `CX`, or an empty string.
     public var packUnit: String
@@ -84,4 +86,9 @@ extension Int64 {
         let exact = (Int128(self) * Int128(part) + Int128(whole / 2)) / Int128(whole)
         return Swift.min(Int64(clamping: exact), LedgerLimits.priceMax)
     }
+}
+
+extension Supplier {
+    /// The lead time that is assumed where nobody has stated one.
+    package static let leadDaysIfUnknown: UInt32 = 7
 }

@@ -25,9 +25,9 @@ extension Validation {
             )
         }
         require(
-            (1...LedgerLimits.quantityMax).contains(packSize),
+            (0...LedgerLimits.quantityMax).contains(packSize),
             "\(path()).pack_size",
-            "must be 1 to \(LedgerLimits.quantityMax)"
+            "must be 1 to \(LedgerLimits.quantityMax), or be left out"
         )
     }
 

@@ -111,7 +111,7 @@ extension SetSupplier {
                 SupplierItem(
                     sku: try item.identifier("sku"),
                     code: try item.text(ifAny: "code") ?? "",
-                    packSize: try item.integer(ifAny: "packSize") ?? 1,
+                    packSize: try item.integer(ifAny: "packSize") ?? 0,
                     packUnit: try item.text(ifAny: "packUnit") ?? "",
                     packCost: try item.integer(ifAny: "packCost")
                 )
@@ -201,7 +201,7 @@ extension BookInvoice {
                     quantity: try line.integer("quantity"),
                     cost: try line.integer("cost"),
                     code: try line.text(ifAny: "code") ?? "",
-                    packSize: try line.integer(ifAny: "packSize") ?? 1,
+                    packSize: try line.integer(ifAny: "packSize") ?? 0,
                     packUnit: try line.text(ifAny: "packUnit") ?? ""
                 )
             },

@@ -20,7 +20,7 @@ struct Supply {
     }
 
     /// The lead time of an item that no supplier has.
-    static let leadDaysDefault: Int64 = 7
+    static let leadDaysDefault = Int64(Supplier.leadDaysIfUnknown)
 
     private(set) var sources: [ItemKey: Source] = [:]
     /// The units that drafts and unshipped transfers will bring to each level, and those that they will take away.
@@ -34,7 +34,10 @@ struct Supply {
     }
 
     private mutating func read(_ ledger: DatabaseReader) throws {
+        let currency = try ledger.costCurrency()
         try ledger.forEachSupplierItem { supplier, key, item in
+            // The ledger would refuse an order in another currency.
+            guard currency == nil || supplier.currency == currency else { return }
             let source = Source(supplier: supplier, item: item)
             if sources[key].map(source.isBetter) ?? true { sources[key] = source }
         }

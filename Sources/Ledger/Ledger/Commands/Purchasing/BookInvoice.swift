@@ -56,7 +56,7 @@ public struct InvoiceLine: Equatable, Sendable {
     public var cost: Int64
     /// The supplier's code for the item, or an empty string.
     public var code: String
-    /// The quantity in one of the units that the invoice counts, such as 12 for a case.
+    /// The quantity in one of the units that the invoice counts, such as 12 for a case, or 0 to keep the listed pack.
     public var packSize: Quantity
     /// The invoice's name for that unit, such as `CX`, or an empty string.
     public var packUnit: String
@@ -66,7 +66,7 @@ public struct InvoiceLine: Equatable, Sendable {
         quantity: Quantity,
         cost: Int64,
         code: String = "",
-        packSize: Quantity = 1,
+        packSize: Quantity = 0,
         packUnit: String = ""
     ) {
         self.sku = sku

@@ -136,7 +136,8 @@ extension LedgerRules {
         try state.setPurchasing(.invoice(invoice), key: .invoice(number))
         for line in command.lines {
             let key = try levelKey(line.sku, command.location, &state).item
-            let listed = try state.supplierItems(supplier, key).first
+            let entries = try state.supplierItems(supplier, key)
+            let listed = entries.first
             // A line without a code says nothing about packs, so it only updates the cost of the listed pack.
             var item = SupplierItem(
                 sku: line.sku,
@@ -144,6 +145,7 @@ extension LedgerRules {
                 packSize: line.packSize,
                 packUnit: line.packUnit
             )
+            item = withPack(item, entries, state.measure(of: line.sku))
             if line.code.isEmpty, let listed { item = listed }
             // Free goods don't make the next order free.
             item.packCost =

@@ -31,11 +31,34 @@ extension LedgerRules {
         try state.setNumber(number, of: .supplier(supplier.id))
         if !supplier.taxID.isEmpty { try state.setNumber(number, of: .taxID(supplier.taxID)) }
         try state.setPurchasing(.supplier(supplier), key: .supplier(number))
-        for key in keys { try state.setPurchasing(nil, key: .supplierItems(number, key)) }
+        var listed: [ItemKey: [SupplierItem]] = [:]
+        for key in keys where listed[key] == nil {
+            listed[key] = try state.supplierItems(number, key)
+            try state.setPurchasing(nil, key: .supplierItems(number, key))
+        }
         for (item, key) in zip(command.items, keys).reversed() {
-            try remember(item, key, of: number, &state)
+            try remember(
+                withPack(item, listed[key] ?? [], state.measure(of: item.sku)),
+                key,
+                of: number,
+                &state
+            )
         }
         return .supplier(supplier)
+    }
+
+    /// Gives an entry without a pack size the listed pack of its code or else of its item, or else one whole unit.
+    static func withPack(
+        _ item: SupplierItem,
+        _ listed: [SupplierItem],
+        _ measure: Measure
+    ) -> SupplierItem {
+        guard item.packSize == 0 else { return item }
+        var item = item
+        let known = listed.first { $0.code.sameBytes(as: item.code) } ?? listed.first
+        item.packSize = known?.packSize ?? measure.one
+        if let known { item.packUnit = known.packUnit }
+        return item
     }
 
     /// Makes `item` the first way in which a supplier sells an item, and removes its code from any other item.
