@@ -37,6 +37,16 @@ import Testing
 
     // MARK: - Items and locations
 
+    @Test func `a price list with units doesn't change the items that are sold by the piece`()
+        async throws
+    {
+        let text = "sku,title,Unidade\na,Apples,KG\nfigs,Figs,KG\n"
+        let result = try await runImport(text, as: ItemRows.self, into: cluster)
+        #expect(result.summaries == ["2 ok", "3 ok"])
+        #expect(["a", "figs"].map { cluster.item($0)?.unit } == ["", "kg"])
+        #expect(cluster.item("a")?.title == "Apples")
+    }
+
     @Test func `a unit has its usual decimals, unless the file or the item has others`()
         async throws
     {

@@ -67,12 +67,15 @@ struct FieldColumns<Thing: FieldOwner> {
 
     func completion(of row: TableRow) -> LineCompletion? {
         var completion = LineCompletion(addsBarcodes: format.guessedBarcodes != nil)
+        completion.keepsPieces = format.keepsPieces
         if let price, isBare(row, price) {
             completion.barePrice = (
                 row.trimmed(price), row.isNumber(price) ? .point : format.decimal
             )
         }
-        return completion.addsBarcodes || completion.barePrice != nil ? completion : nil
+        let isNeeded =
+            completion.addsBarcodes || completion.keepsPieces || completion.barePrice != nil
+        return isNeeded ? completion : nil
     }
 
     func read(

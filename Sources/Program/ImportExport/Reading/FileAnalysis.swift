@@ -1,3 +1,4 @@
+import CLIOutput
 package import Ledger
 import ProcessSupport
 package import Tabular
@@ -82,6 +83,14 @@ package struct FileAnalysis<Rows: RowMapping>: Sendable {
             trustsPoints: isAsExported
         )
         format.guessedBarcodes = barcodes
+        // 0.2.0 ignored a column of units, and a file that updated prices then must not be refused now.
+        if rows is ItemRows, shape.system == nil, header.index(of: "decimals") == nil,
+            let unit = header.tentative.first(where: { header.names[$0.index] == "unit" })
+        {
+            format.keepsPieces = true
+            let name = Printable.text(header.texts[unit.index])
+            notes.append("existing items stay by the piece, unless you add --map \"\(name)=unit\"")
+        }
         self.format = format
         encoding = reader.source.encoding
         repeated = subjects.repeated
