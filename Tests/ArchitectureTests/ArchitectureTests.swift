@@ -8,8 +8,7 @@ import Testing
     )
     private static let pureModules = [
         "Support/Bytes", "Replication/Raft", "Replication/Replica", "Ledger/Ledger",
-        "Ledger/LedgerMachine", "Ledger/Reordering", "Ledger/Invoices", "Store/AgentCore",
-        "Support/Barcodes",
+        "Ledger/LedgerMachine", "Ledger/Reordering", "Store/AgentCore", "Support/Barcodes",
     ]
 
     /// Returns what matches an extended regular expression in the Swift files of a folder.

@@ -54,7 +54,7 @@ extension WriteSample {
                 supplier: leaf,
                 taxID: "",
                 leadDays: 4,
-                items: [SupplierItem(sku: "tea", packCost: 9)],
+                items: [SupplierItem(sku: "tea", packSize: 0, packCost: 9)],
                 removing: ["ham"]
             ).command,
             outcome: .supplier(Supplier(id: leaf, name: "Leaf", currency: "EUR"))
