@@ -115,7 +115,10 @@ let node: [Target] = [
     module(
         "Reports",
         in: "Sources/Node",
-        imports: ["Ledger", "LedgerAPI", "LedgerDatabase", "LedgerQueries", "NodeInterface", "Reordering", "SQLiteSupport"]
+        imports: [
+            "Ledger", "LedgerAPI", "LedgerDatabase", "LedgerQueries", "NodeInterface", "Reordering",
+            "SQLiteSupport",
+        ]
     ),
     module(
         "Carts",
@@ -168,7 +171,10 @@ let node: [Target] = [
         "NodeHTTP",
         in: "Sources/Node",
         imports: [
-            "Access", "Bytes", "CSVText", "Carts", "ChangeFeed", "HTTPCommon", "HTTPSupport", "Invoices", "JSON", "Ledger", "LedgerAPI", "LedgerQueries", "NFe", "NetSupport", "NodeInterface", "Raft", "Replica", "Reports", "SQLiteSupport", "WebAssets", .logging, .nioCore, .nioHTTP1, .nioPosix, .serviceLifecycle,
+            "Access", "Bytes", "CSVText", "Carts", "ChangeFeed", "HTTPCommon", "HTTPSupport",
+            "Invoices", "JSON", "Ledger", "LedgerAPI", "LedgerQueries", "NFe", "NetSupport",
+            "NodeInterface", "Raft", "Replica", "Reports", "SQLiteSupport", "WebAssets", .logging,
+            .nioCore, .nioHTTP1, .nioPosix, .serviceLifecycle,
         ]
     ),
 ]
@@ -254,7 +260,11 @@ let program: [Target] = [
         "CLI",
         in: "Sources/Program",
         imports: [
-            "Backup", "CLIArguments", "CLIOutput", "CProgram", "CSVText", "ImportExport", "Invoices", "JSON", "Ledger", "LedgerAPI", "LedgerClient", "LedgerDatabase", "LedgerVerify", "NFe", "Node", "ProcessSupport", "Raft", "RaftTransport", "SQLiteSupport", "SecureWire", "Server", "StoreAgent", "Tabular", "Threads", .argumentParser, .logging, .nioPosix, .system,
+            "Backup", "CLIArguments", "CLIOutput", "CProgram", "CSVText", "ImportExport",
+            "Invoices", "JSON", "Ledger", "LedgerAPI", "LedgerClient", "LedgerDatabase",
+            "LedgerVerify", "NFe", "Node", "ProcessSupport", "Raft", "RaftTransport",
+            "SQLiteSupport", "SecureWire", "Server", "StoreAgent", "Tabular", "Threads",
+            .argumentParser, .logging, .nioPosix, .system,
         ]
     ),
     executable("estoque", in: "Sources/Program", imports: ["CLI"]),
@@ -462,7 +472,8 @@ let testing: [Target] = [
     tests(
         "ReportsTests",
         imports: [
-            "Ledger", "LedgerAPI", "LedgerDatabase", "NodeInterface", "Reports", "SQLiteSupport", "TestSupport",
+            "Ledger", "LedgerAPI", "LedgerDatabase", "NodeInterface", "Reports", "SQLiteSupport",
+            "TestSupport",
             "LedgerVerify",
         ]
     ),

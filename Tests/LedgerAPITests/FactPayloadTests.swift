@@ -44,7 +44,10 @@ import Testing
         for _ in 0..<200 {
             let quantity = Quantity.random(in: 1...LedgerLimits.quantityMax, using: &random)
             let line = StockLine(sku: Samples.sku, location: Samples.store, quantity: quantity)
-            var fact = Fact(command: .sell(Sell(lines: [line], sale: Samples.saleID)), prices: [Samples.euros])
+            var fact = Fact(
+                command: .sell(Sell(lines: [line], sale: Samples.saleID)),
+                prices: [Samples.euros]
+            )
             fact.handlesMeasured = true
             fact.totals = [.random(in: 0...LedgerLimits.priceMax, using: &random)]
             let written = FactPayload.encode(fact, occurredAt: time)

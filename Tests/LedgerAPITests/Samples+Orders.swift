@@ -123,7 +123,17 @@ extension RefusalCase {
             reason: "RETURN_EXISTS",
             metadata: ["return_id": "note-12"]
         ),
-        .init(refusal: .measuredItem(Samples.sku), code: 9, reason: "MEASURED_ITEM", metadata: ["sku": Samples.sku.text]),
-        .init(refusal: .unitFixed(Samples.sku), code: 9, reason: "UNIT_FIXED", metadata: ["sku": Samples.sku.text]),
+        .init(
+            refusal: .measuredItem(Samples.sku),
+            code: 9,
+            reason: "MEASURED_ITEM",
+            metadata: ["sku": Samples.sku.text]
+        ),
+        .init(
+            refusal: .unitFixed(Samples.sku),
+            code: 9,
+            reason: "UNIT_FIXED",
+            metadata: ["sku": Samples.sku.text]
+        ),
     ]
 }

@@ -29,7 +29,10 @@ extension Command {
         try await NodeCluster.run(1) { cluster in
             let id = try await cluster.leader()
             try await cluster.fill(1, at: id)
-            let answer = try await cluster.commit(optedIn("more", .receive(1, "tea", at: "s1")), at: id)
+            let answer = try await cluster.commit(
+                optedIn("more", .receive(1, "tea", at: "s1")),
+                at: id
+            )
             #expect(!answer.outcome.isRefusal)
             #expect(try await cluster.node(id).ask { $0.core.featureVersion } == 0)
             #expect(try await cluster.node(id).measures.isEmpty)
@@ -39,24 +42,37 @@ extension Command {
     @Test func `a batch that raises the feature version keeps its opt-in`() async throws {
         try await NodeCluster.run(1) { cluster in
             let id = try await cluster.leader()
-            let batch = Batch(commands: [.place("s1"), .weighedItem("ham"), .receive(1_250, "ham", at: "s1")])
+            let batch = Batch(commands: [
+                .place("s1"), .weighedItem("ham"), .receive(1_250, "ham", at: "s1"),
+            ])
             let answer = try await cluster.commit(optedIn("first", .batch(batch)), at: id)
             #expect(!answer.outcome.isRefusal)
         }
     }
 
-    @Test func `every node knows the measures, also after a restart, and adds them to shortages`() async throws {
+    @Test func `every node knows the measures, also after a restart, and adds them to shortages`()
+        async throws
+    {
         try await NodeCluster.run { cluster in
             let leader = try await cluster.leader()
-            for command in [Command.place("s1"), .weighedItem("ham")] { try await cluster.commit(command, at: leader) }
+            for command in [Command.place("s1"), .weighedItem("ham")] {
+                try await cluster.commit(command, at: leader)
+            }
             for id in cluster.ids {
                 await cluster.stop(id)
                 try await cluster.start(id)
                 try await cluster.catchUp(id)
                 #expect(try await cluster.node(id).measures.snapshot == Measures([ham: kilos]))
                 let hold = Command.reserve("at-\(id)", 500, "ham")
-                #expect(try await cluster.commit(hold, at: id).outcome == .refused(.measuredItem(ham)))
-                var shortage = Shortage(sku: ham, location: LocationID(unchecked: "s1"), requested: 500, available: 0)
+                #expect(
+                    try await cluster.commit(hold, at: id).outcome == .refused(.measuredItem(ham))
+                )
+                var shortage = Shortage(
+                    sku: ham,
+                    location: LocationID(unchecked: "s1"),
+                    requested: 500,
+                    available: 0
+                )
                 shortage.measure = kilos
                 let answer = try await cluster.commit(optedIn("short-\(id)", hold), at: id)
                 #expect(answer.outcome == .refused(.insufficientStock([shortage])))
@@ -64,4 +80,3 @@ extension Command {
         }
     }
 }
-

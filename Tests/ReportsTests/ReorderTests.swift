@@ -235,9 +235,10 @@ extension Chain {
                 size: size,
                 token: page?.nextPageToken
             )
-            page = try await run({ ($0.locations, $0.sku) = (location.map { [$0] }, sku) }) {
-                try $0.suggestions(query)
-            }.value
+            page = try await run(
+                { ($0.locations, $0.sku) = (location.map { [$0] }, sku) },
+                { try $0.suggestions(query) }
+            ).value
             rows += page?.rows ?? []
         } while page?.nextPageToken != nil
         return rows

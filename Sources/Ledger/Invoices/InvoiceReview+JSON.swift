@@ -31,13 +31,16 @@ extension LineMatch {
         let measure = item?.measure ?? .piece
         let members: JSONValue = [
             "line": .integer(Int64(line.number)), "code": .string(line.code),
-            "description": .string(line.description), "gtin": .text(line.sold.gtin ?? line.taxed.gtin),
+            "description": .string(line.description),
+            "gtin": .text(line.sold.gtin ?? line.taxed.gtin),
             "count": .string(line.sold.text), "countUnit": .string(line.sold.unit),
             "cost": .integer(line.cost), "skipped": .bool(isSkipped), "sku": .text(item?.sku.text),
             "title": .text(item?.title), "matchedBy": .text(basis?.rawValue),
             "quantity": quantity.map { write($0, measure) } ?? .null,
         ]
         guard measure.isMeasured else { return members }
-        return members + ["unit": .string(measure.unit), "decimals": .integer(Int64(measure.decimals))]
+        return members + [
+            "unit": .string(measure.unit), "decimals": .integer(Int64(measure.decimals)),
+        ]
     }
 }

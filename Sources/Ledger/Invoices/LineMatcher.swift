@@ -21,11 +21,15 @@ struct LineMatcher {
         let byCode = Dictionary(listed.map { ($0.code, $0.sku) }) { first, _ in first }
         let bySKU = Dictionary(grouping: listed, by: \.sku)
         // A product has several lines if it comes from several lots.
-        func product(_ line: NFe.Line) -> [String] { [line.code, line.description, line.sold.unit] }
+        func product(_ line: NFe.Line) -> [String] {
+            [line.code, line.description, line.sold.unit]
+        }
         let byProduct = Dictionary(
             lines.compactMap { line in answers[line.number].map { (product(line), $0) } }
         ) { first, _ in first }
-        let items = try await items(answers.values.compactMap(\.sku) + lines.compactMap { byCode[$0.code] })
+        let items = try await items(
+            answers.values.compactMap(\.sku) + lines.compactMap { byCode[$0.code] }
+        )
         let scanned = try await search(lines.flatMap { [$0.sold.gtin, $0.taxed.gtin] })
         return try lines.map { line in
             var match = LineMatch(line)
@@ -33,7 +37,10 @@ struct LineMatcher {
             match.isSkipped = answer.isSkipped
             guard !answer.isSkipped else { return match }
             if let sku = answer.sku, items[sku] == nil {
-                throw InvoiceError(.choiceRefused, "line \(line.number): there is no active item \(sku)")
+                throw InvoiceError(
+                    .choiceRefused,
+                    "line \(line.number): there is no active item \(sku)"
+                )
             }
             let candidates: [(Item?, LineMatch.Basis)] = [
                 (answer.sku.flatMap { items[$0] }, .answer),

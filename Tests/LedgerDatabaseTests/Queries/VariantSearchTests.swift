@@ -17,15 +17,23 @@ struct VariantSearchTests {
         reader = try twin.file.openReader()
         try put("shirt-s", "Blue shirt", 30, of: "shirt", size: "S")
         try put("mug", "Blue mug", 20)
-        try put("shirt-m", "Blue shirt", 10, of: "shirt", size: "M") { $0.barcodes = ["5601234567892"] }
+        try put("shirt-m", "Blue shirt", 10, of: "shirt", size: "M") {
+            $0.barcodes = ["5601234567892"]
+        }
         try put("shirt-l", "Red shirt", 40, of: "shirt", size: "L")
         try put("shirt-xl", "Blue shirt", 5, of: "shirt", size: "XL") { $0.state = .archived }
-        try put("cloth-wide", "Blue cloth", 15, of: "cloth", size: "Wide") { ($0.unit, $0.barcodes) = ("m", ["CLOTH-1"]) }
+        try put("cloth-wide", "Blue cloth", 15, of: "cloth", size: "Wide") {
+            ($0.unit, $0.barcodes) = ("m", ["CLOTH-1"])
+        }
         try put("cloth-rest", "Blue cloth", 25, of: "cloth", size: "Rest")
     }
 
     private mutating func put(
-        _ sku: String, _ title: String, _ price: Int64, of product: String = "", size: String? = nil,
+        _ sku: String,
+        _ title: String,
+        _ price: Int64,
+        of product: String = "",
+        size: String? = nil,
         _ change: (inout UpsertItem) -> Void = { _ in }
     ) throws {
         var edit = UpsertItem(sku: SKU(unchecked: sku), title: title, price: price, currency: "EUR")
@@ -56,12 +64,19 @@ struct VariantSearchTests {
         return found
     }
 
-    @Test(arguments: [
-        (.oldest, ["shirt-s", "mug", "cloth-wide"]), (.newest, ["cloth-rest", "shirt-l", "mug"]),
-        (.price, ["shirt-m", "cloth-wide", "mug"]), (.priceDescending, ["shirt-l", "cloth-rest", "mug"]),
-        (.title, ["cloth-wide", "mug", "shirt-s"]),
-    ] as [(ItemSearch.Sort, [String])])
-    func `each product appears once, as its first variant in the order`(sort: ItemSearch.Sort, expected: [String]) throws {
+    @Test(
+        arguments: [
+            (.oldest, ["shirt-s", "mug", "cloth-wide"]),
+            (.newest, ["cloth-rest", "shirt-l", "mug"]),
+            (.price, ["shirt-m", "cloth-wide", "mug"]),
+            (.priceDescending, ["shirt-l", "cloth-rest", "mug"]),
+            (.title, ["cloth-wide", "mug", "shirt-s"]),
+        ] as [(ItemSearch.Sort, [String])]
+    )
+    func `each product appears once, as its first variant in the order`(
+        sort: ItemSearch.Sort,
+        expected: [String]
+    ) throws {
         #expect(try skus { ($0.groupsProducts, $0.sort) = (true, sort) } == expected)
     }
 
@@ -69,12 +84,18 @@ struct VariantSearchTests {
     func `a hit comes with all active variants of its product`(text: String, hit: String) throws {
         let found = try page { ($0.groupsProducts, $0.text) = (true, text) }
         #expect(found.items.map(\.sku.text) == [hit])
-        #expect(found.variants.mapValues { $0.map(\.sku.text) } == ["shirt": ["shirt-s", "shirt-m", "shirt-l"]])
+        #expect(
+            found.variants.mapValues { $0.map(\.sku.text) } == [
+                "shirt": ["shirt-s", "shirt-m", "shirt-l"]
+            ]
+        )
     }
 
     @Test func `options are filters and facets`() throws {
         #expect(try skus { ($0.groupsProducts, $0.attributes) = (true, ["Size:M"]) } == ["shirt-m"])
-        let found = try page { ($0.groupsProducts, $0.text, $0.wantsFacets) = (true, "shirt", true) }
+        let found = try page {
+            ($0.groupsProducts, $0.text, $0.wantsFacets) = (true, "shirt", true)
+        }
         #expect(found.facets?.map(\.value).sorted() == ["L", "M", "S"])
     }
 
@@ -84,7 +105,9 @@ struct VariantSearchTests {
         #expect(try skus { $0.product = "none" } == [])
         try put("shirt-m", "Blue shirt", 10) { $0.fields = .product }
         #expect(try skus { $0.product = "shirt" } == ["shirt-s", "shirt-l"])
-        #expect(try skus { $0.groupsProducts = true } == ["shirt-s", "mug", "shirt-m", "cloth-wide"])
+        #expect(
+            try skus { $0.groupsProducts = true } == ["shirt-s", "mug", "shirt-m", "cloth-wide"]
+        )
     }
 
     @Test func `every kind of search can leave out measured items`() throws {
@@ -100,7 +123,9 @@ struct VariantSearchTests {
             }
             #expect(all.contains("cloth-wide") && pieces == all.filter { $0 != "cloth-wide" })
         }
-        let found = try page { ($0.groupsProducts, $0.wantsFacets, $0.hidesMeasured) = (true, true, true) }
+        let found = try page {
+            ($0.groupsProducts, $0.wantsFacets, $0.hidesMeasured) = (true, true, true)
+        }
         #expect(found.variants["cloth"]?.map(\.sku.text) == ["cloth-rest"])
         #expect(found.facets?.map(\.value).sorted() == ["L", "M", "Rest", "S"])
     }

@@ -3,12 +3,19 @@ import TestSupport
 import Testing
 
 @Suite struct MeasureTests {
-    @Test(arguments: [("0,350", 350), ("1.25", 1_250), (",5", 500), ("2.", 2_000), ("-0.001", -1), ("+3", 3_000), ("1.250000", 1_250)] as [(String, Quantity)])
+    @Test(
+        arguments: [
+            ("0,350", 350), ("1.25", 1_250), (",5", 500), ("2.", 2_000), ("-0.001", -1),
+            ("+3", 3_000), ("1.250000", 1_250),
+        ] as [(String, Quantity)]
+    )
     func `a quantity may have a point or a comma`(text: String, quantity: Quantity) throws {
         #expect(try Measure.kilos.quantity(text) == quantity)
     }
 
-    @Test(arguments: ["", "-", ".", "1.2345", "1,000.5", "1e3", "1 kg", " 1", "--1", "٣", "9223372036854776"])
+    @Test(arguments: [
+        "", "-", ".", "1.2345", "1,000.5", "1e3", "1 kg", " 1", "--1", "٣", "9223372036854776",
+    ])
     func `a text that is no exact quantity is an error`(text: String) {
         #expect(throws: Measure.ParseError.self) { try Measure.kilos.quantity(text) }
     }
@@ -37,7 +44,9 @@ import Testing
         var random = SplitMix(seed: 1)
         var accepted = 0
         for _ in 0..<5_000 {
-            let text = String((0..<random.pick([1, 3, 6, 9])).map { _ in random.pick(Array("0001259.,-+ é")) })
+            let text = String(
+                (0..<random.pick([1, 3, 6, 9])).map { _ in random.pick(Array("0001259.,-+ é")) }
+            )
             guard let quantity = try? Measure.kilos.quantity(text) else { continue }
             let number = try #require(Double(String(text.map { $0 == "," ? "." : $0 })))
             #expect(Quantity((number * 1_000).rounded()) == quantity, "\(text)")
@@ -66,7 +75,11 @@ import Testing
     }
 
     @Test func `units are known by their usual names`() {
-        #expect(["KG", "Litro", "m²", "PIECE", "un", "box"].map(Measure.unit) == ["kg", "l", "m2", "", "", nil])
+        #expect(
+            ["KG", "Litro", "m²", "PIECE", "un", "box"].map(Measure.unit) == [
+                "kg", "l", "m2", "", "", nil,
+            ]
+        )
     }
 
     @Test func `all valid options survive their text`() {
@@ -74,10 +87,14 @@ import Testing
         var valid = 0
         for _ in 0..<3_000 {
             func word() -> String {
-                (0..<random.pick([1, 2, 3])).map { _ in random.pick(["a", "B", "é", "\u{301}", "=", "|", " "]) }.joined()
+                (0..<random.pick([1, 2, 3])).map { _ in
+                    random.pick(["a", "B", "é", "\u{301}", "=", "|", " "])
+                }.joined()
             }
             var edit = UpsertItem(sku: .apple, title: "")
-            edit.options = (0..<random.pick([1, 2])).map { _ in Attribute(name: word(), value: word()) }
+            edit.options = (0..<random.pick([1, 2])).map { _ in
+                Attribute(name: word(), value: word())
+            }
             let parsed = [Attribute](optionsText: edit.options.optionsText)
             guard Request(edit.command).validate().isEmpty else { continue }
             #expect(parsed == edit.options)

@@ -5,19 +5,27 @@ import Testing
     private var scene = Scene.deli()
     private var chain = Chain()
 
-    private mutating func refusal(_ command: Command) -> Refusal? { scene.send(command).outcome.refusal }
+    private mutating func refusal(_ command: Command) -> Refusal? {
+        scene.send(command).outcome.refusal
+    }
 
     private static let pieceCommands: [Command] = [
-        .receive(.line(1), .line(1, .ham)), .sell(.line(1, .ham)), .adjust(.line(1, .ham)), .mark(.line(1, .ham)),
+        .receive(.line(1), .line(1, .ham)), .sell(.line(1, .ham)), .adjust(.line(1, .ham)),
+        .mark(.line(1, .ham)),
         .writeOff(.line(1, .ham)), .count(.counted(1, book: 2, .ham)), .back(.back(1, .ham)),
-        .reserve(.second, .line(1, .ham)), .place(.second, .of(1, .ham)), .confirm(.first), .fulfill(.first),
-        .fulfill(.first, .line(1, .ham)), .release(.first, .line(1, .ham)), .create(as: .other, .of(1, .ham)),
-        .ship(.haul), .ship(.haul, .of(1, .ham)), .arrive(.haul), .arrive(.haul, .of(1, .ham)), .grant(1, .ham),
+        .reserve(.second, .line(1, .ham)), .place(.second, .of(1, .ham)), .confirm(.first),
+        .fulfill(.first),
+        .fulfill(.first, .line(1, .ham)), .release(.first, .line(1, .ham)),
+        .create(as: .other, .of(1, .ham)),
+        .ship(.haul), .ship(.haul, .of(1, .ham)), .arrive(.haul), .arrive(.haul, .of(1, .ham)),
+        .grant(1, .ham),
         .policy(.ham, safety: 1), .offer(of: .ham), .item(.ham),
     ]
 
     @Test(arguments: pieceCommands)
-    mutating func `a sender that has not opted in can't move or change a measured item`(command: Command) {
+    mutating func `a sender that has not opted in can't move or change a measured item`(
+        command: Command
+    ) {
         scene.run(.reserve(.first, .line(1), .line(500, .ham)), .create(.of(300, .ham)))
         scene.handlesMeasured = false
         let before = scene.level(.ham)
@@ -25,10 +33,18 @@ import Testing
         #expect(scene.level(.ham) == before)
     }
 
-    @Test mutating func `a sender that has not opted in still sells pieces and releases whole orders`() throws {
+    @Test
+    mutating func `a sender that has not opted in still sells pieces and releases whole orders`()
+        throws
+    {
         scene.run(.reserve(.first, .line(2), .line(500, .ham)))
         scene.handlesMeasured = false
-        scene.run(.sell(.line(1)), .extend(.first, ttl: 70_000), .fulfill(.first, .line(1)), .release(.first))
+        scene.run(
+            .sell(.line(1)),
+            .extend(.first, ttl: 70_000),
+            .fulfill(.first, .line(1)),
+            .release(.first)
+        )
         #expect(scene.level(.ham).reserved == 0)
         try scene.expectSoundJournal()
     }
@@ -56,12 +72,15 @@ import Testing
 
     @Test func `each new field is validated`() {
         let edit = Command.ham {
-            ($0.unit, $0.decimals, $0.tolerance, $0.scaleCode, $0.product) = ("box", 5, 101, "12a", "\n")
+            ($0.unit, $0.decimals, $0.tolerance, $0.scaleCode, $0.product) = (
+                "box", 5, 101, "12a", "\n"
+            )
             $0.options = [Attribute(name: "Size", value: "M"), Attribute(name: "Size", value: "")]
         }
         #expect(
             Request(edit).validate().map(\.field) == [
-                "unit", "decimals", "tolerance", "scale_code", "product", "options[1].value", "options[1].name",
+                "unit", "decimals", "tolerance", "scale_code", "product", "options[1].value",
+                "options[1].name",
             ]
         )
         var store = UpsertLocation(id: .north, name: "")
@@ -86,12 +105,18 @@ import Testing
     }
 
     @Test mutating func `a fact that takes a measured item for pieces is quarantined`() throws {
-        #expect(scene.report(&chain, .sale(2, .ham, as: "old"), .sale(2, as: "apples")).map { $0.contains(.quarantined) } == [true, false])
+        #expect(
+            scene.report(&chain, .sale(2, .ham, as: "old"), .sale(2, as: "apples")).map {
+                $0.contains(.quarantined)
+            } == [true, false]
+        )
         #expect(scene.level(.ham).onHand == 2_000)
         try scene.expectSoundJournal()
     }
 
-    @Test mutating func `pieces of an unknown item aren't booked after it was created with a unit`() throws {
+    @Test mutating func `pieces of an unknown item aren't booked after it was created with a unit`()
+        throws
+    {
         scene.report(&chain, .sale(2, .late, as: "early"))
         scene.run(.ham(as: .late))
         let key = try #require(scene.state.storeRecords(.factConflict).first?.key)

@@ -144,7 +144,11 @@ extension Samples {
             version: number()
         )
         sale.receipt = maybe {
-            SaleReceipt(prices: $0.many { $0.amount() }, payment: $0.maybe { $0.tillPayment() }, totals: $0.many { $0.quantity() })
+            SaleReceipt(
+                prices: $0.many { $0.amount() },
+                payment: $0.maybe { $0.tillPayment() },
+                totals: $0.many { $0.quantity() }
+            )
         }
         sale.refunds = refunds()
         return sale

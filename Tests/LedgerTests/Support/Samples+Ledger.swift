@@ -13,7 +13,9 @@ extension Samples {
             version: number()
         )
         guard random.once(in: 3) else { return item }
-        (item.unit, item.product, item.productTitle, item.scaleCode) = (text(), text(), text(), text())
+        (item.unit, item.product, item.productTitle, item.scaleCode) = (
+            text(), text(), text(), text()
+        )
         item.decimals = Int32(truncatingIfNeeded: quantity())
         item.tolerance = Int32(truncatingIfNeeded: quantity())
         item.options = many { $0.attribute() }

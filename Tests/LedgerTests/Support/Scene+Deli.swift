@@ -28,7 +28,11 @@ extension Command {
 extension Fact {
     /// Returns a fact about ham that was paid with exactly `total`.
     static func weighed(_ command: Command, total: Int64, receipt: String = "north-1") -> Fact {
-        var fact = Fact(command: command, prices: [.euros(cents: 2_490)], payment: .cash(total, receipt: receipt))
+        var fact = Fact(
+            command: command,
+            prices: [.euros(cents: 2_490)],
+            payment: .cash(total, receipt: receipt)
+        )
         fact.handlesMeasured = true
         fact.totals = [total]
         return fact

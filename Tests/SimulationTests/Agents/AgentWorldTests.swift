@@ -43,7 +43,9 @@ import Testing
 
     @Test func `simulated tills sell by weight, and hand over more than was ordered`() {
         let runs = stride(from: UInt64(3), through: 300, by: 3).lazy.map { AgentRun.run(seed: $0) }
-        let run = runs.first { $0.failure != nil || min($0.statistics.weighedSales, $0.statistics.heavierHandOvers) > 0 }
+        let run = runs.first {
+            $0.failure != nil || min($0.statistics.weighedSales, $0.statistics.heavierHandOvers) > 0
+        }
         #expect(run != nil && run?.failure.map { "\($0.violation)" } == nil)
     }
 

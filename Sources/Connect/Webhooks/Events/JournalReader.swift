@@ -50,7 +50,10 @@ struct JournalReader: Sendable {
     /// Returns the position that the cluster has reached.
     mutating func present() async throws -> JournalCursor { try await read(after: nil).cursor }
 
-    private mutating func read(after cursor: JournalCursor?, at node: NodeAddress) async throws -> Batch {
+    private mutating func read(
+        after cursor: JournalCursor?,
+        at node: NodeAddress
+    ) async throws -> Batch {
         let status: ProtoGetStatusResponse =
             try await client.ask(ServicePath.getStatus, ProtoGetStatusRequest(), of: node)
         guard status.hasStalenessMs, status.stalenessMs < Self.stalenessMillisecondsMax else {
@@ -77,7 +80,9 @@ struct JournalReader: Sendable {
             let minimums = try await minimums(for: entries, through: position)
             cursor.position = max(cursor.position, position)
             return Batch(
-                events: entries.flatMap { $0.events(items: items, minimums: minimums) }.filter(filter.accepts),
+                events: entries.flatMap { $0.events(items: items, minimums: minimums) }.filter(
+                    filter.accepts
+                ),
                 cursor: cursor,
                 hasMore: !entries.isEmpty && position < present.position
             )

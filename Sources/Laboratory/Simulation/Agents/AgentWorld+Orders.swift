@@ -62,7 +62,8 @@ extension AgentWorld {
         case .sell(let sale):
             request.prices = sale.lines.map { ItemPrice(sku: $0.sku, price: Self.price) }
             amount = sale.lines.reduce(0) { $0 + total(of: $1.quantity, $1.sku, at: Self.price) }
-        case .returnGoods(let goods): amount = total(of: chance.pick([1, 1, 3]), goods.lines[0].sku, at: Self.price)
+        case .returnGoods(let goods):
+            amount = total(of: chance.pick([1, 1, 3]), goods.lines[0].sku, at: Self.price)
         case .fulfill(var pickUp):
             guard let order = cluster.state.reservation(pickUp.reservation),
                 let price = order.terms?.prices[0]

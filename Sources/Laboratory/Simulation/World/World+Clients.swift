@@ -101,7 +101,8 @@ extension World {
         // A real log has requests with and without this flag, since nodes set it only once they know the feature
         // version.
         request.movesUnchangedLines = command.replacesHold && number.isMultiple(of: 2)
-        request.handlesMeasured = plan.clients.weighs && !clients[number].lastRequest.isMultiple(of: 16)
+        request.handlesMeasured =
+            plan.clients.weighs && !clients[number].lastRequest.isMultiple(of: 16)
         return ClientIntent(request, requestedAt: now)
     }
 
@@ -226,7 +227,9 @@ extension World {
         statistics.commandsAnswered += 1
         if answer.replayed { statistics.commandsReplayed += 1 }
         if case .refused = answer.outcome { statistics.commandsRefusedByRule += 1 }
-        if case .fulfill(let handOver) = command, !handOver.lines.isEmpty, case .reservation = answer.outcome {
+        if case .fulfill(let handOver) = command, !handOver.lines.isEmpty,
+            case .reservation = answer.outcome
+        {
             statistics.weighedHandOvers += 1
         }
     }

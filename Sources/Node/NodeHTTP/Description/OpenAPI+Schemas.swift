@@ -7,7 +7,8 @@ extension OpenAPI {
         basics + catalogue + documents + movements + stores + carts + shops + orders + office
 
     /// The schemas of the back office's own routes.
-    static let office = caller + access + imports + lists + purchasing + reports + costs + reordering + invoiceFiles
+    static let office =
+        caller + access + imports + lists + purchasing + reports + costs + reordering + invoiceFiles
 
     private static let basics: JSONValue = [
         "Identifier": [

@@ -34,7 +34,8 @@ extension StaffRoute {
                 .json([
                     "invoice": .null,
                     "refusal": [
-                        "reason": .string(error.reason.rawValue), "message": .string(error.description),
+                        "reason": .string(error.reason.rawValue),
+                        "message": .string(error.description),
                     ],
                 ])
             }
@@ -62,7 +63,9 @@ extension StaffCall {
 
     /// Runs on the concurrent pool, because parsing megabytes would stall an event loop.
     @concurrent
-    fileprivate func reviewInvoice() async throws(HTTPProblem) -> Result<InvoiceReview, InvoiceError> {
+    fileprivate func reviewInvoice() async throws(HTTPProblem) -> Result<
+        InvoiceReview, InvoiceError
+    > {
         try checkAllows(.purchasing)
         try request.checkSendsJSON()
         let members = try BodyMembers(
@@ -85,7 +88,9 @@ extension StaffCall {
     }
 
     fileprivate func importInvoice() async throws(HTTPProblem) -> HTTPResponse {
-        let review = try await reviewInvoice().mapError { HTTPProblem.invalid("xml", "can't be booked: \($0)") }.get()
+        let review = try await reviewInvoice().mapError {
+            HTTPProblem.invalid("xml", "can't be booked: \($0)")
+        }.get()
         func bookedBefore(to order: PurchaseOrderID) -> HTTPResponse {
             .json(["order": .string(order.description), "bookedBefore": true, "position": .null])
         }

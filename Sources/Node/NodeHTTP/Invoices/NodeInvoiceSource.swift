@@ -27,7 +27,12 @@ struct NodeInvoiceSource: InvoiceSource {
         var rows: [Query.Row] = []
         var token: String?
         repeat {
-            let page = try await call.page(of: list, size: Self.pageSize, token: token, minPosition: position).value
+            let page = try await call.page(
+                of: list,
+                size: Self.pageSize,
+                token: token,
+                minPosition: position
+            ).value
             rows += page.rows
             token = page.nextPageToken
         } while token != nil
@@ -40,7 +45,9 @@ struct NodeInvoiceSource: InvoiceSource {
         try await all(SupplierItemList(supplier: supplier)).map(\.item)
     }
 
-    func locations() async throws -> [Location] { try await all(LocationList()).map(\.site.location) }
+    func locations() async throws -> [Location] {
+        try await all(LocationList()).map(\.site.location)
+    }
 
     func invoice(_ key: InvoiceKey) async throws -> Invoice? {
         try await all(InvoiceList(key: key)).first
@@ -62,7 +69,11 @@ struct NodeInvoiceSource: InvoiceSource {
     func search(_ text: String) async throws -> Item? {
         let queries = try call.queries
         let read = await withCheckedContinuation { continuation in
-            queries.searchItems(ItemSearch(text: text, pageSize: 1), minPosition: position, deadline: deadline) {
+            queries.searchItems(
+                ItemSearch(text: text, pageSize: 1),
+                minPosition: position,
+                deadline: deadline
+            ) {
                 continuation.resume(returning: $0)
             }
         }

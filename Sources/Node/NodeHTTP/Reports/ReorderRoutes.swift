@@ -60,11 +60,13 @@ extension StaffCall {
             token: query.others["page_token"]
         )
         guard wantsCSV else {
-            return .json([
-                "suggestions": .array(first.value.rows.map(\.json)),
-                "nextPageToken": .text(first.value.nextPageToken),
-                "position": .number(first.progress.position.rawValue),
-            ] + first.waitingFor.json)
+            return .json(
+                [
+                    "suggestions": .array(first.value.rows.map(\.json)),
+                    "nextPageToken": .text(first.value.nextPageToken),
+                    "position": .number(first.progress.position.rawValue),
+                ] + first.waitingFor.json
+            )
         }
         return csv(named: "reorder-suggestions.csv") { send in
             var bytes = CSVRecord.byteOrderMark

@@ -33,11 +33,17 @@ extension LedgerServices {
         }
         let sku: SKU? = request.sku.isEmpty ? nil : try identifier(request.sku, "sku")
         guard request.pageSize <= ReorderSuggestion.pageSizeMax else {
-            throw InvalidRequest(field: "page_size", "must be 1 to \(ReorderSuggestion.pageSizeMax)")
+            throw InvalidRequest(
+                field: "page_size",
+                "must be 1 to \(ReorderSuggestion.pageSizeMax)"
+            )
         }
         let filters = ReorderSuggestion.Filter.allCases
         guard let filter = filters.first(where: { .init($0) == request.filter }) else {
-            throw InvalidRequest(field: "filter", "\(request.filter.rawValue) is not a known filter")
+            throw InvalidRequest(
+                field: "filter",
+                "\(request.filter.rawValue) is not a known filter"
+            )
         }
         let (handle, deadline) = (call.handle, deadline(of: call))
         Task {
@@ -84,7 +90,10 @@ extension LedgerServices {
         for call: GRPCServerCall
     ) throws(InvalidRequest) {
         guard request.levels.count <= LevelIdentifiers.perRequestMax else {
-            throw InvalidRequest(field: "levels", "must be at most \(LevelIdentifiers.perRequestMax)")
+            throw InvalidRequest(
+                field: "levels",
+                "must be at most \(LevelIdentifiers.perRequestMax)"
+            )
         }
         let levels = try request.levels.map { (level) throws(InvalidRequest) -> (SKU, LocationID) in
             (

@@ -94,7 +94,9 @@ struct ItemPlan {
             case .transfer(let donor):
                 let from = location(of: donor)
                 row.transfers.append(.init(from: from.id, quantity: refill.quantity))
-                steps.append("transfer \(quantity) from \(from.name.isEmpty ? from.id.text : from.name)")
+                steps.append(
+                    "transfer \(quantity) from \(from.name.isEmpty ? from.id.text : from.name)"
+                )
             case .purchase:
                 row.purchase = refill.quantity
                 let seller = source.map { "from \($0.supplier.name)" } ?? "once it has a supplier"

@@ -24,7 +24,8 @@ struct ClientInvoiceSource: InvoiceSource {
         var locations: [Location] = []
         var token: String?
         repeat {
-            let page = try await client.locations(PageRequest(token: token, minPosition: position)).value
+            let page = try await client.locations(PageRequest(token: token, minPosition: position))
+                .value
             locations += page.rows
             token = page.nextPageToken
         } while token != nil

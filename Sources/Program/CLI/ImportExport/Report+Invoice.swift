@@ -17,8 +17,13 @@ extension Report {
             .left("CODE") { Table.Cell($0.line.code) },
             .left("DESCRIPTION") { Table.Cell(String($0.line.description.prefix(36))) },
             .right("INVOICED") { Table.Cell("\($0.line.sold.text) \($0.line.sold.unit)") },
-            .left("SKU") { $0.isSkipped ? "-" : $0.item.map { Table.Cell($0.sku.text) } ?? Table.Cell("?", .warning) },
-            .left("BY") { Table.Cell($0.isSkipped ? "left out" : $0.basis?.rawValue.lowercased() ?? "") },
+            .left("SKU") {
+                $0.isSkipped
+                    ? "-" : $0.item.map { Table.Cell($0.sku.text) } ?? Table.Cell("?", .warning)
+            },
+            .left("BY") {
+                Table.Cell($0.isSkipped ? "left out" : $0.basis?.rawValue.lowercased() ?? "")
+            },
             .right("QUANTITY") { match in
                 guard let item = match.item, let quantity = match.quantity else {
                     return match.isSkipped ? "-" : Table.Cell("?", .warning)
@@ -44,19 +49,26 @@ extension InvoiceReview {
         let place = location?.text ?? ""
         let number = bookedTo?.description ?? ""
         switch outcome {
-        case .bookedBefore: return ["Nothing was changed: \(invoice.name) is already booked, to order \(number)."]
+        case .bookedBefore:
+            return ["Nothing was changed: \(invoice.name) is already booked, to order \(number)."]
         case .booked:
             return (isNewSupplier ? ["Created supplier \(supplier)."] : []) + [
                 "Booked \(invoice.name) to order \(number) at \(place)."
-            ] + (warnings.contains(.orderClosed) ? [] : ["When the goods arrive, run: estoque purchase receive \(number)"])
+            ]
+                + (warnings.contains(.orderClosed)
+                    ? [] : ["When the goods arrive, run: estoque purchase receive \(number)"])
         case .ready:
             let target = if case .existing(let id) = order { "order \(id)" } else { "a new order" }
             return (isNewSupplier ? ["Supplier \(supplier) would be created."] : []) + [
                 "Nothing was changed: \(invoice.name) would be booked to \(target) at \(place)."
             ]
         case .needsAnswers:
-            guard !questions.isEmpty else { return ["Nothing was booked, because all lines are left out."] }
-            return ["Nothing was booked: \(invoice.name) needs answers. Repeat the command with them."] + questions
+            guard !questions.isEmpty else {
+                return ["Nothing was booked, because all lines are left out."]
+            }
+            return [
+                "Nothing was booked: \(invoice.name) needs answers. Repeat the command with them."
+            ] + questions
         }
     }
 
@@ -77,11 +89,14 @@ extension InvoiceReview {
             questions.append(
                 match.item.map {
                     "  Line \(number): how much \($0.sku) is in one \(sold.unit)? Add --pack \(number)=SIZE, so that \(sold.text) × SIZE is a valid quantity"
-                } ?? "  Line \(number) matches no item: add --match \(number)=SKU or --skip \(number)"
+                }
+                    ?? "  Line \(number) matches no item: add --match \(number)=SKU or --skip \(number)"
             )
         }
         if open.count > Self.questionsShown {
-            questions.append("  \(open.count - Self.questionsShown) more lines have a ? in the table")
+            questions.append(
+                "  \(open.count - Self.questionsShown) more lines have a ? in the table"
+            )
         }
         return questions
     }
@@ -92,7 +107,8 @@ extension InvoiceReview.Warning {
         switch self {
         case .totalDiffers:
             "Warning: the lines don't add up to the invoice's total. The difference is not part of any item's cost."
-        case .otherRecipient: "Warning: the invoice is addressed to a tax id that isn't this location's."
+        case .otherRecipient:
+            "Warning: the invoice is addressed to a tax id that isn't this location's."
         case .orderClosed:
             "Warning: the order is closed, so the invoice is only recorded. No more goods are expected."
         }

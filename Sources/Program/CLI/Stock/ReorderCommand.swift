@@ -106,12 +106,17 @@ struct ReorderList: AsyncParsableCommand {
         var records = [ReorderSuggestion.columns]
         try await options.connection.withClient { client in
             try await options.forEachPage(filter, from: client) { page in
-                guard csv else { return rows += page }
+                guard csv else {
+                    rows += page
+                    return
+                }
                 records += page.map { $0.cells { FormulaGuard.cell($0) } }
                 var bytes: [UInt8] = []
                 for record in records { CSVRecord.append(record, to: &bytes) }
                 // The terminal adds the last line feed.
-                if !bytes.isEmpty { Terminal.out(String(decoding: bytes.dropLast(), as: UTF8.self)) }
+                if !bytes.isEmpty {
+                    Terminal.out(String(decoding: bytes.dropLast(), as: UTF8.self))
+                }
                 records = []
             }
         }
@@ -297,7 +302,9 @@ extension ReorderSuggestion {
     /// The suggestion with the keys of the HTTP API, and with decimal text for a measured item's quantities.
     fileprivate var json: JSONValue {
         func json(_ bounds: Bounds?) -> JSONValue {
-            bounds.map { ["minimum": measure.json($0.minimum), "maximum": measure.json($0.maximum)] }
+            bounds.map {
+                ["minimum": measure.json($0.minimum), "maximum": measure.json($0.maximum)]
+            }
                 ?? .null
         }
         let transfers: [JSONValue] = transfers.map {

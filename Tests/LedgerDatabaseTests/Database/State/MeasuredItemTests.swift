@@ -10,7 +10,9 @@ import Testing
     private let store = LocationID(unchecked: "store")
 
     @Test(arguments: 1...4 as ClosedRange<UInt64>)
-    func `edits and weighed orders give the same ledger as in memory, across crashes`(seed: UInt64) throws {
+    func `edits and weighed orders give the same ledger as in memory, across crashes`(
+        seed: UInt64
+    ) throws {
         let directory = try TemporaryDirectory()
         var limits = DatabaseLimits()
         limits.itemsMax = 2
@@ -22,18 +24,26 @@ import Testing
             let sku = SKU(unchecked: "i\(Int.random(in: 0...step / 12, using: &random))")
             let commands = random.once(in: 2) ? [edit(sku, &random)] : order(sku, step, &random)
             for (index, command) in commands.enumerated() {
-                var request = Request(id: RequestID(unchecked: "r\(step)-\(index)"), actor: Actor(unchecked: "t"), command: command)
+                var request = Request(
+                    id: RequestID(unchecked: "r\(step)-\(index)"),
+                    actor: Actor(unchecked: "t"),
+                    command: command
+                )
                 request.handlesMeasured = !random.once(in: 8)
                 var entry = LedgerEntry.request(request, stamp: LogTime(microseconds: 1))
                 entry.usesStoreLinks = true
                 try twin.apply(entry)
-                if case .refused(let refusal) = twin.log.last?.applied.answer?.outcome { reasons.insert(refusal.reason) }
+                if case .refused(let refusal) = twin.log.last?.applied.answer?.outcome {
+                    reasons.insert(refusal.reason)
+                }
             }
             if step % 7 == 0 { try twin.settle() }
             if step % 30 == 0 { try twin.crash() }
         }
         try twin.settle()
-        #expect(reasons.isSuperset(of: [.measuredItem, .unitFixed, .barcodeTaken, .exceedsOpenQuantity]))
+        #expect(
+            reasons.isSuperset(of: [.measuredItem, .unitFixed, .barcodeTaken, .exceedsOpenQuantity])
+        )
         let reader = try twin.file.openReader()
         let report = try reader.verify()
         #expect(report.violations == [] && report.digest == twin.memory.digest())
@@ -48,29 +58,41 @@ import Testing
         try twin.run(UpsertLocation(id: store, name: "").command)
         try twin.run(UpsertItem(sku: SKU(unchecked: "tea"), title: "Tea").command)
         try twin.settle()
-        let rows = try twin.file.openReader().prepare("SELECT item FROM item_field UNION ALL SELECT location FROM location_text")
+        let rows = try twin.file.openReader().prepare(
+            "SELECT item FROM item_field UNION ALL SELECT location FROM location_text"
+        )
         #expect(try !rows.step())
     }
 
     private func edit(_ sku: SKU, _ random: inout SplitMix) -> Command {
         var edit = UpsertItem(sku: sku, title: "", price: 2_490, currency: "EUR")
-        edit.measure = random.pick([.piece, Measure(unit: "kg", decimals: 3), Measure(unit: "g", decimals: 0)])
+        edit.measure = random.pick([
+            .piece, Measure(unit: "kg", decimals: 3), Measure(unit: "g", decimals: 0),
+        ])
         edit.tolerance = 10
         edit.scaleCode = random.pick(["", "", "", "7", "007", "8"])
         edit.product = random.pick(["", "ham"])
-        edit.options = random.pick([[], [Attribute(name: "Slice", value: "a=1"), Attribute(name: "Age", value: "12")]])
+        edit.options = random.pick([
+            [], [Attribute(name: "Slice", value: "a=1"), Attribute(name: "Age", value: "12")],
+        ])
         return edit.command
     }
 
     private func order(_ sku: SKU, _ number: Int, _ random: inout SplitMix) -> [Command] {
         let id = ReservationID(unchecked: "order-\(number)")
         let owner = Owner(kind: .customer, reference: Reference(unchecked: "ann"))
-        func lines(_ quantity: Quantity) -> [StockLine] { [StockLine(sku: sku, location: store, quantity: quantity)] }
+        func lines(_ quantity: Quantity) -> [StockLine] {
+            [StockLine(sku: sku, location: store, quantity: quantity)]
+        }
         return [
             .receive(Receive(lines: lines(550))),
-            .reserve(Reserve(reservation: id, owner: owner, lines: lines(500), ttl: Milliseconds(60_000))),
+            .reserve(
+                Reserve(reservation: id, owner: owner, lines: lines(500), ttl: Milliseconds(60_000))
+            ),
             .confirm(Confirm(reservation: id)),
-            .fulfill(Fulfill(reservation: id, lines: lines(.random(in: 420...580, using: &random)))),
+            .fulfill(
+                Fulfill(reservation: id, lines: lines(.random(in: 420...580, using: &random)))
+            ),
         ]
     }
 }

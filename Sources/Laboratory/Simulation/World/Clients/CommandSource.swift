@@ -62,9 +62,18 @@ struct CommandSource: Sendable {
         case 30..<34: return .confirm(Confirm(reservation: known(client, &chance)))
         case 34..<37 where weighs:
             let lines = client.lastLines.map { line in
-                StockLine(sku: line.sku, location: line.location, quantity: max(1, line.quantity + chance.pick([-1, 1, 2])))
+                StockLine(
+                    sku: line.sku,
+                    location: line.location,
+                    quantity: max(1, line.quantity + chance.pick([-1, 1, 2]))
+                )
             }
-            return .fulfill(Fulfill(reservation: client.reservations.last ?? known(client, &chance), lines: lines))
+            return .fulfill(
+                Fulfill(
+                    reservation: client.reservations.last ?? known(client, &chance),
+                    lines: lines
+                )
+            )
         case 34..<37: return .fulfill(Fulfill(reservation: known(client, &chance)))
         default:
             return .release(Release(reservation: known(client, &chance), reason: reason))
