@@ -178,6 +178,6 @@ def office_invoice_is_dropped_answered_and_booked_once(shop):
             page.get_by_role("combobox", name="Pedido de compra").select_option(label="Novo pedido de compra")
             expect(page.get_by_role("combobox", name="Pedido de compra")).to_be_focused()
             o.assert_well_made(page, "invoice")
-            page.get_by_role("button", name="Lançar a nota").click()
+            page.get_by_role("button", name="Lançar a nota", exact=True).click()
             expect(page.get_by_role("heading", level=1)).to_have_text("Pedido de compra PO2")
         assert stock(o, "tea") == (3, 0, 48)

@@ -440,6 +440,8 @@ export const portuguese = {
     "As unidades vendidas em `daysInStock` dias com estoque.",
   "The units that drafts and unshipped transfers will bring, less those that they will take away.":
     "As unidades que rascunhos e transferências não enviadas vão trazer, menos as que vão levar.",
+  "Places the purchase orders that have no state.":
+    "Envia os pedidos de compra que não têm estado.",
   "Each line of a measured item counts as one unit.":
     "Cada linha de um item vendido por medida conta como uma unidade.",
   "For one measured item, the quantity in its smallest steps.":
