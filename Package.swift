@@ -652,6 +652,13 @@ for target in package.targets where ![.system, .plugin, .binary].contains(target
     target.swiftSettings?.append(.enableUpcomingFeature("InternalImportsByDefault"))
 }
 
+// A generated message with many fields keeps them in a class, and checking each access costs a tenth of an import.
+for target in package.targets where target.name == "LedgerAPI" {
+    target.swiftSettings?.append(
+        .unsafeFlags(["-enforce-exclusivity=unchecked"], .when(configuration: .release))
+    )
+}
+
 // For `cluster/build`: the tests spend their time in these targets, so optimizing them saves more than it costs.
 if Context.environment["BUILD_OPTIMIZED_CORES"] != nil {
     let busiest = [

@@ -48,7 +48,7 @@ struct BarcodeFuzzTests {
         #expect(found > 5_000)
     }
 
-    @Test func `every spelling of a number leads back to it`() throws {
+    @Test func `every form of a GTIN decodes to that GTIN`() throws {
         var random = SplitMix(seed: 85)
         for _ in 0..<300 {
             let six = String(

@@ -158,7 +158,7 @@ package struct InvoiceReview: Sendable {
             )
         }
         supplier = known.id
-        // A supplier that has another tax id keeps it, because each of its branches has its own.
+        // An existing tax id stays, because the invoice may come from another branch of the supplier.
         if known.taxID.isEmpty { supplierChange = SetSupplier(supplier: known.id, taxID: taxID) }
     }
 

@@ -28,6 +28,8 @@ extension ItemMessage {
         attributes = [String: String](attributes: item.attributes)
         price = item.price
         currency = item.currency
+        state = .init(matching: item.state)
+        guard item.mayHaveLaterFields else { return }
         barcodes = item.barcodes
         image = item.image
         cases = item.cases
@@ -40,7 +42,6 @@ extension ItemMessage {
         options = item.options.map { option in
             .with { ($0.name, $0.value) = (option.name, option.value) }
         }
-        state = .init(matching: item.state)
     }
 
     /// Parses the item; its state is required only if `fields` includes it.

@@ -11,6 +11,12 @@ package protocol Entity: FieldOwner {
     init(blank identity: Identity)
     var identity: Identity { get }
     var version: UInt64 { get set }
+    /// Whether a later field may have a value; the answer false spares imports a walk through all fields.
+    var mayHaveLaterFields: Bool { get }
+}
+
+extension Entity {
+    package var mayHaveLaterFields: Bool { true }
 }
 
 /// The command that creates or changes an entity.
@@ -43,6 +49,7 @@ extension EntityEdit {
 
     /// The feature version that introduced the newest field that the edit uses.
     var fieldsVersion: FeatureVersion {
-        Values.fields.last { names($0) || $0.isPresent(in: values) }?.level ?? .first
+        guard !fields.isEmpty || values.mayHaveLaterFields else { return .first }
+        return Values.fields.last { names($0) || $0.isPresent(in: values) }?.level ?? .first
     }
 }

@@ -66,6 +66,19 @@ extension Item: Entity {
     package typealias Edit = UpsertItem
     package typealias Mask = UpsertItem.Fields
 
+    package var mayHaveLaterFields: Bool {
+        self
+            != Item(
+                sku: sku,
+                title: title,
+                attributes: attributes,
+                price: price,
+                currency: currency,
+                state: state,
+                version: version
+            )
+    }
+
     package static let noun = "item"
     package static let identityNames = (column: "sku", http: "sku")
     package static let fields: [Field<Item>] = [

@@ -12,7 +12,8 @@ import Bytes
 /// A mask is a varint, so the first seven fields take one byte.
 extension Entity {
     fileprivate var laterBits: UInt16 {
-        Self.fields.reduce(0) { $1.isLater && $1.isPresent(in: self) ? $0 | $1.bit : $0 }
+        guard mayHaveLaterFields else { return 0 }
+        return Self.fields.reduce(0) { $1.isLater && $1.isPresent(in: self) ? $0 | $1.bit : $0 }
     }
 
     fileprivate func writeFirst(to bytes: inout [UInt8]) {

@@ -172,7 +172,7 @@ final class ViewUpdater {
 
     private func publishMeasures(of names: ChangedNames) {
         for sku in names.skus.values {
-            node.shared.measures.set(node.core.machine.state.measure(of: sku), of: sku)
+            node.shared.measures.set(node.withCore { $0.machine.state.measure(of: sku) }, of: sku)
         }
     }
 

@@ -76,7 +76,7 @@ extension SetReorderPoints: LedgerCommand {
 }
 
 extension LedgerRules {
-    /// Stores the points; one of an archived item or a closed location can only be removed.
+    /// Stores the reorder points. For an archived item or a closed location, only removal is allowed.
     static func setReorderPoints<State: LedgerRows>(
         _ command: SetReorderPoints,
         _ state: inout State
