@@ -67,7 +67,7 @@ enum CostHandlers {
         }
     }
 
-    /// Returns the first rows as JSON, or all of them as a CSV file. A report by day ignores the page size.
+    /// Returns the first rows as JSON, or all of them as a CSV file; a report by day ignores the page size.
     private static func respond<Figures>(
         _ call: StaffCall,
         _ report: Report<some Sendable>,

@@ -4,7 +4,7 @@ public struct UpsertItem: Equatable, Sendable {
     /// The fields of an item that can be replaced individually.
     public struct Fields: OptionSet, FieldSet, Sendable {
         package let bits: UInt16
-        /// The bits of the first eight fields only. Use `contains` for the others.
+        /// The bits of the first eight fields only; use `contains` for the others.
         public var rawValue: UInt8 { UInt8(truncatingIfNeeded: bits) }
 
         public init(rawValue: UInt8) { bits = UInt16(rawValue) }

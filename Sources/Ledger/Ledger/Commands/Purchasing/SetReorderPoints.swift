@@ -76,7 +76,7 @@ extension SetReorderPoints: LedgerCommand {
 }
 
 extension LedgerRules {
-    /// Stores the reorder points. For an archived item or a closed location, only removal is allowed.
+    /// Stores the reorder points; for an archived item or a closed location, only removal is allowed.
     static func setReorderPoints<State: LedgerRows>(
         _ command: SetReorderPoints,
         _ state: inout State
