@@ -5,12 +5,16 @@ import Synchronization
 
 /// Selects the rows of a report about costs.
 public struct CostSelection: Equatable, Sendable {
+    /// What one row stands for.
     public var grouping: CostGrouping
+    /// The only location to include, or nil for all.
     public var location: LocationID?
+    /// The only item to include, or nil for all.
     public var sku: SKU?
     /// The maximum number of rows, or nil for all.
     public var limit: Int?
 
+    /// Creates a selection, which by default has all rows.
     public init(
         by grouping: CostGrouping,
         at location: LocationID? = nil,
@@ -28,7 +32,9 @@ public struct CostSelection: Equatable, Sendable {
 public struct CostReport<Figures: Equatable & Sendable>: Equatable, Sendable {
     /// The currency, or nil if the ledger has no cost yet.
     public var currency: String?
+    /// The figures of all rows together, including those beyond the limit.
     public var total: Figures
+    /// The rows, up to the selection's limit.
     public var rows: [CostRow<Figures>]
     /// The number of rows in the report, before the selection's limit.
     public var rowCount: Int
@@ -40,10 +46,15 @@ public struct CostReport<Figures: Equatable & Sendable>: Equatable, Sendable {
 
 /// The flows of value in a period, with the stock's value on hand and in transit before and after it.
 public struct PeriodCostReport: Equatable, Sendable {
+    /// The flows of value.
     public var report: CostReport<CostFigures>
+    /// The first day of the period.
     public var from: CalendarDate
+    /// The last day of the period.
     public var to: CalendarDate
+    /// The value at the start of the first day.
     public var valueBefore: Int64
+    /// The value at the end of the last day.
     public var valueAfter: Int64
 }
 
