@@ -111,6 +111,8 @@ def sell(o, location, sku, quantity, amount, currency="EUR"):
     line = {"sku": sku, "location": location, "quantity": quantity, "price": {"amount": amount, "currency": currency}}
     o.post("/v1/orders", {"source": "web", "number": number, "payment": number, "lines": [line]})
     o.post(f"/v1/pickups/{reservation_of(o, number)}/fulfill", {})
+    # A report is read once, from the node's database, which must have the sale by then.
+    o.get("/v1/locations?consistency=linearizable")
 
 
 def reservation_of(o, number):

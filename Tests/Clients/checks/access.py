@@ -234,6 +234,8 @@ WRITES = {
     "/v1/purchase-orders/PO1/receive": (SHOP, lambda p: {"location": p.location}),
     "/v1/invoices": (MANAGERS, lambda p: {
         "key": "k", "supplier": "none", "location": p.location, "currency": "EUR", "lines": [{"sku": p.sku, "quantity": 1, "cost": 1}]}),
+    "/v1/invoices:check": (MANAGERS, lambda p: {"xml": "PGEvPg=="}),
+    "/v1/invoices:import": (MANAGERS, lambda p: {"xml": "PGEvPg=="}),
     "/v1/reorder-points": (SHOP, lambda p: {"points": [{"sku": p.sku, "location": p.location, "minimum": 0, "maximum": 0}]}),
     "/v1/batches": (SHOP, lambda p: {"writes": [{"path": "/v1/receipts", "body": shelf(p)}]}),
     "/v1/conflicts/5-100000001-0-0/resolve": (MANAGERS, lambda p: {"decision": "DISMISS", "reason": "seen"}),
