@@ -37,6 +37,7 @@ TWINS = {
     "/v1/stock-policies": "SetStockPolicy", "/v1/transfers/{outgoing}/cancel": "CancelTransfer", "/v1/batches": "AtomicBatch",
     "/v1/suppliers:upsert": "SetSupplier", "/v1/purchase-orders": "CreatePurchaseOrder", "/v1/invoices": "BookInvoice",
     "/v1/purchase-orders/PO1/update": "UpdatePurchaseOrder", "/v1/purchase-orders/PO1/receive": "ReceivePurchase",
+    "/v1/invoices:check": "BookInvoice", "/v1/invoices:import": "BookInvoice",
     "/v1/reorder-points": "SetReorderPoints", "/v1/suppliers": "ListSuppliers", "/v1/supplier-items": "ListSupplierItems",
     "/v1/purchase-orders?state=all": "ListPurchaseOrders", "/v1/invoices?key=k": "ListInvoices",
     "/v1/reorder-points?sku={sku}": "ListReorderPoints",
