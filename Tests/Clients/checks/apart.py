@@ -56,7 +56,8 @@ def apart(cluster, settings_of=lambda node: (), credentials=None, has_one_port=F
     try:
         own.start(settings_of)
         yield own
-        assert own.end() == [0, 0, 0]
+        for node, code in zip(own.nodes, own.end(), strict=True):
+            assert code == 0, f"{node.name} exited with {code}:\n{node.log[-4000:]}"
     finally:
         for node in own.nodes:
             if node.process and node.process.poll() is None:
