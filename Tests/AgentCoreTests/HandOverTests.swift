@@ -49,9 +49,9 @@ import Testing
     }
 
     @Test mutating func `an order without recorded prices is paid at the store's price`() {
-        shop.cluster.usesStoreLinks = false
+        shop.cluster.featureVersion = .first
         let id = shop.order([Shop.line(2)])
-        shop.cluster.usesStoreLinks = true
+        shop.cluster.featureVersion = .newest
         #expect(shop.core.pickUp(id)?.terms == nil)
         #expect(handOver(id, 2, paying: 500).receipt != nil)
         shop.expectTakingsMatchJournal()

@@ -171,12 +171,12 @@ import Testing
         if findsSales {
             shop.handle([.answered(call: try command(of: request).id, .declined)])
         } else {
-            shop.cluster.usesStoreLinks = false
+            shop.cluster.featureVersion = .first
             shop.submit(request)
         }
         let row = try #require(shop.core.rows.fact(answering: request.id))
         let fact = try #require(EntryFactCodec().decode(row.fact, at: Shop.location))
-        #expect(fact.featureVersion < .storeLinks)
+        #expect(fact.featureVersion < .thirdRelease)
         #expect(!shop.core.status().isCutOff)
     }
 

@@ -11,7 +11,7 @@ import Testing
 
     /// Starts with ten cups, of which eight are allotted, and a hundred teas.
     init() {
-        shop.cluster.usesStoreLinks = true
+        shop.cluster.featureVersion = .newest
         shop.pass(5_000)
     }
 

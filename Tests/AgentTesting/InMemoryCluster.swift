@@ -8,8 +8,8 @@ package struct InMemoryCluster: Sendable {
     private var time: UInt64 = 1_000_000_000
     private let codec = EntryFactCodec()
     private var requests = 0
-    /// Whether requests follow the rules of `FeatureVersion.storeLinks`, as they do once all nodes are upgraded.
-    package var usesStoreLinks = false
+    /// The version whose rules apply to the next entries.
+    package var featureVersion = FeatureVersion.first
 
     package init() {}
 
@@ -19,9 +19,9 @@ package struct InMemoryCluster: Sendable {
         time += 1_000
         var changes = LedgerChanges()
         var request = request
-        request.handlesMeasured = usesStoreLinks
+        request.handlesMeasured = featureVersion >= .thirdRelease
         var entry = LedgerEntry.request(request, stamp: LogTime(microseconds: time))
-        entry.usesStoreLinks = usesStoreLinks
+        entry.featureVersion = featureVersion
         let position = Position(state.header.position.rawValue + 1)
         let applied = LedgerRules.apply(entry, at: position, to: &state, changes: &changes)
         guard let answer = applied.answer else { fatalError("a request is answered") }
@@ -55,7 +55,7 @@ package struct InMemoryCluster: Sendable {
             let items = skus.compactMap { state.itemKey($0).flatMap { state.item($0) } }
             return .items(items, ofFirst: skus.count)
         // A node of an earlier release can't find sales.
-        case .find(let number): return usesStoreLinks ? .found(find(number)) : .declined
+        case .find(let number): return featureVersion >= .thirdRelease ? .found(find(number)) : .declined
         }
     }
 

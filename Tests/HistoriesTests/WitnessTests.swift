@@ -49,7 +49,7 @@ import Testing
 
     @Test(arguments: [250, 251] as [Int64])
     func `an order must record the price that its item had at the order's position`(cents: Int64) {
-        var play = Play(usesStoreLinks: true)
+        var play = Play(recordsPrices: true)
         play.call(
             .upsertItem(UpsertItem(sku: Play.sku, title: "Thing", price: 250, currency: "EUR")),
             100...110

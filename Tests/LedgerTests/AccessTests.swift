@@ -56,7 +56,7 @@ import Testing
         isInForce: Bool
     ) {
         var scene = Scene.stocked()
-        scene.usesStoreLinks = isInForce
+        scene.featureVersion = isInForce ? .newest : .first
         let reasons = (AccessRole.allCases + [nil]).map { role in
             let locations: [LocationID] = role == .store ? [.north] : []
             scene.run(.setAccess(SetAccess(name: Self.till, role: role, locations: locations)))
@@ -73,9 +73,9 @@ import Testing
         throws
     {
         var scene = Scene.stocked()
-        scene.usesStoreLinks = true
+        scene.featureVersion = .newest
         let command = Command.setAccess(SetAccess(name: Self.till, as: .manager))
-        #expect(command.featureVersion == .storeLinks)
+        #expect(command.featureVersion == .thirdRelease)
         #expect(
             Command.setAccess(SetAccess(name: Self.till, as: .operator)).featureVersion == .access
         )

@@ -246,7 +246,7 @@ extension Scene {
     func `a command with a cost needs the newest feature version, and survives encoding`(
         command: Command
     ) throws {
-        #expect(command.featureVersion == .storeLinks)
+        #expect(command.featureVersion == .thirdRelease)
         let entry = LedgerEntry.request(Request(command), stamp: LogTime(microseconds: 1))
         var bytes: [UInt8] = []
         entry.encode(into: &bytes)
@@ -258,7 +258,7 @@ extension Scene {
         seed: UInt64
     ) throws {
         var scene = Scene()
-        scene.usesStoreLinks = true
+        scene.featureVersion = .newest
         for command in CommandGenerator.opening { scene.send(command) }
         var generator = CommandGenerator(seed: seed)
         for step in 0..<500 {

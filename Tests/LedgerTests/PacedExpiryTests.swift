@@ -33,7 +33,7 @@ import Testing
             var entry =
                 kind == "t"
                 ? LedgerEntry(stamp: stamp, content: .tick) : .request(request, stamp: stamp)
-            entry.pacesExpiry = true
+            entry.featureVersion = .pacedExpiry
             let before = scene.state.journal.count
             _ = scene.apply(entry)
             #expect(LedgerAudit.check(scene.state) == [])
@@ -83,7 +83,7 @@ import Testing
             command: .fulfill(long)
         )
         var entry = LedgerEntry.request(request, stamp: LogTime(microseconds: scene.clock))
-        entry.pacesExpiry = true
+        entry.featureVersion = .pacedExpiry
         #expect(scene.apply(entry).answer?.outcome == .refused(.reservationExpired(long)))
         #expect(LedgerAudit.check(scene.state) == [])
         #expect(try scene.reservation(ReservationID(unchecked: "r-2")).state == .held)

@@ -67,7 +67,7 @@ import Testing
         // version.
         try await eventually("the feature version is raised") {
             try await cluster.node(leader).ask {
-                $0.core.featureVersion >= FeatureVersion.storeLinks.rawValue
+                $0.core.featureVersion >= FeatureVersion.thirdRelease.rawValue
             }
         }
         let heartbeat = SubmitFacts(

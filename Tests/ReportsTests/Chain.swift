@@ -13,8 +13,8 @@ final class Chain {
     let readers: ReaderPool
     private(set) var service: ReportService
     var now = time("2026-03-01T12:00:00Z")
-    /// Whether entries have feature version 9; without it, the ledger writes its rows as 0.2.0 did.
-    var usesStoreLinks = true
+    /// The version whose rules apply to the next entries.
+    var featureVersion = FeatureVersion.newest
     private var state: SQLiteLedgerState
     private let writer: TransactionWriter
     private var facts: [LocationID: UInt64] = [:]
@@ -79,9 +79,9 @@ final class Chain {
             actor: Actor(unchecked: "test"),
             command: command
         )
-        request.handlesMeasured = usesStoreLinks
+        request.handlesMeasured = featureVersion >= .thirdRelease
         var entry = LedgerEntry.request(request, stamp: now)
-        entry.usesStoreLinks = usesStoreLinks
+        entry.featureVersion = featureVersion
         var changes = LedgerChanges()
         let position = Position(state.header.position.rawValue + 1)
         try state.beginReads()

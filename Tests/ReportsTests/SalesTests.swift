@@ -203,7 +203,7 @@ import Testing
 
     @Test func `the rows that 0.2.0 wrote count, and its orders have no price`() async throws {
         let chain = try Chain()
-        chain.usesStoreLinks = false
+        chain.featureVersion = .first
         let sale = try chain.sell([(.tea, 2, 650)])
         try chain.send(.fulfill(Fulfill(reservation: chain.order([line(.pot, 1)]))))
         let goods = ReturnGoods(

@@ -19,20 +19,20 @@ public enum FeatureVersion: UInt8, Comparable, CaseIterable, Sendable {
     case keptLines = 7
     /// Expires overdue holds in small batches.
     case pacedExpiry = 8
-    /// Tracks which stores are connected, and recalls their allotments on demand.
-    ///
-    /// It also records the prices, payments and refunds of orders, and stores recipients where they can be erased.
-    /// It adds measured items and variants.
-    case storeLinks = 9
+    /// The rules of 0.3.0: recalls of allotments, orders' prices, payments and refunds, recipients that can be erased,
+    /// measured items, variants, purchasing and cost.
+    case thirdRelease = 9
+    /// The rules of 0.4.0, and all numbered fields.
+    case fourthRelease = 10
 
     /// The newest feature version that this release supports.
     public static let newest = allCases[allCases.count - 1]
 
+    /// Converts the version in a cluster's membership; a node halts before it applies one that it doesn't know.
+    public init(active number: UInt8) { self = Self(rawValue: number) ?? .newest }
+
     public static func < (left: Self, right: Self) -> Bool { left.rawValue < right.rawValue }
 }
-
-/// The name under which 0.2.0 published ``FeatureVersion``.
-public typealias EntryLevel = FeatureVersion
 
 extension Command {
     /// Whether the command replaces a hold, the only case in which ``Request/movesUnchangedLines`` matters.
@@ -44,7 +44,7 @@ extension Command {
         }
     }
 
-    /// Whether the command is a confirmation or a return, of which ``FeatureVersion/storeLinks`` records more.
+    /// Whether the command is a confirmation or a return, of which ``FeatureVersion/thirdRelease`` records more.
     package var prefersStoreLinks: Bool {
         switch self {
         case .confirm, .returnGoods: true
@@ -65,9 +65,9 @@ extension Command {
 
 extension Fact {
     package var featureVersion: FeatureVersion {
-        if handlesMeasured { return .storeLinks }
+        if handlesMeasured { return .thirdRelease }
         guard payment != nil else { return command.featureVersion }
-        return max(command.kind == .fulfill ? .storeLinks : .shops, command.featureVersion)
+        return max(command.kind == .fulfill ? .thirdRelease : .shops, command.featureVersion)
     }
 }
 

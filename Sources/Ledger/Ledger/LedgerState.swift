@@ -67,7 +67,7 @@ public protocol LedgerState: LedgerRows {
     /// and `horizon` never decreases.
     mutating func forgetAnswers(through horizon: LogTime)
 
-    /// Announces that the rules of ``FeatureVersion/storeLinks`` apply, before the first row of each such entry.
+    /// Announces that the rules of ``FeatureVersion/thirdRelease`` apply, before the first row of each such entry.
     mutating func adoptStoreLinks()
 }
 

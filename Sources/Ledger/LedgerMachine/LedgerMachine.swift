@@ -97,19 +97,19 @@ public struct LedgerMachine<State: ReplicaState>: StateMachine {
         LedgerEntry.restamp(
             &command,
             with: LogTime(microseconds: time),
-            pacingExpiry: featureVersion >= FeatureVersion.pacedExpiry.rawValue,
-            usingStoreLinks: featureVersion >= FeatureVersion.storeLinks.rawValue
+            featureVersion: FeatureVersion(active: featureVersion)
         )
     }
 
     /// Returns a tick entry if holds are due while the node is idle, or if requests have left overdue holds behind.
     public func timerCommand(time: UInt64, featureVersion: UInt8, isIdle: Bool) -> [UInt8]? {
         guard let due = state.earliestExpiry else { return nil }
-        let pacesExpiry = featureVersion >= FeatureVersion.pacedExpiry.rawValue
+        let version = FeatureVersion(active: featureVersion)
+        let pacesExpiry = version >= .pacedExpiry
         guard (isIdle && due.microseconds <= time) || (pacesExpiry && due <= state.header.logTime)
         else { return nil }
         var tick: [UInt8] = []
-        LedgerEntry(stamp: LogTime(microseconds: time), content: .tick, pacesExpiry: pacesExpiry)
+        LedgerEntry(stamp: LogTime(microseconds: time), content: .tick, featureVersion: version)
             .encode(into: &tick)
         return tick
     }
@@ -165,7 +165,8 @@ extension FeatureVersion {
         case .retention: 11
         case .keptLines: 12
         case .pacedExpiry: 14
-        case .storeLinks: 15
+        case .thirdRelease: 15
+        case .fourthRelease: 16
         }
     }
 }

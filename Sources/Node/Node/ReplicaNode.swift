@@ -50,7 +50,7 @@ package final class ReplicaNode: LedgerNode {
         completion: @escaping @Sendable (Int, SubmitResult) -> Void
     ) {
         let level = shared.featureVersion.load(ordering: .relaxed)
-        guard level < FeatureVersion.storeLinks.rawValue,
+        guard level < FeatureVersion.thirdRelease.rawValue,
             case let isWanted = requests.contains(where: \.command.adoptsStoreLinks),
             isWanted || shared.adoption.isInFlight
         else { return submit(requests, options, at: level, deadline: deadline, completion) }
@@ -165,7 +165,7 @@ package final class ReplicaNode: LedgerNode {
         deadline: NIODeadline,
         completion: @escaping @Sendable (Answer?) -> Void
     ) {
-        if shared.featureVersion.load(ordering: .relaxed) < FeatureVersion.storeLinks.rawValue {
+        if shared.featureVersion.load(ordering: .relaxed) < FeatureVersion.thirdRelease.rawValue {
             afterAdoptingStoreLinks(starting: true, deadline: deadline) { _ in }
         }
         onLoop { loop in

@@ -27,7 +27,7 @@ public enum PeerMessage: Equatable, Sendable {
     case snapshotWanted(atLeast: LogIndex)
 
     /// The peer protocol versions that this release supports; two nodes use the highest that both support.
-    public static let versions: ClosedRange<UInt16> = 1...15
+    public static let versions: ClosedRange<UInt16> = 1...16
 
     /// The protocol version that introduced this message.
     public var version: UInt16 {

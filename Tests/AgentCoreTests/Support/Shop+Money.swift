@@ -11,7 +11,7 @@ extension Shop {
 
     static func withCheckedReturns(_ settings: AgentSettings = AgentSettings()) -> Shop {
         var shop = Shop(settings: settings, isOpen: false)
-        shop.cluster.usesStoreLinks = true
+        shop.cluster.featureVersion = .newest
         shop.reconnect()
         return shop
     }

@@ -16,7 +16,7 @@ struct TradingDay {
 
     init(seed: UInt64) {
         random = SplitMix(seed: seed)
-        cluster.usesStoreLinks = true
+        cluster.featureVersion = .newest
         for shop in World.shops {
             cluster.apply(.upsertLocation(UpsertLocation(id: shop, name: shop.text)))
             let rows = InMemoryAgentRows(location: shop, instance: Reference(unchecked: shop.text))

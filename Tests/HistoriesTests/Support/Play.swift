@@ -15,8 +15,8 @@ struct Play {
     static let store = LocationID(unchecked: "store-1")
 
     /// Creates a ledger with two items and a store, using calls that end before time 100.
-    init(isPaced: Bool = false, usesStoreLinks: Bool = false) {
-        ledger.usesStoreLinks = usesStoreLinks
+    init(isPaced: Bool = false, recordsPrices: Bool = false) {
+        ledger.recordsPrices = recordsPrices
         ledger.isPaced = isPaced
         let commands: [Command] = [
             .upsertItem(UpsertItem(sku: Self.sku, title: "Thing")),

@@ -6,7 +6,7 @@ struct SequentialLedger {
     /// Whether the next entries use paced expiry.
     var isPaced = false
     /// Whether the next entries follow the rules that record prices.
-    var usesStoreLinks = false
+    var recordsPrices = false
 
     init(_ state: InMemoryLedgerState = InMemoryLedgerState()) { self.state = state }
 
@@ -34,8 +34,7 @@ struct SequentialLedger {
     private mutating func apply(_ entry: LedgerEntry) -> Applied {
         var changes = LedgerChanges()
         var entry = entry
-        entry.pacesExpiry = isPaced
-        entry.usesStoreLinks = usesStoreLinks
+        entry.featureVersion = recordsPrices ? .newest : isPaced ? .pacedExpiry : .first
         let next = Position(position.rawValue + 1)
         return LedgerRules.apply(entry, at: next, to: &state, changes: &changes)
     }

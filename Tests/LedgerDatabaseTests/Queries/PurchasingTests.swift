@@ -56,7 +56,7 @@ struct PurchasingTests {
                 command: command()
             )
             var entry = LedgerEntry.request(request, stamp: shop.now)
-            entry.usesStoreLinks = true
+            entry.featureVersion = .newest
             try shop.twin.apply(entry)
             if random.once(in: 40) { try shop.twin.settle() }
             if random.once(in: 90) { try shop.twin.crash() }

@@ -19,13 +19,13 @@ struct OrderShop {
     var twin: Twin
     let reader: DatabaseReader
     var day: UInt32 = 0
-    /// Whether entries have feature version 9; without it, the ledger writes its rows as 0.2.0 did.
-    var usesStoreLinks: Bool
+    /// The version whose rules apply to the next entries.
+    var featureVersion: FeatureVersion
     var handlesMeasured = false
     private var facts: UInt64 = 0
 
     init(
-        usesStoreLinks: Bool = true,
+        featureVersion: FeatureVersion = .newest,
         pageBytes: Int = 4_096,
         archive: VolumeArchive? = nil,
         volumeDays: UInt32? = nil
@@ -51,8 +51,8 @@ struct OrderShop {
         try file.reopenChecksums()
         twin = try Twin(file)
         reader = try file.openReader()
-        self.usesStoreLinks = usesStoreLinks
-        if !usesStoreLinks { try twin.writer.connection.execute("PRAGMA secure_delete = OFF") }
+        self.featureVersion = featureVersion
+        if featureVersion < .thirdRelease { try twin.writer.connection.execute("PRAGMA secure_delete = OFF") }
         try send(
             .upsertItem(UpsertItem(sku: Self.lamp, title: "Lamp", price: 500, currency: "EUR"))
         )
@@ -89,7 +89,7 @@ struct OrderShop {
         )
         request.handlesMeasured = handlesMeasured
         var entry = try twin.withCopies(.request(request, stamp: now), reader)
-        entry.usesStoreLinks = usesStoreLinks
+        entry.featureVersion = featureVersion
         try twin.apply(entry)
         let outcome = twin.log.last?.applied.answer?.outcome
         try #require(outcome?.isRefusal == false, "\(String(describing: outcome))")
@@ -154,7 +154,7 @@ struct OrderShop {
 
     /// Stores the first entry of feature version 9.
     mutating func adoptStoreLinks() throws {
-        usesStoreLinks = true
+        featureVersion = .newest
         try twin.crash()
         try send(.sell(Sell(lines: Self.lines)))
         try twin.settle()
@@ -264,7 +264,7 @@ struct OrderShop {
     /// Checks the invariants, and that both ways of computing the digest agree with the ledger in memory.
     func verify() throws {
         let report = try reader.verify()
-        let digest = twin.memory.digest(redactingRecipients: usesStoreLinks)
+        let digest = twin.memory.digest(redactingRecipients: featureVersion >= .thirdRelease)
         #expect(report.violations == [])
         #expect(report.digest == digest)
         #expect(try reader.digest() == digest)

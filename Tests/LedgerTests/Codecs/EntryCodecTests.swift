@@ -53,33 +53,40 @@ import Testing
         }
     }
 
-    @Test(arguments: 0..<40 as Range<UInt64>)
-    func `pacesExpiry sets one bit in the kind byte of an encoded entry`(seed: UInt64) throws {
-        var samples = Samples(seed: seed)
-        var entry = samples.entry()
-        var stamped = bytes(entry)
-        var expected = stamped
-        expected[1] += 128
-        entry.pacesExpiry = true
-        LedgerEntry.restamp(&stamped, with: entry.stamp, pacingExpiry: true)
-        #expect(bytes(entry) == expected && stamped == expected)
-        #expect(try decode(expected) == entry)
+    @Test(
+        arguments: [
+            (.first, 0, 0), (.pacedExpiry, 128, 0), (.thirdRelease, 192, 0), (.fourthRelease, 0, 10),
+        ] as [(FeatureVersion, UInt8, UInt8)]
+    )
+    func `an entry stores its feature version in its header`(
+        version: FeatureVersion,
+        flags: UInt8,
+        number: UInt8
+    ) throws {
+        for seed in 0..<40 as Range<UInt64> {
+            var samples = Samples(seed: seed)
+            var entry = samples.entry()
+            var expected = bytes(entry)
+            // A command that is proposed again has the version of its first proposal.
+            var stamped = expected
+            LedgerEntry.restamp(&stamped, with: entry.stamp, featureVersion: .thirdRelease)
+            LedgerEntry.restamp(&stamped, with: entry.stamp, featureVersion: version)
+            (expected[1], expected[2]) = (expected[1] + flags, number)
+            entry.featureVersion = version
+            #expect(bytes(entry) == expected && stamped == expected)
+            #expect(try decode(expected) == entry)
+        }
     }
 
-    @Test
-    func `usesStoreLinks and skipsRecall each set one bit in the kind byte of an encoded entry`()
-        throws
-    {
+    @Test func `skipsRecall sets one bit in the kind byte of an encoded entry`() throws {
         var request = sale
-        var stamped = bytes(.request(request, stamp: LogTime(microseconds: 1)))
+        var expected = bytes(.request(request, stamp: LogTime(microseconds: 1)))
+        expected[1] += 32
         request.skipsRecall = true
-        #expect(request.level == .storeLinks)
-        var entry = LedgerEntry.request(request, stamp: LogTime(microseconds: 1))
-        entry.usesStoreLinks = true
-        LedgerEntry.restamp(&stamped, with: entry.stamp, usingStoreLinks: true)
-        stamped[1] += 32
-        #expect(stamped[1] == 1 + 64 + 32 && bytes(entry) == stamped)
-        #expect(try decode(stamped) == entry)
+        #expect(request.level == .thirdRelease)
+        let entry = LedgerEntry.request(request, stamp: LogTime(microseconds: 1))
+        #expect(bytes(entry) == expected)
+        #expect(try decode(expected) == entry)
     }
 
     @Test func `the digests of commands match fixed values`() {
@@ -137,8 +144,8 @@ import Testing
         encoded[1] = 9
         #expect(throws: LedgerCodecError.unknownKind(9)) { try decode(encoded) }
         encoded[1] = 1
-        encoded[2] = 5
-        #expect(throws: LedgerCodecError.unknownGroup(5)) { try decode(encoded) }
+        encoded[2] = 200
+        #expect(throws: LedgerCodecError.unknownVersion(200)) { try decode(encoded) }
         encoded[2] = 0
         let command = 12 + 17 + 5
         #expect(encoded[command] == 5)

@@ -137,8 +137,8 @@ import Testing
 
     @Test func `only a request that uses a new field needs the new feature version`() {
         var request = Request(.item(.apple))
-        #expect(request.level == .first && Request(.ham()).level == .storeLinks)
+        #expect(request.level == .first && Request(.ham()).level == .thirdRelease)
         request.handlesMeasured = true
-        #expect(request.level == .storeLinks)
+        #expect(request.level == .thirdRelease)
     }
 }

@@ -70,11 +70,11 @@ import Testing
         try scene.expectSoundJournal()
     }
 
-    @Test func `MarkPaid requires the storeLinks feature version, even inside a batch`() {
+    @Test func `MarkPaid requires the thirdRelease feature version, even inside a batch`() {
         for command in [pay, .batch(Batch(commands: [confirm, pay]))] {
             let id = RequestID(unchecked: "r")
             let request = Request(id: id, actor: Actor(unchecked: "a"), command: command)
-            #expect(request.level == .storeLinks)
+            #expect(request.level == .thirdRelease)
         }
     }
 }

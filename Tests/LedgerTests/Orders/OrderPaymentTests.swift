@@ -72,9 +72,9 @@ import Testing
     @Test mutating func `an order without a recorded price takes the price that the till charged`()
         throws
     {
-        scene.usesStoreLinks = false
+        scene.featureVersion = .first
         order(.line(2))
-        scene.usesStoreLinks = true
+        scene.featureVersion = .newest
         scene.report(&chain, .paidPickUp(2, at: 130))
         let order = try scene.reservation(.first)
         #expect(order.isPaid && order.purchase.refund(for: [.back(1)]) == [.euros(cents: 130)])

@@ -25,7 +25,7 @@ import Testing
         command: Command
     ) {
         var request = Request(command)
-        #expect(request.level == .storeLinks)
+        #expect(request.level == .thirdRelease)
         request.movesUnchangedLines = true
         request.copies = [
             DocumentSnapshot(
@@ -33,7 +33,7 @@ import Testing
                 asOf: LogTime(microseconds: 0)
             )
         ]
-        #expect(request.level == .storeLinks)
+        #expect(request.level == .thirdRelease)
     }
 
     @Test func `a released agent's paid sale and refund need no newer feature version`() {

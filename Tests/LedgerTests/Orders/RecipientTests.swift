@@ -42,7 +42,7 @@ import Testing
     @Test mutating func `a refused batch and a dry run store no recipient`() {
         scene.run(.reserve(.first, .line(2)))
         #expect(
-            !LedgerRules.validate(Request(confirm), usingStoreLinks: true, on: &scene.state).outcome
+            !LedgerRules.validate(Request(confirm), featureVersion: .newest, on: &scene.state).outcome
                 .isRefusal
         )
         #expect(scene.send(.batch(confirm, confirm)).outcome.isRefusal)
@@ -78,9 +78,9 @@ import Testing
             isErased: Bool
         ) throws
     {
-        scene.usesStoreLinks = false
+        scene.featureVersion = .first
         scene.run(.reserve(.first, .line(1)), confirm)
-        scene.usesStoreLinks = true
+        scene.featureVersion = .newest
         if isErased { scene.run(erase) }
         scene.run(.fulfill(.first))
         #expect(
@@ -93,9 +93,9 @@ import Testing
     mutating func `invariant 11: nodes agree whether or not they have redacted their older rows`()
         throws
     {
-        scene.usesStoreLinks = false
+        scene.featureVersion = .first
         scene.run(.reserve(.first, .line(2)), .batch(confirm))
-        scene.usesStoreLinks = true
+        scene.featureVersion = .newest
         var moved = scene
         let order = try scene.reservation(.first)
         moved.state.setReservation(order.redacted, previous: order)
@@ -122,10 +122,10 @@ import Testing
             wasNewest: Bool
         )
     {
-        scene.usesStoreLinks = wasNewest
+        scene.featureVersion = wasNewest ? .newest : .first
         scene.run(.reserve(.first, .line(1)))
         let first = scene.send(confirm, id: "confirm")
-        scene.usesStoreLinks = true
+        scene.featureVersion = .newest
         let again = scene.send(confirm, id: "confirm")
         #expect(again.replayed && again.outcome == first.outcome.redacted)
         let other = Confirm(
@@ -167,7 +167,7 @@ import Testing
             asOf: old.state.header.logTime
         )
         #expect(copy.prepared(for: .pacedExpiry) == copy)
-        #expect(!copy.prepared(for: .storeLinks).document.outcome.encoded.contains("Quillon".utf8))
+        #expect(!copy.prepared(for: .thirdRelease).document.outcome.encoded.contains("Quillon".utf8))
         var (scene, request) = (scene, Request(.back(of: .reservation(.first), .back(1))))
         request.copies = [copy]
         #expect(!scene.send(request).outcome.isRefusal && rowsWithText(scene) == 0)

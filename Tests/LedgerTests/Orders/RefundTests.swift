@@ -157,7 +157,7 @@ import Testing
     mutating func `an archived item can be returned as damaged from the newest feature version on`(
         isNewest: Bool
     ) {
-        scene.usesStoreLinks = isNewest
+        scene.featureVersion = isNewest ? .newest : .first
         scene.run(.sell(as: .sale, .line(10)), .item(.apple, state: .archived))
         #expect(
             scene.send(.back(.back(1), as: .damaged)).outcome.refusal
@@ -171,7 +171,7 @@ import Testing
         `below the newest feature version a returned sale is stored without receipt and refunds`()
         throws
     {
-        scene.usesStoreLinks = false
+        scene.featureVersion = .first
         scene.report(&chain, .paidSale(2), Fact(command: .back(.back(1)), payment: .cash(900)))
         let lines = [SaleLine(sku: .apple, location: .north, sold: 2, returned: 1)]
         #expect(try sale() == Sale(id: .sale, lines: lines, version: 2) && scene.mismatches == [])
@@ -184,7 +184,7 @@ import Testing
         scene.report(&chain, .paidSale(2))
         var request = Request(.back(.back(1)))
         let copy = DocumentSnapshot(.sale(try sale()), asOf: scene.state.header.logTime)
-        for version in [FeatureVersion.retention, .storeLinks] {
+        for version in [FeatureVersion.retention, .thirdRelease] {
             request.copies = [copy.prepared(for: version)]
             #expect(request.level == version)
         }

@@ -128,7 +128,7 @@ import Testing
             actor: Actor(unchecked: "web"),
             command: .sell(.line(10))
         )
-        let answer = LedgerRules.validate(request, usingStoreLinks: true, on: &scene.state)
+        let answer = LedgerRules.validate(request, featureVersion: .newest, on: &scene.state)
         #expect(answer.outcome.levels?.map(\.level.onHand) == [0] && scene.level().allotted == 8)
     }
 

@@ -5,7 +5,7 @@ extension Scene {
     /// Returns a scene with ten apples in the north, eight of them allotted to its connected agent.
     static func withConnectedStore() -> (Scene, Chain) {
         var (scene, chain) = (Scene.withStore(), Chain())
-        scene.usesStoreLinks = true
+        scene.featureVersion = .newest
         scene.run(.grant(8))
         scene.report(&chain)
         return (scene, chain)

@@ -78,7 +78,7 @@ extension Scene {
     /// Returns the stocked scene at the newest feature version, with ten pears too and an agent in the north.
     static func shop() -> Scene {
         var scene = Scene.withStore()
-        scene.usesStoreLinks = true
+        scene.featureVersion = .newest
         scene.run(.receive(.line(10, .pear)))
         return scene
     }

@@ -8,8 +8,8 @@ struct Scene {
     var clock: UInt64 = 1_000_000_000
     /// The keys of the rows that the last entry changed.
     var changes = LedgerChanges()
-    /// Whether requests follow the rules of `FeatureVersion.storeLinks`.
-    var usesStoreLinks = false
+    /// The version whose rules apply to the next entries.
+    var featureVersion = FeatureVersion.first
     /// Whether requests opt in to measured items.
     var handlesMeasured = false
     private var lastRequest = 0
@@ -50,7 +50,7 @@ struct Scene {
 
     mutating func send(_ request: Request) -> Answer {
         var entry = LedgerEntry.request(request, stamp: LogTime(microseconds: clock))
-        entry.usesStoreLinks = usesStoreLinks
+        entry.featureVersion = featureVersion
         let applied = apply(entry)
         guard let answer = applied.answer else {
             Issue.record("a request has an answer")

@@ -136,7 +136,7 @@ import Testing
         let raised = try #require(Configuration(voters: members.voters, level: level))
         #expect(throws: Violation.self) { try follow([raised, members]) }
         var tick: [UInt8] = []
-        LedgerEntry(stamp: LogTime(microseconds: 1), content: .tick, pacesExpiry: true)
+        LedgerEntry(stamp: LogTime(microseconds: 1), content: .tick, featureVersion: .pacedExpiry)
             .encode(into: &tick)
         #expect(try follow([raised], then: tick) == raised)
         #expect(throws: Violation.self) { try follow([members], then: tick) }

@@ -281,9 +281,9 @@ extension InMemoryLedgerState {
     ) -> Answer? {
         var changes = LedgerChanges()
         var entry = LedgerEntry.request(request, stamp: observed.logTime)
-        entry.pacesExpiry = isPaced
-        // A client can't see an entry's feature version, but only these rules record prices.
-        entry.usesStoreLinks = observed.outcome != observed.outcome.withoutTerms
+        // A client can't see an entry's feature version, but only the newer rules record prices.
+        let hasTerms = observed.outcome != observed.outcome.withoutTerms
+        entry.featureVersion = hasTerms ? .newest : isPaced ? .pacedExpiry : .first
         return LedgerRules.apply(entry, at: observed.position, to: &self, changes: &changes).answer
     }
 

@@ -28,7 +28,7 @@ extension [LocalNode] {
             let configuration = Configuration(
                 voters: members.map { $0.id },
                 addresses: members.compactMap { MemberAddress(id: $0.id, text: "\($0.address)") },
-                level: FeatureVersion.storeLinks.rawValue,
+                level: FeatureVersion.newest.rawValue,
                 ledger: LedgerID(high: .random(in: 1 ... .max), low: .random(in: 1 ... .max))
             )
         else { throw CommandFailure("the local nodes don't form a valid configuration") }
@@ -41,7 +41,7 @@ extension [LocalNode] {
             var request = Request(id: id, actor: actor, command: event.command)
             request.handlesMeasured = true
             LedgerEntry.encode(request, into: &bytes)
-            LedgerEntry.restamp(&bytes, with: event.time, pacingExpiry: true, usingStoreLinks: true)
+            LedgerEntry.restamp(&bytes, with: event.time, featureVersion: .newest)
             let index = LogIndex(UInt64(entries.count + 1))
             entries.append(Entry(term: 1, index: index, kind: .command, payload: bytes))
         }

@@ -104,7 +104,7 @@ struct SimulatedCluster {
 
     mutating func apply(_ request: Request) -> Answer {
         var entry = LedgerEntry.request(request, stamp: LogTime(microseconds: time))
-        entry.usesStoreLinks = usesStoreLinks
+        entry.featureVersion = usesStoreLinks ? .newest : .first
         var changes = LedgerChanges()
         let applied = LedgerRules.apply(
             entry,

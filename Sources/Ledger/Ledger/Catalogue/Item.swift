@@ -135,49 +135,49 @@ extension Item: Entity {
             .unit,
             .text(.init(get: { $0.unit }, set: { $0.unit = $1 })),
             "The unit of an item that is not sold by the piece, such as kg, l or m. The price is for one whole unit.",
-            since: .storeLinks
+            since: .thirdRelease
         ),
         Field(
             "decimals",
             .decimals,
             .number(.init(get: { $0.decimals }, set: { $0.decimals = $1 })),
             "The decimal places of the item's quantities, from 0 to 4. With 3, the quantity 1250 means 1.250.",
-            since: .storeLinks
+            since: .thirdRelease
         ),
         Field(
             "tolerance",
             .tolerance,
             .number(.init(get: { $0.tolerance }, set: { $0.tolerance = $1 })),
             "The percentage by which a hand-over of a measured item may differ from the order.",
-            since: .storeLinks
+            since: .thirdRelease
         ),
         Field(
             "product",
             .product,
             .text(.init(get: { $0.product }, set: { $0.product = $1 })),
             "The identifier that all variants of one product share.",
-            since: .storeLinks
+            since: .thirdRelease
         ),
         Field(
             "product_title",
             .productTitle,
             .text(.init(get: { $0.productTitle }, set: { $0.productTitle = $1 })),
             "The product's display name, without the variant's options.",
-            since: .storeLinks
+            since: .thirdRelease
         ),
         Field(
             "options",
             .options,
             .options(.init(get: { $0.options }, set: { $0.options = $1 })),
             "The options that distinguish this variant, such as size and colour, in display order.",
-            since: .storeLinks
+            since: .thirdRelease
         ),
         Field(
             "scale_code",
             .scaleCode,
             .text(.init(get: { $0.scaleCode }, set: { $0.scaleCode = $1 })),
             "The item's number on the labels of scales. No other item may have the same number.",
-            since: .storeLinks
+            since: .thirdRelease
         ),
     ]
 

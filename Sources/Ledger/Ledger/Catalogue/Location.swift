@@ -110,21 +110,21 @@ extension Location: Entity {
             .address,
             .text(.init(get: { $0.address }, set: { $0.address = $1 })),
             "The location's postal address, on one line.",
-            since: .storeLinks
+            since: .thirdRelease
         ),
         Field(
             "coordinates",
             .coordinates,
             .text(.init(get: { $0.coordinates }, set: { $0.coordinates = $1 })),
             "The latitude and the longitude in decimal degrees, such as 38.7223,-9.1393.",
-            since: .storeLinks
+            since: .thirdRelease
         ),
         Field(
             "time_zone",
             .timeZone,
             .text(.init(get: { $0.timeZone }, set: { $0.timeZone = $1 })),
             "The IANA name of the time zone, such as Europe/Lisbon.",
-            since: .storeLinks,
+            since: .thirdRelease,
             label: "zone"
         ),
         Field(
@@ -132,7 +132,7 @@ extension Location: Entity {
             .openingHours,
             .text(.init(get: { $0.openingHours }, set: { $0.openingHours = $1 })),
             "The weekly opening hours in local time, such as Mo-Fr 09:00-19:00; Sa 10:00-14:00.",
-            since: .storeLinks,
+            since: .thirdRelease,
             label: "hours"
         ),
         Field(
@@ -140,14 +140,14 @@ extension Location: Entity {
             .scaleLabels,
             .text(.init(get: { $0.scaleLabels }, set: { $0.scaleLabels = $1 })),
             "The layouts of the store's scale labels, such as 20IIIIIWWWWWC, separated by spaces.",
-            since: .storeLinks
+            since: .thirdRelease
         ),
         Field(
             "tax_id",
             .taxId,
             .text(.init(get: { $0.taxId }, set: { $0.taxId = $1 })),
             "The location's tax number, such as a CNPJ, without punctuation.",
-            since: .storeLinks
+            since: .thirdRelease
         ),
     ]
 

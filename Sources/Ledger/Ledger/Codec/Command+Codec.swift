@@ -29,6 +29,7 @@ extension Command {
         guard case .upsertItem(let edit) = self, edit.addsCodes, edit.hasOptions else {
             return accept(&bytes)
         }
+        edit.numberedFields.writeAsPrefix(to: &bytes)
         bytes.append(CommandTag.addingCodes)
         edit.write(to: &bytes)
     }
@@ -41,10 +42,12 @@ extension Command {
         _ bytes: RawSpan,
         isNested: Bool = false
     ) throws(LedgerCodecError) -> Command {
+        let fields = try NumberedFields(prefixAt: &cursor, bytes)
         let tag = try cursor.byte(bytes)
         if tag == CommandTag.addingCodes {
             var edit = try UpsertItem(&cursor, bytes, options: true)
             edit.addsCodes = true
+            try edit.load(fields)
             return edit.command
         }
         guard let kind = JournalRow.Kind(rawValue: tag & ~CommandTag.options),
@@ -55,7 +58,7 @@ extension Command {
             guard !isNested else { throw .unknownKind(tag) }
         default: break
         }
-        return try type.read(&cursor, bytes, options: tag & CommandTag.options != 0)
+        return try type.read(&cursor, bytes, options: tag & CommandTag.options != 0, fields)
     }
 }
 
@@ -63,18 +66,21 @@ extension LedgerCommand {
     static func read(
         _ cursor: inout ByteCursor,
         _ bytes: RawSpan,
-        options: Bool
+        options: Bool,
+        _ fields: NumberedFields
     ) throws(LedgerCodecError) -> Command {
-        let payload = try Self(&cursor, bytes, options: options)
+        var payload = try Self(&cursor, bytes, options: options)
         guard !options || payload.hasOptions else {
             throw .unknownKind(journalKind.rawValue | CommandTag.options)
         }
+        if !fields.isEmpty { try payload.load(fields) }
         return payload.command
     }
 }
 
 extension [UInt8]: CommandVisitor {
     mutating func visit<Payload: LedgerCommand>(_ command: Payload) {
+        command.numberedFields.writeAsPrefix(to: &self)
         append(Payload.journalKind.rawValue | (command.hasOptions ? CommandTag.options : 0))
         command.write(to: &self)
     }

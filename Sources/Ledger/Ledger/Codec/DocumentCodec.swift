@@ -120,7 +120,7 @@ extension TransferLine {
 }
 
 extension Sale: LedgerRecord {
-    /// Whether the sale has fields that releases before ``FeatureVersion/storeLinks`` can't read.
+    /// Whether the sale has fields that releases before ``FeatureVersion/thirdRelease`` can't read.
     var isExtended: Bool { receipt != nil || !refunds.isEmpty || !costs.isEmpty }
 
     public func encode(into bytes: inout [UInt8]) {

@@ -6,6 +6,7 @@ import Bytes
 /// 0           no identifier (only where it is optional)
 /// 1…64        that many bytes of text follow
 /// 65          a lower-case UUID follows, packed into 16 bytes
+/// 254         no identifier yet: the record starts with numbered fields
 /// 255         no identifier yet: the record starts with fields that feature version 9 added
 /// ```
 /// Most request and reservation ids are UUIDs, and packing them halves the size of a journal row.

@@ -11,8 +11,8 @@ public enum LedgerCodecError: Error, Equatable, Sendable {
     case unknownVersion(UInt8)
     /// The input has a kind of entry, command or enumeration case that this release doesn't know.
     case unknownKind(UInt8)
-    /// The entry names a Raft group other than 0, the only one that this release supports.
-    case unknownGroup(UInt16)
+    /// The value has a numbered field that this release doesn't know.
+    case unknownField(UInt8)
     /// A number is outside the range of its field.
     case outOfRange
     /// The value is not in its shortest encoding, which is the only one allowed.

@@ -17,26 +17,16 @@ public struct LedgerEntry: Equatable, Sendable {
     /// The leader's clock time when it proposed the entry, from which the rules derive the log time.
     public var stamp: LogTime
     public var content: Content
-    /// Whether the entry expires only a small batch of overdue holds.
+    /// The version whose rules apply to the entry, which the leader sets to the cluster's feature version.
     ///
-    /// The leader sets this once the cluster supports ``FeatureVersion/pacedExpiry``.
-    public var pacesExpiry: Bool
-    /// Whether the rules of ``FeatureVersion/storeLinks`` apply to the entry.
-    ///
-    /// The leader sets this once the cluster supports that feature version.
-    public var usesStoreLinks: Bool
+    /// A replay of an old entry must give the answer that it gave, so a changed rule applies only from its version on.
+    public var featureVersion: FeatureVersion
 
     /// Creates an entry; to have a request's digest computed, use `request(_:stamp:)` instead.
-    public init(
-        stamp: LogTime,
-        content: Content,
-        pacesExpiry: Bool = false,
-        usesStoreLinks: Bool = false
-    ) {
+    public init(stamp: LogTime, content: Content, featureVersion: FeatureVersion = .first) {
         self.stamp = stamp
         self.content = content
-        self.pacesExpiry = pacesExpiry
-        self.usesStoreLinks = usesStoreLinks
+        self.featureVersion = featureVersion
     }
 
     /// Creates the entry for a request, with the same digest that decoding the entry would compute.
@@ -54,8 +44,9 @@ public struct LedgerEntry: Equatable, Sendable {
 /// 0      version
 /// 1      kind: 1 request, 2 tick, 3 boundary, 4 request with document snapshots;
 ///        5 and 6: like 1 and 4, with `movesUnchangedLines`;
-///        flags: 128 `pacesExpiry`, 64 `usesStoreLinks`, 32 `skipsRecall`, 16 `handlesMeasured`
-/// 2…3    group, always 0
+///        flags: 128 feature version 8 or 9, 64 feature version 9, 32 `skipsRecall`, 16 `handlesMeasured`
+/// 2      the feature version from 10 on; otherwise 0
+/// 3      always 0
 /// 4…11   timestamp: microseconds, little-endian
 /// 12…    request: id, actor, (snapshots,) command;  boundary: token;  tick: nothing
 /// ```
@@ -74,10 +65,31 @@ extension LedgerEntry {
         static let linking: UInt8 = 64
         static let skippingRecall: UInt8 = 32
         static let measuring: UInt8 = 16
-        static let group: UInt16 = 0
         static let kindOffset = 1
+        static let featureVersionOffset = 2
         static let stampOffset = 4
         static let headBytes = 12
+
+        /// Returns the flags of the kind and the number that together store a feature version.
+        ///
+        /// The versions before ``FeatureVersion/pacedExpiry`` have the same rules, so they are all stored as the first.
+        static func marks(of version: FeatureVersion) -> (flags: UInt8, number: UInt8) {
+            if version > .thirdRelease { return (0, version.rawValue) }
+            return (version == .thirdRelease ? pacing | linking : version == .pacedExpiry ? pacing : 0, 0)
+        }
+
+        static func featureVersion(
+            flags: UInt8,
+            number: UInt8
+        ) throws(LedgerCodecError) -> FeatureVersion {
+            let flagged: FeatureVersion =
+                flags & linking != 0 ? .thirdRelease : flags & pacing != 0 ? .pacedExpiry : .first
+            guard let version = number == 0 ? flagged : FeatureVersion(rawValue: number) else {
+                throw .unknownVersion(number)
+            }
+            guard marks(of: version) == (flags, number) else { throw .notCanonical }
+            return version
+        }
 
         static func kind(of submitted: Request) -> UInt8 {
             let flags =
@@ -103,8 +115,7 @@ extension LedgerEntry {
                 $0.append(varint: token)
             }
         }
-        if pacesExpiry { bytes[start + Layout.kindOffset] |= Layout.pacing }
-        if usesStoreLinks { bytes[start + Layout.kindOffset] |= Layout.linking }
+        Self.restamp(&bytes, at: start, with: stamp, featureVersion: featureVersion)
     }
 
     /// Appends the encoded entry for a request; the leader fills in the timestamp later.
@@ -124,21 +135,22 @@ extension LedgerEntry {
         request.command.write(to: &bytes)
     }
 
-    /// Writes the leader's timestamp and feature flags into an entry that is already encoded.
+    /// Writes the leader's timestamp and the feature version into an entry that is already encoded.
     /// - Precondition: An encoded entry begins at `start`.
     public static func restamp(
         _ bytes: inout [UInt8],
         at start: Int = 0,
         with stamp: LogTime,
-        pacingExpiry: Bool = false,
-        usingStoreLinks: Bool = false
+        featureVersion: FeatureVersion = .first
     ) {
         precondition(
             bytes.count - start >= Layout.headBytes,
             "an encoded entry starts with a complete header"
         )
-        if pacingExpiry { bytes[start + Layout.kindOffset] |= Layout.pacing }
-        if usingStoreLinks { bytes[start + Layout.kindOffset] |= Layout.linking }
+        let (flags, number) = Layout.marks(of: featureVersion)
+        bytes[start + Layout.kindOffset] &= ~(Layout.pacing | Layout.linking)
+        bytes[start + Layout.kindOffset] |= flags
+        bytes[start + Layout.featureVersionOffset] = number
         for index in 0..<8 {
             bytes[start + Layout.stampOffset + index] =
                 UInt8(truncatingIfNeeded: stamp.microseconds >> UInt64(8 * index))
@@ -157,8 +169,11 @@ extension LedgerEntry {
         else {
             throw .unknownKind(marked)
         }
-        let group = try cursor.fixed16(bytes)
-        guard group == Layout.group else { throw .unknownGroup(group) }
+        let featureVersion = try Layout.featureVersion(
+            flags: marked & (Layout.pacing | Layout.linking),
+            number: try cursor.byte(bytes)
+        )
+        guard try cursor.byte(bytes) == 0 else { throw .outOfRange }
         let stamp = LogTime(microseconds: try cursor.fixed64(bytes))
         let content: Content
         switch kind {
@@ -187,12 +202,7 @@ extension LedgerEntry {
             content = .boundary(token: try cursor.varint(bytes))
         }
         try cursor.expectEnd(bytes)
-        return LedgerEntry(
-            stamp: stamp,
-            content: content,
-            pacesExpiry: marked & Layout.pacing != 0,
-            usesStoreLinks: marked & Layout.linking != 0
-        )
+        return LedgerEntry(stamp: stamp, content: content, featureVersion: featureVersion)
     }
 }
 
@@ -201,7 +211,7 @@ extension OutputSpan<UInt8> {
     fileprivate mutating func append(_ kind: UInt8, _ stamp: LogTime) {
         append(LedgerEntry.Layout.version)
         append(kind)
-        append(fixed16: LedgerEntry.Layout.group)
+        append(fixed16: 0)
         append(fixed64: stamp.microseconds)
     }
 }

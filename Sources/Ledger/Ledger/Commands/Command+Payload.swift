@@ -36,7 +36,9 @@ extension Command {
 
     var featureVersion: FeatureVersion {
         struct Query: CommandVisitor {
-            func visit(_ command: some LedgerCommand) -> FeatureVersion { command.featureVersion }
+            func visit(_ command: some LedgerCommand) -> FeatureVersion {
+ command.numberedFields.isEmpty ? command.featureVersion : .fourthRelease
+}
         }
         return query(Query())
     }

@@ -9,11 +9,13 @@ package protocol CommandPayload {
 ///
 /// Each payload of ``Command`` conforms in its own file. A requirement has a default only if forgetting to override it
 /// is harmless, or makes the command's first test fail.
-protocol LedgerCommand: CommandPayload {
+///
+/// A field that is added to a command is one of its ``HasNumberedFields/numberedFields``, which precede its tag.
+protocol LedgerCommand: CommandPayload, HasNumberedFields {
     /// The kind of the command's journal rows, which is also the command's tag in the log.
     static var journalKind: JournalRow.Kind { get }
     static var scope: CommandScope { get }
-    /// The oldest feature version that can decode and apply the command.
+    /// The oldest feature version that can decode and apply the command, apart from its numbered fields.
     var featureVersion: FeatureVersion { get }
     /// The resources that a store must own to send the command, or nil if no store may send it.
     var reach: Set<CommandReach>? { get }
@@ -42,7 +44,8 @@ protocol LedgerCommand: CommandPayload {
     static func read(
         _ cursor: inout ByteCursor,
         _ bytes: RawSpan,
-        options: Bool
+        options: Bool,
+        _ fields: NumberedFields
     ) throws(LedgerCodecError) -> Command
     static var isPhysical: Bool { get }
     var physicalLines: [PhysicalLine] { get }
@@ -51,6 +54,8 @@ protocol LedgerCommand: CommandPayload {
 
 extension LedgerCommand {
     var hasOptions: Bool { false }
+    var numberedFields: NumberedFields { NumberedFields() }
+    mutating func read(_ fields: NumberedFields) throws(LedgerCodecError) {}
     static func allows(_ move: Movement) -> Bool { false }
     var obeysQuantityBound: Bool { false }
     static var isPhysical: Bool { false }

@@ -40,7 +40,7 @@ public struct Request: Equatable, Sendable {
 extension Request {
     /// The feature version that a node needs to decode the request.
     public var level: FeatureVersion {
-        if skipsRecall || handlesMeasured { return .storeLinks }
+        if skipsRecall || handlesMeasured { return .thirdRelease }
         let ofCommand = max(command.featureVersion, movesUnchangedLines ? .keptLines : .first)
         return copies.reduce(ofCommand) { max($0, $1.featureVersion) }
     }

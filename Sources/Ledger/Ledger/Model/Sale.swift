@@ -48,7 +48,7 @@ public struct Sale: Equatable, Sendable {
     public var lines: [SaleLine]
     /// The version, which starts at 1 and increases with each return.
     public var version: UInt64
-    /// The till's receipt, or nil if there was none, or if a return before ``FeatureVersion/storeLinks`` dropped it.
+    /// The till's receipt, or nil if there was none, or if a return before ``FeatureVersion/thirdRelease`` dropped it.
     public var receipt: SaleReceipt?
     /// The returns that had an id or a refund, oldest first.
     public var refunds: [Refund] = []

@@ -24,7 +24,7 @@ public final class Recipient: Equatable, Sendable {
         self.isDelivery = isDelivery
     }
 
-    /// The recipient without any text, as reservations and journal rows hold it from ``FeatureVersion/storeLinks`` on.
+    /// The recipient without any text, as reservations and journal rows hold it from ``FeatureVersion/thirdRelease`` on.
     public var redacted: Recipient {
         isRedacted ? self : Recipient(redactedForDelivery: isDelivery)
     }

@@ -10,16 +10,16 @@ struct CommandOrigin {
     let actor: Actor
     let movesUnchangedLines: Bool
     let handlesMeasured: Bool
-    /// Whether the rules of ``FeatureVersion/storeLinks`` apply to the command.
-    let usesStoreLinks: Bool
+    /// The version whose rules apply to the command.
+    let featureVersion: FeatureVersion
     private(set) var role: Role
 
-    init(_ request: Request, _ role: Role, usesStoreLinks: Bool) {
+    init(_ request: Request, _ role: Role, featureVersion: FeatureVersion) {
         id = request.id
         actor = request.actor
         movesUnchangedLines = request.movesUnchangedLines
         handlesMeasured = request.handlesMeasured
-        self.usesStoreLinks = usesStoreLinks
+        self.featureVersion = featureVersion
         self.role = role
     }
 

@@ -10,7 +10,7 @@ extension LedgerRules {
         let now = state.header.logTime
         guard let earliest = state.earliestExpiry, earliest <= now else { return }
         var left = ExpiryBatchSize(
-            isPaced: entry.pacesExpiry,
+            isPaced: entry.featureVersion >= .pacedExpiry,
             isTick: entry.content == .tick,
             isBehind: earliest <= previous
         )

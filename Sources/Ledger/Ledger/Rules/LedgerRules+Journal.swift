@@ -16,7 +16,7 @@ extension LedgerRules {
         }
         if case .purchaseOrder(let order) = outcome { note.document = Reference(to: order.id) }
         // Older releases write this row without a reason, and all nodes must write identical rows.
-        if origin.usesStoreLinks, case .setAccess(let grant) = command {
+        if origin.featureVersion >= .thirdRelease, case .setAccess(let grant) = command {
             note.reason = grant.reason
         }
         try append(

@@ -51,7 +51,7 @@ extension LedgerRules {
         if command.recipient != nil, command.order == nil {
             confirmed.orderReference = orderNumber(state.header, origin)
         }
-        if origin.usesStoreLinks,
+        if origin.featureVersion >= .thirdRelease,
             let refusal = try agreeOnPrices(
                 of: &confirmed,
                 expecting: command.expectedPrices,

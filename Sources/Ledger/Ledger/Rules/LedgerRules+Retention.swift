@@ -39,7 +39,7 @@ extension LedgerRules {
                 try state.document(copy.document.name) == nil
             else { continue }
             let outcome: Outcome
-            switch origin.usesStoreLinks ? copy.document.redacted : copy.document {
+            switch origin.featureVersion >= .thirdRelease ? copy.document.redacted : copy.document {
             case .reservation(let reservation):
                 state.setReservation(reservation, previous: nil)
                 outcome = .reservation(reservation)

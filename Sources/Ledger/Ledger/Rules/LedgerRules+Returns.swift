@@ -26,7 +26,7 @@ extension LedgerRules {
                 sale.version += 1
                 sale.refunds += command.refunds(at: sale.version)
                 // Older releases store a sale without its receipt, and all nodes must write identical rows.
-                if !origin.usesStoreLinks { sale.receipt = nil }
+                if origin.featureVersion < .thirdRelease { sale.receipt = nil }
                 state.setSale(sale)
                 return .sale(sale)
             }
@@ -68,7 +68,7 @@ extension LedgerRules {
             return .refused(.returnExists(id))
         }
         var requested = command.lines.map(\.asSold)
-        if origin.usesStoreLinks, pending.isFact { requested = purchase.locating(requested) }
+        if origin.featureVersion >= .thirdRelease, pending.isFact { requested = purchase.locating(requested) }
         let sums = LineSums(requested, known: purchase.names)
         let excesses = sums.excesses(over: purchase.lines.map { $0.units - $0.returned })
         guard excesses.isEmpty else { return .refused(.exceedsSoldQuantity(excesses)) }
@@ -84,7 +84,7 @@ extension LedgerRules {
         let lines: [MergedLine]
         switch try resolve(
             back,
-            to: pending.purpose(origin.usesStoreLinks ? .takeBack : .correct),
+            to: pending.purpose(origin.featureVersion >= .thirdRelease ? .takeBack : .correct),
             &state
         ) {
         case .refused(let refusal): return .refused(refusal)

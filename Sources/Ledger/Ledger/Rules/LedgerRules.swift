@@ -20,13 +20,13 @@ public enum LedgerRules {
         let previous = header.logTime
         header.logTime = previous.next(stamp: entry.stamp)
         state.header = header
-        if entry.usesStoreLinks { state.adoptStoreLinks() }
+        if entry.featureVersion >= .thirdRelease { state.adoptStoreLinks() }
         if header.logTime.midnight > previous { try moveHorizon(after: previous, &state) }
         state.forgetAnswers(through: header.answerHorizon)
         try expireDue(with: entry, after: previous, &state, &changes)
         switch entry.content {
         case .request(let request, let digest):
-            let answer = try answer(request, digest, entry.usesStoreLinks, &state, &changes)
+            let answer = try answer(request, digest, entry.featureVersion, &state, &changes)
             return Applied(answer: answer, boundary: nil)
         case .tick:
             return Applied(answer: nil, boundary: nil)
@@ -37,17 +37,17 @@ public enum LedgerRules {
 
     /// Returns the answer that a request would get now, without changing or remembering anything.
     ///
-    /// The dry run uses the state's current position and time, so holds that are about to expire still count. With
-    /// `usingStoreLinks`, it assumes that connected stores return any recalled allotments.
+    /// The dry run uses the state's current position and time, so holds that are about to expire still count. It
+    /// assumes that connected stores return any recalled allotments.
     public static func validate<State: LedgerState>(
         _ request: Request,
-        usingStoreLinks: Bool = false,
+        featureVersion: FeatureVersion = .first,
         on state: inout State
     ) throws(State.Failure) -> Answer {
         let digest = request.command.payloadDigest()
         var answer: Answer
         if let remembered = try remembered(request.id, &state) {
-            answer = replay(remembered, of: request, digest, usingStoreLinks, header: state.header)
+            answer = replay(remembered, of: request, digest, featureVersion, header: state.header)
         } else {
             let header = state.header
             let outcome: Outcome
@@ -57,7 +57,7 @@ public enum LedgerRules {
                 let origin = CommandOrigin(
                     request,
                     .alone(digest: digest),
-                    usesStoreLinks: usingStoreLinks
+                    featureVersion: featureVersion
                 )
                 let tried = try dryRun(request, origin, &state).outcome
                 outcome = try reviewShortage(tried, of: request, origin, &state)?.outcome ?? tried
@@ -96,15 +96,15 @@ public enum LedgerRules {
     private static func answer<State: LedgerState>(
         _ request: Request,
         _ digest: UInt64,
-        _ usesStoreLinks: Bool,
+        _ featureVersion: FeatureVersion,
         _ state: inout State,
         _ changes: inout LedgerChanges
     ) throws(State.Failure) -> Answer {
         if let remembered = try remembered(request.id, &state) {
-            return replay(remembered, of: request, digest, usesStoreLinks, header: state.header)
+            return replay(remembered, of: request, digest, featureVersion, header: state.header)
         }
-        let stored = usesStoreLinks ? request.command.storedDigest(digest) : digest
-        let origin = CommandOrigin(request, .alone(digest: stored), usesStoreLinks: usesStoreLinks)
+        let stored = featureVersion >= .thirdRelease ? request.command.storedDigest(digest) : digest
+        let origin = CommandOrigin(request, .alone(digest: stored), featureVersion: featureVersion)
         if !request.copies.isEmpty { try reopen(for: request, origin, &state) }
         var pending = PendingLevels()
         var outcome: Outcome
@@ -152,7 +152,7 @@ public enum LedgerRules {
         _ remembered: RememberedAnswer,
         of request: Request,
         _ digest: UInt64,
-        _ usesStoreLinks: Bool,
+        _ featureVersion: FeatureVersion,
         header: LedgerHeader
     ) -> Answer {
         guard
@@ -168,7 +168,7 @@ public enum LedgerRules {
         var answer = remembered.answer
         answer.replayed = true
         // Each node redacts its older rows at its own pace, and the answer must not depend on that.
-        if usesStoreLinks { answer.outcome = answer.outcome.redacted }
+        if featureVersion >= .thirdRelease { answer.outcome = answer.outcome.redacted }
         return answer
     }
 

@@ -347,7 +347,7 @@ extension InMemoryLedgerState {
         var changes = LedgerChanges()
         return LedgerRules.perform(
             command,
-            CommandOrigin(request, .alone(digest: 0), usesStoreLinks: false),
+            CommandOrigin(request, .alone(digest: 0), featureVersion: .first),
             &self,
             &changes
         )

@@ -66,7 +66,7 @@ public struct LedgerDigester: LedgerVisitor {
 
     /// Creates a digester; with `redactingRecipients`, it hashes each row as if its recipients had no text.
     ///
-    /// From ``FeatureVersion/storeLinks`` on, each node redacts its older rows at its own pace, and digests must agree
+    /// From ``FeatureVersion/thirdRelease`` on, each node redacts its older rows at its own pace, and digests must agree
     /// in the meantime.
     public init(redactingRecipients: Bool = false) { redactsRecipients = redactingRecipients }
 

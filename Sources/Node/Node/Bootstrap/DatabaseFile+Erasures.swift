@@ -13,12 +13,12 @@ extension DatabaseFile {
         guard !erasures.isEmpty else { return }
         var before = DatabaseHeader()
         try adopt { (header) throws(DatabaseError) in
-            header.membership = try Self.raised(header.membership, to: .storeLinks)
+            header.membership = try Self.raised(header.membership, to: .thirdRelease)
             before = header
         }
         let entries = erasures.enumerated().map { offset, request in
             var entry = LedgerEntry.request(request, stamp: before.ledger.logTime)
-            (entry.pacesExpiry, entry.usesStoreLinks) = (true, true)
+            entry.featureVersion = .thirdRelease
             var payload: [UInt8] = []
             entry.encode(into: &payload)
             return Entry(

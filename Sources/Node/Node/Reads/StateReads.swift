@@ -153,10 +153,8 @@ final class StateReads {
             let tried: ReadResult<Answer> = stamped { () throws(SQLiteLedgerState.Failure) in
                 try LedgerRules.validate(
                     request,
-                    usingStoreLinks: node.withCore {
-                        $0.featureVersion >= FeatureVersion.storeLinks.rawValue
-                    },
-                    on: &node.core.machine.state
+                    featureVersion: FeatureVersion(active: node.withCore { $0.featureVersion }),
+on: &node.core.machine.state
                 )
             }
             done(tried.map(\.value))

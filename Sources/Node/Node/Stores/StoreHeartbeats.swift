@@ -31,7 +31,7 @@ final class StoreHeartbeats {
             let written = agent.lastSeen.advanced(by: Milliseconds(node.limits.contactMilliseconds))
             let reconnects =
                 !agent.link.isConnected
-                && node.withCore { $0.featureVersion >= FeatureVersion.storeLinks.rawValue }
+                && node.withCore { $0.featureVersion >= FeatureVersion.thirdRelease.rawValue }
             guard now < written, !reconnects, !agent.hasUnorderedCount else { return nil }
             var answer = try LedgerRules.validate(request, on: &node.core.machine.state)
             guard case .facts = answer.outcome else { return nil }

@@ -19,7 +19,7 @@ extension ReplicaNode {
         deadline: NIODeadline,
         _ then: @escaping @Sendable (NodeLoop, Result<[Request], ReadFailure>) -> Void
     ) {
-        let version = FeatureVersion(rawValue: level) ?? .newest
+        let version = FeatureVersion(active: level)
         onLoop(inOrder: true) { [self] loop in
             var requests = requests
             let found = loop.reads.stamped { () throws(DatabaseError) in

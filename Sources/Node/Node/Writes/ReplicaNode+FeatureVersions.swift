@@ -38,7 +38,7 @@ extension ReplicaNode {
         }
     }
 
-    /// Calls `resume` with the feature version, after any attempt to adopt ``FeatureVersion/storeLinks`` has ended.
+    /// Calls `resume` with the feature version, after any attempt to adopt ``FeatureVersion/thirdRelease`` has ended.
     ///
     /// With `starting`, such an attempt begins unless one has just failed. A failure never refuses a request: a member
     /// that runs an older release must not block an order, a return or a revocation.
@@ -60,7 +60,7 @@ extension ReplicaNode {
     }
 
     private func adopt(until deadline: NIODeadline) {
-        let wanted = FeatureVersion.storeLinks.rawValue
+        let wanted = FeatureVersion.thirdRelease.rawValue
         raise(to: wanted, deadline: deadline) { [self] failure in
             // A leader refuses for a moment after its election, and while it commits another node's same request.
             if failure == .noLeader, .now() < deadline, !loop.value.isStopped {
@@ -86,7 +86,7 @@ extension ReplicaNode {
 
     /// Clears ``Request/handlesMeasured`` while older nodes couldn't read it, and so no item is measured.
     func droppingOptIn(_ requests: [Request], at level: UInt8) -> [Request] {
-        guard level < FeatureVersion.storeLinks.rawValue,
+        guard level < FeatureVersion.thirdRelease.rawValue,
             requests.contains(where: \.handlesMeasured)
         else { return requests }
         return requests.map { request in
@@ -135,7 +135,7 @@ extension ReplicaNode {
 }
 
 extension Command {
-    /// Whether the command works at older feature versions, but better at ``FeatureVersion/storeLinks``.
+    /// Whether the command works at older feature versions, but better at ``FeatureVersion/thirdRelease``.
     ///
     /// Only that version records an order's prices, a refund and a grant's role, and can reserve allotted units.
     var adoptsStoreLinks: Bool {

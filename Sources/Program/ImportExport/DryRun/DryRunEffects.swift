@@ -97,7 +97,7 @@ package struct DryRunEffects {
         (Thing.briefFields + Thing.fields.filter { !$0.isBrief }).map { field in
             let text = thing.text(field)
             // An item that is sold by the piece isn't described as having 0 decimals.
-            let isUsed = field.level < .storeLinks || field.isPresent(in: thing)
+            let isUsed = field.level < .thirdRelease || field.isPresent(in: thing)
             return (field.label, text, isUsed && !text.isEmpty)
         }
     }

@@ -130,7 +130,7 @@ struct FieldColumns<Thing: FieldOwner> {
 extension Field {
     /// Returns a text cell in the form that the ledger stores, such as `kg` for `Quilo`.
     func storedText(_ text: String) -> String {
-        guard level == .storeLinks else { return text }
+        guard level == .thirdRelease else { return text }
         return switch name {
         case "unit": FieldText.unit(named: text) ?? text
         // pandas writes whole numbers as `42.0` in a column that has empty cells.

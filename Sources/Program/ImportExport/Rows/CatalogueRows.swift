@@ -76,7 +76,7 @@ extension Location: Importable {
 extension Importable {
     /// Returns the ``TableColumn/tentativeCheck`` of a standard column, or nil if the column is always read.
     fileprivate static func tentativeCheck(of column: String) -> (@Sendable (String) -> String?)? {
-        guard let field = fields.first(where: { $0.column == column }), field.level == .storeLinks
+        guard let field = fields.first(where: { $0.column == column }), field.level == .thirdRelease
         else { return nil }
         return { text in
             guard !text.isEmpty, let blank = Identity("-") else { return nil }

@@ -16,7 +16,7 @@ struct OldRowUpgradeTests {
     /// number.
     private func oldShop(archiving: Bool = true, archive: VolumeArchive? = nil) throws -> OrderShop
     {
-        var shop = try OrderShop(usesStoreLinks: false, archive: archive)
+        var shop = try OrderShop(featureVersion: .first, archive: archive)
         if archiving { try shop.send(.setRetention(SetRetention(days: 8))) }
         for customer in Self.customers {
             try shop.order(customer)
@@ -105,7 +105,7 @@ struct OldRowUpgradeTests {
     func `recipients of rows that an older release dropped are cleared from its pages`()
         async throws
     {
-        var shop = try OrderShop(usesStoreLinks: false, volumeDays: 0)
+        var shop = try OrderShop(featureVersion: .first, volumeDays: 0)
         try shop.send(.setRetention(SetRetention(days: 8)))
         for customer in Self.customers {
             try shop.order(customer)
@@ -127,7 +127,7 @@ struct OldRowUpgradeTests {
     {
         var volumes: [[Volume]] = []
         for steps in [nil, 2, .max] as [Int?] {
-            var shop = try OrderShop(usesStoreLinks: false)
+            var shop = try OrderShop(featureVersion: .first)
             try shop.send(.setRetention(SetRetention(days: 8)))
             for customer in Self.customers {
                 try shop.order(customer)

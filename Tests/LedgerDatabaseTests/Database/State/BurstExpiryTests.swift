@@ -55,7 +55,7 @@ struct BurstExpiryTests {
             var entry =
                 Int.random(in: 0..<3, using: &random) == 0
                 ? LedgerEntry(stamp: stamp, content: .tick) : .request(request, stamp: stamp)
-            entry.pacesExpiry = true
+            entry.featureVersion = .pacedExpiry
             try twin.apply(entry)
             if step % 7 == 0 { try twin.crash() }
             if step % 11 == 0 {

@@ -31,7 +31,7 @@ import Testing
                 )
                 request.handlesMeasured = !random.once(in: 8)
                 var entry = LedgerEntry.request(request, stamp: LogTime(microseconds: 1))
-                entry.usesStoreLinks = true
+                entry.featureVersion = .newest
                 try twin.apply(entry)
                 if case .refused(let refusal) = twin.log.last?.applied.answer?.outcome {
                     reasons.insert(refusal.reason)

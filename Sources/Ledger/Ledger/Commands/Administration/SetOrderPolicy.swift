@@ -38,7 +38,7 @@ extension SetOrderPolicy: LedgerCommand {
     static var scope: CommandScope { .alone }
 
     package var command: Command { .setOrderPolicy(self) }
-    var featureVersion: FeatureVersion { .storeLinks }
+    var featureVersion: FeatureVersion { .thirdRelease }
     var reach: Set<CommandReach>? { nil }
     var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote() }

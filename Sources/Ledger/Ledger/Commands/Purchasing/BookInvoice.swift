@@ -82,7 +82,7 @@ extension BookInvoice: LedgerCommand {
     static var journalKind: JournalRow.Kind { .bookInvoice }
     static var scope: CommandScope { .batchable }
     package var command: Command { .bookInvoice(self) }
-    var featureVersion: FeatureVersion { .storeLinks }
+    var featureVersion: FeatureVersion { .thirdRelease }
     var reach: Set<CommandReach>? { nil }
     var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote(document: order.map(Reference.init(to:))) }

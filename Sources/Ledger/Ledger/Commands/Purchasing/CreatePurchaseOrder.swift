@@ -48,7 +48,7 @@ extension CreatePurchaseOrder: LedgerCommand {
     static var journalKind: JournalRow.Kind { .createPurchaseOrder }
     static var scope: CommandScope { .batchable }
     package var command: Command { .createPurchaseOrder(self) }
-    var featureVersion: FeatureVersion { .storeLinks }
+    var featureVersion: FeatureVersion { .thirdRelease }
     var reach: Set<CommandReach>? { nil }
     var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote() }

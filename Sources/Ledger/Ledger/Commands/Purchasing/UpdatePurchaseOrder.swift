@@ -42,7 +42,7 @@ extension UpdatePurchaseOrder: LedgerCommand {
     static var journalKind: JournalRow.Kind { .updatePurchaseOrder }
     static var scope: CommandScope { .batchable }
     package var command: Command { .updatePurchaseOrder(self) }
-    var featureVersion: FeatureVersion { .storeLinks }
+    var featureVersion: FeatureVersion { .thirdRelease }
     var reach: Set<CommandReach>? { nil }
     var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote(document: Reference(to: order)) }

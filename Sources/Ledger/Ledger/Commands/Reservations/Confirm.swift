@@ -42,7 +42,7 @@ extension Confirm: LedgerCommand {
     static var scope: CommandScope { .batchable }
     package var command: Command { .confirm(self) }
     var featureVersion: FeatureVersion {
-        !expectedPrices.isEmpty ? .storeLinks : recipient == nil ? .first : .shops
+        !expectedPrices.isEmpty ? .thirdRelease : recipient == nil ? .first : .shops
     }
     var reach: Set<CommandReach>? { [.reservation(reservation)] }
     var namedDocuments: [Document.Name] { [.reservation(reservation)] }

@@ -32,7 +32,7 @@ extension Receive: FactCommand {
     static var scope: CommandScope { .batchable }
     package var command: Command { .receive(self) }
     var featureVersion: FeatureVersion {
-        !costs.isEmpty ? .storeLinks : really ? .shops : lines.featureVersion
+        !costs.isEmpty ? .thirdRelease : really ? .shops : lines.featureVersion
     }
     var reach: Set<CommandReach>? { lines.locations }
     var namedDocuments: [Document.Name] { [] }

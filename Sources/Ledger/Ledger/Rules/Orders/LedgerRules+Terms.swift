@@ -6,7 +6,7 @@ extension LedgerRules {
     /// there the time is added.
     static func orderNumber(_ header: LedgerHeader, _ origin: CommandOrigin) -> Reference {
         let number = "W\(header.journalSequence + 1)"
-        guard origin.usesStoreLinks, header.position.rawValue >= Position.restoreGap else {
+        guard origin.featureVersion >= .thirdRelease, header.position.rawValue >= Position.restoreGap else {
             return Reference(unchecked: number)
         }
         // Crockford's base 32 omits the letters that people confuse with digits.
@@ -67,7 +67,7 @@ extension LedgerRules {
 
     /// Stores an order and returns it as the command's outcome; only here do the rules write recipients.
     ///
-    /// From ``FeatureVersion/storeLinks`` on, the recipient's text goes to the state separately, where it can be
+    /// From ``FeatureVersion/thirdRelease`` on, the recipient's text goes to the state separately, where it can be
     /// erased, and the order keeps only the redacted recipient.
     static func store<State: LedgerRows>(
         _ order: Reservation,
@@ -76,7 +76,7 @@ extension LedgerRules {
         _ state: inout State,
         _ changes: inout LedgerChanges
     ) -> Outcome {
-        guard origin.usesStoreLinks, let recipient = order.recipient else {
+        guard origin.featureVersion >= .thirdRelease, let recipient = order.recipient else {
             state.setReservation(order, previous: previous)
             return .reservation(order)
         }

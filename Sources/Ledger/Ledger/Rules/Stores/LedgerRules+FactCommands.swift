@@ -125,7 +125,7 @@ extension LedgerRules {
         case .returnAllotment: .done
         case .fulfill(let handOver):
             try fulfill(handOver, receipt: receipt, origin, &state, &pending, &changes)
-        case .returnGoods(let goods) where origin.usesStoreLinks:
+        case .returnGoods(let goods) where origin.featureVersion >= .thirdRelease:
             try returnGoods(goods.refunding(receipt.payment), origin, &state, &pending, &changes)
         default: try execute(command, origin, &state, &pending, &changes)
         }

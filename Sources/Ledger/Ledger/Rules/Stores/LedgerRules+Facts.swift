@@ -55,7 +55,7 @@ extension LedgerRules {
             previous = fact.hash
         }
         let isCaughtUp = recordReport(command, &agent, now: state.header.logTime)
-        if isCaughtUp, origin.usesStoreLinks,
+        if isCaughtUp, origin.featureVersion >= .thirdRelease,
             agent.link.set(isConnected: true, at: state.header.position)
         {
             pending.reason = .storeConnected

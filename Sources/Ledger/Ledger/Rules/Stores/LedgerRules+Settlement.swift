@@ -68,7 +68,7 @@ extension LedgerRules {
         }
         for line in known { try use(line, of: fact, &agent, &fate, &state, &pending) }
         try pending.write(to: &state, &changes)
-        if origin.usesStoreLinks, !booked.isRepeat {
+        if origin.featureVersion >= .thirdRelease, !booked.isRepeat {
             for line in known {
                 try orderAgainstCount(
                     line.change,
@@ -82,14 +82,14 @@ extension LedgerRules {
             }
         }
         // Returning an allotment takes nothing from the shelf, so it causes no conflict.
-        let isHarmless = origin.usesStoreLinks && fact.isReturnOfAllotment
+        let isHarmless = origin.featureVersion >= .thirdRelease && fact.isReturnOfAllotment
         let amiss = isHarmless ? [] : pending.movements.filter { $0.after.hasStockConflict }
         if amiss.contains(where: { $0.after.onHand < 0 }) { fate.insert(.negativeOnHand) }
         var shortfalls: [Shortfall] = []
         for movement in amiss {
             // The agent will return the allotted units that its shelf can't cover, so no hold is released for them.
             let unused =
-                origin.usesStoreLinks
+                origin.featureVersion >= .thirdRelease
                 ? try allotment(movement.key, epoch: agent.epoch, &state).open : 0
             let units = movement.after.shortfall - unused
             if units > 0 { shortfalls.append((movement.key, units)) }
