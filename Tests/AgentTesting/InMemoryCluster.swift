@@ -55,7 +55,8 @@ package struct InMemoryCluster: Sendable {
             let items = skus.compactMap { state.itemKey($0).flatMap { state.item($0) } }
             return .items(items, ofFirst: skus.count)
         // A node of an earlier release can't find sales.
-        case .find(let number): return featureVersion >= .thirdRelease ? .found(find(number)) : .declined
+        case .find(let number):
+            return featureVersion >= .thirdRelease ? .found(find(number)) : .declined
         }
     }
 

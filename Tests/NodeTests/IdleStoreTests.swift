@@ -63,13 +63,6 @@ import Testing
         try await cluster.fill(1, at: leader)
         let registration = RegisterStore(location: Self.store, instance: Reference(unchecked: "a"))
         try await cluster.commit(.registerStore(registration), at: leader)
-        // The heartbeat that connects a store is logged, but only after the registration has raised the feature
-        // version.
-        try await eventually("the feature version is raised") {
-            try await cluster.node(leader).ask {
-                $0.core.featureVersion >= FeatureVersion.thirdRelease.rawValue
-            }
-        }
         let heartbeat = SubmitFacts(
             location: Self.store,
             epoch: 1,

@@ -25,9 +25,7 @@ struct KeptLineTests {
         )
     }
 
-    @Test
-    func
-        `replacing a hold raises the feature version only if the ledger is already past the first version`()
+    @Test func `a new ledger has the newest rules, so a replaced hold moves its unchanged lines`()
         async throws
     {
         try await NodeCluster.run(3) { cluster in
@@ -44,17 +42,8 @@ struct KeptLineTests {
             {
                 try await cluster.commit(command, at: id)
             }
-            for number in 1...3 { #expect(try await movements(of: Self.cart(number)) == 0) }
-            #expect(level() == FeatureVersion.first.rawValue)
-
-            #expect(try await movements(of: .item("green tea")) == 0)
-            var number = 4
-            while try await movements(of: Self.cart(number)) == 0 {
-                number += 1
-                try #require(number < 100)
-                try await Task.sleep(for: .milliseconds(100))
-            }
-            #expect(level() == FeatureVersion.pacedExpiry.rawValue)
+            #expect(try await movements(of: Self.cart(1)) == 1)
+            #expect(level() == FeatureVersion.newest.rawValue)
             try await cluster.expectEqualDigests()
         }
     }

@@ -25,31 +25,6 @@ extension Command {
         return request
     }
 
-    @Test func `opting in doesn't raise the feature version of a ledger of pieces`() async throws {
-        try await NodeCluster.run(1) { cluster in
-            let id = try await cluster.leader()
-            try await cluster.fill(1, at: id)
-            let answer = try await cluster.commit(
-                optedIn("more", .receive(1, "tea", at: "s1")),
-                at: id
-            )
-            #expect(!answer.outcome.isRefusal)
-            #expect(try await cluster.node(id).ask { $0.core.featureVersion } == 0)
-            #expect(try await cluster.node(id).measures.isEmpty)
-        }
-    }
-
-    @Test func `a batch that raises the feature version keeps its opt-in`() async throws {
-        try await NodeCluster.run(1) { cluster in
-            let id = try await cluster.leader()
-            let batch = Batch(commands: [
-                .place("s1"), .weighedItem("ham"), .receive(1_250, "ham", at: "s1"),
-            ])
-            let answer = try await cluster.commit(optedIn("first", .batch(batch)), at: id)
-            #expect(!answer.outcome.isRefusal)
-        }
-    }
-
     @Test func `every node knows the measures, also after a restart, and adds them to shortages`()
         async throws
     {

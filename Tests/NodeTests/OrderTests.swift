@@ -21,7 +21,6 @@ import Testing
             try await cluster.fill(10, at: leader)
             let ids = cluster.ids.map { "order-at-\($0)" }
             for id in ids { try await cluster.commit(.reserve(id, 1, "tea"), at: leader) }
-            #expect(try await cluster.node(leader).ask { $0.core.featureVersion } == 0)
 
             // All nodes meet their first order at once, and each client hands it over without waiting for the answer.
             let results = Mutex<[SubmitResult]>([])
@@ -45,40 +44,6 @@ import Testing
                 }
                 #expect(order.terms != nil && order.recipient?.isRedacted == true)
             }
-        }
-    }
-
-    @Test func `an order is accepted as before while a member can't adopt the feature version`()
-        async throws
-    {
-        try await NodeCluster.run { cluster in
-            let first = try await cluster.node(try await cluster.leader())
-            try await eventually("feature version 8") {
-                await withCheckedContinuation { continuation in
-                    first.raise(to: 8, deadline: .now() + .seconds(5)) {
-                        continuation.resume(returning: $0 == nil)
-                    }
-                }
-            }
-            // A node remembers the version of a member that has stopped, so two restart without the third.
-            for id in cluster.ids { await cluster.stop(id) }
-            for id in cluster.ids.dropLast() { try await cluster.start(id) }
-            let leader = try await cluster.leader()
-            try await cluster.fill(10, at: leader)
-            let order = try #require(try await cluster.order("early", for: .maria, at: leader))
-            #expect(order.terms == nil)
-            await #expect(throws: ErasureFailure.self) {
-                try await cluster.erase(.order("early"), at: leader)
-            }
-
-            try await cluster.start("n3")
-            try await eventually {
-                (try? await cluster.erase(.contact(Recipient.maria.contact), at: leader)) != nil
-            }
-            #expect(
-                try await cluster.find("early", at: leader)?.order?.recipient
-                    == Recipient.maria.redacted
-            )
         }
     }
 

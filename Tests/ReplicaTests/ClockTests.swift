@@ -203,7 +203,7 @@ private let days: Int64 = 3 * 86_400 * second
         count: Int
     ) throws {
         var cluster = try TestCluster(count)
-        // The other nodes act like an older release, which doesn't answer clock queries.
+        // No clock query reaches another node.
         cluster.nodesWithoutClockQueries = Set(cluster.ids)
         let leader = try cluster.electLeader()
         cluster.run(ticks: 600)

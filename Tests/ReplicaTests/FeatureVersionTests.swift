@@ -7,7 +7,7 @@ import Testing
 
 /// The feature version is raised only once every member runs a release that supports it.
 @Suite struct `Feature versions of entries` {
-    private let raise = AdminRequest.change(.raise(level: 1), expecting: nil)
+    private let raise = AdminRequest.raise(to: .newest)
 
     private func cluster() throws -> (TestCluster, leader: NodeID) {
         var cluster = try TestCluster(3)
@@ -31,8 +31,8 @@ import Testing
     {
         var (cluster, leader) = try cluster()
         let others = cluster.ids.filter { $0 != leader }
-        connect(4, [others[0]], to: leader, &cluster)
-        for version: UInt16? in [nil, 1, 3] {
+        connect(16, [others[0]], to: leader, &cluster)
+        for version: UInt16? in [nil, 15] {
             if let version { connect(version, [others[1]], to: leader, &cluster) }
             guard case .refused(let refusal)? = cluster.administer(raise, at: leader) else {
                 Issue.record("not refused with version \(version ?? 0)")
@@ -41,14 +41,14 @@ import Testing
             #expect(refusal.reason == .memberBehind)
             #expect(refusal.detail.contains(others[1].name))
         }
-        connect(4, [others[1]], to: leader, &cluster)
+        connect(16, [others[1]], to: leader, &cluster)
         guard case .accepted(let position)? = cluster.administer(raise, at: leader) else {
             Issue.record("not accepted")
             return
         }
         cluster.run(ticks: 20)
         for id in cluster.ids {
-            #expect(cluster.nodes[id]?.appliedConfiguration.configuration.level == 1)
+            #expect(cluster.nodes[id]?.appliedConfiguration.configuration.level == 10)
         }
         // Repeating the request succeeds even with a member down, because the version is already raised.
         cluster.step(leader, .peerUnreachable(others[0]))
@@ -60,40 +60,29 @@ import Testing
     {
         var (cluster, leader) = try cluster()
         let away = try #require(cluster.followers.first)
-        connect(4, cluster.ids, to: leader, &cluster)
-        for version: UInt16 in [3, 4] {
+        connect(16, cluster.ids, to: leader, &cluster)
+        for version: UInt16 in [15, 16] {
             connect(version, [away], to: leader, &cluster)
             cluster.step(leader, .peerUnreachable(away))
             _ = cluster.administer(raise, at: leader)
             cluster.run(ticks: 20)
             #expect(
                 cluster.nodes[leader]?.appliedConfiguration.configuration.level
-                    == (version == 4 ? 1 : 0)
+                    == (version == 16 ? 10 : 0)
             )
         }
     }
 
-    @Test func `a request to raise the feature version is not forwarded to an older leader`() throws
-    {
+    @Test func `a version that every supported release reads waits for no member`() throws {
         var (cluster, leader) = try cluster()
-        let follower = try #require(cluster.followers.first)
-        connect(3, [leader], to: follower, &cluster)
-        guard case .refused(let refusal)? = cluster.administer(raise, at: follower) else {
-            Issue.record("not refused")
-            return
-        }
-        #expect(refusal.detail == "\(leader) runs an older release and must be upgraded")
-        connect(4, cluster.ids, to: leader, &cluster)
-        connect(4, [leader], to: follower, &cluster)
-        guard case .accepted? = cluster.administer(raise, at: follower) else {
-            Issue.record("not accepted")
-            return
-        }
+        _ = cluster.administer(.raise(to: .oldestWritten), at: leader)
+        cluster.run(ticks: 20)
+        #expect(cluster.nodes[leader]?.featureVersion == FeatureVersion.oldestWritten.rawValue)
     }
 
     @Test func `a node halts when it applies a feature version that it doesn't support`() throws {
         var (cluster, leader) = try cluster()
-        connect(4, cluster.ids, to: leader, &cluster)
+        connect(16, cluster.ids, to: leader, &cluster)
         let unknown = MembershipChange.raise(level: 200)
         guard case .refused? = cluster.administer(.change(unknown, expecting: nil), at: leader)
         else {

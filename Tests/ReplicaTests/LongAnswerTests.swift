@@ -17,7 +17,6 @@ struct LongAnswerTests {
         leader = try cluster.electLeader()
         cluster.run(ticks: 20)
         follower = try #require(cluster.followers.first)
-        cluster.step(leader, .peerConnected(follower, version: PeerMessage.versions.upperBound))
     }
 
     /// Creates a hold with `lines` lines, and returns a small batch whose answer repeats that hold `count` times.
@@ -40,21 +39,19 @@ struct LongAnswerTests {
     }
 
     @Test(arguments: [
-        (count: 100, lines: 330, isCongested: false, version: 13, isSent: false),
-        (count: 3, lines: 330, isCongested: false, version: 13, isSent: false),
-        (count: 1, lines: 20, isCongested: true, version: 13, isSent: false),
-        (count: 1, lines: 20, isCongested: false, version: 13, isSent: true),
-        (count: 1, lines: 1, isCongested: true, version: 13, isSent: true),
-        (count: 1, lines: 20, isCongested: true, version: 12, isSent: true),
+        (count: 100, lines: 330, isCongested: false, isSent: false),
+        (count: 3, lines: 330, isCongested: false, isSent: false),
+        (count: 1, lines: 20, isCongested: true, isSent: false),
+        (count: 1, lines: 20, isCongested: false, isSent: true),
+        (count: 1, lines: 1, isCongested: true, isSent: true),
     ])
     mutating func
         `an answer too large to send is delivered once the follower has applied the entry`(
-            _ trial: (count: Int, lines: Int, isCongested: Bool, version: Int, isSent: Bool)
+            _ trial: (count: Int, lines: Int, isCongested: Bool, isSent: Bool)
         ) throws
     {
         let command = extensions(trial.count, lines: trial.lines)
         cluster.isCongested = trial.isCongested
-        cluster.step(leader, .peerConnected(follower, version: UInt16(trial.version)))
         cluster.step(follower, .backlog(.pausing))
         let token = cluster.submit(command, id: "long", at: follower)
         cluster.run(ticks: 3)

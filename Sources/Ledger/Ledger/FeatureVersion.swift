@@ -28,6 +28,9 @@ public enum FeatureVersion: UInt8, Comparable, CaseIterable, Sendable {
     /// The newest feature version that this release supports.
     public static let newest = allCases[allCases.count - 1]
 
+    /// The oldest feature version at which a node takes writes; the older ones remain for replay.
+    public static let oldestWritten = thirdRelease
+
     /// Converts the version in a cluster's membership; a node halts before it applies one that it doesn't know.
     public init(active number: UInt8) { self = Self(rawValue: number) ?? .newest }
 
@@ -40,24 +43,6 @@ extension Command {
         switch self {
         case .reserve(let command): command.replaces != nil
         case .batch(let batch): batch.commands.contains(where: \.replacesHold)
-        default: false
-        }
-    }
-
-    /// Whether the command is a confirmation or a return, of which ``FeatureVersion/thirdRelease`` records more.
-    package var prefersStoreLinks: Bool {
-        switch self {
-        case .confirm, .returnGoods: true
-        case .batch(let batch): batch.commands.contains(where: \.prefersStoreLinks)
-        default: false
-        }
-    }
-
-    /// Whether the command takes a hold, in which case ``FeatureVersion/pacedExpiry`` may affect its result.
-    package var reserves: Bool {
-        switch self {
-        case .reserve: true
-        case .batch(let batch): batch.commands.contains(where: \.reserves)
         default: false
         }
     }

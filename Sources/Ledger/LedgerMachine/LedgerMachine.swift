@@ -153,20 +153,6 @@ public struct LedgerMachine<State: ReplicaState>: StateMachine {
 extension FeatureVersion {
     fileprivate static let peerVersions: [UInt16] = allCases.map { $0.peerVersion }
 
-    /// The first peer protocol version whose nodes can apply entries of this feature version.
-    public var peerVersion: UInt16 {
-        switch self {
-        case .first: 1
-        case .articleNames: 4
-        case .access: 5
-        case .barcodes: 8
-        case .images: 9
-        case .shops: 10
-        case .retention: 11
-        case .keptLines: 12
-        case .pacedExpiry: 14
-        case .thirdRelease: 15
-        case .fourthRelease: 16
-        }
-    }
+    /// The oldest supported peer protocol version whose nodes can apply entries of this feature version.
+    public var peerVersion: UInt16 { self <= .thirdRelease ? 15 : 16 }
 }

@@ -49,48 +49,42 @@ package final class ReplicaNode: LedgerNode {
         deadline: NIODeadline,
         completion: @escaping @Sendable (Int, SubmitResult) -> Void
     ) {
-        let level = shared.featureVersion.load(ordering: .relaxed)
-        guard level < FeatureVersion.thirdRelease.rawValue,
-            case let isWanted = requests.contains(where: \.command.adoptsStoreLinks),
-            isWanted || shared.adoption.isInFlight
-        else { return submit(requests, options, at: level, deadline: deadline, completion) }
-        afterAdoptingStoreLinks(starting: isWanted, deadline: deadline) { [self] level in
-            submit(requests, options, at: level, deadline: deadline, completion)
+        let version = FeatureVersion(active: shared.featureVersion.load(ordering: .relaxed))
+        // The leader of a ledger from an old release raises its version within moments, and the client retries.
+        guard version >= .oldestWritten else {
+            for index in requests.indices { completion(index, .noLeader) }
+            return
         }
+        if version < .newest, requests.contains(where: { $0.level > version }) {
+            return require(.newest, deadline: deadline) { [self] failure in
+                guard let failure else {
+                    return submit(requests, options, at: .newest, deadline: deadline, completion)
+                }
+                for index in requests.indices { completion(index, failure) }
+            }
+        }
+        submit(requests, options, at: version, deadline: deadline, completion)
     }
 
     private func submit(
         _ requests: [Request],
         _ options: SubmitOptions,
-        at level: UInt8,
+        at version: FeatureVersion,
         deadline: NIODeadline,
         _ completion: @escaping @Sendable (Int, SubmitResult) -> Void
     ) {
-        requestPacedExpiry(for: requests, at: level, deadline: deadline)
-        let requests = movingKeptLines(requests, at: level)
-        let sendable = droppingOptIn(requests, at: level)
-        if level < FeatureVersion.newest.rawValue,
-            let needed = sendable.lazy.map(\.level.rawValue).max(), needed > level
-        {
-            raise(to: needed, deadline: deadline) { [self] failure in
-                guard let failure else {
-                    return submit(requests, options, at: needed, deadline: deadline, completion)
-                }
-                for index in requests.indices { completion(index, failure) }
+        let requests = requests.movingKeptLines
+        guard requests.contains(where: { !$0.command.returnedTo.isEmpty }) else {
+            return commit(requests, options, deadline: deadline, completion)
+        }
+        attachDocuments(to: requests, at: version.rawValue, deadline: deadline) {
+            [self] _, result in
+            switch result {
+            case .success(let requests):
+                commit(requests, options, deadline: deadline, completion)
+            case .failure(let failure):
+                for index in requests.indices { completion(index, .unreadable(failure)) }
             }
-        } else if level >= FeatureVersion.retention.rawValue,
-            requests.contains(where: { !$0.command.returnedTo.isEmpty })
-        {
-            attachDocuments(to: sendable, at: level, deadline: deadline) { [self] _, result in
-                switch result {
-                case .success(let requests):
-                    commit(requests, options, deadline: deadline, completion)
-                case .failure(let failure):
-                    for index in requests.indices { completion(index, .unreadable(failure)) }
-                }
-            }
-        } else {
-            commit(sendable, options, deadline: deadline, completion)
         }
     }
 
@@ -165,9 +159,6 @@ package final class ReplicaNode: LedgerNode {
         deadline: NIODeadline,
         completion: @escaping @Sendable (Answer?) -> Void
     ) {
-        if shared.featureVersion.load(ordering: .relaxed) < FeatureVersion.thirdRelease.rawValue {
-            afterAdoptingStoreLinks(starting: true, deadline: deadline) { _ in }
-        }
         onLoop { loop in
             let confirm = { loop.reads.whenReadable(.linearizable, deadline: $0, $1) }
             loop.heartbeats.confirmations.request(until: deadline, by: confirm) { failure in

@@ -29,10 +29,7 @@ final class SharedNodeState: Sendable {
     let measures = MeasureDirectory()
     let connectionCapacities = ConnectionCapacities()
     /// The committed feature version, which limits what new entries may contain.
-    let featureVersion = Atomic<UInt8>(0)
-    /// The uptime, in seconds, at which a higher feature version was last requested in the background.
-    let featureVersionRequestedAt = Atomic<UInt64>(0)
-    let adoption = FeatureAdoption()
+    let featureVersion = Atomic<UInt8>(FeatureVersion.oldestWritten.rawValue)
     private let published: Mutex<Published>
     private let locations = Mutex<Set<LocationID>>([])
     private let locationsMax: Int

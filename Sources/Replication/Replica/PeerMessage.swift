@@ -27,17 +27,9 @@ public enum PeerMessage: Equatable, Sendable {
     case snapshotWanted(atLeast: LogIndex)
 
     /// The peer protocol versions that this release supports; two nodes use the highest that both support.
-    public static let versions: ClosedRange<UInt16> = 1...16
-
-    /// The protocol version that introduced this message.
-    public var version: UInt16 {
-        switch self {
-        case .clockQuery, .clockReply: 2
-        case .snapshotWanted: 7
-        case .forwardReply(_, .remembered): 13
-        default: 1
-        }
-    }
+    ///
+    /// A release speaks its own version and that of the release before it, which is all that a rolling upgrade needs.
+    public static let versions: ClosedRange<UInt16> = 15...16
 }
 
 /// One chunk of a snapshot that is being transferred.

@@ -8,7 +8,7 @@
 #include <unistd.h>
 
 #ifndef ESTOQUE_VERSION
-#define ESTOQUE_VERSION "0.3.0"
+#define ESTOQUE_VERSION "0.4.0"
 #endif
 
 static char **arguments;

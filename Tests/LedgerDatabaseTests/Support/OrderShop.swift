@@ -52,7 +52,9 @@ struct OrderShop {
         twin = try Twin(file)
         reader = try file.openReader()
         self.featureVersion = featureVersion
-        if featureVersion < .thirdRelease { try twin.writer.connection.execute("PRAGMA secure_delete = OFF") }
+        if featureVersion < .thirdRelease {
+            try twin.writer.connection.execute("PRAGMA secure_delete = OFF")
+        }
         try send(
             .upsertItem(UpsertItem(sku: Self.lamp, title: "Lamp", price: 500, currency: "EUR"))
         )

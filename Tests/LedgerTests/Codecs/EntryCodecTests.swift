@@ -55,7 +55,8 @@ import Testing
 
     @Test(
         arguments: [
-            (.first, 0, 0), (.pacedExpiry, 128, 0), (.thirdRelease, 192, 0), (.fourthRelease, 0, 10),
+            (.first, 0, 0), (.pacedExpiry, 128, 0), (.thirdRelease, 192, 0),
+            (.fourthRelease, 0, 10),
         ] as [(FeatureVersion, UInt8, UInt8)]
     )
     func `an entry stores its feature version in its header`(

@@ -43,7 +43,9 @@ struct NumberedFieldsTests {
         return note
     }
 
-    @Test func `each field is stored with its number and length, and no fields take no bytes`() throws {
+    @Test func `each field is stored with its number and length, and no fields take no bytes`()
+        throws
+    {
         let note = Note(text: "hi", isUrgent: true)
         #expect(encode(note) == [254, 2, 1, 3, 2, 104, 105, 2, 0, Self.body])
         #expect(try decode(encode(note)) == note)
@@ -73,7 +75,10 @@ struct NumberedFieldsTests {
         for _ in 0..<5_000 {
             var bytes = encode(Note(text: "hi", isUrgent: true))
             for _ in 0..<2 {
-                bytes[Int.random(in: bytes.indices, using: &random)] = .random(in: 0...5, using: &random)
+                bytes[Int.random(in: bytes.indices, using: &random)] = .random(
+                    in: 0...5,
+                    using: &random
+                )
             }
             if let note = try? decode(bytes) { #expect(encode(note) == bytes) }
         }

@@ -42,7 +42,8 @@ import Testing
     @Test mutating func `a refused batch and a dry run store no recipient`() {
         scene.run(.reserve(.first, .line(2)))
         #expect(
-            !LedgerRules.validate(Request(confirm), featureVersion: .newest, on: &scene.state).outcome
+            !LedgerRules.validate(Request(confirm), featureVersion: .newest, on: &scene.state)
+                .outcome
                 .isRefusal
         )
         #expect(scene.send(.batch(confirm, confirm)).outcome.isRefusal)
@@ -167,7 +168,9 @@ import Testing
             asOf: old.state.header.logTime
         )
         #expect(copy.prepared(for: .pacedExpiry) == copy)
-        #expect(!copy.prepared(for: .thirdRelease).document.outcome.encoded.contains("Quillon".utf8))
+        #expect(
+            !copy.prepared(for: .thirdRelease).document.outcome.encoded.contains("Quillon".utf8)
+        )
         var (scene, request) = (scene, Request(.back(of: .reservation(.first), .back(1))))
         request.copies = [copy]
         #expect(!scene.send(request).outcome.isRefusal && rowsWithText(scene) == 0)

@@ -152,9 +152,8 @@ struct TestCluster {
             deliver(.raft(envelope), from: id, to: envelope.to)
         }
         for (peer, message) in effects.peerMessages where !cut.contains(id) && !cut.contains(peer) {
-            if isLost(message) || (message.version > 1 && nodesWithoutClockQueries.contains(peer)) {
-                continue
-            }
+            if isLost(message) { continue }
+            if case .clockQuery = message, nodesWithoutClockQueries.contains(peer) { continue }
             deliver(.peer(message, from: id), from: id, to: peer)
         }
         for verdict in effects.verdicts {

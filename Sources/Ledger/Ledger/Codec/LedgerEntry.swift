@@ -75,7 +75,10 @@ extension LedgerEntry {
         /// The versions before ``FeatureVersion/pacedExpiry`` have the same rules, so they are all stored as the first.
         static func marks(of version: FeatureVersion) -> (flags: UInt8, number: UInt8) {
             if version > .thirdRelease { return (0, version.rawValue) }
-            return (version == .thirdRelease ? pacing | linking : version == .pacedExpiry ? pacing : 0, 0)
+            return (
+                version == .thirdRelease ? pacing | linking : version == .pacedExpiry ? pacing : 0,
+                0
+            )
         }
 
         static func featureVersion(

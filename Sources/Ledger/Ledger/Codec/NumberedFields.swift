@@ -79,7 +79,7 @@ struct NumberedFields: Equatable {
     init(prefixAt cursor: inout ByteCursor, _ bytes: RawSpan) throws(LedgerCodecError) {
         var ahead = cursor
         guard try ahead.byte(bytes) == Self.mark else { return }
-        try self.init(&ahead, bytes)
+        self = try NumberedFields(&ahead, bytes)
         guard !isEmpty else { throw .notCanonical }
         cursor = ahead
     }

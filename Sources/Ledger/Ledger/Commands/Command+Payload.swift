@@ -37,8 +37,8 @@ extension Command {
     var featureVersion: FeatureVersion {
         struct Query: CommandVisitor {
             func visit(_ command: some LedgerCommand) -> FeatureVersion {
- command.numberedFields.isEmpty ? command.featureVersion : .fourthRelease
-}
+                command.numberedFields.isEmpty ? command.featureVersion : .fourthRelease
+            }
         }
         return query(Query())
     }

@@ -117,7 +117,9 @@ package struct DocumentSnapshot: Equatable, Sendable {
     ///
     /// Older releases can't read a sale's receipt, and a newer cluster's log must not get a recipient's text again.
     package func prepared(for version: FeatureVersion) -> DocumentSnapshot {
-        guard version < .thirdRelease else { return DocumentSnapshot(document.redacted, asOf: asOf) }
+        guard version < .thirdRelease else {
+            return DocumentSnapshot(document.redacted, asOf: asOf)
+        }
         guard case .sale(var sale) = document else { return self }
         sale.receipt = nil
         return DocumentSnapshot(.sale(sale), asOf: asOf)

@@ -89,7 +89,9 @@ extension LedgerRules {
                 try freeFrozen(line.key, slot, &state, &pending)
             }
             applied.append(line.view(pending.level(slot)))
-            if origin.featureVersion >= .thirdRelease, !pending.isFact { booked.append((requested, line.key)) }
+            if origin.featureVersion >= .thirdRelease, !pending.isFact {
+                booked.append((requested, line.key))
+            }
         }
         for (line, key) in booked { try noteCount(line, at: key, &state) }
         return applied.isEmpty

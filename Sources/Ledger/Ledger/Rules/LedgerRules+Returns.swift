@@ -68,7 +68,9 @@ extension LedgerRules {
             return .refused(.returnExists(id))
         }
         var requested = command.lines.map(\.asSold)
-        if origin.featureVersion >= .thirdRelease, pending.isFact { requested = purchase.locating(requested) }
+        if origin.featureVersion >= .thirdRelease, pending.isFact {
+            requested = purchase.locating(requested)
+        }
         let sums = LineSums(requested, known: purchase.names)
         let excesses = sums.excesses(over: purchase.lines.map { $0.units - $0.returned })
         guard excesses.isEmpty else { return .refused(.exceedsSoldQuantity(excesses)) }

@@ -23,7 +23,9 @@ final class OrderSweeper {
 
     func sweepIfDue() {
         guard .now() >= nextSweep, !node.isStateUnavailable,
-            node.withCore({ $0.isLeader && $0.featureVersion >= FeatureVersion.thirdRelease.rawValue }
+            node.withCore({
+                $0.isLeader && $0.featureVersion >= FeatureVersion.thirdRelease.rawValue
+            }
             )
         else { return }
         nextSweep = .distantFuture

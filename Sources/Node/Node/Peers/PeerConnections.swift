@@ -128,17 +128,12 @@ final class PeerConnections: PeerNetworkDelegate {
         for envelope in node.effects.send {
             node.network.sendEncoded(kind: FrameKinds.raft, to: envelope.to, envelope.encode)
         }
-        for (peer, message) in node.effects.peerMessages where isUnderstood(message, by: peer) {
+        for (peer, message) in node.effects.peerMessages {
             node.network.sendEncoded(kind: FrameKinds.replica, to: peer, message.encode)
         }
         flushByPace()
         node.effects.send.removeAll(keepingCapacity: true)
         node.effects.peerMessages.removeAll(keepingCapacity: true)
-    }
-
-    /// Returns whether the peer's protocol version includes this message.
-    private func isUnderstood(_ message: PeerMessage, by peer: NodeID) -> Bool {
-        message.version <= node.network.version(of: peer) ?? PeerMessage.versions.lowerBound
     }
 
     /// Moves a leader's links before it sends a new configuration (rule 8).
@@ -198,6 +193,8 @@ final class PeerConnections: PeerNetworkDelegate {
 
     /// Publishes the committed feature version, and refuses peers that are too old to read its entries.
     func noteFeatureVersion() {
+        // Before the first entry, the configuration comes from the settings and has no feature version.
+        guard node.core.appliedIndex > 0 else { return }
         let level = node.core.appliedConfiguration.configuration.level
         guard node.shared.featureVersion.exchange(level, ordering: .relaxed) != level else {
             return
@@ -235,15 +232,9 @@ enum FrameKinds {
     static let raft: UInt8 = 1
     static let replica: UInt8 = 2
     static let status: UInt8 = 3
-    /// Reports of recently seen store agents; each `…Since` constant is the first peer protocol version with that
-    /// frame.
+    /// Reports of recently seen store agents.
     static let contacts: UInt8 = 4
-    static let contactsSince: UInt16 = 3
     static let marks: UInt8 = 5
-    static let marksSince: UInt16 = 6
-    static let urlsSince: UInt16 = 10
     static let volumes: UInt8 = 6
-    static let volumesSince: UInt16 = 11
     static let room: UInt8 = 7
-    static let roomSince: UInt16 = 11
 }

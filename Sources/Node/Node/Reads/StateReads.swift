@@ -154,7 +154,7 @@ final class StateReads {
                 try LedgerRules.validate(
                     request,
                     featureVersion: FeatureVersion(active: node.withCore { $0.featureVersion }),
-on: &node.core.machine.state
+                    on: &node.core.machine.state
                 )
             }
             done(tried.map(\.value))

@@ -88,11 +88,11 @@ final class RollbackDetector {
 
     /// The program versions of this node and of the connected peers that report one.
     var versions: [NodeID: String] {
-        records.versions.filter { $0.key == node.core.id || acceptsWatermarks($0.key) }
+        records.versions.filter { $0.key == node.core.id || isConnected($0.key) }
     }
 
-    private func acceptsWatermarks(_ peer: NodeID) -> Bool {
-        node.network.version(of: peer) ?? 0 >= FrameKinds.marksSince
+    private func isConnected(_ peer: NodeID) -> Bool {
+        node.network.version(of: peer) != nil
     }
 
     private func advanceWatermarks() {
@@ -100,14 +100,13 @@ final class RollbackDetector {
     }
 
     private func remind(_ peer: NodeID) {
-        guard acceptsWatermarks(peer) else { return }
+        guard isConnected(peer) else { return }
         let frame = WatermarksFrame(
             own: records.agreeing.contains(peer)
                 ? records.marks[node.core.id] : DiskWatermark(),
             yours: records.marks[peer],
             version: records.versions[node.core.id] ?? "",
-            url: node.network.version(of: peer) ?? 0 >= FrameKinds.urlsSince
-                ? records.urls[node.core.id] : nil
+            url: records.urls[node.core.id]
         )
         node.network.sendEncoded(kind: FrameKinds.marks, to: peer, frame.encode)
         node.network.flush()

@@ -57,6 +57,7 @@ extension ReplicaNode {
         )
         raft.limits.uncommittedBytesMax = 64 << 20
         raft.proposedLedger = .random()
+        raft.proposedFeatureVersion = FeatureVersion.newest.rawValue
         let peers = try PeerDirectory(
             directory: files.found.directory,
             node: settings.id,

@@ -61,7 +61,7 @@ final class StoreHeartbeats {
         sendConnectionCapacity(to: members)
         let contacts = node.shared.contacts.takeUnsent()
         guard !contacts.isEmpty else { return }
-        let peers = members.filter { node.network.version(of: $0) ?? 0 >= FrameKinds.contactsSince }
+        let peers = members.filter { node.network.version(of: $0) != nil }
         for start in stride(from: 0, to: contacts.count, by: StoreContactsFrame.countMax) {
             let end = min(start + StoreContactsFrame.countMax, contacts.count)
             var frame: [UInt8] = []
@@ -83,7 +83,7 @@ final class StoreHeartbeats {
 
     private func sendConnectionCapacity(to members: some Sequence<NodeID>) {
         guard let freeSlots = node.shared.connectionCapacities.own else { return }
-        for peer in members where node.network.version(of: peer) ?? 0 >= FrameKinds.roomSince {
+        for peer in members where node.network.version(of: peer) != nil {
             node.network.sendEncoded(kind: FrameKinds.room, to: peer) {
                 $0.appendNumber(UInt64(freeSlots))
             }

@@ -79,7 +79,7 @@ final class VolumeTransfer {
     }
 
     private func send(_ frame: VolumeFrame, to peer: NodeID) -> Bool {
-        guard !node.isStopped, node.network.version(of: peer) ?? 0 >= FrameKinds.volumesSince else {
+        guard !node.isStopped, node.network.version(of: peer) != nil else {
             return false
         }
         defer { node.network.flush() }

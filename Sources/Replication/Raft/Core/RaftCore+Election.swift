@@ -166,6 +166,7 @@ extension RaftCore {
             // The voters stay the same, so this configuration can take the no-op's place (rule 30).
             var first = log.activeConfiguration.configuration
             first.ledger = ledger
+            first.level = settings.proposedFeatureVersion
             try log.append(
                 Entry(
                     term: term,

@@ -35,6 +35,9 @@ extension RaftCore {
     /// The index up to which this node's log is durable.
     public var durableIndex: LogIndex { storage.durableIndex }
 
+    /// The feature version of the log's last configuration, which commits before any entry that is appended now.
+    public var featureVersion: UInt8 { log.activeConfiguration.configuration.level }
+
     /// Whether this node is a follower that has received nothing from its leader for two heartbeat intervals.
     public var isLeaderSilent: Bool {
         role == .follower && electionElapsedTicks > 2 * settings.heartbeatTicks

@@ -13,6 +13,8 @@ public struct RaftConfiguration: Hashable, Sendable {
     public var lease: Lease?
     /// The identity that this node gives the ledger if it writes the log's first entry (rule 30).
     public var proposedLedger: LedgerID?
+    /// The feature version that this node gives the ledger together with its identity.
+    public var proposedFeatureVersion: UInt8 = 0
     #if KNOWN_BUGS
     /// The bug that a test has switched on.
     public var knownBug: KnownBug?

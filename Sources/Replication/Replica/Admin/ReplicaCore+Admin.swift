@@ -47,13 +47,6 @@ extension ReplicaCore {
             for entry in waiting { decide(entry.request, for: .local(entry.token)) }
         } else if let leader {
             for entry in admin.waiting {
-                if case .change(.raise(let level), _) = entry.request,
-                    let version = versions[leader], version < Machine.peerVersion(of: level)
-                {
-                    // The leader runs an older release, which could not decode this request.
-                    admin.results.append((entry.token, .refused(.behind(leader))))
-                    continue
-                }
                 admin.lastID &+= 1
                 admin.forwarded[admin.lastID] = AdminRequests.Forwarded(
                     token: entry.token,
@@ -122,7 +115,7 @@ extension ReplicaCore {
         }
         let needed = Machine.peerVersion(of: level)
         let behind = active.configuration.members.first {
-            $0 != id && versions[$0] ?? 0 < needed
+            $0 != id && versions[$0] ?? PeerMessage.versions.lowerBound < needed
         }
         return behind.map { member in
             versions[member] == nil

@@ -30,8 +30,7 @@ extension ReplicaCore {
             bytes.count > Self.sentAnswerBytesMax || isCongested(peer),
             let key = Machine.lookupKey(for: answer, of: entry.payload)
         {
-            let short = PeerMessage.forwardReply(id: id, .remembered(key: key, at: entry.index))
-            if short.version <= versions[peer] ?? 0 { reply = short }
+            reply = .forwardReply(id: id, .remembered(key: key, at: entry.index))
         }
         peerMessages.append((peer, reply))
     }

@@ -9,7 +9,7 @@ extension ReplicaCore {
         guard
             let entry = machine.timerCommand(
                 time: stamp,
-                featureVersion: featureVersion,
+                featureVersion: raft.featureVersion,
                 isIdle: isIdle
             ),
             mayProposeTick(now)

@@ -105,7 +105,7 @@ extension ReplicaCore {
             payloads.append(queue[index].entry)
             queue[index].entry = []
             queuedBytes -= settings.writes.charge(for: payloads[index].count)
-            machine.stamp(&payloads[index], time: stamp, featureVersion: featureVersion)
+            machine.stamp(&payloads[index], time: stamp, featureVersion: raft.featureVersion)
         }
         lastProposal += 1
         proposing = (ProposalToken(rawValue: lastProposal), queue.prefix(count).map { $0.origin })

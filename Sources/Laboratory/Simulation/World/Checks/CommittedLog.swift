@@ -56,7 +56,9 @@ struct CommittedLog: Sendable {
     /// Checks that no paced entry is committed below the feature version for it, where a member may be unable to read
     /// it.
     private func checkPace(of entry: Entry) throws(Violation) {
-        guard !pacesExpiry, (try? LedgerEntry.decode(entry.payload.span.bytes))?.featureVersion ?? .first >= .pacedExpiry
+        guard !pacesExpiry,
+            (try? LedgerEntry.decode(entry.payload.span.bytes))?.featureVersion ?? .first
+                >= .pacedExpiry
         else { return }
         throw Violation(
             .levels,

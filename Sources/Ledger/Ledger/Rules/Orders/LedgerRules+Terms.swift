@@ -6,7 +6,9 @@ extension LedgerRules {
     /// there the time is added.
     static func orderNumber(_ header: LedgerHeader, _ origin: CommandOrigin) -> Reference {
         let number = "W\(header.journalSequence + 1)"
-        guard origin.featureVersion >= .thirdRelease, header.position.rawValue >= Position.restoreGap else {
+        guard origin.featureVersion >= .thirdRelease,
+            header.position.rawValue >= Position.restoreGap
+        else {
             return Reference(unchecked: number)
         }
         // Crockford's base 32 omits the letters that people confuse with digits.

@@ -42,7 +42,11 @@ extension LedgerRules {
             StockLine(sku: $0.sku, location: command.location, quantity: $0.quantity)
         }
         // A draining store takes no new holds, but its tills sell what is left.
-        switch try resolve(requested, to: origin.featureVersion >= .thirdRelease ? .take : .promise, &state) {
+        switch try resolve(
+            requested,
+            to: origin.featureVersion >= .thirdRelease ? .take : .promise,
+            &state
+        ) {
         case .refused(let refusal): return .refused(refusal)
         case .merged(let merged): lines = merged
         }

@@ -23,7 +23,9 @@ extension LedgerRules {
         _ origin: CommandOrigin,
         _ state: inout State
     ) throws(State.Failure) -> ShortageReview? {
-        guard origin.featureVersion >= .thirdRelease, case .refused(let refusal) = outcome else { return nil }
+        guard origin.featureVersion >= .thirdRelease, case .refused(let refusal) = outcome else {
+            return nil
+        }
         // Never recall for a grant, because the agent that requests it is itself short of units.
         if case .grantAllotment = request.command { return nil }
         let unrecalled = try namingUnreachable(in: refusal, recalling: false, &state)
