@@ -12,7 +12,7 @@ from checks import (  # noqa: F401
     http_requests, http_forms, http_manners, http_description, feed, metrics, containers, manual, ports, addresses, tour, documentation,
     proxies, calls, sessions, upgrades, membership, backup, archive, restores, rewinding, rot, halts, processes, privacy, customers, old_orders, disks, volumes, rooms, costs, barcodes, scans, counters,
     cost_movements, cost_access,
-    measured, mixed_measured,
+    measured, building,
     runbooks, logs, causes, mixed, security, certificates, production, access, parity, office_api, visitors, staff, lists, reports, tills, recalls, payments, returns, order_commands, last_unit,
     purchasing, purchasing_files, old_recipients, invoices, webhooks, reordering, feeds, lengths, stalled, hostile, http_hostile, faults, ending)
 

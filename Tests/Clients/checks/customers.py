@@ -1,15 +1,13 @@
 """Erased customers leave every file of real nodes and agents, and a restore doesn't bring them back."""
 import gzip
 import json
-import os
 import pathlib
 import time
-import types
 
 from checks import agents
 from checks.archive import archived, back_up, new_folder, restore
 from checks.asking import ask, batch, line, make, reserve, stocked
-from checks.backup import founded, kill, killed_later, run
+from checks.backup import founded, killed_later, run
 from checks.http_reads import http_ask
 from checks.metrics import exposition, samples
 from checks.runner import check, eventually
@@ -17,7 +15,6 @@ from estoque.v1 import books_pb2, commands_pb2, types_pb2
 
 # The time within which docs/privacy.md promises that an erased customer has left the live files.
 BOUND_SECONDS = 60
-RELEASED = os.environ.get("CLIENTS_RELEASED") if os.environ.get("CLIENTS_RELEASE") == "0.2.0" else None
 
 
 def customer(number):
@@ -146,33 +143,3 @@ def a_restore_repeats_the_erasures_in_its_archive_even_beyond_its_goal(cluster):
             found = recipients(new)
             assert [found[one].name for one in (first, second, third, fourth)] == ["", kept.name, "", also_kept.name]
             assert run(cluster, "cluster", "verify", *at(new))["isWell"]
-
-
-def recipients_that_the_release_stored_are_erased_also_by_a_restore(cluster):
-    folder = new_folder(cluster, "released-recipients")
-    erased, kept = customer(1), customer(2)
-    settings = ("--archive", folder, "--archive-seconds", "1")
-    released = types.SimpleNamespace(binary=RELEASED, nodes=cluster.nodes)
-    with killed_later(released, ("upgraded",), lambda node: settings) as own:
-        (node,) = own.nodes
-        sku, location = stocked(node, 100)
-        ids = [order(node, sku, location, one).reservation.reservation_id for one in (erased, kept)]
-        ask(node, "Fulfill", reservation_id=ids[0])
-        goal = back_up(released, node, folder)["position"]
-        kill(node)
-        own.binary = cluster.binary
-        own.start(lambda node: settings)
-        answer = run(cluster, "customer", "erase", "--contact", erased.contact, *at(node))
-        wait_until_gone(erased, files_of(node), time.monotonic())
-        assert [recipients(node)[one].name for one in ids] == ["", kept.name]
-        archived([node], answer["position"])
-
-    name = "upgraded-again"
-    with founded(cluster, folder.parent, name, lambda new: restore(cluster, folder, name, "--to-position", goal, peer=new.peer)) as new:
-        assert [recipients(new)[one].name for one in ids] == ["", kept.name]
-        wait_until_gone(erased, files_of(new), time.monotonic())
-        assert run(cluster, "cluster", "verify", *at(new))["isWell"]
-
-
-if RELEASED:
-    check(recipients_that_the_release_stored_are_erased_also_by_a_restore)

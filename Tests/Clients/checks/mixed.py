@@ -1,29 +1,30 @@
-"""This program and the released one in one cluster; `Tests/Released/run` builds that one, and asks for these."""
+"""This program and the previous release in one cluster; `Tests/Released/run` builds that one, and asks for these."""
+import concurrent.futures
 import os
 import signal
 import subprocess
+import threading
 import types
 
 from checks.apart import apart
 from checks.archive import back_up, new_folder, restore
-from checks.asking import ask, level, line, new_item, stocked
-from checks.backup import exported, founded, joined, kill, run
-from checks.http_reads import http_ask
+from checks.asking import ask, level, line, stocked
+from checks.backup import founded, joined, kill, run
 from checks.recalls import availability, hold, node_flag
 from checks.runner import check, eventually
 from checks.store_agent import StoreAgent
-from checks.upgrades import RELEASE
 
 RELEASED = os.environ.get("CLIENTS_RELEASED")
 
 
-def both_programs_give_each_other_copies_and_step_back_until_something_new_is_used(cluster):
+def both_programs_give_each_other_copies_and_step_back_until_all_are_upgraded(cluster):
     released = types.SimpleNamespace(binary=RELEASED, wait_ready=cluster.wait_ready)
     folder = new_folder(cluster, "mixed")
-    sku, location = stocked(cluster.nodes[0], 100)
-    back_up(cluster, cluster.nodes[0], folder)
+    with apart(types.SimpleNamespace(binary=RELEASED, nodes=cluster.nodes)) as own:
+        sku, location = stocked(own.nodes[0], 100)
+        back_up(own, own.nodes[0], folder)
     # The log of a restored cluster has no beginning, so whoever joins needs a copy.
-    with founded(cluster, folder.parent, "v1", lambda new: restore(cluster, folder, "v1", peer=new.peer)) as first, \
+    with founded(released, folder.parent, "v1", lambda new: restore(released, folder, "v1", peer=new.peer)) as first, \
             joined(released, first, "v2") as old:
         def at(*nodes):
             return "--node", ",".join(f"127.0.0.1:{node.rpc_port}" for node in nodes)
@@ -34,7 +35,14 @@ def both_programs_give_each_other_copies_and_step_back_until_something_new_is_us
 
         run(cluster, "cluster", "transfer-leader", "v2", *at(first))
         with joined(cluster, first, "v3") as new:
-            assert "took a copy" in old.log and "installed a copy" in old.log and "installed a snapshot" in new.log
+            assert "installed a snapshot" in new.log
+            kill(first)
+            first.start(cluster.binary, f"v1={first.peer}", settings=("--cluster-id", first.id))
+            cluster.wait_ready(first, 30)
+            run(cluster, "cluster", "transfer-leader", "v1", *at(first))
+            with joined(released, first, "v4") as late:
+                assert "installed a snapshot" in late.log and level(late, sku, location).on_hand == 100
+                run(cluster, "cluster", "remove", "v4", *at(first))
             for program in (released, cluster):
                 restart(new, program)
                 cluster.wait_ready(new, 30)
@@ -43,29 +51,17 @@ def both_programs_give_each_other_copies_and_step_back_until_something_new_is_us
                 assert run(program, "cluster", "verify", *at(first, old, new))["isWell"]
             assert level(old, sku, location).on_hand == 98
 
-            if RELEASE == "0.1.0":
-                novelty = [cluster.binary, "item", "upsert", "chá verde", "--title", "Chá", "--price", "1", "--currency", "EUR", *at(first)]
-                assert subprocess.run(novelty, capture_output=True, timeout=60).returncode != 0
-                restart(old, cluster)
-                cluster.wait_ready(old, 30)
-                eventually(lambda: subprocess.run(novelty, capture_output=True, timeout=60).returncode == 0, 60, "all read it")
-            else:
-                def grant_has_a_reason():
-                    run(cluster, "access", "grant", "ana", "--role", "reader", *at(first))
-                    return any(row["reason"] == "GRANT_READER" for row in exported(cluster, "journal", *at(old))[0])
-
-                assert not grant_has_a_reason()
-                manager = [cluster.binary, "access", "grant", "eva", "--role", "manager", *at(new)]
-                assert subprocess.run(manager, capture_output=True, timeout=60).returncode != 0
-                restart(old, cluster)
-                cluster.wait_ready(old, 30)
-                eventually(grant_has_a_reason, 60, "the feature version has risen")
-                assert subprocess.run(manager, capture_output=True, timeout=60).returncode == 0
+            novelty = [cluster.binary, "settings", "set", "--currency", "EUR", *at(first)]
+            refused = subprocess.run(novelty, capture_output=True, text=True, timeout=60)
+            assert refused.returncode != 0 and "v2 runs an older release" in refused.stderr, refused.stderr
+            restart(old, cluster)
+            cluster.wait_ready(old, 30)
+            eventually(lambda: subprocess.run(novelty, capture_output=True, timeout=60).returncode == 0, 60, "all read it")
             assert level(old, sku, location).on_hand == 98
             restart(old, released)
             assert old.process.wait(timeout=30) != 0
             (old.directory / "v2.pid").unlink()
-            assert ("can't be read" if RELEASE == "0.1.0" else "a later version has written it") in old.log, old.log
+            assert "a later version has written it" in old.log or "feature version 10" in old.log, old.log
             assert not any("is damaged;" in node.log for node in (first, old, new))
 
 
@@ -82,7 +78,6 @@ def both_programs_share_a_shelf_when_only_the_nodes_are_upgraded(cluster):
             assert agent.sell(sku, 1).status == 200
             eventually(lambda: availability(node, sku, store)["available"] == 4, 60, "the sale is booked and the allotment is shown")
 
-            # Going offline puts a kind of row into the agent's feed that the released program doesn't know.
             assert agent.wait_for_allotment(node, sku) == 4
             eventually(lambda: availability(node, sku, store)["available"] == 4, 60, "the new allotment is shown too")
             agent.process.send_signal(signal.SIGSTOP)
@@ -100,34 +95,37 @@ def both_programs_share_a_shelf_when_only_the_nodes_are_upgraded(cluster):
             answer = hold(node, sku, store, 3)
             assert answer.status == 201, answer.body
             assert agent.sell(sku, 1).status == 409
-
-            # The rows of a purchase order are of kinds that the released program doesn't know, and it must follow their stock.
-            at = ("--node", f"127.0.0.1:{node.rpc_port}")
-            run(cluster, "supplier", "set", "maker", "--name", "Maker", "--currency", "EUR", *at)
-            run(cluster, "purchase", "create", f"{sku}=3", "--from", "maker", "--to", store, "--place", *at)
-            run(cluster, "purchase", "receive", "PO1", f"{sku}=0:2", "--close", *at)
-            eventually(lambda: http_ask(agent, f"/v1/items/{sku}").json["onHand"] == 5, 60, "the agent has followed the delivery")
         assert run(cluster, "cluster", "verify", *node_flag(own))["isWell"]
 
 
-def both_programs_run_one_store_whose_weighed_goods_appear_when_its_agent_is_upgraded(cluster):
-    with apart(cluster) as own:
-        node = own.nodes[0]
-        tea, store = stocked(node, 5)
-        ham = new_item(node, price=2490, unit="kg", decimals=3, scale_code="42")
-        run(own, "stock", "receive", f"{ham}@{store}=5", *node_flag(own))
-        with StoreAgent(own, store, binary=RELEASED) as agent:
-            agent.wait_for_allotment(node, tea)
-            assert agent.sell(ham, 1).status == 409
-            agent.kill()
-            agent.command[0] = cluster.binary
-            agent.start()
-            eventually(lambda: http_ask(agent, f"/v1/items/{ham}?measured=true").json.get("allotted") == 5000, 60, "the agent has the ham")
-            item = http_ask(agent, f"/v1/items/{ham}?measured=true").json
-            assert [item[name] for name in ("state", "unit", "scaleCode", "onHand")] == ["ACTIVE", "kg", "42", 5000], item
+def both_programs_lose_no_sale_while_the_nodes_are_upgraded_one_by_one(cluster):
+    with apart(types.SimpleNamespace(binary=RELEASED, nodes=cluster.nodes)) as own:
+        sku, location = stocked(own.nodes[0], 1_000_000)
+        everywhere = ("--node", ",".join(f"127.0.0.1:{node.rpc_port}" for node in own.nodes), "--timeout", "40s")
+        sold, is_over = [], threading.Event()
+
+        def sell():
+            while not is_over.is_set():
+                sold.append(run(own, "stock", "sell", f"{sku}@{location}=1", *everywhere))
+
+        with concurrent.futures.ThreadPoolExecutor() as pool:
+            seller = pool.submit(sell)
+            try:
+                for member in own.nodes:
+                    kill(member)
+                    member.start(cluster.binary, own.members)
+                    own.wait_ready(member, 30)
+                    goal = len(sold) + 3
+                    eventually(lambda goal=goal: len(sold) >= goal or seller.done(), 60, "sales go on")
+            finally:
+                is_over.set()
+            seller.result()
+        run(cluster, "settings", "set", "--currency", "EUR", *everywhere)
+        assert level(own.nodes[0], sku, location).on_hand == 1_000_000 - len(sold)
+        assert run(cluster, "cluster", "verify", *everywhere)["isWell"]
 
 
 if RELEASED:
-    check(both_programs_run_one_store_whose_weighed_goods_appear_when_its_agent_is_upgraded)
+    check(both_programs_lose_no_sale_while_the_nodes_are_upgraded_one_by_one)
     check(both_programs_share_a_shelf_when_only_the_nodes_are_upgraded)
-    check(both_programs_give_each_other_copies_and_step_back_until_something_new_is_used)
+    check(both_programs_give_each_other_copies_and_step_back_until_all_are_upgraded)

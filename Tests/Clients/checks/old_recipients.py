@@ -5,7 +5,8 @@ import json
 import subprocess
 import uuid
 
-from checks.backup import kill, killed_later, run
+from checks.archive import archived, restore
+from checks.backup import founded, kill, killed_later, run
 from checks.cluster import Cluster
 from checks.http_reads import http_ask
 from checks.runner import check, eventually
@@ -70,7 +71,7 @@ def a_new_backup_lacks_the_recipient_of_an_order_whose_rows_were_dropped(cluster
 
 
 @check
-def recipients_that_an_older_release_stored_are_erased_from_every_node(cluster):
+def recipients_that_an_older_release_stored_are_erased_from_every_node_and_by_a_restore(cluster):
     work = cluster.nodes[0].directory / "old-recipients"
     work.mkdir()
     subprocess.run(["tar", "-xf", RELEASES / "0.2.0/data.tar.xz", "-C", work], check=True)
@@ -81,12 +82,14 @@ def recipients_that_an_older_release_stored_are_erased_from_every_node(cluster):
     def traces():
         return [file for node in old.nodes for text in erased for file in files_with(text, work / "data" / node.name)]
 
+    folder = work / "data/backups"
     try:
-        old.start(lambda node: ("--cluster-id", CLUSTER_ID_OF_0_2_0))
+        old.start(lambda node: ("--cluster-id", CLUSTER_ID_OF_0_2_0, "--archive", folder, "--archive-seconds", "1"))
         assert traces()
-        run(old, "customer", "erase", "--contact", "recipient2@example.com", *nodes)
+        erasure = run(old, "customer", "erase", "--contact", "recipient2@example.com", *nodes)
         assert run(old, "cluster", "verify", *nodes)["isWell"]
         eventually(lambda: not traces(), 90, "no file of a node has the recipient")
+        archived(old.nodes, erasure["position"])
         assert run(old, "cluster", "verify", *nodes)["isWell"]
         run(old, "backup", "create", work / "later.backup", *nodes)
         later = gzip.decompress((work / "later.backup").read_bytes())
@@ -97,3 +100,9 @@ def recipients_that_an_older_release_stored_are_erased_from_every_node(cluster):
             kill(node)
         for one in old.reserved:
             one.close()
+
+    # The old release's archive ends at this position, with the recipient's order among its entries.
+    with founded(cluster, folder.parent, "r1", lambda new: restore(cluster, folder, "r1", "--to-position", 152, peer=new.peer)) as new:
+        eventually(lambda: not any(files_with(text, folder.parent / "r1") for text in erased), 90, "the restored node lacks the recipient")
+        assert files_with(b"Test Recipient 1", folder.parent / "r1")
+        assert run(cluster, "cluster", "verify", "--node", f"127.0.0.1:{new.rpc_port}")["isWell"]

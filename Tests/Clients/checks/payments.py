@@ -1,8 +1,6 @@
 """Orders that are marked as paid, at real nodes and a store's agent."""
 import contextlib
 import functools
-import os
-import types
 from typing import Any
 
 from checks.access import grant
@@ -121,29 +119,3 @@ def a_paid_order_survives_restarts_volumes_and_a_restore(cluster: Cluster) -> No
         shop("backup", "create", folder)
         with founded(own, shop.directory, "paid-restored", lambda new: restore(own, folder, "paid-restored", peer=new.peer)) as new:
             assert shown(new) == payments
-
-
-def both_programs_go_on_when_an_order_is_marked_as_paid(cluster: Cluster) -> None:
-    """The released program's agent and CLI ignore the payment, and follow the order all the same."""
-    released = types.SimpleNamespace(binary=os.environ["CLIENTS_RELEASED"])
-    node = cluster.leader()
-    sku, location = stocked(node, 20)
-    order = new_order(node, sku, location)
-    with StoreAgent(cluster, location, binary=released.binary) as agent:
-        eventually(lambda: order in pickups(agent), 30, "the agent has the order")
-        version = ask(node, "MarkPaid", reservation_id=order, payment_reference="pi_1").reservation.version
-        failing(lambda: node.ledger.MarkPaid(make("MarkPaid", reservation_id=order, payment_reference="pi_2"), timeout=15))
-        later = new_order(node, sku, location)
-        eventually(lambda: later in pickups(agent), 30, "the agent has read past both rows")
-        assert pickups(agent)[order]["version"] == version
-
-    def kinds() -> list[str]:
-        rows = run(released, "history", "--oldest-first", "--reservation", order, "--node", f"127.0.0.1:{node.rpc_port}")["entries"]
-        return [row["kind"] for row in rows]
-
-    # The released command doesn't wait for the database to have the latest rows.
-    eventually(lambda: kinds() == ["RESERVE", "CONFIRM", "MARK_PAID", "MARK_PAID"], 30, "the history shows both rows")
-
-
-if os.environ.get("CLIENTS_RELEASED"):
-    check(both_programs_go_on_when_an_order_is_marked_as_paid)

@@ -1,13 +1,11 @@
 """Returns, paid hand-overs and erasures at real stores' agents."""
-import copy
 import json
-import os
 from typing import Any
 
 from checks.access import closed, places
 from checks.asking import ask, new_id, reserve, stocked
 from checks.backup import run
-from checks.cluster import Cluster, listens
+from checks.cluster import Cluster
 from checks.http_reads import http_ask
 from checks.runner import check, eventually
 from checks.store_agent import Link, StoreAgent
@@ -146,41 +144,3 @@ def the_role_of_a_store_is_enough_to_take_back_another_stores_order(cluster: Clu
             eventually(lambda: till.ask("/v1/status", tokens.ana).json["state"] == "CONNECTED", 30, "the till is ready")
             back = send("/v1/returns", tokens.ana).json
             assert back.get("checked") is True, back
-
-
-def both_programs_go_on_when_an_upgraded_agent_takes_back_goods_at_a_released_node(cluster: Cluster) -> None:
-    released = copy.copy(cluster)
-    released.binary = os.environ["CLIENTS_RELEASED"]
-    with released.extra_node("released-returns") as node:
-        eventually(lambda: listens(node.http_port) and http_ask(node, "/readyz/write").status == 200, 30, "the node takes writes")
-        sku, location = stocked(node, 20)
-        with StoreAgent(cluster, location, ports=[node.rpc_port]) as till:
-            till.wait_for_allotment(node, sku)
-            body = {"sale": sell(till, sku, 1)["sale"], "lines": [{"sku": sku, "quantity": 1}], "payment": cash(2500)}
-            assert post(till, "/v1/returns", body).json["unchecked"] == "OFFLINE"
-            assert post(till, "/v1/returns", {**body, "sale": "elsewhere-261225-1"}).json["unchecked"] == "OFFLINE"
-            wait_until_synced(till)
-            counts = http_ask(till, "/v1/status").json["sinceStart"]
-            assert (counts["conflicts"], counts["quarantined"]) == (1, 0), counts
-
-
-def both_programs_go_on_and_an_upgraded_agent_drops_the_recipients_that_the_released_one_kept(cluster: Cluster) -> None:
-    node = cluster.leader()
-    sku, location = stocked(node, 20)
-    orders = new_orders(node, sku, location)
-    with StoreAgent(cluster, location, binary=os.environ["CLIENTS_RELEASED"]) as till:
-        eventually(lambda: len(waiting(till)) == 3, 60, "the agent has the orders")
-        run(cluster, "customer", "erase", "--order", orders[ERASED], "--node", f"127.0.0.1:{node.rpc_port}")
-        ask(node, "Fulfill", reservation_id=orders[COLLECTED])
-        eventually(lambda: len(waiting(till)) == 2, 30, "the agent has read past the erasure")
-        till.kill()
-        till.command[0] = cluster.binary
-        till.start()
-        eventually(lambda: stored_names(till) == {WAITING}, 60, "the agent's files have only the waiting customer")
-        assert waiting(till)[orders[WAITING]]["recipient"]["name"] == WAITING
-
-
-# Release 0.1.0 has neither payments nor recipients.
-if os.environ.get("CLIENTS_RELEASED") and os.environ.get("CLIENTS_RELEASE") != "0.1.0":
-    check(both_programs_go_on_when_an_upgraded_agent_takes_back_goods_at_a_released_node)
-    check(both_programs_go_on_and_an_upgraded_agent_drops_the_recipients_that_the_released_one_kept)
