@@ -129,7 +129,7 @@ let node: [Target] = [
         "Node",
         in: "Sources/Node",
         imports: [
-            "Access", "Bytes", "CChecksum", "JournalFeed", "Ledger", "LedgerDatabase",
+            "Access", "Bytes", "CChecksum", "JournalFeed", "Ledger", "LedgerAPI", "LedgerDatabase",
             "LedgerMachine", "LedgerQueries", "LedgerVerify", "NetSupport", "NodeInterface", "Raft",
             "RaftLog", "RaftTransport", "Replica", "SQLiteSupport", "Threads", .logging, .nioCore,
             .nioPosix,

@@ -56,6 +56,7 @@ import Testing
         .receivePurchase: (43, "RECEIVE_PURCHASE", .store),
         .bookInvoice: (44, "BOOK_INVOICE", .admin),
         .setReorderPoints: (45, "SET_REORDER_POINTS", .store),
+        .setSettings: (47, "SET_SETTINGS", .admin),
     ]
 
     static let samples: [Command] =
@@ -63,6 +64,7 @@ import Testing
         + Samples.purchasingCommands + [
             .setAccess(SetAccess(name: Actor(unchecked: "shop"), role: .reader)),
             .setRetention(SetRetention(days: 30)),
+            .setSettings(SetSettings(timeZone: "America/Sao_Paulo", currency: "")),
             .setOpeningCost(
                 SetOpeningCost(
                     lines: [

@@ -35,7 +35,8 @@ import Testing
             "estoque.v1.BookService",
             [
                 "ListHistory", "GetStockAsOf", "SearchItems", "ListTable", "WatchChanges",
-                "Verify", "Backup", "ReadVolume", "SetRetention", "GetRetention",
+                "Verify", "Backup", "ReadVolume", "SetRetention", "GetRetention", "SetSettings",
+                "GetSettings",
             ]
         ),
         (

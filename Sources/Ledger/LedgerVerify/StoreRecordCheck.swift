@@ -44,7 +44,8 @@ struct StoreRecordCheck {
                 report(10, "\(name): the quarantined fact \(key) doesn't match its key")
             }
         case (.closedEpoch, .closedEpoch), (.access, .access), (.retention, .retention),
-            (.lastCount, .lastCount), (.orderPolicy, .orderPolicy), (.lastErasure, .lastErasure):
+            (.lastCount, .lastCount), (.orderPolicy, .orderPolicy), (.settings, .settings),
+            (.lastErasure, .lastErasure):
             break
         default: report(10, "\(name): the record stored under \(key) has the wrong kind")
         }

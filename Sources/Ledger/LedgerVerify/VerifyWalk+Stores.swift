@@ -6,12 +6,7 @@ import SQLiteSupport
 extension VerifyWalk {
     func visitStoreRecords(_ visitor: inout some VerifyVisitor) throws(DatabaseError) {
         beginPhase()
-        let statement = try connection.prepare(
-            """
-            SELECT \(StoreRecordColumns.names) FROM store_record
-            ORDER BY kind, place, sequence, line
-            """
-        )
+        let statement = try StoreRecordColumns.selectAll(connection)
         while try statement.step() {
             try step("store records", of: 0)
             var name = "an unknown key"
@@ -92,6 +87,7 @@ extension VerifyWalk {
         if key.kind == .costTotals { return "the totals of costs" }
         if key.kind == .retention { return "the retention setting" }
         if key.kind == .orderPolicy { return "the order policy" }
+        if key.kind == .settings { return "the settings" }
         if key.kind == .lastErasure { return "the position of the last erasure" }
         if key.kind.isOfPurchasing { return "\(key.kind) \(key.place)" }
         if key.kind.isOfLevel { return describe(LevelKey(rawValue: key.place)) }
@@ -104,7 +100,9 @@ extension VerifyWalk {
         of key: StoreRecordKey,
         _ visitor: inout some VerifyVisitor
     ) -> UInt64 {
-        if [.access, .retention, .orderPolicy, .lastErasure].contains(key.kind) { return 0 }
+        if [.access, .retention, .orderPolicy, .settings, .lastErasure].contains(key.kind) {
+            return 0
+        }
         if key.kind.isOfPurchasing { return 0 }
         if key.kind == .costTotals { return 0 }
         let location = Int(key.location.rawValue)
@@ -130,7 +128,7 @@ extension StoreRecordKey.Kind {
         case .costTotals: false
         case .allotment, .oversold, .negativeOnHand, .editConflict, .lastCount: true
         case .agent, .closedEpoch, .fact, .factConflict, .fork, .quarantined, .access, .retention,
-            .orderPolicy, .lastErasure, .purchasingCounter, .purchasingName, .supplier,
+            .orderPolicy, .settings, .lastErasure, .purchasingCounter, .purchasingName, .supplier,
             .supplierItems, .purchaseOrder, .openPurchaseOrder, .expectedDeliveries, .invoice,
             .reorderLimits:
             false

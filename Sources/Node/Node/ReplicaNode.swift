@@ -55,6 +55,8 @@ package final class ReplicaNode: LedgerNode {
             for index in requests.indices { completion(index, .noLeader) }
             return
         }
+        // A creator's time zone is only a default, so it must not stop a request during an upgrade.
+        let requests = version < .fourthRelease ? requests.map(\.withoutLocalTime) : requests
         if version < .newest, requests.contains(where: { $0.level > version }) {
             return require(.newest, deadline: deadline) { [self] failure in
                 guard let failure else {
@@ -104,9 +106,17 @@ package final class ReplicaNode: LedgerNode {
         }
         // Keep the order, so that a session's next message can't overtake a long one that was encoded off the loop.
         onLoop(inOrder: true) { loop in
+            // The zones of the ledger and its locations can be read only on the loop.
+            let call =
+                requests.contains(where: \.command.usesLocalTime)
+                ? EncodedCall(requests.map(loop.addingLocalTime), options) : call
             loop.writes.submit(call, deadline: deadline) { index, result in
                 if case .answered(let answer) = result, !answer.levelsToRecall.isEmpty {
-                    loop.recalls.recall(for: requests[index], after: answer, deadline: deadline) {
+                    loop.recalls.recall(
+                        for: loop.addingLocalTime(to: requests[index]),
+                        after: answer,
+                        deadline: deadline
+                    ) {
                         finish(index, $0)
                     }
                 } else {
@@ -146,7 +156,11 @@ package final class ReplicaNode: LedgerNode {
                 self.attachDocuments(to: [request], at: level, deadline: deadline) { loop, result in
                     switch result {
                     case .success(let whole):
-                        loop.reads.validate(whole[0], deadline: deadline, completion)
+                        loop.reads.validate(
+                            loop.addingLocalTime(to: whole[0]),
+                            deadline: deadline,
+                            completion
+                        )
                     case .failure(let failure): completion(.failure(failure))
                     }
                 }

@@ -10,6 +10,7 @@ package enum RowName: Sendable {
     case location(LocationID)
     case items([SKU])
     case orderPolicy
+    case settings
 }
 
 /// The result of looking up an item's stock level at a location.
@@ -86,6 +87,7 @@ package struct Lookup<Row: Sendable>: Sendable {
             }
             return items as? Row
         case .orderPolicy: return try rows.orderPolicy() as? Row
+        case .settings: return try rows.settings() as? Row
         }
     }
 }
@@ -93,4 +95,9 @@ package struct Lookup<Row: Sendable>: Sendable {
 extension Lookup where Row == OrderPolicy {
     /// Looks up the order policy, which always exists.
     package static var orderPolicy: Self { Self(name: .orderPolicy) }
+}
+
+extension Lookup where Row == LedgerSettings {
+    /// Looks up the ledger's settings, which always exist.
+    package static var settings: Self { Self(name: .settings) }
 }

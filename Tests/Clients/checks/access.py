@@ -169,6 +169,8 @@ METHODS = {
         request_id=new_id(), actor="checks", name="x", role=5, validate_only=True)),
     "SetRetention": (ADMIN, lambda p: books_pb2.SetRetentionRequest(
         request_id=new_id(), actor="checks", days=90, validate_only=True)),
+    "SetSettings": (ADMIN, lambda p: books_pb2.SetSettingsRequest(request_id=new_id(), actor="checks", currency="", validate_only=True)),
+    "GetSettings": (BOOKS, lambda p: books_pb2.GetSettingsRequest()),
     "GetRetention": (OPERATIONS, lambda p: books_pb2.GetRetentionRequest()),
     "ListAccess": (OPERATIONS, lambda p: access_pb2.ListAccessRequest()),
     "ListStoreAccess": (AGENTS, lambda p: access_pb2.ListStoreAccessRequest(location_id=p.location)),
@@ -193,7 +195,7 @@ ROUTES = {
     "/v1/stock/{location}/{sku}?as_of=1": ALL, "/v1/reports/stock-value": BOOKS, "/v1/reports/costs": BOOKS,
     "/v1/suppliers": BOOKS, "/v1/supplier-items": BOOKS, "/v1/purchase-orders?state=all": BOOKS, "/v1/invoices?key=k": BOOKS,
     "/v1/reorder-points?sku={sku}": BOOKS,
-    "/v1/orders/none": BOOKS, "/v1/sales:find?number=none": BOOKS, "/v1/order-policy": BOOKS, "/v1/access": OPERATIONS,
+    "/v1/orders/none": BOOKS, "/v1/sales:find?number=none": BOOKS, "/v1/order-policy": BOOKS, "/v1/settings": BOOKS, "/v1/access": OPERATIONS,
 }
 
 
@@ -223,6 +225,7 @@ WRITES = {
     "/v1/locations:upsert": (MANAGERS, lambda p: {"location": p.location, "name": "Lisbon"}),
     "/v1/orders": (SHOP, lambda p: {"source": "market", "number": new_id(), "payment": "pi_1", "lines": [
         {"sku": p.sku, "location": p.location, "quantity": 1, "price": {"amount": 250, "currency": "EUR"}}]}),
+    "/v1/settings:set": (ADMIN, lambda p: {"currency": ""}),
     "/v1/order-policy:set": (ADMIN, lambda p: {"unpaidMinutes": 0, "recipientDays": 0}),
     "/v1/opening-costs": (MANAGERS, lambda p: {"lines": [{"sku": p.sku, "location": p.location, "cost": {"amount": 100, "currency": "EUR"}}]}),
     "/v1/stock-policies": (SHOP, lambda p: {"location": p.location, "sku": p.sku, "safetyStock": 1}),

@@ -33,6 +33,7 @@ TWINS = {
     "/v1/reservations/{hold}/mark-paid": "MarkPaid", "/v1/items:upsert": "UpsertItem", "/v1/locations:upsert": "UpsertLocation",
     "/v1/orders/none": "FindSale", "/v1/sales:find?number=none": "FindSale", "/v1/orders": "BookPaidOrder",
     "/v1/order-policy": "GetOrderPolicy", "/v1/order-policy:set": "SetOrderPolicy",
+    "/v1/settings": "GetSettings", "/v1/settings:set": "SetSettings",
     "/v1/customers:export": "ExportCustomer", "/v1/customers:erase": "EraseCustomer",
     "/v1/stock-policies": "SetStockPolicy", "/v1/transfers/{outgoing}/cancel": "CancelTransfer", "/v1/batches": "AtomicBatch",
     "/v1/suppliers:upsert": "SetSupplier", "/v1/purchase-orders": "CreatePurchaseOrder", "/v1/invoices": "BookInvoice",

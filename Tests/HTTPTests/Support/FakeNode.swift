@@ -194,6 +194,7 @@ final class FakeNode: LedgerNode {
                 location?.version = state.locationVersion
                 found = location as? Row
             case .orderPolicy: found = books.orderPolicy as? Row
+            case .settings: found = LedgerSettings(currency: "EUR") as? Row
             case .level, .items: break
             }
             return Stamped(value: found, stamp: state.stamp)

@@ -49,6 +49,7 @@ enum NaiveForm {
         case .registerStore, .submitFacts, .grantAllotment, .recallAllotment, .revokeAllotment,
             .resolveConflict, .replayFact, .returnAllotment, .setAccess, .setRetention,
             .disconnectStore, .markPaid, .bookPaidOrder, .setOpeningCost, .setOrderPolicy,
+            .setSettings,
             .eraseRecipients,
             .setSupplier, .createPurchaseOrder, .updatePurchaseOrder, .receivePurchase,
             .bookInvoice, .setReorderPoints:

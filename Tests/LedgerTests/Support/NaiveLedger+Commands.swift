@@ -54,6 +54,7 @@ extension NaiveLedger {
         case .registerStore, .submitFacts, .grantAllotment, .recallAllotment, .revokeAllotment,
             .resolveConflict, .replayFact, .returnAllotment, .setAccess, .setRetention,
             .disconnectStore, .markPaid, .bookPaidOrder, .setOpeningCost, .setOrderPolicy,
+            .setSettings,
             .eraseRecipients,
             .setSupplier, .createPurchaseOrder, .updatePurchaseOrder, .receivePurchase,
             .bookInvoice, .setReorderPoints:

@@ -319,6 +319,13 @@ package nonisolated struct ProtoUpsertLocationRequest: @unchecked Sendable {
     set {_uniqueStorage()._taxID = newValue}
   }
 
+  /// The creator's time zone, which a new location gets if neither time_zone nor the ledger's settings name one. If
+  /// this is empty or unknown, the node uses its own.
+  package var defaultTimeZone: String {
+    get {_storage._defaultTimeZone}
+    set {_uniqueStorage()._defaultTimeZone = newValue}
+  }
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
@@ -2095,7 +2102,7 @@ nonisolated extension ProtoUpsertItemRequest: SwiftProtobuf.Message, SwiftProtob
 
 nonisolated extension ProtoUpsertLocationRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".UpsertLocationRequest"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{3}location_id\0\u{1}name\0\u{1}kind\0\u{1}priority\0\u{3}sells_online\0\u{1}state\0\u{3}expected_version\0\u{3}update_mask\0\u{3}quantity_bound\0\u{1}address\0\u{1}coordinates\0\u{3}time_zone\0\u{3}validate_only\0\u{3}opening_hours\0\u{3}scale_labels\0\u{3}tax_id\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{3}location_id\0\u{1}name\0\u{1}kind\0\u{1}priority\0\u{3}sells_online\0\u{1}state\0\u{3}expected_version\0\u{3}update_mask\0\u{3}quantity_bound\0\u{1}address\0\u{1}coordinates\0\u{3}time_zone\0\u{3}validate_only\0\u{3}opening_hours\0\u{3}scale_labels\0\u{3}tax_id\0\u{3}default_time_zone\0")
 
   fileprivate class _StorageClass {
     var _requestID: String = String()
@@ -2116,6 +2123,7 @@ nonisolated extension ProtoUpsertLocationRequest: SwiftProtobuf.Message, SwiftPr
     var _validateOnly: Bool = false
     var _scaleLabels: String = String()
     var _taxID: String = String()
+    var _defaultTimeZone: String = String()
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -2144,6 +2152,7 @@ nonisolated extension ProtoUpsertLocationRequest: SwiftProtobuf.Message, SwiftPr
       _validateOnly = source._validateOnly
       _scaleLabels = source._scaleLabels
       _taxID = source._taxID
+      _defaultTimeZone = source._defaultTimeZone
     }
   }
 
@@ -2180,6 +2189,7 @@ nonisolated extension ProtoUpsertLocationRequest: SwiftProtobuf.Message, SwiftPr
         case 16: try { try decoder.decodeSingularStringField(value: &_storage._openingHours) }()
         case 17: try { try decoder.decodeSingularStringField(value: &_storage._scaleLabels) }()
         case 18: try { try decoder.decodeSingularStringField(value: &_storage._taxID) }()
+        case 19: try { try decoder.decodeSingularStringField(value: &_storage._defaultTimeZone) }()
         default: break
         }
       }
@@ -2246,6 +2256,9 @@ nonisolated extension ProtoUpsertLocationRequest: SwiftProtobuf.Message, SwiftPr
       if !_storage._taxID.isEmpty {
         try visitor.visitSingularStringField(value: _storage._taxID, fieldNumber: 18)
       }
+      if !_storage._defaultTimeZone.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._defaultTimeZone, fieldNumber: 19)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -2273,6 +2286,7 @@ nonisolated extension ProtoUpsertLocationRequest: SwiftProtobuf.Message, SwiftPr
         if _storage._validateOnly != rhs_storage._validateOnly {return false}
         if _storage._scaleLabels != rhs_storage._scaleLabels {return false}
         if _storage._taxID != rhs_storage._taxID {return false}
+        if _storage._defaultTimeZone != rhs_storage._defaultTimeZone {return false}
         return true
       }
       if !storagesAreEqual {return false}
@@ -3862,7 +3876,7 @@ nonisolated extension ProtoAtomicBatchRequest: SwiftProtobuf.Message, SwiftProto
 
 nonisolated extension ProtoCommand: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".Command"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}upsert_item\0\u{3}upsert_location\0\u{1}receive\0\u{1}adjust\0\u{1}sell\0\u{1}reserve\0\u{1}extend\0\u{1}confirm\0\u{1}fulfill\0\u{1}release\0\u{3}mark_unavailable\0\u{3}write_off\0\u{3}set_stock_policy\0\u{1}return\0\u{1}count\0\u{3}create_transfer\0\u{3}ship_transfer\0\u{3}receive_transfer\0\u{3}cancel_transfer\0\u{3}set_offer\0\u{3}atomic_batch\0\u{4}\u{a}mark_paid\0\u{4}\u{9}set_supplier\0\u{3}create_purchase_order\0\u{3}update_purchase_order\0\u{3}receive_purchase\0\u{3}book_invoice\0\u{3}set_reorder_points\0\u{4}\u{a}set_opening_cost\0\u{c}\u{16}\u{9}\u{c} \u{3}")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}upsert_item\0\u{3}upsert_location\0\u{1}receive\0\u{1}adjust\0\u{1}sell\0\u{1}reserve\0\u{1}extend\0\u{1}confirm\0\u{1}fulfill\0\u{1}release\0\u{3}mark_unavailable\0\u{3}write_off\0\u{3}set_stock_policy\0\u{1}return\0\u{1}count\0\u{3}create_transfer\0\u{3}ship_transfer\0\u{3}receive_transfer\0\u{3}cancel_transfer\0\u{3}set_offer\0\u{3}atomic_batch\0\u{4}\u{a}mark_paid\0\u{4}\u{9}set_supplier\0\u{3}create_purchase_order\0\u{3}update_purchase_order\0\u{3}receive_purchase\0\u{3}book_invoice\0\u{3}set_reorder_points\0\u{4}\u{a}set_opening_cost\0\u{c}\u{16}\u{9}\u{c} \u{4}")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {

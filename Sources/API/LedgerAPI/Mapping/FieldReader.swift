@@ -24,7 +24,7 @@ struct FieldReader {
 
     /// Runs the ledger's validation of the request, and throws if that or the parsing found a violation.
     mutating func finish(_ request: Request) throws(InvalidRequest) {
-        for violation in request.validate() {
+        for violation in request.validateWithTimeZones() {
             let path = path(violation.field, in: request.command)
             refuse(path, violation.description)
         }

@@ -85,6 +85,7 @@ extension ProtoUpsertLocationRequest: LocationMessage, CommandMessage {
             values: location(&reader, needing: fields.isEmpty ? .all : fields)
         )
         edit.fields = fields
+        edit.defaultTimeZone = defaultTimeZone
         edit.expectedVersion = hasExpectedVersion ? expectedVersion : nil
         return edit
     }
@@ -92,6 +93,7 @@ extension ProtoUpsertLocationRequest: LocationMessage, CommandMessage {
     init(_ command: UpsertLocation) {
         self.init()
         take(command.values)
+        defaultTimeZone = command.defaultTimeZone
         if let version = command.expectedVersion { expectedVersion = version }
         if let mask = Google_Protobuf_FieldMask(command.fields) { updateMask = mask }
     }

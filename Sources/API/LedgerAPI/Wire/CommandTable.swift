@@ -36,6 +36,7 @@ extension CommandMethod.Declaration {
         case .replayFact: Self(28, ProtoReplayFactRequest.self, ServicePath.store)
         case .setAccess: Self(29, ProtoSetAccessRequest.self, ServicePath.access)
         case .setRetention: Self(30, ProtoSetRetentionRequest.self, ServicePath.book)
+        case .setSettings: Self(35, ProtoSetSettingsRequest.self, ServicePath.book)
         case .markPaid: Self(31, member: Member.markPaid)
         case .bookPaidOrder: Self(32, ProtoBookPaidOrderRequest.self, ServicePath.order)
         case .setOrderPolicy: Self(33, ProtoSetOrderPolicyRequest.self, ServicePath.order)

@@ -21,6 +21,7 @@ package enum ServicePath {
     package static let backup = book("Backup")
     package static let readVolume = book("ReadVolume")
     package static let getRetention = book("GetRetention")
+    package static let getSettings = book("GetSettings")
     package static let findSale = order("FindSale")
     package static let getOrderPolicy = order("GetOrderPolicy")
     package static let exportCustomer = order("ExportCustomer")

@@ -20,7 +20,8 @@ extension Command {
             .shipTransfer, .receiveTransfer, .cancelTransfer, .setOffer, .batch, .registerStore,
             .submitFacts, .grantAllotment, .recallAllotment, .revokeAllotment, .resolveConflict,
             .replayFact, .returnAllotment, .setAccess, .setRetention, .disconnectStore, .markPaid,
-            .bookPaidOrder, .setOpeningCost, .setOrderPolicy, .eraseRecipients, .setSupplier,
+            .bookPaidOrder, .setOpeningCost, .setOrderPolicy, .setSettings, .eraseRecipients,
+            .setSupplier,
             .createPurchaseOrder,
             .updatePurchaseOrder, .receivePurchase, .bookInvoice, .setReorderPoints:
             false

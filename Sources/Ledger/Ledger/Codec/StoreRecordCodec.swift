@@ -16,6 +16,7 @@ extension StoreRecord: LedgerRecord {
         case lastErasure = 11
         case purchasing = 17
         case cost = 32
+        case settings = 33
     }
 
     public func encode(into bytes: inout [UInt8]) {
@@ -55,6 +56,9 @@ extension StoreRecord: LedgerRecord {
             bytes.append(Tag.orderPolicy.rawValue)
             bytes.append(varint: UInt64(policy.unpaidMinutes))
             bytes.append(varint: UInt64(policy.recipientDays))
+        case .settings(let settings):
+            bytes.append(Tag.settings.rawValue)
+            settings.numberedFields.write(to: &bytes)
         case .purchasing(let record):
             bytes.append(Tag.purchasing.rawValue)
             bytes.append(purchasing: record)
@@ -102,6 +106,10 @@ extension StoreRecord: LedgerRecord {
                     recipientDays: try cursor.narrow(bytes)
                 )
             )
+        case .settings:
+            var settings = LedgerSettings()
+            try settings.load(NumberedFields(&cursor, bytes))
+            return .settings(settings)
         case .purchasing: return .purchasing(try cursor.purchasingRecord(bytes))
         case .lastErasure: return .lastErasure(Position(try cursor.varint(bytes)))
         case .cost: return .cost(try cursor.costRecord(bytes))

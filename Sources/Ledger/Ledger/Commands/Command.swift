@@ -35,6 +35,7 @@ public indirect enum Command: Equatable, Sendable {
     case replayFact(ReplayFact)
     case setAccess(SetAccess)
     case setRetention(SetRetention)
+    case setSettings(SetSettings)
     case bookPaidOrder(BookPaidOrder)
     case setOrderPolicy(SetOrderPolicy)
     case eraseRecipients(EraseRecipients)
@@ -103,6 +104,7 @@ extension JournalRow {
         case bookInvoice = 44
         case setReorderPoints = 45
         case setOpeningCost = 46
+        case setSettings = 47
     }
 }
 
@@ -143,6 +145,7 @@ extension Command {
         case .replayFact(let command): visitor.visit(command)
         case .setAccess(let command): visitor.visit(command)
         case .setRetention(let command): visitor.visit(command)
+        case .setSettings(let command): visitor.visit(command)
         case .bookPaidOrder(let command): visitor.visit(command)
         case .setOrderPolicy(let command): visitor.visit(command)
         case .eraseRecipients(let command): visitor.visit(command)
@@ -194,6 +197,7 @@ extension JournalRow.Kind {
         case .replayFact: ReplayFact.self
         case .setAccess: SetAccess.self
         case .setRetention: SetRetention.self
+        case .setSettings: SetSettings.self
         case .bookPaidOrder: BookPaidOrder.self
         case .setOrderPolicy: SetOrderPolicy.self
         case .eraseRecipients: EraseRecipients.self
@@ -233,6 +237,7 @@ extension LedgerRules {
         case .replayFact(let command): try replay(command, origin, &state, &changes)
         case .setAccess(let command): try setAccess(command, &state, &changes)
         case .setRetention(let command): try setRetention(command, &state)
+        case .setSettings(let command): try setSettings(command, &state)
         case .setOrderPolicy(let command): try setOrderPolicy(command, &state)
         case .eraseRecipients(let command): try erase(command, &state, &changes)
         case .bookPaidOrder(let command): try book(command, origin, &state, &pending, &changes)

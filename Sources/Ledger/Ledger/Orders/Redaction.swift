@@ -104,9 +104,12 @@ extension Command {
     /// Returns the digest that the journal stores for the command, given the `digest` of all its bytes.
     ///
     /// A full hash would confirm a guess of an erased recipient, so only eight bits depend on the recipient. They
-    /// still detect 255 of 256 request ids that are reused with another recipient.
+    /// still detect 255 of 256 request ids that are reused with another recipient. What the receiving node adds
+    /// about local time is left out.
     func storedDigest(_ digest: UInt64) -> UInt64 {
-        guard let redacted else { return digest }
+        let (sent, digest) =
+            usesLocalTime ? (withoutLocalTime, withoutLocalTime.payloadDigest()) : (self, digest)
+        guard let redacted = sent.redacted else { return digest }
         return redacted.payloadDigest() ^ (digest & 0xFF)
     }
 }

@@ -10,8 +10,12 @@ public struct CalendarDate: Hashable, Comparable, Sendable {
     public init(days: UInt32) { self.days = min(days, Self.firstDay(of: 10_000) - 1) }
 
     /// Creates the date of a time in UTC.
-    public init(_ time: LogTime) {
-        self.init(days: UInt32(clamping: time.microseconds / 86_400_000_000))
+    public init(_ time: LogTime) { self.init(time, utcOffset: 0) }
+
+    /// Creates the date of a time in a place that is `utcOffset` seconds ahead of UTC.
+    package init(_ time: LogTime, utcOffset: Int32) {
+        let seconds = Int64(time.microseconds / 1_000_000) + Int64(utcOffset)
+        self.init(days: UInt32(clamping: seconds / 86_400))
     }
 
     public func adding(days more: UInt32) -> CalendarDate {

@@ -71,7 +71,11 @@ extension LedgerRules {
         if let refusal = staleness(command.expectedVersion, current: version) {
             return .refused(refusal)
         }
-        let location = command.edited(current)
+        var location = command.edited(current)
+        if current == nil, location.timeZone.isEmpty {
+            let shared = try state.settings().timeZone
+            location.timeZone = shared.isEmpty ? command.defaultTimeZone : shared
+        }
         if let known, location.state == .closed, current?.state != .closed,
             try state.holdsStock(location: known)
         {

@@ -16,6 +16,7 @@ public enum StoreRecord: Equatable, Sendable {
     /// The time of the last count of a level that found a difference and did not come from the store's agent.
     case lastCount(LogTime)
     case orderPolicy(OrderPolicy)
+    indirect case settings(LedgerSettings)
     /// The position of the newest erasure of recipients.
     case lastErasure(Position)
     indirect case purchasing(PurchasingRecord)
@@ -52,6 +53,7 @@ public struct StoreRecordKey: Hashable, Comparable, Sendable {
         case costTotals = 26
         case levelValue = 27
         case transitValue = 28
+        case settings = 29
     }
 
     public let kind: Kind
@@ -150,7 +152,7 @@ public struct StoreRecordKey: Hashable, Comparable, Sendable {
         case .costTotals, .levelValue, .transitValue: false
         case .oversold, .negativeOnHand, .factConflict, .editConflict, .fork: true
         case .agent, .closedEpoch, .allotment, .fact, .quarantined, .access, .retention, .lastCount,
-            .orderPolicy, .lastErasure, .purchasingCounter, .purchasingName, .supplier,
+            .orderPolicy, .settings, .lastErasure, .purchasingCounter, .purchasingName, .supplier,
             .supplierItems, .purchaseOrder, .openPurchaseOrder, .expectedDeliveries, .invoice,
             .reorderLimits:
             false

@@ -46,7 +46,7 @@ extension Schema {
                 WHEN 35 THEN 'DISCONNECT_STORE' WHEN 36 THEN 'MARK_PAID'
                 WHEN 37 THEN 'BOOK_PAID_ORDER' WHEN 38 THEN 'SET_ORDER_POLICY'
                 WHEN 39 THEN 'ERASE_RECIPIENTS'
-                WHEN 46 THEN 'SET_OPENING_COST'
+                WHEN 46 THEN 'SET_OPENING_COST' WHEN 47 THEN 'SET_SETTINGS'
                 ELSE kind END AS kind,
             length(body) AS bytes
         FROM journal;

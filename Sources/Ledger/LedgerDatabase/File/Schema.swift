@@ -12,6 +12,7 @@ import Ledger
 /// level_pending     level changes that are not in `level` yet, in order; a level's last change is current
 /// offer             an item's price and attributes at one location, under the level's key
 /// store_record      small records about store agents, grants and retention, looked up by key
+/// settings          the ledger's time zone and currency, in one row
 /// hold              the open reservations (HELD, CONFIRMED), with one row per 64 journal rows
 /// identity          hash of a request, reservation, sale or transfer id → journal sequence number. Each
 ///                   row is a sorted range of hashes; the entries of requests expire
@@ -191,6 +192,7 @@ package enum Schema {
     static let additions = """
         \(LaterFields.schema)
         \(LocationFields.schema)
+        \(SettingsTable.schema)
         \(VolumeTables.schema)
         \(OrderWriter.schema)
         \(OldRows.schema)

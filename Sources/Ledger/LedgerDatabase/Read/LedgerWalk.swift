@@ -137,12 +137,7 @@ struct LedgerWalk {
     }
 
     private func visitStoreRecords(_ visitor: inout some LedgerVisitor) throws(DatabaseError) {
-        let statement = try connection.prepare(
-            """
-            SELECT \(StoreRecordColumns.names) FROM store_record
-            ORDER BY kind, place, sequence, line
-            """
-        )
+        let statement = try StoreRecordColumns.selectAll(connection)
         while try statement.step() {
             try checkCancelled()
             let key = try StoreRecordColumns.key(statement)

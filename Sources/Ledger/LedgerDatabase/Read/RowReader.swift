@@ -303,6 +303,7 @@ package final class RowReader {
     }
 
     package func storeRecord(_ key: StoreRecordKey) throws(DatabaseError) -> StoreRecord? {
+        if key == .settings { return try SettingsTable.read(connection) }
         StoreRecordColumns.bind(key, storeRecordByKey)
         defer { storeRecordByKey.reset() }
         guard try storeRecordByKey.step() else { return nil }

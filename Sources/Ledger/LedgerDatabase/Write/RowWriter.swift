@@ -21,8 +21,10 @@ final class RowWriter {
     private let holdReplace: Statement
     private let holdDelete: Statement
     private let reopenedReplace: Statement
+    private let connection: Connection
 
     init(_ connection: Connection) throws(DatabaseError) {
+        self.connection = connection
         journalAppend = try BulkAppend(
             connection,
             to: "journal",
@@ -204,7 +206,12 @@ final class RowWriter {
     /// Writes or deletes store records, whose keys must be unique.
     func write(_ records: [WriteBatch.StoreRecordRow]) throws(DatabaseError) {
         try delete(records.compactMap { $0.record == nil ? $0.key : nil })
-        let retained = records.indices.filter { records[$0].record != nil }
+        if let settings = records.first(where: { $0.key == .settings })?.record {
+            try SettingsTable.write(settings, connection)
+        }
+        let retained = records.indices.filter {
+            records[$0].record != nil && records[$0].key != .settings
+        }
         var body: [UInt8] = []
         try storeRecordUpsert.run(retained.count) { index, statement, first in
             body.removeAll(keepingCapacity: true)

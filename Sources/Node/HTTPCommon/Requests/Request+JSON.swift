@@ -47,7 +47,7 @@ extension HTTPRequest {
 extension Ledger.Request {
     /// Validates the request, and throws a problem that names every invalid field.
     package func check() throws(HTTPProblem) {
-        let violations = validate()
+        let violations = validateWithTimeZones()
         guard violations.isEmpty else { throw HTTPProblem(InvalidRequest(violations: violations)) }
     }
 }

@@ -12,17 +12,22 @@ extension OpenAPI {
         )
     }
 
-    static func edit<Thing: Entity>(_ thing: Thing.Type) -> JSONValue {
+    static func edit<Thing: Entity>(
+        _ thing: Thing.Type,
+        adding others: [JSONValue.Member] = []
+    ) -> JSONValue {
         let names = Thing.fields.map(\.jsonName)
         let about =
             "Updates only these members of an existing record. Without `only`, `\(names[0])` is required."
         let only: JSONValue = ["type": "array", "items": oneOf(names), "description": .text(about)]
         return closed(
-            properties(thing).adding([
-                .init(name: "only", value: only),
-                .init(name: "expectedVersion", value: expectedVersion),
-            ]),
-            optional: names + ["only", "expectedVersion"]
+            properties(thing).adding(
+                [
+                    .init(name: "only", value: only),
+                    .init(name: "expectedVersion", value: expectedVersion),
+                ] + others
+            ),
+            optional: names + ["only", "expectedVersion"] + others.map(\.name)
         )
     }
 

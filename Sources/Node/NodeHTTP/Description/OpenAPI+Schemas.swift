@@ -4,7 +4,8 @@ import LedgerAPI
 extension OpenAPI {
     /// All schemas, each of which lists every property that it allows; a test validates real responses against them.
     static let schemas =
-        basics + catalogue + documents + movements + stores + carts + shops + orders + office
+        basics + catalogue + documents + movements + stores + carts + shops + orders + settings
+        + office
 
     /// The schemas of the back office's own routes.
     static let office =

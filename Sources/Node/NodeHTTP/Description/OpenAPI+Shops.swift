@@ -116,7 +116,18 @@ extension OpenAPI {
             optional: ["lines", "document"]
         ),
         "ItemRequest": edit(Item.self),
-        "LocationRequest": edit(Location.self),
+        "LocationRequest": edit(
+            Location.self,
+            adding: [
+                .init(
+                    name: "defaultTimeZone",
+                    value: typed(
+                        "string",
+                        "The creator's time zone, which a new location gets if neither `timeZone` nor the settings name one."
+                    )
+                )
+            ]
+        ),
         "WriteAnswer": closed(
             [
                 "time": ref("Time"),

@@ -48,7 +48,7 @@ extension StoreRecordKey.Kind {
         case .editConflict: "edit"
         case .fork: "fork"
         case .agent, .closedEpoch, .allotment, .fact, .quarantined, .access, .retention, .lastCount,
-            .orderPolicy, .lastErasure, .purchasingCounter, .purchasingName, .supplier,
+            .orderPolicy, .settings, .lastErasure, .purchasingCounter, .purchasingName, .supplier,
             .supplierItems, .purchaseOrder, .openPurchaseOrder, .expectedDeliveries, .invoice,
             .reorderLimits, .costTotals, .levelValue, .transitValue:
             "none"

@@ -43,7 +43,7 @@ struct StaffRoute: Sendable {
 
     static let all =
         CommandRoute.all.map(StaffRoute.init) + orders + caller + access + imports + lists
-        + purchasing + reports + costs + reordering + invoiceFiles
+        + purchasing + reports + costs + reordering + invoiceFiles + [settings]
 
     /// The errors that any query of the ledger can have.
     static let queryProblems: [Reason] = [

@@ -150,6 +150,7 @@ extension CommandRoute {
             body: "OrderPolicy",
             read: { body, _ throws(HTTPProblem) in .setOrderPolicy(try SetOrderPolicy(body)) }
         ),
+        setSettings,
         CommandRoute(
             kind: .createTransfer,
             path: "/v1/transfers",
@@ -206,7 +207,13 @@ extension CommandRoute {
             description:
                 "For admins and managers. By default, a location is an ACTIVE STORE that sells online, with priority 100.",
             body: "LocationRequest",
-            read: { body, _ throws(HTTPProblem) in try Location.command(of: body) }
+            read: { body, _ throws(HTTPProblem) in
+                try Location.command(of: body, alsoAllowing: ["defaultTimeZone"]) {
+                    edit,
+                    members throws(HTTPProblem) in
+                    edit.defaultTimeZone = try members.text(ifAny: "defaultTimeZone") ?? ""
+                }
+            }
         ),
     ]
 }

@@ -4,10 +4,18 @@ import Ledger
 
 extension Entity {
     /// Parses a JSON body into the upsert of an item or a location; `only` limits the edit to the listed members.
-    static func command(of body: BodyValue) throws(HTTPProblem) -> Command {
+    ///
+    /// `finish` reads the members that are no fields of the entity.
+    static func command(
+        of body: BodyValue,
+        alsoAllowing others: [String] = [],
+        finish: (inout Edit, BodyMembers) throws(HTTPProblem) -> Void = { _, _ in }
+    ) throws(HTTPProblem) -> Command {
         let members = try BodyMembers(
             body,
-            allowing: Set(fields.map(\.jsonName) + [identityNames.http, "only", "expectedVersion"])
+            allowing: Set(
+                fields.map(\.jsonName) + [identityNames.http, "only", "expectedVersion"] + others
+            )
         )
         var edit = Edit(values: Self(blank: try members.identifier(identityNames.http)))
         edit.expectedVersion = try members.expectedVersion()
@@ -23,6 +31,7 @@ extension Entity {
         where members.value(field.jsonName) != nil || field.isRequired && edit.replaces(field) {
             try edit.values.read(field, members)
         }
+        try finish(&edit, members)
         return edit.command
     }
 

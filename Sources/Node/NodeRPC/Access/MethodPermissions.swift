@@ -31,6 +31,7 @@ enum MethodPermissions {
             ServicePath.watchChanges: .books,
             ServicePath.findSale: .books,
             ServicePath.getOrderPolicy: .books,
+            ServicePath.getSettings: .books,
             // The handler also requires a role that may send the erasure's command.
             ServicePath.eraseCustomer: .books,
             ServicePath.exportCustomer: .operations,

@@ -125,6 +125,22 @@ extension LedgerServices {
 
     private func registerRetention(of queries: any LedgerQueryService, in router: inout GRPCRouter)
     {
+        register(ServicePath.getSettings, ProtoGetSettingsRequest.self, in: &router) {
+            (request, call) throws(InvalidRequest) in
+            node.find(
+                .settings,
+                consistency: try Consistency(request.consistency),
+                deadline: deadline(of: call),
+                completion: reply(to: call) {
+                    (read: Stamped<LedgerSettings?>) -> Result<ProtoGetSettingsResponse, Problem> in
+                    var response = ProtoGetSettingsResponse()
+                    response.timeZone = read.value?.timeZone ?? ""
+                    response.currency = read.value?.currency ?? ""
+                    response.stamp = ProtoReadStamp(read.stamp)
+                    return .success(response)
+                }
+            )
+        }
         register(ServicePath.getRetention, ProtoGetRetentionRequest.self, in: &router) {
             (_, call) throws(InvalidRequest) in
             queries.retention(

@@ -72,7 +72,8 @@ extension TillNode {
                 return items as? Row
             }
         // The agent knows no other location, and only the id of its own.
-        case .offer, .location, .orderPolicy: eventLoop.execute { completion(.failure(.noQuorum)) }
+        case .offer, .location, .orderPolicy, .settings:
+            eventLoop.execute { completion(.failure(.noQuorum)) }
         }
     }
 

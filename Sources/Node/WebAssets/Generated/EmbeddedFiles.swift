@@ -1525,6 +1525,7 @@ const additions = (names) => ({
   // Sent as they are, these examples erase nobody and let no order expire.
   CustomerRequest: { contact: "nobody@example.com" },
   OrderPolicy: { unpaidMinutes: 0, recipientDays: 0 },
+  Settings: { currency: "EUR" },
   GrantRequest: { role: "reader" },
   StockPolicyRequest: { safetyStock: 0 },
   BatchRequest: { writes: [{ path: "/v1/items:upsert", body: { sku: "example-item", title: "Example" } }] },
@@ -2099,6 +2100,14 @@ export const portuguese = {
   "Which documents to list. The default is `open`.": "Quais documentos listar. O padrão é `open`.",
   "Transfers from or to the selected locations, newest first":
     "Transferências de ou para os locais escolhidos, a partir da mais recente",
+  "The time zone and the currency of the whole chain": "O fuso horário e a moeda de toda a rede",
+  "Sets the time zone or the currency of the whole chain": "Define o fuso horário ou a moeda de toda a rede",
+  "For admins. An omitted member keeps its value, and an empty one is removed.":
+    "Para administradores. Um membro omitido mantém o seu valor, e um vazio é removido.",
+  "The IANA time zone of new locations, and of those that have none.": "O fuso horário IANA dos locais novos e dos que não têm um.",
+  "The currency of prices and costs that are imported or typed without one.": "A moeda dos preços e custos importados ou digitados sem uma.",
+  "The creator's time zone, which a new location gets if neither `timeZone` nor the settings name one.":
+    "O fuso horário de quem cria o local, usado se nem `timeZone` nem as configurações indicarem um.",
   "A transfer is overdue if it is open and has not changed for three days.":
     "Uma transferência está atrasada se está aberta e não muda há três dias.",
   "Locations with their connection and backlog": "Locais com a sua conexão e o seu atraso",
@@ -13081,7 +13090,7 @@ Object.assign(words.en, {
   SET_ACCESS: "access changed",
   BOOK_PAID_ORDER: "order paid elsewhere",
   SET_OPENING_COST: "cost set",
-  SET_ORDER_POLICY: "order policy changed",
+  SET_ORDER_POLICY: "order policy changed", SET_SETTINGS: "settings changed",
   ERASE_RECIPIENTS: "customer data erased",
   SET_SUPPLIER: "supplier saved", CREATE_PURCHASE_ORDER: "purchase order created",
   UPDATE_PURCHASE_ORDER: "purchase order changed", RECEIVE_PURCHASE: "purchase received",
@@ -13253,7 +13262,7 @@ Object.assign(words["pt-BR"], {
   SET_ACCESS: "acesso alterado",
   BOOK_PAID_ORDER: "pedido pago em outro canal",
   SET_OPENING_COST: "custo definido",
-  SET_ORDER_POLICY: "política de pedidos alterada",
+  SET_ORDER_POLICY: "política de pedidos alterada", SET_SETTINGS: "configurações alteradas",
   ERASE_RECIPIENTS: "dados de cliente apagados",
   SET_SUPPLIER: "fornecedor salvo", CREATE_PURCHASE_ORDER: "pedido de compra criado",
   UPDATE_PURCHASE_ORDER: "pedido de compra alterado", RECEIVE_PURCHASE: "compra recebida",

@@ -49,6 +49,7 @@ const additions = (names) => ({
   // Sent as they are, these examples erase nobody and let no order expire.
   CustomerRequest: { contact: "nobody@example.com" },
   OrderPolicy: { unpaidMinutes: 0, recipientDays: 0 },
+  Settings: { currency: "EUR" },
   GrantRequest: { role: "reader" },
   StockPolicyRequest: { safetyStock: 0 },
   BatchRequest: { writes: [{ path: "/v1/items:upsert", body: { sku: "example-item", title: "Example" } }] },

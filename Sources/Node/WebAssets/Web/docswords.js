@@ -465,6 +465,14 @@ export const portuguese = {
   "Which documents to list. The default is `open`.": "Quais documentos listar. O padrão é `open`.",
   "Transfers from or to the selected locations, newest first":
     "Transferências de ou para os locais escolhidos, a partir da mais recente",
+  "The time zone and the currency of the whole chain": "O fuso horário e a moeda de toda a rede",
+  "Sets the time zone or the currency of the whole chain": "Define o fuso horário ou a moeda de toda a rede",
+  "For admins. An omitted member keeps its value, and an empty one is removed.":
+    "Para administradores. Um membro omitido mantém o seu valor, e um vazio é removido.",
+  "The IANA time zone of new locations, and of those that have none.": "O fuso horário IANA dos locais novos e dos que não têm um.",
+  "The currency of prices and costs that are imported or typed without one.": "A moeda dos preços e custos importados ou digitados sem uma.",
+  "The creator's time zone, which a new location gets if neither `timeZone` nor the settings name one.":
+    "O fuso horário de quem cria o local, usado se nem `timeZone` nem as configurações indicarem um.",
   "A transfer is overdue if it is open and has not changed for three days.":
     "Uma transferência está atrasada se está aberta e não muda há três dias.",
   "Locations with their connection and backlog": "Locais com a sua conexão e o seu atraso",

@@ -81,6 +81,12 @@ struct WriteSample: Sendable {
                 outcome: .version(1)
             ),
             WriteSample(
+                path: "/v1/settings:set",
+                body: #"{"timeZone":"America/Sao_Paulo"}"#,
+                command: .setSettings(SetSettings(timeZone: "America/Sao_Paulo")),
+                outcome: .done
+            ),
+            WriteSample(
                 path: "/v1/order-policy:set",
                 body: #"{"unpaidMinutes":90,"recipientDays":30}"#,
                 command: .setOrderPolicy(SetOrderPolicy(unpaidMinutes: 90, recipientDays: 30)),

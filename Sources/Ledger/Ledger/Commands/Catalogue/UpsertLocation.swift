@@ -33,6 +33,11 @@ public struct UpsertLocation: Equatable, Sendable {
     /// An empty set replaces `Fields.all`, and any other field that has a value. A non-empty set requires the
     /// location to exist.
     public var fields: Fields
+    /// The creator's time zone, which a new location gets if neither the command nor the ledger's settings name one.
+    ///
+    /// If it is empty or unknown, the node that receives the command uses its own.
+    public var defaultTimeZone = ""
+
     public init(
         id: LocationID,
         name: String,
@@ -72,6 +77,16 @@ extension UpsertLocation: LedgerCommand {
     var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote(document: Reference(to: values.id)) }
 
+    var numberedFields: NumberedFields {
+        var fields = NumberedFields()
+        if !defaultTimeZone.isEmpty { fields.add(1) { $0.append(text: defaultTimeZone) } }
+        return fields
+    }
+
+    mutating func read(_ fields: NumberedFields) throws(LedgerCodecError) {
+        defaultTimeZone = try fields.text(1) ?? ""
+    }
+
     func validate(_ validation: inout Validation) {
         validation.check(name: values.name, "name")
         validation.require(
@@ -85,11 +100,7 @@ extension UpsertLocation: LedgerCommand {
             "coordinates",
             "must be a latitude and a longitude in decimal degrees, such as 38.7223,-9.1393"
         )
-        validation.require(
-            values.timeZone.isEmpty || values.timeZone.isTimeZoneName,
-            "time_zone",
-            "must be a name from the IANA time zone database, such as Europe/Lisbon or UTC"
-        )
+        validation.check(timeZone: values.timeZone)
         validation.check(scaleLabels: values.scaleLabels)
         validation.check(taxID: values.taxId)
         let hours = values.openingHours
@@ -128,27 +139,5 @@ extension UpsertLocation.Fields {
     public mutating func formIntersection(_ other: Self) { self = intersection(other) }
     public mutating func formSymmetricDifference(_ other: Self) {
         self = symmetricDifference(other)
-    }
-}
-
-extension String {
-    private static let timeZoneAreas: Set<Substring> = [
-        "Africa", "America", "Antarctica", "Arctic", "Asia", "Atlantic", "Australia", "Etc",
-        "Europe", "Indian",
-        "Pacific",
-    ]
-
-    /// Whether the string has the form of an IANA time zone name.
-    ///
-    /// The list of zones is not consulted, because it differs between machines and all nodes must decide alike.
-    fileprivate var isTimeZoneName: Bool {
-        guard self != "UTC" else { return true }
-        guard NameRule.plain.accepts(self) else { return false }
-        let parts = split(separator: "/", omittingEmptySubsequences: false)
-        return (2...3).contains(parts.count) && Self.timeZoneAreas.contains(parts[0])
-            && parts.allSatisfy { part in
-                part.first?.isUppercase == true
-                    && part.allSatisfy { $0.isLetter || $0.isNumber || "_-+".contains($0) }
-            }
     }
 }

@@ -21,6 +21,8 @@ public struct BookInvoice: Equatable, Sendable {
     public var lines: [InvoiceLine]
     /// Whether this is the order's last invoice, so that the units that no invoice announces are cancelled.
     public var isFinal: Bool
+    /// The seconds by which the order's location is ahead of UTC, which the receiving node sets.
+    package var utcOffset: Int32 = 0
 
     public init(
         key: InvoiceKey,
@@ -78,7 +80,7 @@ public struct InvoiceLine: Equatable, Sendable {
     }
 }
 
-extension BookInvoice: LedgerCommand {
+extension BookInvoice: LedgerCommand, PlacesOrder {
     static var journalKind: JournalRow.Kind { .bookInvoice }
     static var scope: CommandScope { .batchable }
     package var command: Command { .bookInvoice(self) }
@@ -105,6 +107,10 @@ extension BookInvoice: LedgerCommand {
             )
         }
     }
+
+    var numberedFields: NumberedFields { offsetFields }
+
+    mutating func read(_ fields: NumberedFields) throws(LedgerCodecError) { try readOffset(fields) }
 
     func write(to bytes: inout [UInt8]) {
         bytes.append(identifier: key)

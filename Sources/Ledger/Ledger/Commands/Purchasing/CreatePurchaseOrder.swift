@@ -12,6 +12,8 @@ public struct CreatePurchaseOrder: Equatable, Sendable {
     public var note: String
     /// Whether the order is placed at once, so that its units count as incoming.
     public var isPlaced: Bool
+    /// The seconds by which the order's location is ahead of UTC, which the receiving node sets.
+    package var utcOffset: Int32 = 0
 
     public init(
         supplier: SupplierID,
@@ -44,7 +46,7 @@ public struct PurchaseLine: Equatable, Sendable {
     }
 }
 
-extension CreatePurchaseOrder: LedgerCommand {
+extension CreatePurchaseOrder: LedgerCommand, PlacesOrder {
     static var journalKind: JournalRow.Kind { .createPurchaseOrder }
     static var scope: CommandScope { .batchable }
     package var command: Command { .createPurchaseOrder(self) }
@@ -59,6 +61,10 @@ extension CreatePurchaseOrder: LedgerCommand {
         validation.check(purchases: lines)
         validation.check(name: note, "note")
     }
+
+    var numberedFields: NumberedFields { offsetFields }
+
+    mutating func read(_ fields: NumberedFields) throws(LedgerCodecError) { try readOffset(fields) }
 
     func write(to bytes: inout [UInt8]) {
         bytes.append(identifier: supplier)

@@ -20,6 +20,8 @@ public struct UpdatePurchaseOrder: Equatable, Sendable {
     public var action: Action?
     /// The version that the order must have, or nil for any.
     public var expectedVersion: UInt64?
+    /// The seconds by which the order's location is ahead of UTC, which the receiving node sets.
+    package var utcOffset: Int32 = 0
 
     public init(
         order: PurchaseOrderID,
@@ -38,7 +40,7 @@ public struct UpdatePurchaseOrder: Equatable, Sendable {
     }
 }
 
-extension UpdatePurchaseOrder: LedgerCommand {
+extension UpdatePurchaseOrder: LedgerCommand, PlacesOrder {
     static var journalKind: JournalRow.Kind { .updatePurchaseOrder }
     static var scope: CommandScope { .batchable }
     package var command: Command { .updatePurchaseOrder(self) }
@@ -58,6 +60,10 @@ extension UpdatePurchaseOrder: LedgerCommand {
             "is required unless lines, expected or note is given"
         )
     }
+
+    var numberedFields: NumberedFields { offsetFields }
+
+    mutating func read(_ fields: NumberedFields) throws(LedgerCodecError) { try readOffset(fields) }
 
     func write(to bytes: inout [UInt8]) {
         bytes.append(orderID: order)

@@ -17,7 +17,9 @@ extension LedgerRules {
         }
         order.expected = command.expected
         order.note = command.note
-        if command.isPlaced { order.place(with: found.supplier, at: state.header.logTime) }
+        if command.isPlaced {
+            order.place(with: found.supplier, on: command.day(of: state.header.logTime))
+        }
         return try save(order, replacing: nil, &state, &pending, &changes)
     }
 
@@ -48,7 +50,7 @@ extension LedgerRules {
         order.expected = command.expected ?? order.expected
         order.note = command.note ?? order.note
         switch command.action {
-        case .place?: order.place(with: found.supplier, at: state.header.logTime)
+        case .place?: order.place(with: found.supplier, on: command.day(of: state.header.logTime))
         case .close?, .cancel?: order.end()
         case nil: break
         }
@@ -182,9 +184,9 @@ extension PurchaseOrder {
         index < lines.count ? incoming(lines[index]) : 0
     }
 
-    mutating func place(with supplier: Supplier, at time: LogTime) {
+    mutating func place(with supplier: Supplier, on day: CalendarDate) {
         state = .ordered
-        expected = expected ?? CalendarDate(time).adding(days: supplier.leadDays)
+        expected = expected ?? day.adding(days: supplier.leadDays)
     }
 
     /// Cancels all open units.

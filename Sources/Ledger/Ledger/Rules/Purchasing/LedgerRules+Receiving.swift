@@ -96,7 +96,9 @@ extension LedgerRules {
             return .refused(refusal)
         }
         if order.isOpen { order.expected = command.expected ?? order.expected }
-        if order.state == .draft { order.place(with: found.supplier, at: state.header.logTime) }
+        if order.state == .draft {
+            order.place(with: found.supplier, on: command.day(of: state.header.logTime))
+        }
         order.bill(command, isNew: before == nil)
         guard order.lines.count <= LedgerLimits.linesMax else {
             return .refused(

@@ -1,0 +1,30 @@
+public import Ledger
+import LedgerAPI
+import SwiftProtobuf
+
+/// The settings of the whole chain.
+extension EstoqueClient {
+    /// Changes the given settings and keeps the others; an empty string removes a setting.
+    public func setSettings(
+        timeZone: String? = nil,
+        currency: String? = nil,
+        id: RequestID = .mint(),
+        timeout: Duration? = nil
+    ) async throws(EstoqueError) -> Answer {
+        let command = SetSettings(timeZone: timeZone, currency: currency)
+        return try await send(.setSettings(command), id: id, timeout: timeout)
+    }
+
+    /// Returns the ledger's settings, which are empty until they are set.
+    public func settings(
+        _ consistency: ReadConsistency = .stale,
+        timeout: Duration? = nil
+    ) async throws(EstoqueError) -> ReadResult<LedgerSettings> {
+        var query = ProtoGetSettingsRequest()
+        query.consistency = ProtoConsistency(consistency)
+        let answer: ProtoGetSettingsResponse =
+            try await ask(ServicePath.getSettings, query, timeout: timeout)
+        let settings = LedgerSettings(timeZone: answer.timeZone, currency: answer.currency)
+        return ReadResult(settings, answer.stamp)
+    }
+}

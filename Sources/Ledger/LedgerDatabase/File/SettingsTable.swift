@@ -1,0 +1,48 @@
+package import Ledger
+package import SQLiteSupport
+
+/// The table `settings`, whose one row is the record of the ``LedgerSettings``.
+///
+/// It is empty until a setting is made. A file of an older release lacks it until it is opened for writing.
+enum SettingsTable {
+    static let schema = """
+        CREATE TABLE IF NOT EXISTS settings (id INTEGER PRIMARY KEY CHECK (id = 1), body BLOB NOT NULL) STRICT;
+        """
+
+    /// Returns the record, or nil if no setting was ever made.
+    static func read(_ connection: Connection) throws(DatabaseError) -> StoreRecord? {
+        guard try connection.hasTable("settings") else { return nil }
+        let row = try connection.prepare("SELECT body FROM settings")
+        guard try row.step() else { return nil }
+        return try StoreRecordColumns.record(row, 0, .settings)
+    }
+
+    static func write(_ record: StoreRecord, _ connection: Connection) throws(DatabaseError) {
+        var body: [UInt8] = []
+        record.encode(into: &body)
+        let statement = try connection.prepare("REPLACE INTO settings VALUES (1, ?1)")
+        statement.bind(1, body)
+        try statement.run()
+    }
+}
+
+extension StoreRecordColumns {
+    /// Returns a query for all store records in the order of their keys, from every table that has some.
+    package static func selectAll(_ connection: Connection) throws(DatabaseError) -> Statement {
+        var query = "SELECT \(names) FROM store_record"
+        if try connection.hasTable("settings") {
+            query +=
+                " UNION ALL SELECT \(StoreRecordKey.Kind.settings.rawValue), 0, 0, 0, body FROM settings"
+        }
+        return try connection.prepare(query + " ORDER BY 1, 2, 3, 4")
+    }
+}
+
+extension DatabaseReader {
+    package func settings() throws(DatabaseError) -> LedgerSettings {
+        guard case .settings(let found)? = try rows.storeRecord(.settings) else {
+            return LedgerSettings()
+        }
+        return found
+    }
+}
