@@ -177,6 +177,7 @@ struct LimitTests {
         limits.connectionsMax = 3
         limits.overflowConnectionsMax = 0
         var router = EchoServer.router
+        router.authenticatesCallers = { true }
         router.admission = { call in
             guard call.metadata["authorization"] != nil else {
                 return GRPCStatus(.unauthenticated, "who are you?")

@@ -102,14 +102,53 @@ import Testing
         #expect(manager.reachToCheck(of: .batch(Batch(commands: [edit, grant]))) == nil)
     }
 
-    @Test func `adding a token keeps the previous token valid and drops older ones`() {
+    @Test(arguments: [(FeatureVersion.thirdRelease, [3, 2] as [UInt64]), (.fourthRelease, [3])])
+    func `a new token ends the old one, except in entries of earlier releases`(
+        version: FeatureVersion,
+        valid: [UInt64]
+    ) {
         var scene = Scene.stocked()
+        scene.featureVersion = version
         for number in 1...3 as ClosedRange<UInt64> {
             scene.run(
                 .setAccess(SetAccess(name: Self.till, role: .admin, token: token(number)))
             )
         }
+        #expect(grant(scene)?.tokens == valid.map(token))
+    }
+
+    @Test func `a rotation keeps the previous token, also when it is repeated`() throws {
+        var scene = Scene.stocked()
+        scene.featureVersion = .fourthRelease
+        for number in [1, 2, 3, 3] as [UInt64] {
+            let command = Command.setAccess(
+                SetAccess(name: Self.till, role: .admin, token: token(number), rotates: true)
+            )
+            let entry = LedgerEntry.request(
+                Request(id: RequestID(unchecked: "r"), actor: Self.till, command: command),
+                stamp: LogTime(microseconds: 1)
+            )
+            var bytes: [UInt8] = []
+            entry.encode(into: &bytes)
+            let decoded = try LedgerEntry.decode(bytes.span.bytes)
+            #expect(decoded == entry)
+            scene.run(command)
+        }
         #expect(grant(scene)?.tokens == [token(3), token(2)])
+    }
+
+    @Test(arguments: [FeatureVersion.thirdRelease, .fourthRelease])
+    func `the last revocation leaves an empty row, except in entries of earlier releases`(
+        version: FeatureVersion
+    ) {
+        var scene = Scene.stocked()
+        scene.featureVersion = version
+        let revocation = Command.setAccess(SetAccess(name: Self.till, role: nil))
+        scene.run(revocation)
+        #expect(scene.state.storeRecord(.access(of: Self.till)) == nil)
+        scene.run(.setAccess(SetAccess(name: Self.till, role: .admin)), revocation)
+        let row = scene.state.storeRecord(.access(of: Self.till))
+        #expect(row == (version == .fourthRelease ? .access([]) : nil))
     }
 
     @Test func `thousands of grants are spread over many rows without affecting each other`() {

@@ -1,5 +1,6 @@
 import ConnectSupport
 import Foundation
+import HTTPCommon
 import HTTPSupport
 import JSON
 import NIOCore
@@ -8,8 +9,12 @@ import NIOHTTP1
 /// Serves `/healthz` and `/metrics`, and offers every other request to the components.
 struct ConnectResponder: HTTPResponder {
     let components: [any Component]
+    let hosts: AcceptedHosts
 
     func respond(to request: HTTPRequest) async throws -> HTTPResponse {
+        if let problem = hosts.problem(with: request[header: "host"]) {
+            return problem.reply.response(isShared: false)
+        }
         let path = request.head.uri.prefix { $0 != "?" }.split(separator: "/")
             .map { $0.removingPercentEncoding ?? String($0) }
         if path == ["healthz"] { return await health() }

@@ -1,5 +1,6 @@
 import ArgumentParser
 import ConnectSupport
+import HTTPCommon
 import LedgerClient
 import Logging
 import StoreSources
@@ -11,6 +12,7 @@ struct ConnectSettings: Sendable {
     var data: String
     /// The address for health checks, metrics, feeds and Debezium's events.
     var listen: NodeAddress
+    var hosts: AcceptedHosts
     var logLevel: Logger.Level
     var cluster: ClusterSettings
     var stores: [SourceSettings]
@@ -24,6 +26,14 @@ struct ConnectSettings: Sendable {
             throw table.error("listen", #"must be an address, such as "127.0.0.1:7080""#)
         }
         self.listen = listen
+        let names = try table.texts("hostNames") ?? []
+        guard names.allSatisfy(AcceptedHosts.isName) else {
+            throw table.error(
+                "hostNames",
+                #"must be names without ports, such as ["feeds.example"]"#
+            )
+        }
+        hosts = AcceptedHosts(names + [listen.host])
         logLevel = try table.choice("logLevel") ?? .info
         cluster = try ClusterSettings(table.required("cluster", table.section))
         stores = try SourceSettings.all(in: table, cluster: cluster, data: data)

@@ -47,7 +47,7 @@ struct RunCommand: AsyncParsableCommand {
         }
 
         let server = HTTPListener.small(
-            ConnectResponder(components: components),
+            ConnectResponder(components: components, hosts: settings.hosts),
             host: settings.listen.host,
             port: settings.listen.port,
             limits: ListenerLimits(),

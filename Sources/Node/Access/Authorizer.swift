@@ -4,7 +4,7 @@ package import NIOCore
 package import NodeInterface
 import Synchronization
 
-/// Identifies callers and checks their permissions, on the ports that enforce roles.
+/// Identifies callers and checks their permissions, while roles are enforced.
 package final class Authorizer: Sendable {
     /// The reason for a denial, as counted in the metrics.
     package enum Denial: Int, CaseIterable, Sendable {
@@ -44,21 +44,49 @@ package final class Authorizer: Sendable {
     }
 
     package let grants: GrantTable
+    private let isEnforced: @Sendable () -> Bool
     private let notReadyReason: NotReadyReason
-    private let certificateName: CertificateName
+    package let certificateName: CertificateName
     private let logger: Logger
     private let denied = Mutex(Denied())
 
     package init(
         _ grants: GrantTable,
         logger: Logger,
+        isEnforced: @escaping @Sendable () -> Bool = { true },
         notReadyReason: @escaping NotReadyReason,
         certificateName: @escaping CertificateName
     ) {
         self.grants = grants
+        self.isEnforced = isEnforced
         self.notReadyReason = notReadyReason
         self.logger = logger
         self.certificateName = certificateName
+    }
+
+    /// This authorizer while roles are enforced, and nil while every caller may do everything.
+    ///
+    /// The answer changes while the process runs, so ask for each request. It takes no lock.
+    package var ifEnforced: Authorizer? { isEnforced() ? self : nil }
+
+    /// Returns the reason to refuse a first grant after which its sender couldn't make a second one.
+    ///
+    /// `token` and `certificate` are the sender's credentials.
+    package func lockout(
+        by change: SetAccess,
+        token: TokenDigest?,
+        certificate: Ledger.Actor?
+    ) -> FieldViolation? {
+        guard ifEnforced == nil, let role = change.role else { return nil }
+        if let token, grants.grant(token: token)?.role == .admin { return nil }
+        if role == .admin, change.token != nil || change.name == certificate { return nil }
+        return FieldViolation(
+            field: "role",
+            description: """
+                must be admin, with a token, in the ledger's first grant, which turns roles on and would otherwise \
+                lock you out. Start with: estoque access grant YOUR-NAME --role admin --token
+                """
+        )
     }
 
     /// Returns the caller's grant: by its token if it has one, else by its certificate, else the anonymous grant.

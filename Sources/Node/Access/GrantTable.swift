@@ -29,8 +29,22 @@ package final class GrantTable: Sendable {
     }
 
     private let grants = Mutex(Grants())
+    private let hasHadGrants = Atomic(false)
+    private let isPending = Atomic(false)
 
     package init() {}
+
+    /// Whether the ledger has ever had a grant, or may have one that the node hasn't applied yet.
+    package var isRestricted: Bool {
+        // `take` sets `hasHadGrants` before the table becomes complete, so this order of reads leaves no gap.
+        !isComplete || hasHadGrants.load(ordering: .acquiring)
+    }
+
+    /// Whether the table has every grant that the node's own files hold.
+    package var isComplete: Bool {
+        get { !isPending.load(ordering: .acquiring) }
+        set { isPending.store(!newValue, ordering: .releasing) }
+    }
 
     /// Grants admin access to the local token, which is kept in a file on the node's own machine.
     package func admit(_ token: TokenDigest, as name: Ledger.Actor) {
@@ -41,7 +55,11 @@ package final class GrantTable: Sendable {
     /// Replaces the grants of one row with that row's current record from the ledger.
     package func take(_ record: StoreRecord?, of row: Int) {
         var next: [AccessGrant] = []
-        if case .access(let stored)? = record { next = stored }
+        if case .access(let stored)? = record {
+            next = stored
+            // A row remains after its last grant is revoked, so even an empty one counts.
+            hasHadGrants.store(true, ordering: .releasing)
+        }
         let onFirstGrant = grants.withLock { grants in
             let wasEmpty = grants.byName.isEmpty
             grants.put(next, in: row)

@@ -3,8 +3,8 @@ package import NodeInterface
 
 /// Warns if a ledger has access grants that this node doesn't enforce.
 ///
-/// An operator who created grants believes that the ledger is protected. But a node that was restored or started by
-/// hand can easily lack `--access roles`, and nothing else would reveal that, because every request succeeds.
+/// An operator who created grants believes that the ledger is protected. But a node may still run with
+/// `--access open`, and nothing else would reveal that, because every request succeeds.
 package struct OpenLedgerWarning: Sendable {
     private let grants: GrantTable
     private let enforcesRoles: Bool
@@ -27,6 +27,6 @@ package struct OpenLedgerWarning: Sendable {
     /// A gauge of the number of unenforced grants, meant for alerting.
     package var sample: NodeMetrics.Sample {
         .gauge("estoque_access_grants_unenforced", enforcesRoles ? 0 : Double(grants.count))
-            .help("Grants in the ledger while this node runs without --access roles.")
+            .help("Grants in the ledger while this node runs with --access open.")
     }
 }

@@ -18,8 +18,8 @@ package struct LedgerServices: Sendable {
     let limits: LedgerServiceLimits
     /// The access grants that the node knows; nil for a store's agent.
     let access: GrantTable?
-    /// The authorizer; nil if access control is off.
-    let authorizer: Authorizer?
+    /// The process's authorizer, whether or not it enforces roles now; nil with `--access open`.
+    let installedAuthorizer: Authorizer?
     /// The node's cart service, shared with HTTP; if it is nil, as on a store's agent, cart commands are refused.
     let carts: CartService?
     let trustedProxies: TrustedProxies
@@ -43,12 +43,15 @@ package struct LedgerServices: Sendable {
         self.queries = queries
         self.limits = limits
         self.access = access
-        self.authorizer = authorizer
+        installedAuthorizer = authorizer
         self.carts = carts
         self.trustedProxies = trustedProxies
         self.requestLog = requestLog
         self.reports = reports
     }
+
+    /// The authorizer, or nil while roles aren't enforced.
+    var authorizer: Authorizer? { installedAuthorizer?.ifEnforced }
 
     /// Adds every method to `router`.
     package func register(in router: inout GRPCRouter) {
@@ -65,7 +68,8 @@ package struct LedgerServices: Sendable {
         registerCluster(in: &router)
         registerAccess(in: &router)
         router.observer = { trace($0) }
-        if authorizer != nil { router.admission = { admit($0) } }
+        router.admission = { admit($0) }
+        router.authenticatesCallers = { authorizer != nil }
     }
 }
 

@@ -7,7 +7,7 @@ import NIOHTTP1
 
 /// The credentials of a request to a store's agent, and the permission that its route needs.
 struct TillCaller: Sendable {
-    /// Nil if access control is off.
+    /// Nil with `--access open`.
     private let authorizer: Authorizer?
     private let channel: any Channel
     private let token: TokenDigest?
@@ -30,9 +30,9 @@ struct TillCaller: Sendable {
 
     /// Throws unless the caller currently has the permission; long-lived streams call this repeatedly.
     func check() async throws {
-        guard let authorizer, need != .nothing else { return }
+        guard let authorizer = authorizer?.ifEnforced, need != .nothing else { return }
         // The connection's certificate can only be read on its event loop.
-        try await channel.eventLoop.submit { [self] in
+        try await channel.eventLoop.submit { [self, authorizer] in
             do throws(Authorizer.AuthorizationError) {
                 _ = try authorizer.authorize(
                     on: channel,

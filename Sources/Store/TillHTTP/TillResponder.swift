@@ -20,9 +20,8 @@ import Foundation
 final class TillResponder: HTTPResponder {
     let agent: any TillService
     let limits: TillLimits
-    /// Whether the server listens only on this machine, in which case `Host` must be a local name.
-    private let isLocal: Bool
-    /// Nil if access control is off.
+    private let hosts: AcceptedHosts
+    /// Nil with `--access open`.
     let authorizer: Authorizer?
     let forward: TillServer.Forward
     private let session: SessionResponder
@@ -33,7 +32,7 @@ final class TillResponder: HTTPResponder {
     init(
         agent: any TillService,
         limits: TillLimits,
-        isLocal: Bool,
+        hosts: AcceptedHosts,
         isSecure: Bool,
         authorizer: Authorizer?,
         forward: @escaping TillServer.Forward
@@ -41,7 +40,7 @@ final class TillResponder: HTTPResponder {
         self.forward = forward
         self.agent = agent
         self.limits = limits
-        self.isLocal = isLocal
+        self.hosts = hosts
         self.authorizer = authorizer
         session = SessionResponder(authorizer: authorizer, cookie: .till, isSecure: isSecure)
     }
@@ -58,7 +57,9 @@ final class TillResponder: HTTPResponder {
     }
 
     private func answer(_ request: HTTPRequest) async throws -> HTTPResponse {
-        try LocalHost.check(request[header: "host"], isLocal: isLocal)
+        if session.authorizer == nil, let problem = hosts.problem(with: request[header: "host"]) {
+            throw problem
+        }
         let (route, query) = Self.target(request)
         if route == .other { throw HTTPProblem.notFound }
         let caller = TillCaller(request, to: route, authorizer)

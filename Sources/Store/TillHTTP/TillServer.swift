@@ -41,7 +41,8 @@ package struct TillServer: Service {
     ///   - host: The address to listen on; by default, this machine only.
     ///   - port: The port to listen on; 0 lets the system choose.
     ///   - limits: The limits on tills' requests and connections.
-    ///   - authorizer: Authorizes tills; nil if access control is off.
+    ///   - authorizer: Authorizes tills; nil with `--access open`.
+    ///   - hosts: The host names that the server answers to while roles aren't enforced.
     ///   - prepareChannel: Adds what each connection needs below HTTP, such as TLS.
     ///   - forward: Sends the cluster a request that the agent can't decide itself.
     ///   - eventLoopGroup: The event loops that run the connections.
@@ -52,6 +53,7 @@ package struct TillServer: Service {
         port: Int = 8090,
         limits: TillLimits = TillLimits(),
         authorizer: Authorizer? = nil,
+        hosts: AcceptedHosts = AcceptedHosts(),
         prepareChannel: ChannelPreparation? = nil,
         forward: @escaping Forward = { _, _ in .noLeader },
         eventLoopGroup: any EventLoopGroup,
@@ -61,7 +63,7 @@ package struct TillServer: Service {
             TillResponder(
                 agent: agent,
                 limits: limits,
-                isLocal: LocalHost.isLocal(host),
+                hosts: hosts,
                 isSecure: prepareChannel != nil,
                 authorizer: authorizer,
                 forward: forward

@@ -1,5 +1,6 @@
 import Foundation
 import Ledger
+import LedgerClient
 import TestSupport
 import Testing
 
@@ -8,7 +9,7 @@ import Testing
 /// Tests of the agent's on-disk cache of access grants.
 @Suite struct AccessFileTests {
     private static let store = LocationID(unchecked: "faro")
-    private static let grants = [
+    private static let list = [
         AccessGrant(
             name: Ledger.Actor(unchecked: "ana"),
             role: .store,
@@ -22,6 +23,7 @@ import Testing
             tokens: []
         ),
     ]
+    private static let grants = StoreGrants(grants: list, areEnforced: true)
 
     @Test func `saved grants are read back, from a file that only the agent's user can read`()
         throws
@@ -29,8 +31,11 @@ import Testing
         let folder = try TemporaryDirectory()
         let file = AccessFile(in: folder.path, of: Self.store)
         #expect(try file.read() == nil)
-        try file.write([])
-        #expect(try file.read() == [])
+        for areEnforced in [true, false] {
+            let empty = StoreGrants(grants: [], areEnforced: areEnforced)
+            try file.write(empty)
+            #expect(try file.read() == empty)
+        }
         try file.write(Self.grants)
         #expect(try file.read() == Self.grants)
         let attributes = try FileManager.default.attributesOfItem(atPath: file.path)

@@ -18,10 +18,20 @@ import Testing
         )
     }
 
-    @Test func `an agent has no access control unless --access roles is given`() throws {
-        #expect(try !resolve().hasRoles)
-        #expect(try resolve("--access", "roles").hasRoles)
+    @Test func `an agent follows its cluster unless --access is given`() throws {
+        #expect(try resolve().access == nil)
+        #expect(try resolve("--access", "roles").access == .roles)
         #expect(throws: (any Error).self) { try resolve("--access", "some") }
+    }
+
+    @Test(arguments: ["--rpc-address", "--http-address"])
+    func `an agent without TLS listens beyond loopback only with --access open`(flag: String) throws
+    {
+        #expect(throws: ValidationError.self) { try resolve(flag, "0.0.0.0:7") }
+        #expect(throws: ValidationError.self) {
+            try resolve(flag, "0.0.0.0:7", "--access", "roles")
+        }
+        #expect(try resolve(flag, "0.0.0.0:7", "--access", "open").access == .open)
     }
 
     @Test(arguments: ["0s", "999ms", "61s", "soon"])

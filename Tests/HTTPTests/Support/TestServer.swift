@@ -1,4 +1,5 @@
 import Access
+import HTTPCommon
 import Logging
 import NIOCore
 import NIOPosix
@@ -24,6 +25,7 @@ func withServer(
     configuration.limits = limits
     configuration.trustedProxies = proxies
     configuration.authorizer = authorizer
+    configuration.hosts = AcceptedHosts(["t", "test"])
     try await running(body) { logger, onServerRunning in
         NodeHTTPServer(
             node: node,

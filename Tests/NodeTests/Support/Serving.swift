@@ -57,7 +57,7 @@ func ask(
             }
         }
     return try await channel.executeThenClose { inbound, outbound in
-        var text = "\(request) HTTP/1.0\r\nHost: test\r\n"
+        var text = "\(request) HTTP/1.0\r\nHost: localhost\r\n"
         if let json {
             text += "Content-Type: application/json\r\nContent-Length: \(json.utf8.count)\r\n"
         }

@@ -18,7 +18,8 @@ extension ProtoSetAccessRequest: CommandMessage {
             locations: locationIds.enumerated().map { index, id in
                 reader.identifier(id, "location_ids[\(index)]")
             },
-            token: digest
+            token: digest,
+            rotates: rotate
         )
     }
 
@@ -28,6 +29,7 @@ extension ProtoSetAccessRequest: CommandMessage {
         role = command.namedRole.map(ProtoAccessRole.init(matching:)) ?? .unspecified
         locationIds = command.locations.map(\.text)
         if let token = command.token { tokenDigest.append(contentsOf: token.bytes) }
+        rotate = command.rotates
     }
 }
 

@@ -111,8 +111,11 @@ package nonisolated struct ProtoSetAccessRequest: Sendable {
   /// For the store role: the locations at which the holder may act.
   package var locationIds: [String] = []
 
-  /// The SHA-256 (32 bytes) of a new token for this name. The previous token stays valid until the next one is set.
+  /// The SHA-256 (32 bytes) of a new token for this name. It ends the name's other tokens.
   package var tokenDigest: Data = Data()
+
+  /// With a new token: the previous token stays valid until the next one is set, so that a program needs no downtime.
+  package var rotate: Bool = false
 
   package var validateOnly: Bool = false
 
@@ -187,9 +190,21 @@ package nonisolated struct ProtoListStoreAccessResponse: Sendable {
   /// Sorted by name.
   package var grants: [ProtoStoreAccessGrant] = []
 
+  /// Whether the node enforces roles, in which case the store's agent does so too.
+  package var enforced: Bool {
+    get {_enforced ?? false}
+    set {_enforced = newValue}
+  }
+  /// Returns true if `enforced` has been explicitly set.
+  package var hasEnforced: Bool {self._enforced != nil}
+  /// Clears the value of `enforced`. Subsequent reads from it will return its default value.
+  package mutating func clearEnforced() {self._enforced = nil}
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
+
+  fileprivate var _enforced: Bool? = nil
 }
 
 package nonisolated struct ProtoStoreAccessGrant: Sendable {
@@ -220,7 +235,7 @@ nonisolated extension ProtoAccessRole: SwiftProtobuf._ProtoNameProviding {
 
 nonisolated extension ProtoSetAccessRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".SetAccessRequest"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{1}name\0\u{1}role\0\u{3}location_ids\0\u{3}token_digest\0\u{4}\u{9}validate_only\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{1}name\0\u{1}role\0\u{3}location_ids\0\u{3}token_digest\0\u{1}rotate\0\u{4}\u{8}validate_only\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -234,6 +249,7 @@ nonisolated extension ProtoSetAccessRequest: SwiftProtobuf.Message, SwiftProtobu
       case 4: try { try decoder.decodeSingularEnumField(value: &self.role) }()
       case 5: try { try decoder.decodeRepeatedStringField(value: &self.locationIds) }()
       case 6: try { try decoder.decodeSingularBytesField(value: &self.tokenDigest) }()
+      case 7: try { try decoder.decodeSingularBoolField(value: &self.rotate) }()
       case 15: try { try decoder.decodeSingularBoolField(value: &self.validateOnly) }()
       default: break
       }
@@ -259,6 +275,9 @@ nonisolated extension ProtoSetAccessRequest: SwiftProtobuf.Message, SwiftProtobu
     if !self.tokenDigest.isEmpty {
       try visitor.visitSingularBytesField(value: self.tokenDigest, fieldNumber: 6)
     }
+    if self.rotate != false {
+      try visitor.visitSingularBoolField(value: self.rotate, fieldNumber: 7)
+    }
     if self.validateOnly != false {
       try visitor.visitSingularBoolField(value: self.validateOnly, fieldNumber: 15)
     }
@@ -272,6 +291,7 @@ nonisolated extension ProtoSetAccessRequest: SwiftProtobuf.Message, SwiftProtobu
     if lhs.role != rhs.role {return false}
     if lhs.locationIds != rhs.locationIds {return false}
     if lhs.tokenDigest != rhs.tokenDigest {return false}
+    if lhs.rotate != rhs.rotate {return false}
     if lhs.validateOnly != rhs.validateOnly {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
@@ -409,7 +429,7 @@ nonisolated extension ProtoListStoreAccessRequest: SwiftProtobuf.Message, SwiftP
 
 nonisolated extension ProtoListStoreAccessResponse: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".ListStoreAccessResponse"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}grants\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}grants\0\u{1}enforced\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -418,20 +438,29 @@ nonisolated extension ProtoListStoreAccessResponse: SwiftProtobuf.Message, Swift
       // enabled. https://github.com/apple/swift-protobuf/issues/1034
       switch fieldNumber {
       case 1: try { try decoder.decodeRepeatedMessageField(value: &self.grants) }()
+      case 2: try { try decoder.decodeSingularBoolField(value: &self._enforced) }()
       default: break
       }
     }
   }
 
   package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
     if !self.grants.isEmpty {
       try visitor.visitRepeatedMessageField(value: self.grants, fieldNumber: 1)
     }
+    try { if let v = self._enforced {
+      try visitor.visitSingularBoolField(value: v, fieldNumber: 2)
+    } }()
     try unknownFields.traverse(visitor: &visitor)
   }
 
   package static func ==(lhs: ProtoListStoreAccessResponse, rhs: ProtoListStoreAccessResponse) -> Bool {
     if lhs.grants != rhs.grants {return false}
+    if lhs._enforced != rhs._enforced {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -25,12 +25,27 @@ extension EstoqueClient {
     package func storeAccess(
         at location: LocationID,
         timeout: Duration? = nil
-    ) async throws(EstoqueError) -> [AccessGrant] {
+    ) async throws(EstoqueError) -> StoreGrants {
         var query = ProtoListStoreAccessRequest()
         query.locationID = location.text
         let answer: ProtoListStoreAccessResponse =
             try await ask(ServicePath.listStoreAccess, query, timeout: timeout)
-        return answer.grants.compactMap { AccessGrant($0, at: location) }
+        return StoreGrants(
+            grants: answer.grants.compactMap { AccessGrant($0, at: location) },
+            // A node of 0.3.0 doesn't say, but if it enforces roles, it lists at least the agent's own grant.
+            areEnforced: answer.hasEnforced ? answer.enforced : !answer.grants.isEmpty
+        )
+    }
+}
+
+/// The grants that apply at a store, and whether the cluster enforces roles.
+package struct StoreGrants: Equatable, Sendable {
+    package var grants: [AccessGrant]
+    package var areEnforced: Bool
+
+    package init(grants: [AccessGrant], areEnforced: Bool) {
+        self.grants = grants
+        self.areEnforced = areEnforced
     }
 }
 

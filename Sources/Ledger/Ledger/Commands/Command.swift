@@ -235,7 +235,7 @@ extension LedgerRules {
         case .revokeAllotment(let command): try revoke(command, &state, &pending, &changes)
         case .resolveConflict(let command): try resolve(command, &state, &pending, &changes)
         case .replayFact(let command): try replay(command, origin, &state, &changes)
-        case .setAccess(let command): try setAccess(command, &state, &changes)
+        case .setAccess(let command): try setAccess(command, origin, &state, &changes)
         case .setRetention(let command): try setRetention(command, &state)
         case .setSettings(let command): try setSettings(command, &state)
         case .setOrderPolicy(let command): try setOrderPolicy(command, &state)

@@ -1,12 +1,8 @@
 /// The rule that stores access grants; the gRPC and HTTP services enforce them.
 extension LedgerRules {
-    /// The number of valid tokens per caller.
-    ///
-    /// The previous token stays valid so that no client is locked out during a rotation.
-    private static let tokensRetained = 2
-
     static func setAccess<State: LedgerRows>(
         _ command: SetAccess,
+        _ origin: CommandOrigin,
         _ state: inout State,
         _ changes: inout LedgerChanges
     ) throws(State.Failure) -> Outcome {
@@ -17,23 +13,37 @@ extension LedgerRules {
         }
         let key = StoreRecordKey.access(of: command.name)
         var grants: [AccessGrant] = []
-        if case .access(let stored)? = try state.storeRecord(key) { grants = stored }
+        let record = try state.storeRecord(key)
+        if case .access(let stored)? = record { grants = stored }
         let old = grants.first { $0.name == command.name }
         grants.removeAll { $0.name == command.name }
         if let role = command.namedRole {
-            let tokens = [command.token].compactMap { $0 } + (old?.tokens ?? [])
             grants.append(
                 AccessGrant(
                     name: command.name,
                     as: role,
                     locations: command.locations.sorted(),
-                    tokens: Array(tokens.prefix(tokensRetained))
+                    tokens: tokens(after: command, origin, old: old?.tokens ?? [])
                 )
             )
             grants.sort { $0.name < $1.name }
         }
         changes.access.append(key)
-        state.setStoreRecord(grants.isEmpty ? nil : .access(grants), key: key)
+        // The empty row records that the ledger has had a grant, so revoking the last one doesn't open the ledger.
+        let keepsRow = !grants.isEmpty || record != nil && origin.featureVersion >= .fourthRelease
+        state.setStoreRecord(keepsRow ? .access(grants) : nil, key: key)
         return .done
+    }
+
+    /// Returns the tokens that are valid after the command, newest first.
+    private static func tokens(
+        after command: SetAccess,
+        _ origin: CommandOrigin,
+        old: [TokenDigest]
+    ) -> [TokenDigest] {
+        guard let new = command.token else { return old }
+        guard origin.featureVersion >= .fourthRelease else { return [new] + old.prefix(1) }
+        // A rotation that is repeated under another request id must not push the previous token out.
+        return command.rotates ? [new] + old.filter { $0 != new }.prefix(1) : [new]
     }
 }

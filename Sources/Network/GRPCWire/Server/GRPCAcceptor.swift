@@ -20,7 +20,7 @@ package struct GRPCAcceptor: Sendable {
         connections = ServerConnections(
             limiter: limiter,
             buffers: buffers,
-            authenticatesCallers: router.admission != nil
+            authenticatesCallers: router.authenticatesCallers
         )
     }
 

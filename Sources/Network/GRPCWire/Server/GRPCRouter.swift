@@ -21,6 +21,8 @@ package struct GRPCRouter: Sendable {
     package var observer: (@Sendable (GRPCServerCall) -> Void)?
     /// Checks every call before its handler runs; returning a status rejects the call.
     package var admission: (@Sendable (GRPCServerCall) -> GRPCStatus?)?
+    /// Returns whether callers must identify themselves now; a full server evicts those that haven't.
+    package var authenticatesCallers: @Sendable () -> Bool = { false }
 
     /// Returns the status for calls on a connection that is over the server's connection limit.
     package var whenFull: @Sendable () -> GRPCStatus = {

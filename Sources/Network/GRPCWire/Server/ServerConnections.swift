@@ -31,10 +31,14 @@ final class ServerConnections: Sendable {
 
     private let limiter: ConnectionLimiter
     private let buffers: BufferBudget
-    private let authenticatesCallers: Bool
+    private let authenticatesCallers: @Sendable () -> Bool
     private let state = Mutex(State())
 
-    init(limiter: ConnectionLimiter, buffers: BufferBudget, authenticatesCallers: Bool) {
+    init(
+        limiter: ConnectionLimiter,
+        buffers: BufferBudget,
+        authenticatesCallers: @escaping @Sendable () -> Bool
+    ) {
         self.limiter = limiter
         self.buffers = buffers
         self.authenticatesCallers = authenticatesCallers
@@ -110,7 +114,7 @@ final class ServerConnections: Sendable {
                 oldest.channel.eventLoop.execute { oldest.connection.value.evictUnauthenticated() }
             }
             state.overflow.remove(ObjectIdentifier(channel))
-            state.add(bound, on: channel, isAuthenticated: !authenticatesCallers)
+            state.add(bound, on: channel, isAuthenticated: !authenticatesCallers())
             return true
         }
     }

@@ -52,7 +52,7 @@ extension RequestLog {
             head.uri,
             status: status.map { "\($0)" } ?? "abandoned",
             since: start,
-            by: authorizer?.grant(on: channel, token: HTTPCaller.token(in: head))?.name,
+            by: authorizer?.ifEnforced?.grant(on: channel, token: HTTPCaller.token(in: head))?.name,
             from: origin
         )
     }

@@ -7,17 +7,19 @@ import NIOHTTP1
 
 /// Handles `POST /v1/session`, which signs a browser in or out.
 package struct SessionResponder {
-    /// Nil if access control is off.
-    package let authorizer: Authorizer?
+    private let installedAuthorizer: Authorizer?
     let cookie: SessionCookie
     /// Whether this server itself uses TLS.
     let isSecure: Bool
 
     package init(authorizer: Authorizer?, cookie: SessionCookie, isSecure: Bool) {
-        self.authorizer = authorizer
+        installedAuthorizer = authorizer
         self.cookie = cookie
         self.isSecure = isSecure
     }
+
+    /// The authorizer, or nil while roles aren't enforced.
+    package var authorizer: Authorizer? { installedAuthorizer?.ifEnforced }
 
     private static let bodyBytesMax = 1_024
 

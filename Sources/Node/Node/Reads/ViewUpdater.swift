@@ -15,6 +15,8 @@ final class ViewUpdater {
     var locations: [LocationKey: LocationInfo] = [:]
     /// The outcomes of all entries applied since the node started.
     private(set) var tally = LedgerTally()
+    /// The index that the node must apply before its grant table is complete, or nil once it is.
+    private var awaitedGrant: LogIndex?
 
     init(_ node: NodeLoop) { self.node = node }
 
@@ -78,6 +80,13 @@ final class ViewUpdater {
             return
         }
         for key in node.core.machine.changes.access { publishAccess(key) }
+        // The awaited entry may be replaced by a new leader, but a staleness proof shows that nothing is missing.
+        if let awaitedGrant, !node.isStateUnavailable,
+            node.core.appliedIndex >= awaitedGrant || node.core.completeAsOf != nil
+        {
+            self.awaitedGrant = nil
+            node.shared.access.isComplete = true
+        }
         node.recalls.waiters.note(changed: node.core.machine.changes.levels)
         tally.add(node.core.machine.changes.tally)
         node.core.machine.changes.removeAll()
@@ -180,6 +189,12 @@ final class ViewUpdater {
     func loadDirectories() {
         node.shared.measures.replace(with: node.core.machine.state.measures)
         for row in 0..<StoreRecordKey.accessRows { publishAccess(.access(row)) }
+    }
+
+    /// Marks the grant table as incomplete at startup, if the log has an unapplied grant or the database is damaged.
+    func awaitGrants(through index: LogIndex?) {
+        awaitedGrant = index ?? (node.isStateUnavailable ? node.core.appliedIndex : nil)
+        node.shared.access.isComplete = awaitedGrant == nil
     }
 
     /// Publishes the current value of one access record to the HTTP and gRPC services.

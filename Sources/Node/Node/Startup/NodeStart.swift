@@ -149,6 +149,7 @@ extension ReplicaNode {
         if let damage = found.damage { loop.health.stateFailed(damage) }
         loop.connections.noteLedger()
         loop.view.loadDirectories()
+        loop.view.awaitGrants(through: found.unappliedGrant)
         loop.storeLinks.loadStoreLinks()
         let bound = NIOLoopBound(loop, eventLoop: eventLoop)
         files.reports.connect(bound, on: eventLoop)

@@ -16,6 +16,8 @@ struct RecoveredFiles: Sendable {
     let clusterID: ClusterID
     let incarnation: UInt64
     let restored: RestoredState
+    /// The index of the first grant that is in the log but not yet in the database.
+    let unappliedGrant: LogIndex?
     /// The database's header, which holds its position.
     let header: DatabaseHeader
     let databaseFile: DatabaseFile
@@ -99,6 +101,7 @@ struct RecoveredFiles: Sendable {
                     founding: damage != nil && log.base.index > 0
                         ? .empty : try bootstrapConfiguration(settings)
                 ),
+                unappliedGrant: log.firstGrant(after: LogIndex(header.ledger.position.rawValue)),
                 header: header,
                 databaseFile: databaseFile,
                 mayHeal: mayHeal,

@@ -28,7 +28,7 @@ extension StaffRoute {
             )
             if case .failure(let failure) = read { throw HTTPProblem(QueryFailure.read(failure)) }
             return .json([
-                "enforced": .bool(call.authorizer != nil),
+                "enforced": .bool(call.authorizer?.ifEnforced != nil),
                 "grants": .array(call.services.grants.all.map(\.json)),
             ])
         },
@@ -38,7 +38,8 @@ extension StaffRoute {
             need: .administration,
             id: "grantAccess",
             summary: "Grants a role to a name, replacing any role that it had",
-            description: "For admins.",
+            description:
+                "For admins. The ledger's first grant turns roles on, so it must be `admin` with a `token`. Shoppers then need the role `channel` for the name `anonymous`.",
             body: "GrantRequest",
             takesKey: true,
             content: .json("WriteAnswer"),
@@ -101,7 +102,10 @@ extension StaffRoute {
 
 extension SetAccess {
     fileprivate init(granting body: BodyValue) throws(HTTPProblem) {
-        let members = try BodyMembers(body, allowing: ["name", "role", "locations", "token"])
+        let members = try BodyMembers(
+            body,
+            allowing: ["name", "role", "locations", "token", "rotate"]
+        )
         guard let role = NamedRole(name: try members.text("role")) else {
             throw members.problem("role", "must be one of " + OpenAPI.roles.joined(separator: ", "))
         }
@@ -121,7 +125,8 @@ extension SetAccess {
             name: try members.identifier("name"),
             as: role,
             locations: locations,
-            token: token?.digest
+            token: token?.digest,
+            rotates: try members.flag("rotate")
         )
     }
 }
@@ -142,7 +147,7 @@ extension OpenAPI {
 
     static let access: JSONValue = [
         "AccessList": closed([
-            "enforced": typed("boolean", "Whether this node runs with `--access roles`."),
+            "enforced": typed("boolean", "Whether this node enforces roles now."),
             "grants": [
                 "type": "array",
                 "items": closed([
@@ -160,8 +165,12 @@ extension OpenAPI {
                     "string",
                     "A new token of at least 32 random characters. You make it, so that a retry sends the same one. Only its digest is stored."
                 ),
+                "rotate": typed(
+                    "boolean",
+                    "Keeps the previous token valid beside the new one. By default, a new token ends the others."
+                ),
             ],
-            optional: ["locations", "token"]
+            optional: ["locations", "token", "rotate"]
         ),
         "RevocationRequest": closed(["name": ref("Identifier")]),
         "AuditEntry": closed([

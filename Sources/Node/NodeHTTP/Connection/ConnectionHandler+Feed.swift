@@ -104,7 +104,7 @@ extension ConnectionHandler: FeedClient {
     /// Checks the caller's access again, at most once a second, so that a revocation also ends open streams.
     private func isStillAuthorized(_ current: RequestContext) -> Bool {
         let now = NIODeadline.now()
-        guard service.configuration.authorizer != nil, now - admittedAt > .seconds(1) else {
+        guard service.configuration.enforcesRoles, now - admittedAt > .seconds(1) else {
             return true
         }
         admittedAt = now

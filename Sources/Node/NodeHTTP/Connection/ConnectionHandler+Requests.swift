@@ -68,10 +68,13 @@ extension ConnectionHandler {
         needing need: @autoclosure () -> AccessNeed,
         from origin: RequestOrigin
     ) -> HTTPProblem? {
-        let authorizer = service.configuration.authorizer
+        // Roles may be enforced before this request is answered, so a client's own value must never remain.
+        if head.headers.contains(name: HTTPCaller.nameField) {
+            head.headers.remove(name: HTTPCaller.nameField)
+        }
+        let authorizer = service.configuration.authorizer?.ifEnforced
         // Fast path for the most common case: a read on a node without access control.
         guard authorizer != nil || route.isWrite else { return nil }
-        head.headers.remove(name: HTTPCaller.nameField)
         if route.isWrite || route.declaration != nil { origin.stamp(&head) }
         guard let authorizer, let channel = context?.channel else { return nil }
         return HTTPCaller.objection(
@@ -91,12 +94,17 @@ extension ConnectionHandler {
             return HTTPProblem(.targetTooLong)
         }
         // Without exactly one Host, proxies may disagree about the request's destination (RFC 9112, 3.2).
-        let hosts = head.headers["host"].count
-        if hosts > 1 || (hosts == 0 && head.version == .http1_1) {
+        let hosts = head.headers["host"]
+        if hosts.count > 1 || (hosts.isEmpty && head.version == .http1_1) {
             return HTTPProblem(
                 .malformedRequest,
                 detail: "the request must have exactly one Host header"
             )
+        }
+        if !service.configuration.enforcesRoles,
+            let problem = service.configuration.hosts.problem(with: hosts.first)
+        {
+            return problem
         }
         // Responders route by the path alone, so a URL with another scheme must not reach them.
         if route == .other, !head.uri.hasPrefix("/"), head.uri.contains("://"),
@@ -125,7 +133,7 @@ extension ConnectionHandler {
 
     /// Whether the body is a file from a caller who was authorized before it is read.
     private func isUpload(_ head: HTTPRequestHead, _ route: Route) -> Bool {
-        route.takesFile && head.method == .POST && service.configuration.authorizer != nil
+        route.takesFile && head.method == .POST && service.configuration.enforcesRoles
     }
 
     /// Rejects every transfer coding but a single `chunked` in HTTP/1.1, to prevent request smuggling.
@@ -212,7 +220,7 @@ extension ConnectionHandler {
             return answer(reply, current)
         }
         request.isAnonymous =
-            service.configuration.authorizer != nil
+            service.configuration.enforcesRoles
             && !current.head.headers.contains(name: HTTPCaller.nameField)
         let deadline = service.deadline(for: request)
         phase = .waiting(current, request)
@@ -301,7 +309,7 @@ extension ConnectionHandler {
     func finish(_ reply: Reply, _ current: RequestContext) {
         var reply = reply
         // A reply to an authenticated caller must not be served to others from a shared cache.
-        if service.configuration.authorizer != nil,
+        if service.configuration.enforcesRoles,
             current.head.headers.contains(name: HTTPCaller.nameField)
         {
             reply.caching = .none

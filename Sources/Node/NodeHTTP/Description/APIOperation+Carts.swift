@@ -74,7 +74,7 @@ extension APIOperation {
             id: "signIn",
             summary: "Signs a browser in with a token, or signs it out",
             description: """
-                A node started with `--access roles` identifies callers by `Authorization: Bearer`, by a certificate, \
+                A node that enforces roles identifies callers by `Authorization: Bearer`, by a certificate, \
                 or by the cookie that this request sets. Scripts can't read the cookie.
                 """,
             example: "/v1/session",

@@ -1,6 +1,7 @@
 package import Access
 package import Carts
 package import ChangeFeed
+package import HTTPCommon
 package import HTTPSupport
 package import Ledger
 package import NIOCore
@@ -17,8 +18,9 @@ package struct NodeHTTPConfiguration: Sendable {
     package var prepareChannel: ChannelPreparation?
     /// Takes over connections that speak HTTP/2, if gRPC shares this port.
     package var takeHTTP2: ChannelPreparation?
-    /// Authorizes callers; nil if access control is off.
+    /// Authorizes callers while it enforces roles; nil with `--access open`.
     package var authorizer: Authorizer?
+    package var hosts = AcceptedHosts()
     /// The proxies whose `X-Forwarded-For` header is trusted.
     package var trustedProxies = TrustedProxies()
     /// The node's cart service, which gRPC shares.
@@ -29,6 +31,9 @@ package struct NodeHTTPConfiguration: Sendable {
     package var requestLog: RequestLog?
     package var storefront = Storefront()
     package var staff = StaffServices()
+
+    /// Whether roles are enforced now, which can change with any request.
+    var enforcesRoles: Bool { authorizer?.ifEnforced != nil }
 
     package init(host: String = "127.0.0.1", port: Int = 8080) {
         self.host = host

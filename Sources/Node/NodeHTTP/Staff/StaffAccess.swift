@@ -15,6 +15,16 @@ enum StaffAccess: Sendable {
     /// Callers with a valid token may.
     case tokens(Authorizer)
 
+    /// The access that applies now: while roles aren't enforced, it is that of a node without them.
+    private var current: StaffAccess {
+        switch self {
+        case .admitted(let authorizer) where authorizer.ifEnforced == nil: .nobody
+        case .tokens(let authorizer) where authorizer.ifEnforced == nil: .everybody
+        default: self
+        }
+    }
+
+    /// The node's authorizer, whether or not it enforces roles now.
     var authorizer: Authorizer? {
         switch self {
         case .nobody, .everybody: nil
@@ -31,7 +41,7 @@ enum StaffAccess: Sendable {
         _ operation: String
     ) throws(HTTPProblem) -> AccessGrant? {
         let token = HTTPCaller.token(in: request, or: .node)
-        switch self {
+        switch current {
         case .nobody: throw .staffOnly
         case .everybody: return nil
         case .admitted(let authorizer):
@@ -46,6 +56,8 @@ enum StaffAccess: Sendable {
             guard let grant, grant.name != .anonymous || need == .commands else {
                 throw HTTPProblem(.unauthenticated(showsToken: false))
             }
+            // The handler doesn't check a request that arrives just before roles are enforced.
+            guard grant.allows(need) else { throw HTTPProblem(.roleForbids(grant)) }
             return grant
         case .tokens(let authorizer):
             let origin = RequestOrigin(request)
@@ -74,6 +86,6 @@ extension HTTPProblem {
     static let staffOnly = HTTPProblem(
         .staffOnly,
         detail:
-            "send the request to the node's --staff-address, or start the node with --access roles"
+            "send the request to the node's --staff-address, or turn roles on with 'estoque access grant'"
     )
 }

@@ -11,11 +11,14 @@ struct StaffAddressResponder: HTTPResponder {
     let reads: ReadService
     let pages: PageResponder
     let session: SessionResponder
-    let isLocal: Bool
+    let hosts: AcceptedHosts
 
     func respond(to request: HTTPRequest) async -> HTTPResponse {
         do throws(HTTPProblem) {
-            try LocalHost.check(request[header: "host"], isLocal: isLocal)
+            if session.authorizer == nil, let problem = hosts.problem(with: request[header: "host"])
+            {
+                throw problem
+            }
             let target = RequestTarget(request.head.uri, method: request.method)
             if let route = target.route.declaration {
                 return await staff.respond(to: request, target, route)

@@ -12,11 +12,12 @@ package struct StaffServer: Service {
 
     /// Creates the server, which starts listening in `run`.
     ///
-    /// With an `authorizer`, callers must authenticate.
+    /// While the `authorizer` enforces roles, callers must authenticate.
     package init(
         services: StaffServices,
         node: any LedgerNode,
         authorizer: Authorizer? = nil,
+        hosts: AcceptedHosts = AcceptedHosts(),
         trustedProxies: TrustedProxies = TrustedProxies(),
         requestLog: RequestLog? = nil,
         storefront: Storefront = Storefront(),
@@ -43,7 +44,7 @@ package struct StaffServer: Service {
                     cookie: .node,
                     isSecure: prepareChannel != nil
                 ),
-                isLocal: LocalHost.isLocal(host)
+                hosts: hosts
             ),
             host: host,
             port: port,

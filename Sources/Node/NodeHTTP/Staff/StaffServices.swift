@@ -3,7 +3,7 @@ package import Reports
 
 /// The services of a node's process that the routes for staff use, at both addresses.
 package struct StaffServices: Sendable {
-    /// Runs the imports of uploaded files; nil if the node has neither roles nor a staff address.
+    /// Runs the imports of uploaded files; nil with `--access open` and no staff address.
     package var imports: (any ImportService)?
     /// The ledger's grants, which exist even if this node doesn't enforce them.
     package var grants = GrantTable()

@@ -21,6 +21,8 @@ extension StaffCall {
         let deadline = NIODeadline.now() + limits.writeTimeout
         if let grant, let authorizer {
             try await authorizer.check(command, of: grant, from: origin, on: node, deadline)
+        } else {
+            try checkIsStillOpen(to: command)
         }
         let result = await node.submit(ledgerRequest, deadline)
         if case .setAccess(let change) = command { audit(change, result) }
@@ -35,6 +37,17 @@ extension StaffCall {
         var reply = Reply(status: 200, contentType: "application/json", body: body)
         reply.fields.append(("estoque-position", "\(answer.position.rawValue)"))
         return reply.response(isShared: false)
+    }
+
+    /// Checks a command that was admitted while roles weren't enforced.
+    private func checkIsStillOpen(to command: Command) throws(HTTPProblem) {
+        // The ledger may have got its first grant while the body was arriving.
+        guard authorizer?.ifEnforced == nil else { throw .tokenRequired }
+        guard case .setAccess(let change) = command else { return }
+        let token = HTTPCaller.token(in: request, or: .node)
+        if let violation = authorizer?.lockout(by: change, token: token, certificate: nil) {
+            throw HTTPProblem(InvalidRequest(violations: [violation]))
+        }
     }
 
     private func audit(_ change: SetAccess, _ result: SubmitResult) {

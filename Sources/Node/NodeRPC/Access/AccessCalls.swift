@@ -34,6 +34,7 @@ extension LedgerServices {
                     var response = ProtoListStoreAccessResponse()
                     response.grants = access.all.filter { $0.reaches(location) }
                         .map(ProtoStoreAccessGrant.init)
+                    response.enforced = authorizer != nil
                     return .success(response)
                 }
             )

@@ -9,7 +9,7 @@ import NodeInterface
 extension LedgerServices {
     /// Checks a call against its method's permission before the handler runs, and returns the refusal, if any.
     func admit(_ call: GRPCServerCall) -> GRPCStatus? {
-        admit(call, to: MethodPermissions.need(of: call.path))
+        authorizer == nil ? nil : admit(call, to: MethodPermissions.need(of: call.path))
     }
 
     /// Returns the refusal if the caller lacks the permission `need`.
@@ -192,15 +192,29 @@ extension LedgerServices {
         }
     }
 
-    /// Reduces a node's status to what `/readyz` shows, if the caller is a visitor.
+    /// Returns the refusal of a first grant that would lock its sender out.
+    func lockout(by incoming: IncomingRequest, from call: GRPCServerCall) -> Problem? {
+        guard case .setAccess(let change) = incoming.request.command, let installedAuthorizer
+        else { return nil }
+        return installedAuthorizer.lockout(
+            by: change,
+            token: call.token,
+            certificate: installedAuthorizer.certificateName(call.channel)
+        ).map { Problem(InvalidRequest(violations: [$0])) }
+    }
+
+    /// Reduces a node's status to what `/readyz` shows, unless the caller may read `/v1/cluster`.
     func visible(
         _ status: ProtoGetStatusResponse,
         to call: GRPCServerCall
     ) -> ProtoGetStatusResponse {
-        guard let authorizer,
-            authorizer.grant(on: call.channel, token: call.token)?.allows(.named) != true
-        else { return status }
+        guard let grant = viewer(of: call), !grant.allows(.operations) else { return status }
         var visible = ProtoGetStatusResponse()
+        // Agents, imports and followers of the journal check that they still talk to the same ledger.
+        if grant.allows(.named) {
+            visible.clusterID = status.clusterID
+            visible.ledgerID = status.ledgerID
+        }
         visible.ready = status.ready
         visible.nodeID = status.nodeID
         visible.role = status.role

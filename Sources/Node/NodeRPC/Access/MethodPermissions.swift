@@ -17,7 +17,7 @@ enum MethodPermissions {
             ServicePath.getOffer: .goods,
             ServicePath.getMeasures: .goods,
             ServicePath.searchItems: .goods,
-            // Clients need the status to choose a node. A visitor gets only the fields that `/readyz` shows.
+            // Clients need the status to choose a node. The members are shown only with `.operations`.
             ServicePath.getStatus: .goods,
             ServicePath.getReservation: .holds,
             ServicePath.getStockValue: .books,

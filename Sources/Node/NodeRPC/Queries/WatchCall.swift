@@ -124,7 +124,7 @@ private final class WatchCall {
             call.fail(GRPCStatus(problem))
         case .success(let message):
             // Authorize again, so that a revocation also ends open streams.
-            if let refusal = services.authorizer == nil ? nil : services.admit(call) {
+            if let refusal = services.admit(call) {
                 isOver = true
                 call.fail(refusal)
                 return

@@ -106,8 +106,8 @@ export const portuguese = {
   "The node's key metrics over the last hour, one point per second": "As principais métricas do nó na última hora, um ponto por segundo",
   "The history is kept in memory, so a restart clears it.": "O histórico fica na memória, então um reinício o apaga.",
   "Signs a browser in with a token, or signs it out": "Abre a sessão de um navegador com um token, ou a encerra",
-  "A node started with `--access roles` identifies callers by `Authorization: Bearer`, by a certificate, or by the cookie that this request sets. Scripts can't read the cookie.":
-    "Um nó iniciado com `--access roles` identifica o usuário por `Authorization: Bearer`, por certificado ou pelo cookie que esta requisição define. Scripts não conseguem ler o cookie.",
+  "A node that enforces roles identifies callers by `Authorization: Bearer`, by a certificate, or by the cookie that this request sets. Scripts can't read the cookie.":
+    "Um nó que verifica perfis identifica o usuário por `Authorization: Bearer`, por certificado ou pelo cookie que esta requisição define. Scripts não conseguem ler o cookie.",
   "The storefront": "A vitrine",
   "`/item/{sku}`, `/order/{reservation}` and `/cart` serve the storefront too. `/ops` is the operations page.":
     "`/item/{sku}`, `/order/{reservation}` e `/cart` também servem a vitrine. `/ops` é a página de operações.",
@@ -668,7 +668,11 @@ export const portuguese = {
   "The locations to which the caller is limited. Null means all.":
     "Os locais a que quem chama está limitado. Nulo significa todos.",
   "Writes need a leader.": "As escritas precisam de um líder.",
-  "Whether this node runs with `--access roles`.": "Se este nó roda com `--access roles`.",
+  "Whether this node enforces roles now.": "Se este nó verifica perfis agora.",
+  "For admins. The ledger's first grant turns roles on, so it must be `admin` with a `token`. Shoppers then need the role `channel` for the name `anonymous`.":
+    "Para administradores. A primeira concessão ativa os perfis, então deve ser `admin` com um `token`. Os clientes da loja passam a precisar do perfil `channel` para o nome `anonymous`.",
+  "Keeps the previous token valid beside the new one. By default, a new token ends the others.":
+    "Mantém o token anterior válido junto com o novo. Por padrão, um novo token invalida os outros.",
   "A new token of at least 32 random characters. You make it, so that a retry sends the same one. Only its digest is stored.":
     "Um novo token de pelo menos 32 caracteres aleatórios. Você o cria, para que uma nova tentativa envie o mesmo. Só o seu hash é guardado.",
   "The time of the upload, in seconds since 1970.": "A hora do envio, em segundos desde 1970.",

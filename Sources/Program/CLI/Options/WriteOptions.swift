@@ -1,7 +1,6 @@
 import ArgumentParser
 import CLIArguments
 import CLIOutput
-import JSON
 import Ledger
 import LedgerClient
 
@@ -25,13 +24,8 @@ struct WriteOptions: ParsableArguments {
     var validateOnly = false
 
     /// Sends the command and prints its answer.
-    ///
-    /// Also prints `secret`, such as a new token, which the ledger never sees.
-    func run(
-        _ command: Command,
-        alsoPrinting secret: (name: String, text: String)? = nil
-    ) async throws {
-        try await run(alsoPrinting: secret) { _ in command }
+    func run(_ command: Command) async throws {
+        try await run { _ in command }
     }
 
     /// Sends a command with quantities, which `command` converts once the measures of the items are known.
@@ -81,18 +75,8 @@ struct WriteOptions: ParsableArguments {
     }
 
     /// Builds a command from the request id, sends it, and prints its answer.
-    func run(
-        alsoPrinting secret: (name: String, text: String)? = nil,
-        _ command: (RequestID) -> Command
-    ) async throws {
+    func run(_ command: (RequestID) -> Command) async throws {
         let request = try request(command)
-        let answer = try await send(request)
-        var report = Report(answer, to: request)
-        if let secret {
-            report.json =
-                report.json + .object([.init(name: secret.name, value: .string(secret.text))])
-            report.notes.append("\(secret.name): \(secret.text)")
-        }
-        report.print(as: connection.output)
+        Report(try await send(request), to: request).print(as: connection.output)
     }
 }

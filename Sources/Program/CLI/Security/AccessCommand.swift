@@ -10,11 +10,11 @@ import ProcessSupport
 struct AccessCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "access",
-        abstract: "Manage roles and tokens, for nodes and agents that run with --access roles.",
+        abstract: "Manage roles and tokens. The first grant turns roles on.",
         discussion: """
-            A caller is identified by the common name of its certificate, or by a token. Each node that runs with \
-            --access roles keeps an admin token in its data directory. Use it to grant the first admin, or if you \
-            have lost all other access:
+            A caller is identified by the common name of its certificate, or by a token. Each node also keeps an admin \
+            token in its data directory. Use it for the first grant at a node that runs with --access roles, or if \
+            you have lost all other access:
 
             estoque access list --token-file /var/lib/estoque/admin.token
             """,
@@ -35,8 +35,10 @@ struct AccessGrantCommand: AsyncParsableCommand {
             reader    can read what customers may see
 
             The name 'anonymous' stands for all callers without a certificate or token. It can be a channel or a \
-            reader. With --token, a new token is created and printed only once. The previous token stays valid until \
-            you create yet another one.
+            reader. With --token, a new token is created and printed only once. It ends the name's other \
+            tokens, unless you add --rotate.
+
+            The ledger's first grant turns roles on, so it must be your own: --role admin --token.
 
             Example: estoque access grant lisbon-till --role store --location lisbon --token
             """
@@ -69,17 +71,59 @@ struct AccessGrantCommand: AsyncParsableCommand {
     @Flag(name: .customLong("token"), help: "Create a token for this name, and print it.")
     var makesToken = false
 
+    @Flag(help: "With --token: keep the previous token valid too, until you create the next one.")
+    var rotate = false
+
+    func validate() throws {
+        if rotate, !makesToken { throw ValidationError("--rotate works only with --token") }
+    }
+
     @OptionGroup var write: WriteOptions
 
     func run() async throws {
-        let token = makesToken && !write.validateOnly ? BearerToken() : nil
-        try await write.run(
-            .setAccess(
-                SetAccess(name: name, as: role, locations: locations, token: token?.digest)
-            ),
-            alsoPrinting: token.map { ("token", $0.text) }
+        let made = makesToken ? BearerToken() : nil
+        let token = write.validateOnly ? nil : made
+        let change = SetAccess(
+            name: name,
+            as: role,
+            locations: locations,
+            token: made?.digest,
+            rotates: rotate
         )
+        let request = try write.request { _ in .setAccess(change) }
+        let (isFirst, answer) = try await write.connection.withClient(actor: request.actor) {
+            client in
+            let grants = role == .admin ? try? await client.accessGrants() : nil
+            let isFirst = grants?.isEmpty == true
+            do {
+                return (isFirst, try await write.send(request, to: client))
+            } catch let error as EstoqueError where isFirst && error.mayHideAGrant {
+                if let token {
+                    Terminal.err("estoque: if the grant was applied, its token is \(token.text)")
+                }
+                throw error
+            }
+        }
+        var report = Report(answer, to: request)
+        if let token {
+            report.json = report.json + ["token": .string(token.text)]
+            report.notes.append("token: \(token.text)")
+        }
+        report.print(as: write.connection.output)
+        if isFirst, !write.validateOnly { Terminal.err(Self.firstGrantAdvice) }
     }
+
+    private static let firstGrantAdvice = """
+        Roles are now enforced, except by nodes and agents that run with --access open.
+          You:       put your token into $ESTOQUE_TOKEN or --token-file, or use your certificate
+          Shoppers:  estoque access grant anonymous --role channel
+          Stores:    estoque access grant NAME --role store --location ID --token
+        """
+}
+
+extension EstoqueError {
+    /// Whether a first grant may have been applied: if its answer is lost, that grant makes the node refuse the retry.
+    fileprivate var mayHideAGrant: Bool { isOutcomeUnknown || code == .unauthenticated }
 }
 
 struct AccessRevoke: AsyncParsableCommand {

@@ -17,8 +17,8 @@ struct StoreRun: AsyncParsableCommand {
 
             With --certificates, the ports that other machines can reach use TLS too. Loopback ports stay plaintext.
 
-            With --access roles, a till must present a token or a certificate, and may do what 'estoque access' has \
-            granted it for this location. The agent itself needs the role store for this location.
+            Once the cluster enforces roles, a till must present a token or a certificate, and may do what 'estoque \
+            access' has granted it for this location. The agent itself needs the role store for this location.
             """
     )
 

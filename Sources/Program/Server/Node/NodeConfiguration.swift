@@ -5,6 +5,7 @@ import Carts
 import ChangeFeed
 import Foundation
 import GRPCWire
+import HTTPCommon
 import LedgerDatabase
 import Node
 import NodeHTTP
@@ -27,8 +28,9 @@ package struct NodeConfiguration {
     var staff: PeerAddress?
     /// The TLS configuration for all ports, or nil for plaintext.
     var wire: SecureWire?
-    /// Whether access control is on (`--access roles`), so that callers may do only what they were granted.
-    var hasRoles: Bool
+    /// The value of `--access`, or nil if the node enforces roles once the ledger has a grant.
+    var access: AccessMode?
+    var acceptedHosts: AcceptedHosts
     var archive: ArchiveSettings?
     /// The directory given with `--volumes`, or nil if volumes are in the data directory.
     var volumes: VolumesDirectory?
@@ -111,12 +113,17 @@ package struct NodeConfiguration {
             buffers.map { $0 << 20 }
             ?? min(max(httpLimits.bufferBytesMax, MemoryLimit.bytes() / 16), 4 << 30)
         wireLimits.bufferBytesMax = httpLimits.bufferBytesMax
-        switch settings.text("access") ?? "open" {
-        case "open": hasRoles = false
-        case "roles": hasRoles = true
-        case let other: throw ValidationError("--access '\(other)' must be open or roles")
+        access = try settings.text("access").map { text in
+            guard let mode = AccessMode(rawValue: text) else {
+                throw ValidationError("--access '\(text)' must be open or roles")
+            }
+            return mode
         }
-        httpLimits.visitors = try Self.visitors(settings, hasRoles: hasRoles)
+        acceptedHosts = try AcceptedHosts(
+            flag: settings.text("hostNames"),
+            own: [node.peerAddress, http, staff].compactMap { $0?.host }
+        )
+        httpLimits.visitors = try Self.visitors(settings, hasRoles: access == .roles)
         if let proxies = settings.text("trustedProxies") {
             do {
                 trustedProxies = try TrustedProxies(proxies)
@@ -154,19 +161,24 @@ package struct NodeConfiguration {
         )
         node.url = "\(wire == nil ? "http" : "https")://\(reached)"
         try checkCertificate()
+        try AccessMode.check(access, hasTLS: wire != nil, exposed: exposed)
     }
 
     /// Whether gRPC and HTTP are served on the same port.
     var sharesPort: Bool { rpc == http && rpc.port != 0 }
 
-    /// A function that returns the current security status of the node's ports, including certificate expiry.
-    var ports: @Sendable () -> PortStatus {
-        let beyond = [node.peerListen, rpc, sharesPort ? nil : http, staff].compactMap { $0 }
+    /// The listening addresses that other machines can reach.
+    private var exposed: [String] {
+        [node.peerListen, rpc, sharesPort ? nil : http, staff].compactMap { $0 }
             .filter { !LoopbackHost.isLoopback($0.host) }
             .map(\.description)
+    }
+
+    /// A function that returns the current security status of the node's ports, including certificate expiry.
+    var ports: @Sendable () -> PortStatus {
         var ports = PortStatus()
-        if wire?.allowsPlaintext ?? true { ports.plaintext = beyond }
-        if !hasRoles { ports.unguarded = beyond }
+        if wire?.allowsPlaintext ?? true { ports.plaintext = exposed }
+        if access == .open { ports.unguarded = exposed }
         return { [ports, wire] in
             var ports = ports
             ports.certificatesEnd = wire.map { Int64($0.validUntil.timeIntervalSince1970) }
@@ -188,7 +200,7 @@ package struct NodeConfiguration {
         cluster       \(node.clusterName)
         joining       \(node.isJoining ? "yes" : "no")
         facts' share  \(node.limits.writes.bulkShare) %
-        access        \(hasRoles ? "roles" : "open")
+        access        \(access?.rawValue ?? "roles, once the ledger has a grant")
         visitors      \(Self.text(httpLimits.visitors))
         proxies       \(trustedProxies)
         storefront    \(storefront.name)

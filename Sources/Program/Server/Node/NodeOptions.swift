@@ -33,7 +33,7 @@ package struct NodeOptions: ParsableArguments {
 
     @Option(
         help: """
-            The HOST:PORT for the back office, the import page and writes over HTTP. Without --access roles, anyone \
+            The HOST:PORT for the back office, the import page and writes over HTTP. Without roles, anyone \
             who can reach it may read and change everything (default: disabled).
             """
     )
@@ -124,10 +124,19 @@ package struct NodeOptions: ParsableArguments {
     @Option(
         help: """
             open: anyone who can reach a port may do everything. roles: callers may do only what 'estoque access' has \
-            granted (default: open).
+            granted (default: roles, once the ledger has a grant). Beyond loopback, a node needs either \
+            --certificates with --access roles, or --access open.
             """
     )
     var access: String?
+
+    @Option(
+        help: """
+            The host names at which browsers reach this node while it has no roles, such as shop.example,n1.example. \
+            IP addresses, localhost and the names in its own addresses always work.
+            """
+    )
+    var hostNames: String?
 
     @Option(
         help: ArgumentHelp(
@@ -246,6 +255,7 @@ package struct NodeOptions: ParsableArguments {
             "readMemory": readMemory, "bufferMemory": bufferMemory,
             "factsShare": factsShare, "staffAddress": staffAddress, "certificates": certificates,
             "allowPlaintext": allowPlaintext ? "true" : nil, "access": access,
+            "hostNames": hostNames,
             "visitorHolds": visitorHolds, "visitorShare": visitorShare,
             "visitorHoldsAll": visitorHoldsAll, "trustedProxies": trustedProxies,
             "peerListen": peerListen, "archive": archive, "archiveCommand": archiveCommand,

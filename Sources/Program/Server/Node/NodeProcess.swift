@@ -5,6 +5,7 @@ import CProgram
 import Carts
 import Foundation
 import GRPCWire
+import HTTPCommon
 import Ledger
 import LedgerAPI
 import Logging
@@ -83,13 +84,17 @@ package struct NodeProcess {
         http.prepareChannel = configuration.wire?.preparation(
             for: configuration.sharesPort ? .rpcAndHTTP : .http
         )
+        let (access, directory) = (configuration.access, configuration.node.dataDirectory)
         let authorizer =
-            try configuration.hasRoles
-            ? Authorizer(
+            try access == .open
+            ? nil
+            : Authorizer(
                 of: node,
-                admin: AdminToken.prepare(in: configuration.node.dataDirectory),
+                admin: AdminToken.prepare(in: directory, for: access, logger),
+                isAlwaysEnforced: access == .roles,
                 logger
-            ) : nil
+            )
+        http.hosts = configuration.acceptedHosts
         http.authorizer = authorizer
         http.storefront = configuration.storefront
         http.trustedProxies = configuration.trustedProxies
@@ -98,12 +103,12 @@ package struct NodeProcess {
         let requestLog = RequestLog(logger, isAccessLogOn: configuration.hasAccessLog)
         let openLedger = OpenLedgerWarning(
             node.access,
-            enforcesRoles: configuration.hasRoles,
+            enforcesRoles: access != .open,
             logger: logger
         )
         let imports =
-            configuration.hasRoles || configuration.staff != nil
-            ? ImportJobService(of: configuration) : nil
+            access != .open || configuration.staff != nil
+            ? ImportJobService(of: configuration, hasRoles: authorizer?.ifEnforced != nil) : nil
         await imports?.open()
         http.staff.imports = imports
         http.staff.grants = node.access
@@ -187,6 +192,7 @@ package struct NodeProcess {
                     services: http.staff,
                     node: node,
                     authorizer: authorizer,
+                    hosts: configuration.acceptedHosts,
                     trustedProxies: configuration.trustedProxies,
                     requestLog: requestLog,
                     storefront: configuration.storefront,
@@ -259,10 +265,19 @@ extension Authorizer {
     /// Creates a node's authorizer.
     ///
     /// The holder of the node's own token is an admin, and all other grants come from the ledger.
-    convenience init(of node: ReplicaNode, admin token: BearerToken, _ logger: Logger) {
-        node.access.admit(token.digest, as: Ledger.Actor(unchecked: "admin"))
-        self.init(node.access, logger: logger) {
-            node.status.isReady ? nil : "the node has no state yet, so it can't check access"
+    convenience init(
+        of node: ReplicaNode,
+        admin token: BearerToken?,
+        isAlwaysEnforced: Bool = true,
+        _ logger: Logger
+    ) {
+        let grants = node.access
+        if let token { grants.admit(token.digest, as: Ledger.Actor(unchecked: "admin")) }
+        self.init(grants, logger: logger) {
+            isAlwaysEnforced || grants.isRestricted
+        } notReadyReason: {
+            node.status.isReady && grants.isComplete
+                ? nil : "the node hasn't applied its grants yet, so it can't check access"
         } certificateName: { channel in
             SecureWire.callerName(on: channel).flatMap { Ledger.Actor($0) }
         }

@@ -1,6 +1,7 @@
 import CLIArguments
 import Foundation
 package import LedgerAPI
+import Logging
 import ProcessSupport
 
 /// The token in the data directory of a node or agent.
@@ -22,6 +23,22 @@ package enum AdminToken {
             throw CommandFailure(
                 "failed: \(path): \(error); delete the file, and the next start creates a new one"
             )
+        }
+    }
+
+    /// Prepares the token at the start of a node or agent, which only `--access roles` can't do without.
+    ///
+    /// A full disk must not keep any other process from starting.
+    static func prepare(
+        in directory: String,
+        for access: AccessMode?,
+        _ logger: Logger
+    ) throws -> BearerToken? {
+        do {
+            return try prepare(in: directory)
+        } catch  where access != .roles {
+            logger.warning("starting without an admin token", metadata: ["reason": "\(error)"])
+            return nil
         }
     }
 

@@ -1,6 +1,7 @@
 import Foundation
 import Glibc
 import Ledger
+import LedgerClient
 import ProcessSupport
 import SystemPackage
 
@@ -24,6 +25,8 @@ struct AccessFile {
         var version: Int
         var location: String
         var grants: [Grant]
+        /// True if the cluster doesn't enforce the grants; absent otherwise.
+        var isOpen: Bool?
     }
 
     private struct Form: Decodable {
@@ -43,7 +46,7 @@ struct AccessFile {
     /// Reads the cached grants.
     ///
     /// Returns nil if the file doesn't exist.
-    func read() throws(Unusable) -> [AccessGrant]? {
+    func read() throws(Unusable) -> StoreGrants? {
         guard FileManager.default.fileExists(atPath: path) else { return nil }
         do {
             let data = try Data(contentsOf: URL(filePath: path))
@@ -60,7 +63,10 @@ struct AccessFile {
                     description: "\(path) belongs to another store, \(contents.location)"
                 )
             }
-            return try contents.grants.map(grant)
+            return StoreGrants(
+                grants: try contents.grants.map(grant),
+                areEnforced: contents.isOpen != true
+            )
         } catch let problem as Unusable {
             throw problem
         } catch is DecodingError {
@@ -84,17 +90,18 @@ struct AccessFile {
     }
 
     /// Replaces the file atomically, so that it has either all of the new grants or all of the old ones.
-    func write(_ grants: [AccessGrant]) throws {
+    func write(_ answer: StoreGrants) throws {
         let contents = Contents(
             version: Self.version,
             location: location.text,
-            grants: grants.map { grant in
+            grants: answer.grants.map { grant in
                 Contents.Grant(
                     name: grant.name.text,
                     role: "\(grant.role)",
                     tokens: grant.tokens.map { Data($0.bytes) }
                 )
-            }
+            },
+            isOpen: answer.areEnforced ? nil : true
         )
         let file = try AtomicFile(path)
         guard fchmod(file.descriptor.rawValue, 0o600) == 0 else { throw Errno(rawValue: errno) }

@@ -8,9 +8,9 @@ import ServiceLifecycle
 import StoreAgent
 import Synchronization
 
-/// The access grants of a store's agent that runs with `--access roles`.
+/// The access grants of a store's agent, and whether the agent enforces them.
 ///
-/// The agent polls the cluster for the grants. While the cluster is unreachable, the last grants stay in effect.
+/// The agent polls the cluster for both. While the cluster is unreachable, its last answer stays in effect.
 final class StoreAccess: Service {
     /// The polling interval.
     ///
@@ -20,27 +20,39 @@ final class StoreAccess: Service {
     private static let firstInterval = Duration.seconds(1)
 
     private let book = GrantTable()
-    private let isKnown = Atomic(false)
+    /// What the cluster last answered, or nil if that isn't known, in which case roles are enforced.
+    private let known = Mutex<StoreGrants?>(nil)
+    private let isAlwaysEnforced: Bool
     private let file: AccessFile
     private let cluster: GRPCClusterConnection
     private let logger: Logger
 
     /// Loads the cached grants from disk, and admits the holder of the directory's `admin.token` as an admin.
     init(
-        of location: LocationID,
-        in directory: String,
+        _ configuration: StoreConfiguration,
         _ cluster: GRPCClusterConnection,
         logger: Logger
     ) throws {
-        file = AccessFile(in: directory, of: location)
+        file = AccessFile(in: configuration.data, of: configuration.location)
+        isAlwaysEnforced = configuration.access == .roles
         self.cluster = cluster
         self.logger = logger
-        book.admit(
-            try AdminToken.prepare(in: directory).digest,
-            as: Ledger.Actor(unchecked: "admin")
-        )
+        if let token = try AdminToken.prepare(
+            in: configuration.data,
+            for: configuration.access,
+            logger
+        ) {
+            book.admit(token.digest, as: Ledger.Actor(unchecked: "admin"))
+        }
         do throws(AccessFile.Unusable) {
-            if let saved = try file.read() { take(saved) }
+            if let saved = try file.read() {
+                take(saved)
+            } else if !isAlwaysEnforced, configuration.token == nil,
+                configuration.wire?.canServe != true
+            {
+                // An agent without credentials can have got its data only from a cluster without roles.
+                take(StoreGrants(grants: [], areEnforced: false))
+            }
         } catch {
             logger.error(
                 "the cached grants are unusable: only admin.token is accepted until the cluster answers",
@@ -52,7 +64,9 @@ final class StoreAccess: Service {
     /// An authorizer that checks callers against the store's current grants.
     var authorizer: Authorizer {
         Authorizer(book, logger: logger) { [self] in
-            isKnown.load(ordering: .acquiring)
+            isAlwaysEnforced || known.withLock { $0?.areEnforced ?? true }
+        } notReadyReason: { [self] in
+            last != nil
                 ? nil
                 : """
                 this store has not received its access grants yet; until it can reach the cluster, it accepts \
@@ -63,55 +77,59 @@ final class StoreAccess: Service {
         }
     }
 
+    private var last: StoreGrants? { known.withLock { $0 } }
+
     /// Polls the cluster for grants, and saves any change to disk, until the process stops.
     func run() async throws {
-        var saved = isKnown.load(ordering: .acquiring) ? book.all : nil
+        // Only cancellation ends the polling.
+        try? await cancelWhenGracefulShutdown { try await self.poll() }
+    }
+
+    private func poll() async throws {
+        var saved = last
         // Log a repeated error only once.
-        var lastProblem = ""
-        while !Task.isShuttingDownGracefully {
-            var problem = ""
-            do {
-                let grants = try await cluster.access()
-                take(grants)
-                if grants != saved {
-                    try file.write(grants)
-                    saved = grants
+        var lastProblem: String?
+        while true {
+            var problem = await refresh()
+            try Task.checkCancellation()
+            if let last, last != saved {
+                do {
+                    try file.write(last)
+                    saved = last
+                } catch {
+                    problem = "\(error)"
                 }
-            } catch let error as EstoqueError where error.isAbsence {
-                // The cluster is unreachable, so the last grants stay in effect.
-            } catch {
-                problem = "\(error)"
             }
-            if !problem.isEmpty, problem != lastProblem {
+            if let problem, problem != lastProblem {
                 logger.error(
                     "could not update the store's access grants",
                     metadata: ["reason": "\(problem)"]
                 )
             }
             lastProblem = problem
-            guard await pause() else { return }
-        }
-    }
-
-    /// Sleeps until the next poll.
-    ///
-    /// Returns false if the process is stopping.
-    private func pause() async -> Bool {
-        let interval = isKnown.load(ordering: .acquiring) ? Self.interval : Self.firstInterval
-        do {
             // Add jitter, so that agents that lost the cluster together don't all poll at once.
-            try await cancelWhenGracefulShutdown {
-                try await Task.sleep(for: interval * Double.random(in: 0.5...1.5))
-            }
-            return true
-        } catch {
-            return false
+            let interval = last == nil ? Self.firstInterval : Self.interval
+            try await Task.sleep(for: interval * Double.random(in: 0.5...1.5))
         }
     }
 
-    private func take(_ grants: [AccessGrant]) {
-        book.take(all: grants)
-        isKnown.store(true, ordering: .releasing)
+    /// Fetches the grants, and returns the problem to log, if there is one.
+    private func refresh() async -> String? {
+        do throws(EstoqueError) {
+            take(try await cluster.access())
+            return nil
+        } catch {
+            // Only a cluster that enforces roles refuses the agent.
+            if error.code == .unauthenticated || error.code == .permissionDenied, let last {
+                take(StoreGrants(grants: last.grants, areEnforced: true))
+            }
+            return error.isAbsence ? nil : "\(error)"
+        }
+    }
+
+    private func take(_ answer: StoreGrants) {
+        book.take(all: answer.grants)
+        known.withLock { $0 = answer }
     }
 }
 

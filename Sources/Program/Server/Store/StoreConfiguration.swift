@@ -1,6 +1,7 @@
 import AgentCore
 import ArgumentParser
 import CLIArguments
+import HTTPCommon
 import Ledger
 import LedgerAPI
 import LedgerClient
@@ -17,8 +18,9 @@ package struct StoreConfiguration {
     var http: PeerAddress
     var settings: AgentSettings
     var takesOver: Bool
-    /// Whether access control is on (`--access roles`), so that callers may do only what the cluster has granted them.
-    var hasRoles: Bool
+    /// The value of `--access`, or nil if the agent enforces roles when its cluster does.
+    var access: AccessMode?
+    var acceptedHosts: AcceptedHosts
     /// The TLS configuration for the link to the cluster and for tills on other machines, or nil for plaintext.
     var wire: SecureWire?
     /// The bearer token with which the agent identifies itself to the cluster, if any.
@@ -32,12 +34,6 @@ package struct StoreOptions: ParsableArguments {
     enum Policy: String, ExpressibleByArgument, CaseIterable {
         case block
         case overdraw
-    }
-
-    /// The values of `--access`.
-    enum Access: String, ExpressibleByArgument, CaseIterable {
-        case open
-        case roles
     }
 
     @Option(help: "The store's location.")
@@ -104,10 +100,21 @@ package struct StoreOptions: ParsableArguments {
     var callTimeout = DurationArgument(.seconds(10))
 
     @Option(
-        help:
-            "open: anyone who can reach a port may sell. roles: callers may do only what 'estoque access' has granted."
+        help: """
+            open: anyone who can reach a port may sell. roles: callers may do only what 'estoque access' has granted \
+            (default: as the cluster does). Beyond loopback, an agent needs either --certificates with --access \
+            roles, or --access open.
+            """
     )
-    var access: Access = .open
+    var access: AccessMode?
+
+    @Option(
+        help: """
+            The host names at which browsers reach this agent while it has no roles, such as till.example. IP \
+            addresses, localhost and the name in --http-address always work.
+            """
+    )
+    var hostNames: String?
 
     @OptionGroup var certificates: CertificateOptions
 
@@ -156,6 +163,12 @@ package struct StoreOptions: ParsableArguments {
             UInt64(callTimeout.duration / Duration.milliseconds(1))
         )
         (settings.watermarks.lowMin, settings.watermarks.highMin) = try marks()
+        let wire = try certificates.read()?.wire
+        try AccessMode.check(
+            access,
+            hasTLS: wire != nil,
+            exposed: [rpc, http].filter { !LoopbackHost.isLoopback($0.host) }.map(\.description)
+        )
         return StoreConfiguration(
             location: location,
             data: data,
@@ -164,8 +177,9 @@ package struct StoreOptions: ParsableArguments {
             http: http,
             settings: settings,
             takesOver: takeOver,
-            hasRoles: access == .roles,
-            wire: try certificates.read()?.wire,
+            access: access,
+            acceptedHosts: try AcceptedHosts(flag: hostNames, own: [http.host]),
+            wire: wire,
             token: try token.read(),
             log: log
         )

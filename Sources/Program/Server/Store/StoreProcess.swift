@@ -75,13 +75,8 @@ package struct StoreProcess {
         let till = TillNode(tillService: agent, on: loops.next(), forward: forward)
         let health = ServiceHealth(of: till, needsLeader: false)
         let access =
-            try configuration.hasRoles
-            ? StoreAccess(
-                of: configuration.location,
-                in: configuration.data,
-                cluster,
-                logger: logger
-            ) : nil
+            try configuration.access == .open
+            ? nil : StoreAccess(configuration, cluster, logger: logger)
         let authorizer = access?.authorizer
         let rpc = try await startRPC(till, health, authorizer, budget.rpc, on: loops)
         let rpcAddress =
@@ -92,6 +87,7 @@ package struct StoreProcess {
             port: configuration.http.port,
             limits: TillLimits(listener: budget.staffOrTills),
             authorizer: authorizer,
+            hosts: configuration.acceptedHosts,
             prepareChannel: try preparation(of: configuration.http, for: .http),
             forward: forward,
             eventLoopGroup: loops

@@ -56,7 +56,7 @@ package final class GRPCClusterConnection: ClusterConnection {
     }
 
     /// Fetches the access grants that apply to this store.
-    package func access() async throws(EstoqueError) -> [AccessGrant] {
+    package func access() async throws(EstoqueError) -> StoreGrants {
         try await client.storeAccess(at: location, timeout: timeout)
     }
 

@@ -51,6 +51,8 @@ final class DemoStore: Sendable {
                 "--rpc-address", "\(addresses[0])",
                 "--http-address", "\(addresses[1])",
                 "--patience", timeout,
+                // The demo's tills, and whoever opens their pages, have no tokens.
+                "--access", "open",
             ] + (cluster.clientFolder.map { ["--certificates", $0] } ?? []),
             output: log
         )

@@ -10,27 +10,38 @@ public struct SetAccess: Equatable, Sendable {
     public var isManager = false
     /// The locations at which a caller with the `store` role may act.
     public var locations: [LocationID]
-    /// The hash of a token to add, or nil to leave the caller's tokens unchanged.
+    /// The hash of a new token, which ends the caller's other tokens, or nil to leave them unchanged.
     public var token: TokenDigest?
+    /// Whether the previous token stays valid beside the new one, so that a program can switch without downtime.
+    public var rotates = false
     public init(
         name: Actor,
         role: AccessRole?,
         locations: [LocationID] = [],
-        token: TokenDigest? = nil
+        token: TokenDigest? = nil,
+        rotates: Bool = false
     ) {
         self.name = name
         self.role = role
         self.locations = locations
         self.token = token
+        self.rotates = rotates
     }
 
     package init(
         name: Actor,
         as role: NamedRole?,
         locations: [LocationID] = [],
-        token: TokenDigest? = nil
+        token: TokenDigest? = nil,
+        rotates: Bool = false
     ) {
-        self.init(name: name, role: role?.base, locations: locations, token: token)
+        self.init(
+            name: name,
+            role: role?.base,
+            locations: locations,
+            token: token,
+            rotates: rotates
+        )
         isManager = role == .manager
     }
 
@@ -69,12 +80,21 @@ extension SetAccess: LedgerCommand {
             "token_digest",
             "must come with a role"
         )
+        validation.require(!rotates || token != nil, "rotate", "must come with a new token")
         validation.require(
             name != .anonymous || token == nil && role?.isPublic != false,
             "role",
             "must be channel or reader for anonymous, without a token"
         )
     }
+
+    var numberedFields: NumberedFields {
+        var fields = NumberedFields()
+        if rotates { fields.add(1) }
+        return fields
+    }
+
+    mutating func read(_ fields: NumberedFields) { rotates = fields.has(1) }
 
     func write(to bytes: inout [UInt8]) {
         bytes.append(identifier: name)

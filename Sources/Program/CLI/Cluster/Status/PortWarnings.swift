@@ -54,7 +54,7 @@ extension NodeReport.Ports {
             warnings.append(
                 """
                 \(node) has no access control at \(unguarded.joined(separator: ", ")), so anyone can do everything. \
-                Grant roles with 'estoque access', and start the node with --access roles.
+                Grant roles with 'estoque access', and start the node with --certificates and --access roles.
                 """
             )
         }
