@@ -68,13 +68,12 @@ import Testing
         #expect(shop.find("scale 42") == [])
     }
 
-    private mutating func search(
+    private mutating func grouped(
         _ text: String,
-        limit: Int,
-        _ filter: AgentSearch.Filter
+        limit: Int
     ) -> [AgentStock] {
         AgentScan.whole(from: []) {
-            shop.core.findItems(matching: text, limit: limit, filter: filter, &$0)
+            shop.core.findItems(matching: text, limit: limit, groupsVariants: true, &$0)
         }
     }
 
@@ -87,16 +86,10 @@ import Testing
                 if size == "XL" { $0.state = .archived }
             }
         }
-        let grouped = AgentSearch.Filter(groupsVariants: true)
-        #expect(search("", limit: 2, grouped).map(\.item.sku.text) == ["A-L", "CUP"])
-        let found = search("linen m", limit: 5, grouped)
+        #expect(grouped("", limit: 2).map(\.item.sku.text) == ["A-L", "CUP"])
+        let found = grouped("linen m", limit: 5)
         #expect(found.map { $0.variants.map(\.item.sku.text) } == [["A-L", "A-M", "A-S"]])
         #expect(shop.find("linen").count == 4)
     }
 
-    @Test mutating func `hidden items don't use up a search's limit`() {
-        let pieces = AgentSearch.Filter(includesMeasured: false)
-        #expect(search("", limit: 2, pieces).map(\.item.sku) == [Shop.cup, Shop.tea])
-        #expect(search("4006381333931", limit: 2, pieces) == [])
-    }
 }

@@ -165,7 +165,7 @@ struct DeliveryTests {
         shop.cut()
         let ham = Self.delivery(1_250, of: Shop.ham)
         #expect(shop.weigh(ham).refusal?.reason == .exceedsOrdered)
-        let accepted = shop.submit(ham) { ($0.isInHand, $0.handlesMeasured) = (true, true) }
+        let accepted = shop.submit(ham) { $0.isInHand = true }
         #expect(accepted.receipt?.lines.map(\.onHand) == [9_750])
         let unknown = SKU(unchecked: "UNKNOWN")
         let refused = shop.submit(Self.delivery(1, of: unknown)) { $0.isInHand = true }
@@ -185,10 +185,9 @@ struct DeliveryTests {
         shop.expectAgreement()
     }
 
-    @Test mutating func `weighed goods are received only from a till that knows their unit`() {
+    @Test mutating func `weighed goods are received against their order`() {
         order([(Shop.ham, 2_500)])
         let delivery = Self.delivery(2_610, of: Shop.ham, against: PurchaseOrderID(number: 2))
-        #expect(shop.submit(delivery).refusal == .measuredItem(Shop.ham))
         #expect(shop.weigh(delivery).receipt != nil)
         shop.expectHam(11_110)
     }

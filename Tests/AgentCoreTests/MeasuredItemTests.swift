@@ -36,33 +36,9 @@ import Testing
         #expect(answer.refusal?.reason == .malformed)
     }
 
-    @Test mutating func `a sale of pieces has no totals, so that older nodes can read it`() {
+    @Test mutating func `a sale of pieces has no totals`() {
         let receipt = shop.weigh(.sell(Sell(lines: [Shop.line(2)])), paying: 500).receipt
         #expect(receipt?.lines.map(\.total) == [nil])
-    }
-
-    @Test mutating func `a till that has not opted in can't move or price a measured item`() {
-        let order = shop.order([Shop.line(500, Shop.ham), Shop.line(1)])
-        let line = Shop.line(1, Shop.ham)
-        let price = SetOffer(sku: Shop.ham, location: Shop.location, price: nil, fields: .price)
-        let commands: [Command] = [
-            Self.sale(1), .receive(Receive(lines: [line])), .setOffer(price),
-            .count(
-                Count(lines: [
-                    CountLine(sku: Shop.ham, location: Shop.location, counted: 1, book: 0)
-                ])
-            ),
-            .returnGoods(Self.back(1, from: SaleID(unchecked: "elsewhere"))),
-            .fulfill(Fulfill(reservation: order, lines: [])),
-            .fulfill(Fulfill(reservation: order, lines: [Shop.line(1)], releasesRest: true)),
-        ]
-        for command in commands {
-            #expect(shop.submit(command).refusal == .measuredItem(Shop.ham), "\(command)")
-        }
-        #expect(
-            shop.submit(.fulfill(Fulfill(reservation: order, lines: [Shop.line(1)]))).receipt != nil
-        )
-        shop.expectHam(8_500)
     }
 
     @Test mutating func `allotments and the quantity bound count whole kilograms`() {
@@ -102,7 +78,7 @@ import Testing
     @Test mutating func `an exchange keeps its totals across a crash`() throws {
         let sale = try #require(shop.weigh(Self.sale(200), paying: 498).receipt?.sale)
         var request = TillRequest(id: shop.mint(), command: Self.sale(301))
-        (request.handlesMeasured, request.totals) = (true, [0: 750])
+        request.totals = [0: 750]
         request.payment = .paying(750, credit: 498)
         request.exchanged = ExchangedGoods(
             goods: Self.back(200, from: sale),

@@ -3,8 +3,6 @@ import LedgerAPI
 import SwiftProtobuf
 import Testing
 
-@testable import NodeRPC
-
 /// Checks the descriptors of all methods, so that a new method or field can't show 1.250 kg as 1,250 pieces.
 @Suite struct MeasuredMethodTests {
     private typealias Field = Google_Protobuf_FieldDescriptorProto
@@ -57,20 +55,10 @@ import Testing
         return varint(Int(field.number) << 3 | 2) + varint(bytes.count) + bytes
     }
 
-    @Test func `each method has a decision about measured items`() {
-        let undecided = Set(responses.keys).symmetricDifference(MeasuredMethods.rules.keys)
-        #expect(undecided.isEmpty, "add these methods to MeasuredMethods, or remove them")
-    }
-
-    @Test func `a method that is declared unaffected returns no quantities`() {
-        for (path, type) in responses
-        where MeasuredMethods.rules[path] == .unaffected && type != ".estoque.v1.Answer" {
-            #expect(samples(of: type).map(\.path) == [], "\(path)")
-        }
-    }
-
-    @Test func `each line that a released method can return is labelled, or hidden`() throws {
-        let types = responses.filter { MeasuredMethods.rules[$0.key] == .optIn }.values
+    @Test func `each line that a method can return is labelled`() throws {
+        // These services write each line's measure themselves.
+        let others = ["PurchasingService", "CostService", "ReorderService"]
+        let types = responses.filter { path, _ in !others.contains { path.contains($0) } }.values
         // The node encodes these itself, from answers and journal entries.
         let envelopes = ["SessionResponse", "BatchResponse", "WatchChangesResponse"]
         var count = 0
@@ -82,10 +70,6 @@ import Testing
                 var message = try #require(decoded as? any MeasuredMessage, "\(type)")
                 message.label(with: Self.measures)
                 #expect(message.statedMeasures == Self.measures, "\(type)\(sample.path)")
-                // The rows of the journal are hidden one by one.
-                guard !type.hasSuffix("ListHistoryResponse") else { continue }
-                let hider = LineVisitor(.hide { Self.measures[$0] }, in: &message)
-                #expect(hider.soleHiddenItem == Self.cheese, "\(type)\(sample.path)")
                 count += 1
             }
         }

@@ -44,7 +44,7 @@ import Testing
         func items(
             matching text: String,
             limit: Int,
-            filter: AgentSearch.Filter
+            groupsVariants: Bool
         ) async throws(AgentStopped) -> [AgentStock] {
             []
         }

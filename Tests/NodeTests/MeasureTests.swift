@@ -19,12 +19,6 @@ extension Command {
     private let ham = SKU(unchecked: "ham")
     private let kilos = Measure(unit: "kg", decimals: 3)
 
-    private func optedIn(_ id: String, _ command: Command) -> Request {
-        var request = Request(id, command)
-        request.handlesMeasured = true
-        return request
-    }
-
     @Test func `every node knows the measures, also after a restart, and adds them to shortages`()
         async throws
     {
@@ -39,9 +33,6 @@ extension Command {
                 try await cluster.catchUp(id)
                 #expect(try await cluster.node(id).measures.snapshot == Measures([ham: kilos]))
                 let hold = Command.reserve("at-\(id)", 500, "ham")
-                #expect(
-                    try await cluster.commit(hold, at: id).outcome == .refused(.measuredItem(ham))
-                )
                 var shortage = Shortage(
                     sku: ham,
                     location: LocationID(unchecked: "s1"),
@@ -49,7 +40,7 @@ extension Command {
                     available: 0
                 )
                 shortage.measure = kilos
-                let answer = try await cluster.commit(optedIn("short-\(id)", hold), at: id)
+                let answer = try await cluster.commit(hold, at: id)
                 #expect(answer.outcome == .refused(.insufficientStock([shortage])))
             }
         }

@@ -10,7 +10,9 @@ package enum APILimits {
     package static let factBytesPerSubmissionMax = 1 << 20
     /// The gRPC metadata key that exempts a Batch from being slowed down in favour of other writers.
     package static let hurryMetadataName = "estoque-hurry"
-    /// The gRPC metadata key with which a client opts in to measured items, by the value `true`.
+    /// The gRPC metadata key that every client since release 0.3.0 sends, with the value `true`.
+    ///
+    /// Nodes of 0.3.0 leave measured items out of their answers without it.
     package static let measuredMetadataName = "estoque-measured"
     /// The maximum number of SKUs in one query for measures.
     package static let skusPerMeasuresQueryMax = 10_000

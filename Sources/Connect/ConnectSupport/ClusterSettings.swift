@@ -41,9 +41,7 @@ package struct ClusterSettings: Sendable {
 
     /// Creates a client, which the caller must close.
     package func client(actor: Ledger.Actor = Ledger.Actor(unchecked: "connect")) -> EstoqueClient {
-        var options = options
-        options.handlesMeasuredItems = true
-        return EstoqueClient(nodes: nodes, actor: actor, options: options)
+        EstoqueClient(nodes: nodes, actor: actor, options: options)
     }
 
     /// Runs `body` with a client, and then closes the client.

@@ -137,7 +137,7 @@ package final class ReplicaNode: LedgerNode {
                 return completion(.failure(.overloaded))
             }
             loop.reads.dryRunBytes += bytes
-            dryRun(request, deadline: deadline) { [self] result in
+            dryRun(request.handlingMeasured, deadline: deadline) { [self] result in
                 self.loop.value.reads.dryRunBytes -= bytes
                 completion(result.map(shared.measures.labelling))
             }

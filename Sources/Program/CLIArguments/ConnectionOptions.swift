@@ -96,7 +96,6 @@ package struct ConnectionOptions: ParsableArguments {
         var options = ClientOptions()
         options.timeout = timeout
         options.isHurried = isHurried
-        options.handlesMeasuredItems = true
         options.waitsForArrivingAnswer = chosenTimeout == nil
         options.attemptTimeout = min(attemptTimeout, timeout)
         options.connectTimeout = min(options.connectTimeout, timeout)

@@ -22,7 +22,7 @@ package protocol TillService: Sendable {
     func items(
         matching text: String,
         limit: Int,
-        filter: AgentSearch.Filter
+        groupsVariants: Bool
     ) async throws(AgentStopped) -> [AgentStock]
     /// Returns the item and the quantity that a scanned code stands for.
     func scanned(_ code: String) async throws(AgentStopped) -> ScannedItem

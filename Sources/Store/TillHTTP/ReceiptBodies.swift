@@ -4,17 +4,18 @@ import HTTPSupport
 import Ledger
 import LedgerAPI
 import NIOCore
+import NodeInterface
 
 /// Writes receipts, purchases and orders as JSON.
 extension ByteBuffer {
-    mutating func writeTillReceipt(_ receipt: TillReceipt, _ measures: MeasureView) {
+    mutating func writeTillReceipt(_ receipt: TillReceipt, _ measures: MeasureDirectory) {
         writeStaticString("{\"epoch\":")
         writeDecimal(UInt64(receipt.epoch))
         writeStaticString(",\"sequence\":")
         writeDecimal(receipt.sequence)
         writeText(",\"sale\":", receipt.sale?.text)
         writeText(",\"time\":", receipt.time.rfc3339)
-        writeList(",\"lines\":", receipt.lines.filter { measures.shows($0.sku) }) { body, line in
+        writeList(",\"lines\":", receipt.lines) { body, line in
             body.writeLineStart(line.sku, line.quantity, line.price, line.total, measures)
             body.writeStock(after: line)
             body.writeStaticString("}")
@@ -42,12 +43,12 @@ extension ByteBuffer {
     }
 
     /// Writes a sale or an order with what can be returned; the store's own sale also has the members of its receipt.
-    mutating func writePurchase(_ found: FoundPurchase, _ measures: MeasureView) {
+    mutating func writePurchase(_ found: FoundPurchase, _ measures: MeasureDirectory) {
         let isSale = if case .sale = found.origin { true } else { false }
         writeText("{\"sale\":", isSale ? found.id.text : nil)
         writeText(",\"reservation\":", isSale ? nil : found.id.text)
         writeText(",\"order\":", found.orderNumber?.text)
-        let lines = found.purchase.lines.filter { $0.units > 0 && measures.shows($0.sku) }
+        let lines = found.purchase.lines.filter { $0.units > 0 }
         let locations = Set(lines.map(\.location))
         writeText(",\"location\":", locations.count == 1 ? locations.first?.text : nil)
         writeText(",\"time\":", found.receipt?.time.rfc3339)
@@ -76,7 +77,7 @@ extension ByteBuffer {
     }
 
     /// Writes an order as a node does, with one more member that says whether it is paid.
-    mutating func writePickUp(_ order: Reservation, _ measures: MeasureView) {
+    mutating func writePickUp(_ order: Reservation, _ measures: MeasureDirectory) {
         writeReservation(order, namesRecipient: true, measures: measures)
         moveWriterIndex(to: writerIndex - 1)
         writeStaticString(order.payment == nil ? ",\"paid\":false}" : ",\"paid\":true}")
@@ -87,13 +88,13 @@ extension ByteBuffer {
         _ quantity: Quantity,
         _ price: Money?,
         _ total: Int64?,
-        _ measures: MeasureView
+        _ measures: MeasureDirectory
     ) {
         writeSKU("{\"sku\":", sku, measures)
         writeNumber("quantity", quantity)
         writeStaticString(",\"price\":")
         writePrice(price)
-        if let total, measures.isOptedIn { writeNumber("total", total) }
+        if let total { writeNumber("total", total) }
     }
 
     private mutating func writeStock(after line: TillReceipt.Line) {

@@ -4,6 +4,7 @@ import HTTPSupport
 import Ledger
 import LedgerAPI
 import NIOCore
+import NodeInterface
 
 /// Writes the responses of the till's API as JSON.
 extension ByteBuffer {
@@ -23,8 +24,11 @@ extension ByteBuffer {
         writeStaticString("}\n")
     }
 
-    mutating func writeCounted(_ open: OpenCountLine, _ stock: AgentStock?, _ measures: MeasureView)
-    {
+    mutating func writeCounted(
+        _ open: OpenCountLine,
+        _ stock: AgentStock?,
+        _ measures: MeasureDirectory
+    ) {
         let line = open.total
         writeSKU("{\"sku\":", line.sku, measures)
         writeText(",\"title\":", stock?.item.title)

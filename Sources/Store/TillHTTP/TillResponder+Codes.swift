@@ -12,7 +12,7 @@ extension TillResponder {
     func attachCode(
         _ value: BodyValue,
         id: RequestID,
-        _ measures: MeasureView
+        _ measures: MeasureDirectory
     ) async throws -> Reply {
         let members = try BodyMembers(value, allowing: ["sku", "code", "units"])
         let (code, units) = (try members.text("code"), try members.integer(ifAny: "units") ?? 1)
@@ -21,7 +21,6 @@ extension TillResponder {
             title: "",
             fields: units == 1 ? .barcodes : .cases
         )
-        try measures.check(edit.sku)
         guard try await agent.scanned(code).barcode.scaleLabel == nil else {
             throw HTTPProblem.invalid(
                 "code",
@@ -30,12 +29,11 @@ extension TillResponder {
         }
         edit.addsCodes = true
         if units == 1 { edit.barcodes = [code] } else { edit.cases = ["\(code)=\(units)"] }
-        var request = Request(
+        let request = Request(
             id: id,
             actor: Actor(unchecked: agent.location.text),
             command: edit.command
         )
-        request.handlesMeasured = measures.isOptedIn
         try request.check()
         guard try await !agent.status().isCutOff else {
             throw HTTPProblem(

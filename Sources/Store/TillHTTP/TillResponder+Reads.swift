@@ -13,17 +13,14 @@ import Synchronization
 extension TillResponder {
     func read(_ route: TillRoute, _ query: ArraySlice<UInt8>) async throws -> Reply {
         let listQuery = try ListQuery(query, route, limits)
-        let measures = try view(for: listQuery)
+        let measures = measures
         var body = ByteBuffer()
         switch route {
         case .items:
             let found = try await agent.items(
                 matching: listQuery.text,
                 limit: listQuery.limit,
-                filter: AgentSearch.Filter(
-                    includesMeasured: measures.isOptedIn,
-                    groupsVariants: listQuery.groupsVariants
-                )
+                groupsVariants: listQuery.groupsVariants
             )
             body.writeList("{\"items\":", found) { $0.writeTillStock($1) }
             body.writeStaticString("}\n")
@@ -36,7 +33,6 @@ extension TillResponder {
                     detail: "item \(sku) is not in the store's catalogue"
                 )
             }
-            try measures.check(stock.item.sku)
             body.writeTillStock(stock, units: units)
             body.writeStaticString("\n")
         case .scan:
@@ -55,7 +51,7 @@ extension TillResponder {
             let lines = try await agent.openCount(after: listQuery.after, limit: listQuery.limit)
             var stocks: [SKU: AgentStock] = [:]
             for line in lines { stocks[line.total.sku] = try await agent.stock(line.total.sku) }
-            body.writeList("{\"lines\":", lines.filter { measures.shows($0.total.sku) }) {
+            body.writeList("{\"lines\":", lines) {
                 $0.writeCounted($1, stocks[$1.total.sku], measures)
             }
             body.writeText(
@@ -65,14 +61,12 @@ extension TillResponder {
             body.writeStaticString("}\n")
         case .pickUps:
             let found = try await agent.pickUps(after: listQuery.after, limit: listQuery.limit)
-            let shown = found.filter { $0.lines.contains { measures.shows($0.sku) } }
-            body.writeList("{\"pickups\":", shown) { $0.writePickUp($1, measures) }
+            body.writeList("{\"pickups\":", found) { $0.writePickUp($1, measures) }
             body.writeText(",\"nextAfter\":", listQuery.next(found.last?.id.text, found.count))
             body.writeStaticString("}\n")
         case .transfers:
             let found = try await agent.transfers(after: listQuery.after, limit: listQuery.limit)
-            let shown = found.filter { $0.lines.contains { measures.shows($0.sku) } }
-            body.writeList("{\"transfers\":", shown) { $0.writeTransfer($1, measures: measures) }
+            body.writeList("{\"transfers\":", found) { $0.writeTransfer($1, measures: measures) }
             body.writeText(",\"nextAfter\":", listQuery.next(found.last?.id.text, found.count))
             body.writeStaticString("}\n")
         case .purchaseOrders:
@@ -143,8 +137,6 @@ struct ListQuery {
     private(set) var after: String?
     private(set) var limit: Int
     private(set) var groupsVariants = false
-    /// The value with which a caller opts in to measured items.
-    private(set) var measured: String?
 
     /// Parses a query, and throws an error that names any parameter that the route doesn't accept.
     init(
@@ -153,14 +145,13 @@ struct ListQuery {
         _ limits: TillLimits
     ) throws(HTTPProblem) {
         limit = limits.pageSizeDefault
-        // This route came after measured items, so its callers needn't opt in.
-        if case .delivery = route { measured = "true" }
         var seen: Set<String> = []
         for pair in QueryParameters(query) {
             guard let name = pair.name, let value = pair.value else {
                 throw .invalidQuery("the query is not percent-encoded UTF-8")
             }
-            guard name == MeasureView.parameter || Self.names(route).contains(name) else {
+            if name == Parameter.measured { continue }
+            guard Self.names(route).contains(name) else {
                 throw .invalid(name, "is not known here")
             }
             guard seen.insert(name).inserted else {
@@ -176,7 +167,6 @@ struct ListQuery {
             case "group":
                 guard value == "product" else { throw .invalid(name, "must be product") }
                 groupsVariants = true
-            case MeasureView.parameter: measured = value
             case "after":
                 guard Self.isRowID(value, of: route) else {
                     throw .invalid(name, "must be the nextAfter value of the previous page")

@@ -4,6 +4,7 @@ import HTTPSupport
 import Ledger
 import LedgerAPI
 import NIOCore
+import NodeInterface
 
 /// The routes that a till uses before a return, which ask the ledger while the store is connected.
 extension TillResponder {
@@ -25,7 +26,7 @@ extension TillResponder {
     }
 
     /// Answers with the refund that some units of a sale or an order would get.
-    func quoteRefund(_ value: BodyValue, _ measures: MeasureView) async throws -> Reply {
+    func quoteRefund(_ value: BodyValue, _ measures: MeasureDirectory) async throws -> Reply {
         let request = try TillBody.request(
             .returnGoods,
             value,
@@ -36,7 +37,6 @@ extension TillResponder {
         guard Set(goods.lines.map(\.sku)).count == goods.lines.count else {
             throw HTTPProblem.invalid("lines", "must not contain the same item twice")
         }
-        for line in goods.lines { try measures.check(line.sku) }
         let found = try await purchase(numbered: goods.origin.id)
         switch found.quote(goods.lines) {
         case .refused(let refusal): throw HTTPProblem(refusal.measured { measures[$0] })

@@ -69,11 +69,10 @@ final class TillResponder: HTTPResponder {
         }
         switch route {
         case .write, .codes, .exchange, .delivery, .refundQuote:
-            guard QueryParameters(query).allSatisfy({ $0.name == MeasureView.parameter }) else {
-                throw HTTPProblem.invalidQuery("this route accepts no query parameter but measured")
+            guard QueryParameters(query).allSatisfy({ $0.name == Parameter.measured }) else {
+                throw HTTPProblem.invalidQuery("this route accepts no query parameters")
             }
-            let measures = try view(for: ListQuery(query, route, limits))
-            return try await write(to: route, request, measures).response(isShared: false)
+            return try await write(to: route, request).response(isShared: false)
         case .file(let name): return pages.respond(to: request, file: name)
         case .session:
             return await session.respond(to: request).response(isShared: false)
@@ -91,20 +90,16 @@ final class TillResponder: HTTPResponder {
         return (TillRoute(bytes[..<mark]), bytes[(mark + 1)...])
     }
 
-    /// Returns the caller's view of the store's measured items.
-    func view(for query: ListQuery) throws(HTTPProblem) -> MeasureView {
+    /// The measures of the store's items, as they are now.
+    var measures: MeasureDirectory {
         let directory = MeasureDirectory()
         directory.replace(with: agent.measuredItems)
-        return try MeasureView(directory, parameter: query.measured)
+        return directory
     }
 
     // MARK: Writes
 
-    private func write(
-        to route: TillRoute,
-        _ request: HTTPRequest,
-        _ measures: MeasureView
-    ) async throws -> Reply {
+    private func write(to route: TillRoute, _ request: HTTPRequest) async throws -> Reply {
         try request.checkSendsJSON()
         let id = route == .refundQuote ? nil : try request.idempotencyKey()
         let held = writes.add(1, ordering: .relaxed).newValue
@@ -114,7 +109,7 @@ final class TillResponder: HTTPResponder {
         }
         let value = try BodyValue.read(try await request.body(upTo: limits.bodyBytesMax))
         guard let id else { return try await quoteRefund(value, measures) }
-        var tillRequest: TillRequest
+        let tillRequest: TillRequest
         switch route {
         case .write(let write):
             tillRequest = try TillBody.request(write, value, id: id, at: agent.location)
@@ -123,7 +118,6 @@ final class TillResponder: HTTPResponder {
             tillRequest = try TillBody.delivery(value, of: order, id: id, at: agent.location)
         default: return try await attachCode(value, id: id, measures)
         }
-        tillRequest.handlesMeasured = measures.isOptedIn
         switch try await answer(tillRequest) {
         case .done(let receipt):
             var body = ByteBuffer()
@@ -150,7 +144,7 @@ final class TillResponder: HTTPResponder {
     /// Converts a refusal to an HTTP error; a shortage also says since when the store has been offline, if it is.
     private func problem(
         _ refusal: Refusal,
-        _ measures: MeasureView
+        _ measures: MeasureDirectory
     ) async throws(AgentStopped) -> HTTPProblem {
         var problem = HTTPProblem(refusal.measured { measures[$0] })
         guard case .insufficientStock = refusal else { return problem }

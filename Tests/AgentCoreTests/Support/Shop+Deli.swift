@@ -43,7 +43,7 @@ extension Shop {
         settle()
     }
 
-    /// Submits a request from a till that has opted in to measured items.
+    /// Submits a request with a payment and the totals that a scale printed.
     @discardableResult
     mutating func weigh(
         _ command: Command,
@@ -51,7 +51,7 @@ extension Shop {
         totals: [Int: Int64] = [:]
     ) -> TillAnswer? {
         submit(command) {
-            ($0.handlesMeasured, $0.totals) = (true, totals)
+            $0.totals = totals
             $0.payment = amount.map { .paying($0) }
         }
     }

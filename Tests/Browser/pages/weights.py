@@ -38,8 +38,7 @@ def add_weighed(desk, sku, title, price, grams):
 def hand_over(desk, page, **quantities):
     lines = [{"sku": sku, "quantity": quantity} for sku, quantity in quantities.items()]
     path = f"/v1/pickups/{kept(page)['orders'][0]['id']}/fulfill"
-    assert desk.request(path, {"location": "lisbon", "lines": lines})[1]["reason"] == "MEASURED_ITEM"
-    return desk.post(f"{path}?measured=true", {"location": "lisbon", "lines": lines})["reservation"]
+    return desk.post(path, {"location": "lisbon", "lines": lines})["reservation"]
 
 
 @check
@@ -123,21 +122,3 @@ def the_pages_arithmetic_of_measures_is_exact(shop):
           });
         }""", cases)
     assert results == [[(2 * price * quantity + 10 ** places) // (2 * 10 ** places), quantity] for price, quantity, places in cases]
-
-
-@check
-def the_storefront_works_at_a_node_that_knows_no_measured_goods(shop):
-    sku, _ = shop.item("Wicker basket", Lisboa=9)
-
-    def like_an_older_node(route):
-        if "/v1/holds" in route.request.url:
-            return route.fulfill(status=400, json={"detail": "no parameters are known here"})
-        return route.fulfill(status=400, json={"parameter": "group" if "group=" in route.request.url else "measured"})
-
-    with shop.visitor() as visitor:
-        assert visitor.page.request.get(f"{visitor.base}/v1/items?consistency=linearizable").ok
-        visitor.page.route(lambda url: "measured=" in url or "group=" in url, like_an_older_node)
-        page = visitor.go(f"/?q={sku}")
-        page.get_by_role("link", name="Wicker basket").click()
-        page.get_by_role("button", name="Add to cart").click()
-        expect(page.locator(".held-note")).to_be_visible()

@@ -1,4 +1,4 @@
-"""Items by weight and variants, through gRPC and the command line; `mixed_measured` adds the released programs."""
+"""Items by weight and variants, through gRPC and the command line."""
 import json
 import subprocess
 import types
@@ -6,12 +6,13 @@ import types
 import grpc
 
 from estoque.v1 import books_pb2, commands_pb2, ledger_pb2_grpc, orders_pb2, orders_pb2_grpc, reads_pb2, reads_pb2_grpc, stores_pb2
-from checks.asking import failing, line, make
+from checks.asking import line, make
 from checks.backup import run
 from checks.customers import at
 from checks.runner import check, eventually
 from checks.store_agent import StoreAgent
 
+# Programs that were written for release 0.3.0 send this, and it has no effect.
 OPT_IN = [("estoque-measured", "true")]
 
 
@@ -127,27 +128,26 @@ def the_command_line_groups_variants_and_finds_scanned_codes(cluster):
 
 
 @check
-def a_grpc_caller_gets_measured_items_only_after_opting_in(cluster):
-    with cluster.alone("opting") as node:
+def a_grpc_caller_gets_every_weighed_line_with_its_unit(cluster):
+    with cluster.alone("weighed-lines") as node:
         do = deli(cluster, node)
         open_deli(do)
         position = make_documents(do)
 
         def both(method, request):
-            """Returns the answer without the opt-in, which must not mention the cheese that the other one has."""
+            """Returns the answer, which must have the cheese's unit with and without the metadata."""
             plain, opted = (method(request, timeout=15, metadata=metadata) for metadata in (None, OPT_IN))
-            assert 'unit: "kg"' in str(opted) and "cheese" not in str(plain), (request, plain, opted)
+            assert all("cheese" in str(one) and 'unit: "kg"' in str(one) for one in (plain, opted)), (request, plain, opted)
             return plain
 
         for table_number in range(2, 6):
             both(node.books.ListTable, books_pb2.ListTableRequest(table=table_number, min_position=position))
         for table_number in (1, 3, 4):
             rows = both(node.stores.ListStoreRows, stores_pb2.ListStoreRowsRequest(location_id="shop", table=table_number))
-            assert len(rows.levels) + len(rows.reservations) + len(rows.transfers) == 1, rows
-        assert [item.sku for item in both(node.books.SearchItems, books_pb2.SearchItemsRequest(include_archived=True)).items] == ["tea"]
+            assert len(rows.levels) + len(rows.reservations) + len(rows.transfers) == 2, rows
+        assert {item.sku for item in both(node.books.SearchItems, books_pb2.SearchItemsRequest()).items} == {"tea", "cheese"}
         history = both(node.books.ListHistory, books_pb2.ListHistoryRequest(oldest_first=True)).entries
-        assert [entry.kind for entry in history[3:]] == [
-            "RECEIVE", "SELL", "RETURN", "RESERVE", "CREATE_TRANSFER", "SHIP_TRANSFER", "ADJUST"]
+        assert [entry.kind for entry in history].count("SELL") == 3
         watch = node.books.WatchChanges(books_pb2.WatchChangesRequest(), timeout=15)
         watched = []
         while len(watched) < len(history):
@@ -160,8 +160,7 @@ def a_grpc_caller_gets_measured_items_only_after_opting_in(cluster):
                 (node.stock.GetReservation, reads_pb2.GetReservationRequest, "reservation_id", "hold"),
                 (node.stock.GetTransfer, reads_pb2.GetTransferRequest, "transfer_id", "transfer")):
             assert "tea" in str(both(method, request_type(**{field: f"{name}-both"})))
-            request = request_type(**{field: f"{name}-only"})
-            assert failing(lambda method=method, request=request: method(request, timeout=15)).reason == "MEASURED_ITEM"
+            both(method, request_type(**{field: f"{name}-only"}))
         for method, request in (
                 (node.stock.GetItem, reads_pb2.GetItemRequest(sku="cheese")),
                 (node.stock.BatchGetItems, reads_pb2.BatchGetItemsRequest(skus=["tea", "cheese"])),
@@ -170,20 +169,12 @@ def a_grpc_caller_gets_measured_items_only_after_opting_in(cluster):
                 (node.stock.GetOffer, reads_pb2.GetOfferRequest(sku="cheese", location_id="shop")),
                 (node.books.GetStockAsOf, books_pb2.GetStockAsOfRequest(sku="cheese", position=position)),
                 (node.books.ListHistory, books_pb2.ListHistoryRequest(sku="cheese"))):
-            assert failing(lambda method=method, request=request: method(request, timeout=15)).reason == "MEASURED_ITEM", request
-            assert 'unit: "kg"' in str(method(request, timeout=15, metadata=OPT_IN)), request
-        mirrored = node.stock.GetItem(reads_pb2.GetItemRequest(sku="cheese", consistency={"level": 3, "min_position": 1}), timeout=15)
-        assert (mirrored.item.state, mirrored.item.price, len(mirrored.levels)) == (2, 0, 0)
-        # A method that no release has needs no opt-in.
+            both(method, request)
         sale = orders_pb2_grpc.OrderServiceStub(node.channel).FindSale(orders_pb2.FindSaleRequest(number="sale-only"), timeout=15).sale
         assert (sale.lines[0].sold, sale.lines[0].unit, sale.lines[0].decimals) == (250, "kg", 3)
 
         def alone(request, metadata):
-            try:
-                return commands_pb2.TaggedAnswer(answer=node.ledger.Sell(request, timeout=15, metadata=metadata))
-            except grpc.RpcError:
-                reason = failing(lambda: node.ledger.Sell(request, timeout=15, metadata=metadata)).reason
-                return commands_pb2.TaggedAnswer(refusal={"problem": {"reason": reason}})
+            return commands_pb2.TaggedAnswer(answer=node.ledger.Sell(request, timeout=15, metadata=metadata))
 
         def in_batch(request, metadata):
             return node.ledger.Batch(commands_pb2.BatchRequest(commands=[{"sell": request}]), timeout=15, metadata=metadata).answers[0]
@@ -193,20 +184,18 @@ def a_grpc_caller_gets_measured_items_only_after_opting_in(cluster):
             return list(node.ledger.Session(iter([message]), timeout=15, metadata=metadata))[0].answers[0]
 
         for send in (alone, in_batch, in_session):
-            assert send(make("Sell", lines=[line("cheese", "shop", 1)]), None).refusal.problem.reason == "MEASURED_ITEM"
             sale = make("Sell", lines=[line("tea", "shop", 1), line("cheese", "shop", 1)])
-            assert [level.unit for level in send(sale, OPT_IN).answer.levels.levels] == ["", "kg"]
-            # The stored answer to the same request is filtered too.
-            assert "cheese" not in str(send(sale, None).answer)
-        shortage = in_batch(make("Sell", lines=[line("cheese", "shop", 99_000)]), OPT_IN).refusal.problem
+            for metadata in (None, OPT_IN):
+                assert [level.unit for level in send(sale, metadata).answer.levels.levels] == ["", "kg"]
+        shortage = in_batch(make("Sell", lines=[line("cheese", "shop", 99_000)]), None).refusal.problem
         assert "99.000 kg" in shortage.message and shortage.insufficient_stock.shortages[0].decimals == 3
         released = node.ledger.Release(make("Release", reservation_id="hold-both"), timeout=15).reservation
-        assert [one.sku for one in released.lines] == ["tea"]
+        assert [one.sku for one in released.lines] == ["tea", "cheese"]
         assert do("reservation get hold-both")["reservation"]["lines"][1]["released"] == "0.500"
 
 
 @check
-def a_till_gets_measured_items_from_its_agent_only_after_opting_in(cluster):
+def a_till_gets_weighed_lines_from_its_agent(cluster):
     with cluster.alone("agents-deli") as node:
         do = deli(cluster, node)
         open_deli(do)
@@ -216,20 +205,16 @@ def a_till_gets_measured_items_from_its_agent_only_after_opting_in(cluster):
             agent.wait_for_allotment(node, "tea")
             ledger, stock = ledger_pb2_grpc.LedgerServiceStub(channel), reads_pb2_grpc.StockServiceStub(channel)
             hold = reads_pb2.GetReservationRequest(reservation_id="hold")
-            assert [one.sku for one in stock.GetReservation(hold, timeout=15, wait_for_ready=True).reservation.lines] == ["tea"]
-            assert stock.GetReservation(hold, timeout=15, metadata=OPT_IN).reservation.lines[1].unit == "kg"
-            for call in (
-                    lambda: stock.GetItem(reads_pb2.GetItemRequest(sku="cheese"), timeout=15),
-                    lambda: ledger.Sell(make("Sell", lines=[line("cheese", "shop", 1)]), timeout=15),
-                    # The agent forwards this one, through its own connection, which has opted in.
-                    lambda: ledger.Confirm(make("Confirm", reservation_id="hold"), timeout=15)):
-                assert failing(call).reason == "MEASURED_ITEM"
+            assert [one.unit for one in stock.GetReservation(hold, timeout=15, wait_for_ready=True).reservation.lines] == ["", "kg"]
+            assert stock.GetItem(reads_pb2.GetItemRequest(sku="cheese"), timeout=15).item.unit == "kg"
+            # The agent forwards this one to the cluster.
+            confirmed = ledger.Confirm(make("Confirm", reservation_id="hold"), timeout=15).reservation
+            assert [one.unit for one in confirmed.lines] == ["", "kg"]
 
             till = deli(cluster, agent)
-            assert till("reservation confirm hold")["reservation"]["lines"][1]["open"] == "0.500"
             assert till("stock sell cheese@shop=1.25")["levels"][0]["onHand"] == "8.750"
             eventually(lambda: do("stock get cheese@shop")["level"]["onHand"] == "8.750", 60, "the sale is booked")
             since = "--min-position " + str(do("store recall shop cheese=0.5")["position"])
             assert [one.get("unit") for one in do(f"store allotments shop {since}")["allotments"] if one["sku"] == "cheese"] == ["kg"]
             listed = node.stores.ListAllotments(stores_pb2.ListAllotmentsRequest(location_id="shop"), timeout=15)
-            assert [one.sku for one in listed.allotments] == ["tea"]
+            assert [one.sku for one in listed.allotments if one.unit == "kg"] == ["cheese"]

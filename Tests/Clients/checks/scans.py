@@ -11,7 +11,7 @@ import biip
 
 from checks.apart import apart
 from checks.asking import new_id, new_item, new_location, new_name
-from checks.http_reads import http_ask, is_problem
+from checks.http_reads import http_ask
 from checks.runner import check, eventually
 from checks.store_agent import StoreAgent
 
@@ -168,13 +168,11 @@ def a_node_finds_an_item_by_any_form_of_its_barcode(cluster):
 
 
 @check
-def till_software_sees_weighed_goods_only_after_opting_in(cluster):
+def till_software_sells_weighed_goods(cluster):
     with apart(cluster) as own, deli(own) as (agent, ham, label):
         lines = [{"sku": ham, "quantity": 1250}]
-        for path in ("/v1/receipts", "/v1/sales"):
-            is_problem(post(agent, path, lines=lines), 409, "measured-item")
-        is_problem(http_ask(agent, f"/v1/items/{ham}"), 409, "measured-item")
-        assert http_ask(agent, f"/v1/items?q={ham}").json["items"] == []
+        assert http_ask(agent, f"/v1/items/{ham}").json["unit"] == "kg"
+        assert [item["sku"] for item in http_ask(agent, f"/v1/items?q={ham}").json["items"]] == [ham]
         assert http_ask(agent, f"/v1/items/{label}?measured=true").status == 404
         assert post(agent, "/v1/codes?measured=true", sku=ham, code=label).status == 400
 
@@ -182,7 +180,7 @@ def till_software_sees_weighed_goods_only_after_opting_in(cluster):
         short = post(agent, "/v1/sales?measured=true", lines=[{"sku": ham, "quantity": 1251}]).json
         assert (short["lines"][0]["available"], short["lines"][0]["decimals"]) == (1250, 3), short
         sale = new_name("sale")
-        sold, = post(agent, "/v1/sales?measured=true", sale=sale, lines=[{"sku": ham, "quantity": 350}]).json["lines"]
+        sold, = post(agent, "/v1/sales", sale=sale, lines=[{"sku": ham, "quantity": 350}]).json["lines"]
         assert [sold[name] for name in ("quantity", "unit", "decimals", "total", "onHand")] == [350, "kg", 3, 872, 900], sold
-        assert http_ask(agent, f"/v1/sales/{sale}").json["lines"] == []
+        assert http_ask(agent, f"/v1/sales/{sale}").json["lines"][0]["total"] == 872
         assert http_ask(agent, f"/v1/sales/{sale}?measured=true").json["lines"][0]["total"] == 872

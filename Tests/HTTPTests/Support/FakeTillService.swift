@@ -130,9 +130,11 @@ final class FakeTillService: TillService {
     func items(
         matching text: String,
         limit: Int,
-        filter: AgentSearch.Filter
+        groupsVariants: Bool
     ) async throws(AgentStopped) -> [AgentStock] {
-        try walk(from: []) { $0.core.findItems(matching: text, limit: limit, filter: filter, &$1) }
+        try walk(from: []) {
+            $0.core.findItems(matching: text, limit: limit, groupsVariants: groupsVariants, &$1)
+        }
     }
 
     func pickUps(after name: String?, limit: Int) async throws(AgentStopped) -> [Reservation] {

@@ -110,7 +110,7 @@ import TillHTTP
             contains: "CROSS_ORIGIN",
             headers: TillTests.headers() + ["Origin: http://example.org"]
         ),
-        Malformed(body: good, contains: "no query parameter but measured", path: "/v1/sales?x=1"),
+        Malformed(body: good, contains: "no query parameters", path: "/v1/sales?x=1"),
         Malformed(body: good, status: 404, contains: "NOT_FOUND", path: "/v1/holds"),
         Malformed(
             body: "{}",

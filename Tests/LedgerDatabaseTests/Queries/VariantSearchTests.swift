@@ -5,7 +5,7 @@ import Testing
 @testable import LedgerDatabase
 @testable import LedgerQueries
 
-/// Tests searches that group variants, and searches that leave out measured items.
+/// Tests searches that group variants.
 struct VariantSearchTests {
     private let directory: TemporaryDirectory
     private var twin: Twin
@@ -110,23 +110,4 @@ struct VariantSearchTests {
         )
     }
 
-    @Test func `every kind of search can leave out measured items`() throws {
-        let searches: [(inout ItemSearch) -> Void] = [
-            { _ in }, { $0.text = "cloth" }, { $0.skuPrefix = "cloth" }, { $0.text = "CLOTH-1" },
-            { $0.sort = .price }, { $0.product = "cloth" },
-        ]
-        for search in searches {
-            let all = try skus(search)
-            let pieces = try skus { query in
-                search(&query)
-                query.hidesMeasured = true
-            }
-            #expect(all.contains("cloth-wide") && pieces == all.filter { $0 != "cloth-wide" })
-        }
-        let found = try page {
-            ($0.groupsProducts, $0.wantsFacets, $0.hidesMeasured) = (true, true, true)
-        }
-        #expect(found.variants["cloth"]?.map(\.sku.text) == ["cloth-rest"])
-        #expect(found.facets?.map(\.value).sorted() == ["L", "M", "Rest", "S"])
-    }
 }

@@ -23,7 +23,7 @@ import Testing
     ]
 
     @Test(arguments: pieceCommands)
-    mutating func `a sender that has not opted in can't move or change a measured item`(
+    mutating func `an old entry without the flag can't move or change a measured item`(
         command: Command
     ) {
         scene.run(.reserve(.first, .line(1), .line(500, .ham)), .create(.of(300, .ham)))
@@ -34,7 +34,7 @@ import Testing
     }
 
     @Test
-    mutating func `a sender that has not opted in still sells pieces and releases whole orders`()
+    mutating func `an old entry without the flag still sells pieces and releases whole orders`()
         throws
     {
         scene.run(.reserve(.first, .line(2), .line(500, .ham)))
@@ -49,7 +49,7 @@ import Testing
         try scene.expectSoundJournal()
     }
 
-    @Test func `a batch can't move a measured item that it creates without the opt-in`() {
+    @Test func `an old batch without the flag can't move a measured item that it creates`() {
         var scene = Scene.shop()
         let batch = Command.batch(.ham(), .receive(.line(5, .ham)))
         #expect(scene.send(batch).outcome.refusal == .batchRefused(index: 1, .measuredItem(.ham)))

@@ -40,7 +40,7 @@ extension Fact {
 }
 
 extension Scene {
-    /// Returns the shop with 2 kg of ham in the north, whose requests opt in to measured items.
+    /// Returns the shop with 2 kg of ham in the north, whose requests may move measured items.
     static func deli() -> Scene {
         var scene = Scene.shop()
         scene.handlesMeasured = true

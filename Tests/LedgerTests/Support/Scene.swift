@@ -10,7 +10,7 @@ struct Scene {
     var changes = LedgerChanges()
     /// The version whose rules apply to the next entries.
     var featureVersion = FeatureVersion.first
-    /// Whether requests opt in to measured items.
+    /// Whether requests have the flag that a node sets, which entries of release 0.3.0 may lack.
     var handlesMeasured = false
     private var lastRequest = 0
 

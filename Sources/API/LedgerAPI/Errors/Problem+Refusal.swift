@@ -115,7 +115,7 @@ extension Problem {
             describe("return \(id) is already booked", [Name.returnID: id])
         case .measuredItem(let sku):
             describe(
-                "item \(sku) is not sold by the piece, so its quantities have a unit; if your program handles that, send measured=true in HTTP or estoque-measured: true in gRPC",
+                "item \(sku) is not sold by the piece, and a node of release 0.3.0 refused this request for lack of measured=true; send it again with a new request id",
                 [Name.sku: sku]
             )
         case .unitFixed(let sku):

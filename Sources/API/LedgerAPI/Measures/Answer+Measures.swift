@@ -1,20 +1,5 @@
 package import Ledger
 
-extension Refusal {
-    /// The items whose quantities the refusal states.
-    package var itemsWithQuantities: [SKU] {
-        switch self {
-        case .insufficientStock(let lines), .exceedsOpenQuantity(let lines),
-            .exceedsUnavailable(let lines), .exceedsSoldQuantity(let lines),
-            .exceedsRequested(let lines), .exceedsInTransit(let lines):
-            lines.map(\.sku)
-        case .countOutdated(let views): views.map(\.sku)
-        case .batchRefused(_, let refusal): refusal.itemsWithQuantities
-        default: []
-        }
-    }
-}
-
 extension Problem {
     /// Converts the ledger's refusal, and states each quantity in the measure of its item.
     package init(_ refusal: Refusal, measure: (SKU) -> Measure) {
@@ -34,7 +19,7 @@ extension Answer {
         return problem
     }
 
-    /// Returns the answer with the measures of its items, for a caller that has opted in to them.
+    /// Returns the answer with the measures of its items.
     package func labelled(_ measure: @escaping (SKU) -> Measure) -> Answer {
         // An answer that an agent has forwarded has its measures already.
         guard measures.isEmpty, mayHaveMeasuredItem(measure) else { return self }
@@ -46,23 +31,6 @@ extension Answer {
             var message = ProtoAnswer(self)
             answer.measures = LineVisitor(.label(measure), in: &message).measures
         }
-        return answer
-    }
-
-    /// Returns the answer without the lines of measured items, for a caller that would mistake them for pieces.
-    package func hidingMeasuredItems(_ measure: @escaping (SKU) -> Measure) -> Answer {
-        guard mayHaveMeasuredItem(measure) else { return self }
-        var answer = self
-        if case .refused(let refusal) = outcome {
-            let sku = refusal.itemsWithQuantities.first { measure($0).isMeasured }
-            if let sku { answer.outcome = .refused(.measuredItem(sku)) }
-        } else {
-            var message = ProtoAnswer(self)
-            if LineVisitor(.hide(measure), in: &message).hiddenCount > 0 {
-                answer.outcome = Answer(message)?.outcome ?? .done
-            }
-        }
-        answer.measures = Measures()
         return answer
     }
 

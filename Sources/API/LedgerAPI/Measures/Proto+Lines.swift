@@ -43,9 +43,7 @@ extension ProtoAnswer: MeasuredMessage {
         case .transfer?: visitor.visit(&transfer)
         case .offer?: visitor.visit(&offer)
         case .allotments?: visitor.visit(&allotments.allotments)
-        case .batch?:
-            // A batch keeps all of its answers, because clients find them by their index.
-            for index in batch.answers.indices { visitor.visit(&batch.answers[index]) }
+        case .batch?: visitor.visit(&batch.answers)
         default: break
         }
     }
@@ -64,21 +62,14 @@ extension ProtoProblem: MeasuredMessage {
 
 extension ProtoJournalEntry: MeasuredMessage {
     package mutating func visitLines(_ visitor: inout LineVisitor) {
-        let hiddenBefore = visitor.hiddenCount
         visitor.visit(&movements)
         switch result {
-        case .answer?:
-            // An agent would list a transfer without lines.
-            if !visitor.keeps({ $0.visit(&answer) }), case .transfer? = answer.result {
-                answer.done = ProtoDone()
-            }
+        case .answer?: visitor.visit(&answer)
         case .refused?: visitor.visit(&refused)
         case .expired?: visitor.visit(&expired)
         case .cured?: visitor.visit(&cured)
         case nil: break
         }
-        // A fact lists prices by the index of their line, which hidden lines have shifted.
-        if visitor.hiddenCount > hiddenBefore, hasFact { (fact.prices, fact.totals) = ([], []) }
     }
 }
 
@@ -132,8 +123,7 @@ extension ProtoGetMeasuresResponse: MeasuredMessage {
 
 extension ProtoListHistoryResponse: MeasuredMessage {
     package mutating func visitLines(_ visitor: inout LineVisitor) {
-        // The node has already decided which rows to show.
-        if !visitor.isHiding { visitor.visit(&entries) }
+        visitor.visit(&entries)
     }
 }
 
@@ -154,8 +144,7 @@ extension ProtoListTableResponse: MeasuredMessage {
 
 extension ProtoListStoreRowsResponse: MeasuredMessage {
     package mutating func visitLines(_ visitor: inout LineVisitor) {
-        // An agent keeps its offers, which have no quantities, in case the item is sold by the piece again.
-        if !visitor.isHiding { visitor.visit(&offers) }
+        visitor.visit(&offers)
         visitor.visit(&levels)
         visitor.visit(&reservations)
         visitor.visit(&transfers)

@@ -36,10 +36,7 @@ public struct ClientOptions: Sendable {
     public var token: BearerToken?
     /// Whether long batches run at full speed even while others are writing, which delays those writers.
     public var isHurried = false
-    /// Whether the program handles items that are sold by weight, length or volume.
-    ///
-    /// Their quantities count the item's smallest step, so 1,250 can be 1.250 kg; results have the `measures` to convert
-    /// them. Without this option, such items are left out of results, and naming one is refused with `MEASURED_ITEM`.
+    /// Has no effect: results always include the items that are sold by weight, length or volume.
     public var handlesMeasuredItems = false
 
     /// The duration of each step of failure detection; if nil, it is derived from ``attemptTimeout``.

@@ -1,4 +1,3 @@
-import GRPCWire
 public import Ledger
 import LedgerAPI
 
@@ -33,29 +32,9 @@ extension EstoqueClient {
     ) async throws(EstoqueError) -> Measures {
         var query = ProtoGetMeasuresRequest()
         query.skus = skus
-        do {
-            let answer: ProtoGetMeasuresResponse =
-                try await ask(ServicePath.getMeasures, query, timeout: timeout)
-            return answer.statedMeasures
-        } catch {
-            // Nodes and agents of releases up to 0.2.0 neither show nor move a measured item.
-            guard error.code == .unimplemented else { throw error }
-            return Measures()
-        }
+        let answer: ProtoGetMeasuresResponse =
+            try await ask(ServicePath.getMeasures, query, timeout: timeout)
+        return answer.statedMeasures
     }
 
-    /// Sends another program's request, which may move measured items only if that program has opted in.
-    package func forward(
-        _ request: Request,
-        timeout: Duration?
-    ) async throws(EstoqueError) -> Answer {
-        try request.checkIsCommand()
-        return try await send(
-            CommandMethod(request.command),
-            request.methodBytes,
-            request.id,
-            timeout,
-            metadata: request.handlesMeasured ? [:] : [APILimits.measuredMetadataName: "false"]
-        )
-    }
 }

@@ -75,13 +75,12 @@ public final class EstoqueClient: CommandSender {
         _ method: CommandMethod,
         _ bytes: [UInt8],
         _ id: RequestID,
-        _ timeout: Duration?,
-        metadata: GRPCMetadata = [:]
+        _ timeout: Duration?
     ) async throws(EstoqueError) -> Answer {
         try await failover.send(id, timeout: timeout) { link, time in
             await withCheckedContinuation { continuation in
                 link.connection.onLoop { _ in
-                    link.unary.call(method, bytes, metadata: metadata, within: time) {
+                    link.unary.call(method, bytes, within: time) {
                         continuation.resume(returning: $0)
                     }
                 }

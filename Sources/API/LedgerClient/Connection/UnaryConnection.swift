@@ -35,14 +35,12 @@ struct UnaryConnection: Sendable {
     func call(
         _ method: CommandMethod,
         _ bytes: [UInt8],
-        metadata: GRPCMetadata = [:],
         within time: AttemptTime,
         completion: @escaping (CommandResult) -> Void
     ) {
         connection.startUnary(
             method.path,
             ByteBuffer(bytes: bytes),
-            metadata: metadata,
             deadline: time.deadline,
             deadlineExtension: time.deadlineExtension
         ) { reply in

@@ -12,9 +12,7 @@ extension AgentWorld {
         guard !open.isEmpty else { return }
         let agent = chance.pick(open)
         lastRequest += 1
-        var request = addingPayment(to: request(at: agent))
-        // A few tills run software that knows only pieces.
-        request.handlesMeasured = plan.weighs && !chance.once(in: 16)
+        let request = addingPayment(to: request(at: agent))
         try submit(request, at: agent)
         // An impatient till sends its request twice.
         if chance.once(in: 20) { try submit(request, at: agent) }

@@ -17,9 +17,9 @@ public struct Request: Equatable, Sendable {
     ///
     /// The node that received the request sets this.
     package var skipsRecall = false
-    /// Whether the sender knows that an item's quantities can have decimal places; if not, it can't move such an item.
+    /// Whether the request may move measured items.
     ///
-    /// The service that receives the request sets this for a caller that has opted in.
+    /// A node sets this on every request. Entries of release 0.3.0 may lack it, and must replay to the same refusal.
     package var handlesMeasured = false
     public init(id: RequestID, actor: Actor, command: Command) {
         self.init(id: id, actor: actor, command: command, copies: [], movesUnchangedLines: false)

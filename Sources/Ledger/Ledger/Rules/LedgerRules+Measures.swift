@@ -15,9 +15,9 @@ extension LedgerRules {
         return .malformed(FieldViolation(field: "decimals", description: text))
     }
 
-    /// Returns a measured item that a command would move or change, for a sender that takes all quantities for pieces.
+    /// Returns a measured item that a command would move or change, for an old entry or a fact without the flag.
     ///
-    /// A command that only gives units back, or that no such sender can know, is exempt.
+    /// A command that only gives units back, or that release 0.2.0 didn't have, is exempt.
     static func measuredItem<State: LedgerRows>(
         in command: Command,
         _ state: inout State

@@ -185,7 +185,7 @@ public enum LedgerRules {
         return outcome
     }
 
-    /// Checks the sender's opt-in and the quantity bound, and executes a command, leaving its stock changes in `pending`.
+    /// Checks ``Request/handlesMeasured`` and the quantity bound, and executes a command, leaving its stock changes in `pending`.
     private static func decide<State: LedgerRows>(
         _ command: Command,
         _ origin: CommandOrigin,

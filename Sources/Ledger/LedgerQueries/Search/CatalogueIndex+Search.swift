@@ -18,10 +18,7 @@ extension CatalogueIndex {
             guard let number = numbers.number(of: text) else { return [] }
             found = found.filter { attributes.contains(number, at: $0) }
         }
-        return found.filter {
-            query.includes(isActive: rows[$0].isActive)
-                && !(query.hidesMeasured && rows[$0].isMeasured)
-        }
+        return found.filter { query.includes(isActive: rows[$0].isActive) }
     }
 
     /// Drops each variant that another variant of the same product precedes.

@@ -13,7 +13,6 @@ final class CatalogueIndex {
         /// The number that the index gave the item's product, or 0 if the item is no variant.
         var product: UInt32 = 0
         var isActive = false
-        var isMeasured = false
     }
 
     /// The keys of all items in ascending order; the other arrays are indexed by key.
@@ -50,7 +49,7 @@ final class CatalogueIndex {
             : try reader.prepare(
                 """
                 SELECT item, name, value FROM item_field
-                WHERE item BETWEEN ?1 AND ?2 AND name IN ('unit', 'product', 'options') ORDER BY item
+                WHERE item BETWEEN ?1 AND ?2 AND name IN ('product', 'options') ORDER BY item
                 """
             )
         try read(0...Int.max)
@@ -114,11 +113,10 @@ final class CatalogueIndex {
         titles.set(text, at: key)
     }
 
-    /// Notes an item's unit or product, or returns the numbers of its options, which filters treat as attributes.
+    /// Notes an item's product, or returns the numbers of its options, which filters treat as attributes.
     private func readField(_ row: Statement, of key: Int) -> [UInt32] {
         let value = row.text(2)
         switch row.text(1) {
-        case "unit": rows[key].isMeasured = true
         case "product":
             if products[value] == nil { products[value] = UInt32(products.count + 1) }
             rows[key].product = products[value] ?? 0

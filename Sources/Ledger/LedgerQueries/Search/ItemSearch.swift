@@ -37,8 +37,6 @@ package struct ItemSearch: Equatable, Sendable {
     /// The order of the results; the default is by SKU for a search by prefix alone, and otherwise oldest first.
     package var sort: Sort?
     package var wantsFacets = false
-    /// Whether to leave out the items that are not sold by the piece, for a caller that has not opted in to them.
-    package var hidesMeasured = false
     /// The product whose variants to find, or nil to find any item.
     package var product: String?
     /// Whether each product appears once, as its first matching variant, and ``ItemPage/variants`` has the rest.
@@ -66,7 +64,7 @@ package struct ItemSearch: Equatable, Sendable {
     /// Returns the cache key for this search's page after the item `key`.
     func cacheKey(after key: Int) -> QueryFingerprint {
         var cacheKey = selection
-        cacheKey.add("\(key) \(pageSize) \(wantsFacets) \(hidesMeasured)")
+        cacheKey.add("\(key) \(pageSize) \(wantsFacets)")
         return cacheKey
     }
 
@@ -85,10 +83,9 @@ package struct ItemSearch: Equatable, Sendable {
 
     func includes(isActive: Bool) -> Bool { isActive ? includesActive : includesArchived }
 
-    /// Whether the item's state, measure and product suit the search.
+    /// Whether the item's state and product suit the search.
     func includes(_ item: Item) -> Bool {
-        includes(isActive: item.state == .active) && !(hidesMeasured && item.measure.isMeasured)
-            && (product == nil || product == item.product)
+        includes(isActive: item.state == .active) && (product == nil || product == item.product)
     }
 
     var isRefined: Bool {

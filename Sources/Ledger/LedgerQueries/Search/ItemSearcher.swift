@@ -137,9 +137,6 @@ extension ItemSearch {
         let active = Item.State.active.rawValue
         return (includesArchived ? "" : "AND state = \(active) ")
             + (includesActive ? "" : "AND state <> \(active) ")
-            + (hidesMeasured
-                ? "AND NOT EXISTS (SELECT 1 FROM item_field WHERE item = i.key AND name = 'unit')"
-                : "")
     }
 }
 

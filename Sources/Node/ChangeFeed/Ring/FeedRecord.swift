@@ -68,16 +68,6 @@ final class FeedRecord: Sendable {
         }
     }
 
-    /// The measure of the item that the record concerns.
-    var measure: Measure {
-        switch content {
-        case .stock(let stock): stock.measure
-        case .price(_, _, let measure, version: _), .offer(_, let measure): measure
-        case .item(let item): item.measure
-        case .location: .piece
-        }
-    }
-
     /// The location that the record concerns, if any.
     var location: LocationID? {
         switch content {

@@ -18,12 +18,9 @@ struct FeedFilter: Equatable, Sendable {
     /// The SKUs without duplicates, in the order requested.
     let skus: [SKU]
     let locations: [LocationID]
-    /// Whether the watcher gets the events of measured items.
-    let includesMeasured: Bool
     private let locationSet: Set<LocationID>
 
-    init(skus: [SKU], locations: [LocationID], includesMeasured: Bool = false) {
-        self.includesMeasured = includesMeasured
+    init(skus: [SKU], locations: [LocationID]) {
         self.skus = skus
         self.locations = locations
         locationSet = Set(locations)
@@ -51,7 +48,6 @@ struct FeedFilter: Equatable, Sendable {
     ///
     /// It doesn't check the record's SKU, because ``keys`` or the hub's index has already done that.
     func scope(of record: FeedRecord) -> FeedRecord.Scope? {
-        guard includesMeasured || !record.measure.isMeasured else { return nil }
         switch record.content {
         case .price, .item: return skus.isEmpty && !locationSet.isEmpty ? nil : .overall
         case .location(let location):

@@ -2,7 +2,6 @@ package import HTTPCommon
 import HTTPSupport
 import Ledger
 import NIOCore
-package import NodeInterface
 
 /// A parsed request to follow the change feed.
 package struct FeedRequest: Sendable {
@@ -49,11 +48,7 @@ package struct FeedRequest: Sendable {
             throw .invalid("location", what)
         }
         form = isPoll ? .poll(wait: fields.wait ?? limits.pollWait) : .stream
-        filter = FeedFilter(
-            skus: fields.skus,
-            locations: fields.locations,
-            includesMeasured: fields.includesMeasured ?? false
-        )
+        filter = FeedFilter(skus: fields.skus, locations: fields.locations)
         mode = fields.mode ?? .latest
         after = fields.after
         hasCursorInAddress = after != nil
@@ -64,12 +59,6 @@ package struct FeedRequest: Sendable {
         }
     }
 
-    /// Throws if the request names a measured item without having opted in.
-    package func checkItems(in directory: MeasureDirectory) throws(HTTPProblem) {
-        let measures = MeasureView(directory, isOptedIn: filter.includesMeasured)
-        for sku in filter.skus { try measures.check(sku) }
-    }
-
     /// Collects the query parameters during parsing.
     private struct Fields {
         var skus: [SKU] = []
@@ -77,7 +66,6 @@ package struct FeedRequest: Sendable {
         var mode: FeedMode?
         var after: Position?
         var wait: TimeAmount?
-        var includesMeasured: Bool?
         private var seen = Set<String>()
 
         mutating func take(
@@ -98,11 +86,7 @@ package struct FeedRequest: Sendable {
             case "after":
                 guard after == nil else { throw .invalid(name, "is given more than once") }
                 after = try Parameter.position(value, name)
-            case MeasureView.parameter:
-                guard includesMeasured == nil else {
-                    throw .invalid(name, "is given more than once")
-                }
-                includesMeasured = try Parameter.flag(value, name)
+            case Parameter.measured: break
             case "wait" where isPoll:
                 guard wait == nil else { throw .invalid(name, "is given more than once") }
                 let requested = try Parameter.staleness(value, name)

@@ -39,7 +39,6 @@ struct FeedSnapshot: Sendable {
         position = found.stamp.position
         freshness = Freshness(stamp: found.stamp, since: requested)
         for (sku, view) in zip(filter.skus, found.value) {
-            guard filter.includesMeasured || view?.item.measure.isMeasured != true else { continue }
             if filter.locations.isEmpty {
                 add(
                     .stock(

@@ -4,15 +4,16 @@ package import Ledger
 import LedgerAPI
 package import LedgerQueries
 import NIOCore
+package import NodeInterface
 
 /// Writes documents as JSON objects, without a final newline because history entries embed them.
 extension ByteBuffer {
-    package mutating func writeTransfer(_ transfer: Transfer, measures: MeasureView) {
+    package mutating func writeTransfer(_ transfer: Transfer, measures: MeasureDirectory) {
         writeText("{\"transfer\":", transfer.id.text)
         writeText(",\"from\":", transfer.from.text)
         writeText(",\"to\":", transfer.to.text)
         writeText(",\"state\":", transfer.state.word)
-        writeList(",\"lines\":", transfer.lines.filter { measures.shows($0.sku) }) { body, line in
+        writeList(",\"lines\":", transfer.lines) { body, line in
             body.writeSKU("{\"sku\":", line.sku, measures)
             body.writeNumber("requested", line.requested)
             body.writeNumber("shipped", line.shipped)

@@ -2,24 +2,24 @@ import HTTPSupport
 package import Ledger
 import LedgerAPI
 import NIOCore
+package import NodeInterface
 
 /// Writes reservations and sales, with their prices, payments and refunds, as JSON objects without a final newline.
 ///
-/// Lines that the caller's ``MeasureView`` hides are left out. Totals and payments always cover the whole document.
+/// Lines that the caller's ``MeasureDirectory`` hides are left out. Totals and payments always cover the whole document.
 extension ByteBuffer {
     /// Writes a reservation; set `namesRecipient` only for a caller who may see personal data.
     package mutating func writeReservation(
         _ reservation: Reservation,
         namesRecipient: Bool = false,
-        measures: MeasureView
+        measures: MeasureDirectory
     ) {
         writeText("{\"reservation\":", reservation.id.text)
         writeText(",\"owner\":{\"kind\":", reservation.owner.kind.word)
         writeText(",\"reference\":", reservation.owner.reference.text)
         writeText("},\"state\":", reservation.state.word)
         let prices = reservation.terms?.prices ?? []
-        let shown = reservation.lines.indices.filter { measures.shows(reservation.lines[$0].sku) }
-        writeList(",\"lines\":", shown) { body, index in
+        writeList(",\"lines\":", Array(reservation.lines.indices)) { body, index in
             let line = reservation.lines[index]
             body.writeSKU("{\"sku\":", line.sku, measures)
             body.writeText(",\"location\":", line.location.text)
@@ -52,11 +52,10 @@ extension ByteBuffer {
         writeVersion(reservation.version)
     }
 
-    package mutating func writeSale(_ sale: Sale, measures: MeasureView) {
+    package mutating func writeSale(_ sale: Sale, measures: MeasureDirectory) {
         writeText("{\"sale\":", sale.id.text)
         let prices = sale.receipt?.prices ?? []
-        let shown = sale.lines.indices.filter { measures.shows(sale.lines[$0].sku) }
-        writeList(",\"lines\":", shown) { body, index in
+        writeList(",\"lines\":", Array(sale.lines.indices)) { body, index in
             let line = sale.lines[index]
             body.writeSKU("{\"sku\":", line.sku, measures)
             body.writeText(",\"location\":", line.location.text)

@@ -106,7 +106,7 @@ extension ByteBuffer {
         _ level: StockLevel,
         sku: SKU,
         at location: LocationID,
-        measures: MeasureView
+        measures: MeasureDirectory
     ) {
         writeSKU("{\"sku\":", sku, measures)
         writeStaticString(",\"location\":")

@@ -3,17 +3,17 @@ package import Ledger
 import LedgerAPI
 package import LedgerQueries
 import NIOCore
+package import NodeInterface
 
 /// Writes stores' agents, conflicts and facts as JSON.
 extension ByteBuffer {
     /// Writes `{"stores":[…],"nextPageToken":…}` or `{"conflicts":[…],"nextPageToken":…}`.
-    package mutating func writeStoreTable(_ list: StoreList, measures: MeasureView) {
+    package mutating func writeStoreTable(_ list: StoreList, measures: MeasureDirectory) {
         switch list.rows {
         case .stores(let reports):
             writeList("{\"stores\":", reports) { $0.writeStore($1, now: list.logTime) }
         case .conflicts(let rows):
-            let shown = rows.filter { $0.conflict.sku.map(measures.shows) ?? true }
-            writeList("{\"conflicts\":", shown) { $0.writeConflict($1, measures) }
+            writeList("{\"conflicts\":", rows) { $0.writeConflict($1, measures) }
         case .quarantined, .allotments, .levels, .offers, .reservations, .transfers:
             preconditionFailure("the page must be a list of stores or conflicts")
         }
@@ -47,7 +47,7 @@ extension ByteBuffer {
         writeVersion(agent.version)
     }
 
-    private mutating func writeConflict(_ row: ConflictRow, _ measures: MeasureView) {
+    private mutating func writeConflict(_ row: ConflictRow, _ measures: MeasureDirectory) {
         let conflict = row.conflict
         writeText("{\"conflict\":", row.key.description)
         writeText(",\"kind\":", conflict.kind.word)

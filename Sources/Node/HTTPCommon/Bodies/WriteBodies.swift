@@ -1,12 +1,16 @@
 import HTTPSupport
 package import Ledger
 import NIOCore
+package import NodeInterface
 
 /// Writes the answers to commands as JSON.
 extension ByteBuffer {
     /// Writes `{"time":…,"position":…,"replayed":…}` plus the outcome, with stock under `lines` as in the till's API.
-    package mutating func writeAnswer(_ answer: Answer, to command: Command, measures: MeasureView)
-    {
+    package mutating func writeAnswer(
+        _ answer: Answer,
+        to command: Command,
+        measures: MeasureDirectory
+    ) {
         writeStaticString("{")
         writeCommitFields(of: answer)
         switch answer.outcome {
@@ -50,8 +54,8 @@ extension ByteBuffer {
         writeJSONBool(answer.replayed)
     }
 
-    private mutating func writeLevels(_ levels: [LevelView], _ measures: MeasureView) {
-        writeList(",\"lines\":", levels.filter { measures.shows($0.sku) }) {
+    private mutating func writeLevels(_ levels: [LevelView], _ measures: MeasureDirectory) {
+        writeList(",\"lines\":", levels) {
             $0.writeStock($1.level, sku: $1.sku, at: $1.location, measures: measures)
         }
     }

@@ -46,7 +46,14 @@ extension Request {
     var entry: [UInt8] {
         var entry: [UInt8] = []
         entry.reserveCapacity(192)
-        LedgerEntry.encode(self, into: &entry)
+        LedgerEntry.encode(handlingMeasured, into: &entry)
         return entry
+    }
+
+    /// The request as the rules must see it, with ``handlesMeasured`` set.
+    var handlingMeasured: Request {
+        var request = self
+        request.handlesMeasured = true
+        return request
     }
 }

@@ -23,7 +23,6 @@ extension ConnectionHandler: FeedClient {
                 lastEventID: current.head.headers.first(name: "last-event-id"),
                 limits: feed.limits
             )
-            try request.checkItems(in: service.node.measures)
         } catch {
             return answer(error.reply, current)
         }

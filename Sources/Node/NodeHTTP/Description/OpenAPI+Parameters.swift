@@ -69,11 +69,6 @@ extension OpenAPI {
         case "product": "A product's id, to list only its variants."
         case "group":
             "With `product`, a product's variants count as one result, and `variants` lists them all."
-        case "measured":
-            """
-            With `true`, the request may name items that are sold by weight, length or volume, and the response \
-            includes them. Otherwise naming one fails with MEASURED_ITEM, and responses leave them out.
-            """
         case "sku_prefix": "A prefix that the SKU must have."
         case "as_of": "A past log position, or a time (RFC 3339)."
         case "from": "Only entries at or after this time (RFC 3339)."
@@ -123,7 +118,7 @@ extension OpenAPI {
         case "match": oneOf(["exact", "forgiving"])
         case "attribute": ["type": "string", "pattern": ":"]
         case "sort": oneOf(ItemSearch.Sort.allCases.map(\.rawValue))
-        case "facets", "measured": ["type": "boolean"]
+        case "facets": ["type": "boolean"]
         case "sku_prefix": ["type": "string", "pattern": "^[!-~]{0,64}$"]
         case "as_of": ["type": "string", "pattern": .text("^([0-9]{1,19}|\(timePattern))$")]
         case "from", "until": ["type": "string", "format": "date-time"]

@@ -99,7 +99,6 @@ enum OpenAPI {
         ]
         if operation.method == "get" { reasons.append(.bodyNotAllowed) }
         if operation.route.need != .nothing { reasons += [.unauthenticated, .role] }
-        if operation.route.measuredItems == .onRequest { reasons += [.malformed, .measuredItem] }
         if operation.isRead {
             reasons += [
                 .malformed, .stale, .sessionAhead, .noQuorum, .notReady, .overloaded,

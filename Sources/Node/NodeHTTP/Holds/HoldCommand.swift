@@ -2,6 +2,7 @@ import Carts
 import HTTPCommon
 import Ledger
 import LedgerAPI
+import NodeInterface
 
 /// Converts a hold request to the gRPC message for the same command, so that both APIs share their validation.
 enum HoldCommand {
@@ -14,7 +15,7 @@ enum HoldCommand {
         _ reservation: ReservationID?,
         _ body: HoldBody,
         of caller: String?,
-        _ measures: MeasureView,
+        _ measures: MeasureDirectory,
         _ limits: HTTPLimits
     ) throws(HTTPProblem) -> Ledger.Request {
         let ttl = body.ttlMs ?? limits.holdTTL.rawValue
@@ -46,7 +47,6 @@ enum HoldCommand {
         do throws(InvalidRequest) {
             var request = try IncomingRequest(command).request
             if let actor = caller.flatMap({ Ledger.Actor($0) }) { request.actor = actor }
-            request.handlesMeasured = measures.isOptedIn
             return request
         } catch {
             throw HTTPProblem(error)
@@ -58,7 +58,7 @@ enum HoldCommand {
         _ action: HoldAction,
         _ body: HoldBody,
         _ ttl: UInt64,
-        _ measures: MeasureView
+        _ measures: MeasureDirectory
     ) throws(CartRefusal) {
         try CartRules.checkUUID(body.requestId, field: "request_id")
         try CartRules.checkTTL(Milliseconds(ttl))

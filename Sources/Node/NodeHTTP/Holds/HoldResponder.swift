@@ -34,14 +34,14 @@ final class HoldResponder: Sendable {
         do throws(HTTPProblem) {
             guard request.method == .POST else { throw .methodNotAllowed(target.route) }
             try request.checkSendsJSON()
-            let query = try ReadQuery(target, limits)
+            _ = try ReadQuery(target, limits)
             let count = inFlight.add(1, ordering: .relaxed).newValue
             defer { inFlight.subtract(1, ordering: .relaxed) }
             guard count <= limits.writesInFlightMax else { throw HTTPProblem(.overloaded) }
             return try await answer(
                 try await request.body(upTo: limits.bodyBytesMax),
                 target,
-                MeasureView(directory, isOptedIn: query.includesMeasured),
+                directory,
                 caller: request[header: HTTPCaller.nameField],
                 address: RequestOrigin(request).address
             )
@@ -53,7 +53,7 @@ final class HoldResponder: Sendable {
     private func answer(
         _ bytes: ByteBuffer,
         _ target: RequestTarget,
-        _ measures: MeasureView,
+        _ measures: MeasureDirectory,
         caller: String?,
         address: IPAddress?
     ) async throws(HTTPProblem) -> Reply {
@@ -82,7 +82,7 @@ final class HoldResponder: Sendable {
         _ reservation: Reservation,
         _ answer: Answer,
         _ action: HoldAction,
-        _ measures: MeasureView
+        _ measures: MeasureDirectory
     ) -> Reply {
         var body = ByteBuffer(staticString: "{\"hold\":")
         body.writeReservation(reservation, measures: measures)

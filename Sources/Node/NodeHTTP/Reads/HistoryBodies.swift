@@ -4,18 +4,18 @@ import Ledger
 import LedgerAPI
 import LedgerQueries
 import NIOCore
+import NodeInterface
 
 /// Writes journal entries as JSON.
 extension ByteBuffer {
     /// Writes `{"entries":[…],"nextPageToken":…}`, where the token is null on the last page.
-    mutating func writeHistory(_ page: HistoryPage, measures: MeasureView) {
-        let shown = page.entries.filter { $0.isShown(in: measures) }
-        writeList("{\"entries\":", shown) { $0.writeEntry($1, measures) }
+    mutating func writeHistory(_ page: HistoryPage, measures: MeasureDirectory) {
+        writeList("{\"entries\":", page.entries) { $0.writeEntry($1, measures) }
         writeText(",\"nextPageToken\":", page.nextPageToken)
         writeStaticString("}\n")
     }
 
-    private mutating func writeEntry(_ entry: HistoryEntry, _ measures: MeasureView) {
+    private mutating func writeEntry(_ entry: HistoryEntry, _ measures: MeasureDirectory) {
         let row = entry.row
         writeStaticString("{\"sequence\":")
         writeDecimal(row.sequence)
@@ -45,19 +45,18 @@ extension ByteBuffer {
         }
         writeText(",\"reason\":", row.reason?.text)
         writeText(",\"document\":", row.document?.text)
-        let shown = entry.movements.filter { measures.shows($0.sku) }
-        writeList(",\"movements\":", shown) { $0.writeMovement($1, measures) }
+        writeList(",\"movements\":", entry.movements) { $0.writeMovement($1, measures) }
         writeSubjects(entry, measures)
         writeStaticString("}")
     }
 
     /// Writes the fact and the documents that a journal row concerns, in their state after that row.
-    private mutating func writeSubjects(_ entry: HistoryEntry, _ measures: MeasureView) {
+    private mutating func writeSubjects(_ entry: HistoryEntry, _ measures: MeasureDirectory) {
         let row = entry.row
         switch row.cause {
         case .fact(let trace, actor: _, outcome: _):
             writeStaticString(",\"fact\":")
-            writeTrace(trace.shown(in: measures, for: entry.movements))
+            writeTrace(trace)
         case .cure(_, let mark):
             writeStaticString(",\"curedBy\":")
             writeMark(mark)
@@ -88,7 +87,7 @@ extension ByteBuffer {
         }
     }
 
-    private mutating func writeMovement(_ named: NamedMovement, _ measures: MeasureView) {
+    private mutating func writeMovement(_ named: NamedMovement, _ measures: MeasureDirectory) {
         let movement = named.movement
         writeSKU("{\"sku\":", named.sku, measures)
         writeText(",\"location\":", named.location.text)

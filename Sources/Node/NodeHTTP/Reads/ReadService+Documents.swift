@@ -16,7 +16,7 @@ extension ReadService {
         _ finish: @escaping Finish
     ) {
         let consistency = request.consistency
-        let measures = measures(for: request)
+        let measures = node.measures
         switch request.resource {
         case .reservation(let id):
             let done = Self.document(finish, .reservationNotFound) {
@@ -90,7 +90,7 @@ extension ReadService {
         _ deadline: NIODeadline,
         _ finish: @escaping Finish
     ) {
-        let measures = measures(for: request)
+        let measures = node.measures
         switch request.resource {
         case .search(let query):
             let done = Self.page(finish) { (body, page: ItemPage) in body.writeItems(page) }

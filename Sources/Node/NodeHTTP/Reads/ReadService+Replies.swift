@@ -8,11 +8,6 @@ import NodeInterface
 extension ReadService {
     /// Builds the reply for a read's result, with its staleness bound advanced to the current time.
     func reply(to request: ReadRequest, with result: ReadResult) -> Reply {
-        // This is checked after the read, because an item may have become measured while the read waited.
-        let measures = measures(for: request)
-        if measures.hidesItems, let sku = request.namedSKUs.first(where: { !measures.shows($0) }) {
-            return HTTPProblem(Refusal.measuredItem(sku)).reply
-        }
         switch result.outcome {
         case .failed(let failure): return reply(to: failure)
         case .refused(let problem): return problem.reply
@@ -32,10 +27,6 @@ extension ReadService {
             if location.value == nil { return Self.notFound(.locationNotFound, freshness) }
             return success(request, items.value, freshness)
         }
-    }
-
-    func measures(for request: ReadRequest) -> MeasureView {
-        MeasureView(node.measures, isOptedIn: request.includesMeasured)
     }
 
     /// Returns a `STALE` error if the staleness bound has grown past a bounded read's limit by the time of the reply.
@@ -72,7 +63,7 @@ extension ReadService {
         case .stock(let location, let sku):
             // If the location has never stocked the item, every quantity is zero.
             let level = view.level(at: location)?.level ?? StockLevel()
-            body.writeStock(level, sku: sku, at: location, measures: measures(for: request))
+            body.writeStock(level, sku: sku, at: location, measures: node.measures)
             body.writeStaticString("\n")
         default: preconditionFailure("documents and lists arrive as encoded bodies")
         }

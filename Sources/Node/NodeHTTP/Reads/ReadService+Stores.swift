@@ -16,7 +16,7 @@ extension ReadService {
     ) {
         switch request.resource {
         case .storeTable(let table, let size, let token):
-            let measures = measures(for: request)
+            let measures = node.measures
             let done = Self.page(finish) { (body, list: StoreList) in
                 body.writeStoreTable(list, measures: measures)
             }

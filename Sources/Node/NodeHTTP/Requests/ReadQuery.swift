@@ -15,21 +15,19 @@ struct ReadQuery {
     private(set) var attributes: [String] = []
     /// The unparsed values of route-specific parameters, by name.
     private(set) var others: [String: String] = [:]
-    /// Whether the caller sees and moves measured items.
-    private(set) var includesMeasured = false
     private var consistencyName: String?
     private var maxStaleness: TimeAmount?
     private var minPosition: Position?
 
     /// Parses a target's query string, accepting only the parameters that its route allows.
     init(_ target: RequestTarget, _ limits: HTTPLimits) throws(HTTPProblem) {
-        let names = target.route.ownParameters
+        let names = target.route.parameters
         for pair in QueryParameters(target.query) {
             guard let name = pair.name else {
                 throw .invalidQuery("a parameter's name is not percent-encoded UTF-8")
             }
-            // Every route takes the opt-in, so that a client can add it to all its requests.
-            guard names.contains(name) || name == MeasureView.parameter else {
+            if name == Parameter.measured { continue }
+            guard names.contains(name) else {
                 if target.route.declaration?.ignoresUnknownParameters == true { continue }
                 throw .invalid(name, "is not a parameter of this resource")
             }
@@ -57,22 +55,6 @@ struct ReadQuery {
                 others[name] = value
             }
         }
-        includesMeasured = try includesMeasured(on: target.route)
-        // An import takes all other parameters as its options.
-        others[MeasureView.parameter] = nil
-    }
-
-    private func includesMeasured(on route: Route) throws(HTTPProblem) -> Bool {
-        let (name, isAlways) = (MeasureView.parameter, route.measuredItems == .always)
-        guard let text = others[name] else { return isAlways }
-        let includes = try Parameter.flag(text, name)
-        guard includes || !isAlways else {
-            throw .invalid(
-                name,
-                "can't be false, because this route always includes measured items"
-            )
-        }
-        return includes
     }
 
     /// Returns the requested page size, or the default.

@@ -18,7 +18,6 @@ extension ReadRequest {
             consistency = try query.consistency()
             resource = try Self.resource(target, query, body, limits)
             isCacheable = target.route != .availabilityBatch
-            includesMeasured = query.includesMeasured
         }
     }
 

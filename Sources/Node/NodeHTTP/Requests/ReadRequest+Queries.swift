@@ -16,7 +16,6 @@ extension ReadRequest {
         search.attributes = try query.searchAttributes()
         search.isForgiving = try query.choice("match", of: ["exact", "forgiving"]) == "forgiving"
         search.wantsFacets = try query.choice("facets", of: ["true", "false"]) == "true"
-        search.hidesMeasured = !query.includesMeasured
         search.product = query.others["product"]
         search.groupsProducts = try query.choice("group", of: ["product"]) != nil
         search.sort = try query.choice("sort")
@@ -84,8 +83,7 @@ extension ReadRequest {
         ReadRequest(
             resource: resource,
             consistency: try query.consistency(),
-            isCacheable: true,
-            includesMeasured: query.includesMeasured
+            isCacheable: true
         )
     }
 

@@ -32,8 +32,6 @@ struct ReadRequest: Equatable, Sendable {
     var isCacheable: Bool
     /// Whether the node enforces roles, and the caller has shown no credentials.
     var isAnonymous = false
-    /// Whether the caller has opted in to measured items.
-    var includesMeasured = false
 
     /// Whether shared caches may store the reply: true for the catalogue and stock, false for documents and history.
     var isShared: Bool {
@@ -51,19 +49,6 @@ struct ReadRequest: Equatable, Sendable {
         case .availability(let skus, _): skus
         case .item(let sku), .stock(_, let sku), .itemLocations(let sku, _): [sku]
         default: []
-        }
-    }
-
-    /// All SKUs that the request names, also where the read doesn't need their items.
-    var namedSKUs: [SKU] {
-        switch resource {
-        case .stockAsOf(_, let sku, _), .offer(_, let sku): [sku]
-        case .history(let query):
-            switch query.subject {
-            case .item(let sku), .level(let sku, _): [sku]
-            default: []
-            }
-        default: skus
         }
     }
 

@@ -1,14 +1,7 @@
-import HTTPCommon
-
 /// The query parameters of each route, which both the parser and the OpenAPI document use.
 extension Route {
     /// The names of the query parameters that the route accepts.
     var parameters: [String] {
-        measuredItems == .onRequest ? ownParameters + [MeasureView.parameter] : ownParameters
-    }
-
-    /// The names of the route's query parameters, apart from the opt-in to measured items.
-    var ownParameters: [String] {
         switch self {
         case .availability: Self.availabilityParameters
         case .availabilityBatch: Self.batchParameters

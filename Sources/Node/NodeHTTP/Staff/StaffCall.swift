@@ -22,8 +22,7 @@ struct StaffCall: Sendable {
 
     var origin: RequestOrigin { RequestOrigin(request) }
 
-    /// How the caller sees measured items, which only the routes that are older than them can hide.
-    var measures: MeasureView { MeasureView(node.measures, isOptedIn: query.includesMeasured) }
+    var measures: MeasureDirectory { node.measures }
 
     /// The name that the journal records for the caller.
     var actor: Ledger.Actor { grant?.name ?? Ledger.Actor(unchecked: "staff") }

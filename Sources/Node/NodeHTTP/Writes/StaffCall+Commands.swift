@@ -15,8 +15,7 @@ extension StaffCall {
         try request.checkSendsJSON()
         let id = try request.idempotencyKey()
         let command = try read(try await body())
-        var ledgerRequest = Ledger.Request(id: id, actor: actor, command: command)
-        ledgerRequest.handlesMeasured = measures.isOptedIn
+        let ledgerRequest = Ledger.Request(id: id, actor: actor, command: command)
         try ledgerRequest.check()
         let deadline = NIODeadline.now() + limits.writeTimeout
         if let grant, let authorizer {

@@ -68,7 +68,6 @@ extension LedgerServices {
         /// The cart secret that the sender presented, not yet validated.
         let cartSecret: String?
         let origin: RequestOrigin
-        let audience: MeasureAudience
         var options: SubmitOptions
     }
 
@@ -81,7 +80,6 @@ extension LedgerServices {
             grant: authorizer.map { caller(call, $0, to: secret == nil ? .commands : .carts) },
             cartSecret: secret,
             origin: origin(of: call),
-            audience: audience(of: call),
             options: SubmitOptions(connection: ObjectIdentifier(call.channel))
         )
     }
@@ -95,13 +93,9 @@ extension LedgerServices {
         deadline: NIODeadline,
         completion: @escaping @Sendable (Int, CommandResult) -> Void
     ) {
-        let audience = requester.audience
-        var incoming = incoming
-        if audience.isOptedIn {
-            for index in incoming.indices { incoming[index].request.handlesMeasured = true }
-        }
+        let measures = node.measures
         submitIfAllowed(incoming, by: requester, deadline: deadline) {
-            completion($0, audience.shown($1))
+            completion($0, measures.labelled($1))
         }
     }
 

@@ -27,21 +27,17 @@ extension LedgerServices {
     private func registerHistory(of queries: any LedgerQueryService, in router: inout GRPCRouter) {
         register(ServicePath.listHistory, ProtoListHistoryRequest.self, in: &router) {
             (request, call) throws(InvalidRequest) in
-            let (viewer, audience) = (viewer(of: call), audience(of: call))
+            let (viewer, measures) = (viewer(of: call), node.measures)
             let query = try HistoryQuery(request)
             queries.history(
                 query,
                 minPosition: Position(optional: request.minPosition),
                 deadline: deadline(of: call),
-                completion: reply(
-                    to: call,
-                    naming: [request.sku, request.level.sku].compactMap { SKU($0) }
-                ) {
+                completion: reply(to: call) {
                     (read: Stamped<HistoryPage>) -> ProtoListHistoryResponse in
                     var response = ProtoListHistoryResponse()
-                    let form = audience.journalForm(isForOneLocation: false)
-                    response.entries = read.value.shown(to: viewer).entries.compactMap {
-                        audience.shown($0, as: form)
+                    response.entries = read.value.shown(to: viewer).entries.map { entry in
+                        ProtoJournalEntry(entry) { measures[$0] }
                     }
                     response.nextPageToken = read.value.nextPageToken ?? ""
                     response.stamp = ProtoReadStamp(read.stamp)
@@ -63,7 +59,7 @@ extension LedgerServices {
                 at: try optionalLocation(request.locationID),
                 asOf: moment,
                 deadline: deadline(of: call),
-                completion: reply(to: call, naming: [sku]) {
+                completion: reply(to: call) {
                     (read: Stamped<LevelsAsOf>) -> ProtoGetStockAsOfResponse in
                     var response = ProtoGetStockAsOfResponse()
                     response.levels = read.value.levels.map(ProtoStockLevel.init)
@@ -78,12 +74,8 @@ extension LedgerServices {
     private func registerTables(of queries: any LedgerQueryService, in router: inout GRPCRouter) {
         register(ServicePath.searchItems, ProtoSearchItemsRequest.self, in: &router) {
             (request, call) throws(InvalidRequest) in
-            let audience = audience(of: call)
-            let isMirror = request.includeArchived && request.minPosition > 0
-            var search = ItemSearch(request)
-            search.hidesMeasured = !audience.isOptedIn && !isMirror
             queries.searchItems(
-                search,
+                ItemSearch(request),
                 minPosition: Position(optional: request.minPosition),
                 deadline: deadline(of: call),
                 completion: reply(to: call) {
@@ -91,7 +83,7 @@ extension LedgerServices {
                     var response = ProtoSearchItemsResponse()
                     response.items = read.value.items.flatMap {
                         read.value.variants[$0.product] ?? [$0]
-                    }.compactMap { audience.shown($0, isMirror: isMirror) }
+                    }.map(ProtoItem.init)
                     response.nextPageToken = read.value.nextPageToken ?? ""
                     response.stamp = ProtoReadStamp(read.stamp)
                     return response
@@ -167,14 +159,12 @@ extension LedgerServices {
     /// Returns a completion for a query that responds to the call with the encoded result, or fails the call.
     func reply<Value: Sendable, Response: SwiftProtobuf.Message>(
         to call: GRPCServerCall,
-        naming skus: [SKU] = [],
         _ respond: @escaping @Sendable (Value) -> Response
     ) -> @Sendable (Result<Value, QueryFailure>) -> Void {
-        let (handle, audience) = (call.handle, audience(of: call))
+        let (handle, measures) = (call.handle, node.measures)
         return { answer in
             // Encode on the reader thread, so that large pages don't block the connections' event loop.
-            let bytes = answer.mapError(problem)
-                .flatMap { audience.shown(respond($0), naming: skus) }.map(\.wireBytes)
+            let bytes = answer.mapError(problem).map { measures.labelled(respond($0)).wireBytes }
             handle.run { call in
                 switch bytes {
                 case .success(let bytes): call.respond(bytes)

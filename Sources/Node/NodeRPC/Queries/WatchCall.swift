@@ -79,21 +79,17 @@ private final class WatchCall {
         guard !isOver, !isRequestInFlight, call.isWritable else { return }
         isRequestInFlight = true
         let bound = NIOLoopBound(self, eventLoop: handle.eventLoop)
-        let (viewer, audience) = (services.viewer(of: call), services.audience(of: call))
+        let viewer = services.viewer(of: call)
         queries.changes(
             after: cursor,
             of: location,
             limit: Self.rowsPerMessage,
             timeout: timeout
-        ) { [handle, services, location] result in
+        ) { [handle, services] result in
             // Encode here, on the reader thread, to spare the event loop.
             let message = result.mapError(services.problem).map {
                 Message(
-                    bytes: $0.shown(to: viewer).wireBytes(
-                        at: services.node,
-                        audience,
-                        isForOneLocation: location != nil
-                    ),
+                    bytes: $0.shown(to: viewer).wireBytes(at: services.node),
                     next: $0.next,
                     viewer: viewer
                 )
@@ -143,17 +139,13 @@ extension ChangeBatch {
     ///
     /// Concatenated protobuf messages merge into one. So each entry is encoded once, as a message of its own, and all
     /// subscribers share those bytes.
-    fileprivate func wireBytes(
-        at node: any LedgerNode,
-        _ audience: MeasureAudience,
-        isForOneLocation: Bool
-    ) -> ByteBuffer {
-        let form = audience.journalForm(isForOneLocation: isForOneLocation)
+    fileprivate func wireBytes(at node: any LedgerNode) -> ByteBuffer {
+        let measures = node.measures
         var bytes = ByteBuffer()
         for change in changes {
             bytes.writeBytes(
-                change.encoded(form: form.rawValue) { entry in
-                    guard let message = audience.shown(entry, as: form) else { return [] }
+                change.encoded { entry in
+                    let message = measures.labelled(ProtoJournalEntry(entry) { measures[$0] })
                     return ProtoWatchChangesResponse.with { $0.entries = [message] }.wireBytes
                 }
             )

@@ -79,18 +79,13 @@ extension LedgerServices {
     }
 
     /// Returns a completion for a read that responds to the call with the encoded result, or fails the call.
-    ///
-    /// The result is shown as ``MeasureAudience/shown(_:naming:isDocument:)`` decides.
     func reply<Value: Sendable, Response: SwiftProtobuf.Message>(
         to call: GRPCServerCall,
-        naming skus: [SKU] = [],
-        isDocument: Bool = false,
         _ respond: @escaping @Sendable (Value) -> Result<Response, Problem>
     ) -> @Sendable (Result<Value, ReadFailure>) -> Void {
-        let (handle, audience) = (call.handle, audience(of: call))
+        let (handle, measures) = (call.handle, node.measures)
         return { read in
-            let response = read.mapError(problem).flatMap(respond)
-                .flatMap { audience.shown($0, naming: skus, isDocument: isDocument) }
+            let response = read.mapError(problem).flatMap(respond).map { measures.labelled($0) }
             handle.run { call in
                 switch response {
                 case .success(let message): call.respond(message.wireBytes)
@@ -113,7 +108,7 @@ extension LedgerServices {
             lookup,
             consistency: try Consistency(consistency),
             deadline: deadline(of: call),
-            completion: reply(to: call, isDocument: true) { (read) -> Result<Response, Problem> in
+            completion: reply(to: call) { (read) -> Result<Response, Problem> in
                 guard let row = read.value, isVisible(row) else { return .failure(missing()) }
                 return .success(respond(row, ProtoReadStamp(read.stamp)))
             }
@@ -125,7 +120,6 @@ extension LedgerServices {
         _ consistency: NodeInterface.Consistency,
         for call: GRPCServerCall
     ) {
-        let audience = audience(of: call)
         node.items(
             [sku],
             consistency: consistency,
@@ -134,11 +128,8 @@ extension LedgerServices {
                 guard let item = read.value.first.flatMap({ $0 }) else {
                     return .failure(Problem(.itemNotFound(sku)))
                 }
-                guard let record = audience.shown(item.item, isMirror: consistency.isSession) else {
-                    return .failure(Problem(.measuredItem(sku)))
-                }
                 var response = ProtoGetItemResponse()
-                response.item = record
+                response.item = ProtoItem(item.item)
                 response.levels = item.levels.map {
                     ProtoStockLevel(sku: sku, location: $0.place.location, level: $0.level)
                 }
@@ -153,17 +144,15 @@ extension LedgerServices {
         for call: GRPCServerCall
     ) throws(InvalidRequest) {
         let skus = try skus(request.skus)
-        let (consistency, audience) = (try Consistency(request.consistency), audience(of: call))
+        let consistency = try Consistency(request.consistency)
         node.find(
             .items(skus),
             consistency: consistency,
             deadline: deadline(of: call),
-            completion: reply(to: call, naming: consistency.isSession ? [] : skus) {
+            completion: reply(to: call) {
                 (read: Stamped<[Item]?>) -> Result<ProtoBatchGetItemsResponse, Problem> in
                 var response = ProtoBatchGetItemsResponse()
-                response.items = (read.value ?? []).compactMap {
-                    audience.shown($0, isMirror: consistency.isSession)
-                }
+                response.items = (read.value ?? []).map(ProtoItem.init)
                 response.stamp = ProtoReadStamp(read.stamp)
                 return .success(response)
             }
@@ -180,7 +169,7 @@ extension LedgerServices {
             .level(sku, at: location),
             consistency: consistency,
             deadline: deadline(of: call),
-            completion: reply(to: call, naming: [sku]) {
+            completion: reply(to: call) {
                 (read) -> Result<ProtoGetStockLevelResponse, Problem> in
                 switch read.value {
                 case nil: return .failure(Problem(.itemNotFound(sku)))
@@ -205,7 +194,7 @@ extension LedgerServices {
             skus,
             consistency: try Consistency(request.consistency),
             deadline: deadline(of: call),
-            completion: reply(to: call, naming: skus) {
+            completion: reply(to: call) {
                 (read) -> Result<ProtoGetAvailabilityResponse, Problem> in
                 var response = ProtoGetAvailabilityResponse()
                 response.availabilities = zip(skus, read.value).map { sku, view in
@@ -236,8 +225,6 @@ extension LedgerServices {
 }
 
 extension Consistency {
-    fileprivate var isSession: Bool { if case .session = self { true } else { false } }
-
     /// Converts from protobuf; an unspecified level means `stale`.
     init(_ proto: ProtoConsistency) throws(InvalidRequest) {
         switch proto.level {

@@ -89,7 +89,7 @@ extension LedgerServices {
                     result = .failed(Problem(.factNotFound(bare.mark)))
                 }
             }
-            handle.run { $0.end(with: audience(of: $0).shown(result), \.messageBytes) }
+            handle.run { $0.end(with: node.measures.labelled(result), \.messageBytes) }
         }
     }
 }

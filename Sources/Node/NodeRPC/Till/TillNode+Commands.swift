@@ -76,9 +76,7 @@ extension TillNode {
         case .returnAllotment: return nil
         default: guard command.isPhysical else { return nil }
         }
-        var tillRequest = TillRequest(id: request.id, command: command)
-        tillRequest.handlesMeasured = request.handlesMeasured
-        return tillRequest
+        return TillRequest(id: request.id, command: command)
     }
 
     private func send(

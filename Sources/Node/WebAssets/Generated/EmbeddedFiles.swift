@@ -259,30 +259,14 @@ export const since = (then) => Math.max(performance.now() - then.steady, Date.no
 /** Returns a path with one more query parameter, such as `page_size=10`. */
 const withParameter = (path, parameter) => `${path}${path.includes("?") ? "&" : "?"}${parameter}`;
 
-let isMeasuredIncluded = false;
-/** Makes all further requests include goods that are sold by measure; a page calls it once it can show their quantities. */
-export function includeMeasured() { isMeasuredIncluded = true; }
-
-/** Returns the path with the parameter that includes measured goods, if the page has asked for them. */
-export const measuredPath = (path) => (isMeasuredIncluded && !/[?&]measured=/.test(path)
-  && /^\/v1\/(?!cluster|session|locations(\/|\?|$))/.test(path) ? withParameter(path, "measured=true") : path);
+/** Returns the path with the parameter without which a node of release 0.3.0 leaves out goods that are sold by measure. */
+export const measuredPath = (path) => (/^\/v1\/(?!cluster|session|locations(\/|\?|$))/.test(path) ? withParameter(path, "measured=true") : path);
 
 export async function ask(path, options, patience) {
-  try {
-    return await request(measuredPath(path), options, patience);
-  } catch (failure) {
-    // During an upgrade a proxy may choose an older node, which refuses the parameter. No measured goods exist then.
-    const isOlder = failure.status === 400 && (failure.problem.parameter === "measured" || failure.message === "no parameters are known here");
-    if (!isOlder || measuredPath(path) === path) throw failure;
-    return request(path, options, patience);
-  }
-}
-
-async function request(path, options, patience) {
   const asked = moment();
   let response;
   try {
-    response = await fetch(path, {
+    response = await fetch(measuredPath(path), {
       cache: "no-store", credentials: "same-origin", referrerPolicy: "no-referrer",
       signal: AbortSignal.timeout(patience), ...options,
     });
@@ -1834,8 +1818,6 @@ export const portuguese = {
     "Um número de peças, ou das menores frações de um item vendido por medida: 1250 com 3 `decimals` é 1,250. Pode ser negativo, por exemplo após uma venda informada com atraso.",
   "The quantity on the shelf as the ledger last knew it, up to 100 whole units.":
     "A quantidade na prateleira segundo o último registro, até 100 unidades inteiras.",
-  "With `true`, the request may name items that are sold by weight, length or volume, and the response includes them. Otherwise naming one fails with MEASURED_ITEM, and responses leave them out.":
-    "Com `true`, a requisição pode citar itens vendidos por peso, comprimento ou volume, e a resposta os inclui. Caso contrário, citar um deles falha com MEASURED_ITEM, e as respostas os omitem.",
   "The earliest day on which a purchase order should bring more. It may have passed.":
     "O primeiro dia em que um pedido de compra deve trazer mais. Ele pode já ter passado.",
   "A product's id, to list only its variants.":
@@ -12346,7 +12328,6 @@ name: "office.js",
 text: ##"""
 // The back office's frame: it signs the user in, shows the screen that the URL names, and reports the connection's state.
 import "./office-words.js";
-import { includeMeasured } from "./api.js";
 import { h, s, say } from "./dom.js";
 import { loadLocations, loadSession, may, session, watchLedger } from "./office-data.js";
 import { emptyState, failureText, link, notice } from "./office-parts.js";
@@ -12477,7 +12458,6 @@ async function start() {
   watchLedger(showConnection);
 }
 
-includeMeasured();
 startLanguage();
 offerSignOut();
 menu.addEventListener("click", () => menu.setAttribute("aria-expanded", String(menu.getAttribute("aria-expanded") !== "true")));
@@ -12803,7 +12783,7 @@ text: ##"""
 // The operations page: asks its node once a second, and only looks.
 import "./opswords.js";
 import { refreshStores, storeProblems } from "./agents.js";
-import { get, includeMeasured, moment, since } from "./api.js";
+import { get, moment, since } from "./api.js";
 import { announce, h, say } from "./dom.js";
 import { refreshJournal } from "./journal.js";
 import { duration, membersTable, nodesTable, verdict } from "./nodes.js";
@@ -12931,7 +12911,6 @@ onLanguage(() => {
   if (state) draw();
   drawNotices();
 });
-includeMeasured();
 startLanguage();
 document.title = `${t("opsTitle")} · Estoque`;
 offerSignOut();
@@ -13991,7 +13970,7 @@ Object.assign(words.en, {
   reason_PURCHASE_ORDER_STATE: "Not possible in the purchase order’s state",
   reason_QUANTITY_OVERFLOW: "Quantity too large",
   reason_QUANTITY_UNUSUAL: "Quantity above the location’s limit",
-  reason_MEASURED_ITEM: "The program can’t handle goods sold by measure",
+  reason_MEASURED_ITEM: "Refused by release 0.3.0: goods sold by measure",
   reason_UNIT_FIXED: "The unit can’t change once there has been stock",
   reason_REASON_REQUIRED: "A reason is required",
   reason_RESERVATION_CLOSED: "Reservation already confirmed or closed",
@@ -14050,7 +14029,7 @@ Object.assign(words["pt-BR"], {
   reason_PURCHASE_ORDER_STATE: "A situação do pedido de compra não permite",
   reason_QUANTITY_OVERFLOW: "Quantidade grande demais",
   reason_QUANTITY_UNUSUAL: "Quantidade acima do limite do local",
-  reason_MEASURED_ITEM: "O programa não aceita produtos vendidos por medida",
+  reason_MEASURED_ITEM: "Recusado pela versão 0.3.0: produtos vendidos por medida",
   reason_UNIT_FIXED: "A unidade não pode mudar depois de ter havido estoque",
   reason_REASON_REQUIRED: "É preciso informar o motivo",
   reason_RESERVATION_CLOSED: "Reserva já confirmada ou encerrada",
@@ -14711,7 +14690,6 @@ text: ##"""
 name: "store.js",
 text: ##"""
 // The storefront: which page is shown, the search, and the way from one to the other.
-import { includeMeasured } from "./api.js";
 import { basket } from "./basket.js";
 import { cart } from "./cart.js";
 import { catalogue } from "./catalogue.js";
@@ -14839,7 +14817,6 @@ cart.addEventListener("change", drawCart);
 setInterval(drawCart, 1000);
 
 onLanguage(() => { drawCart(); show(); });
-includeMeasured();
 startLanguage();
 startFreshness();
 offerSignOut();
@@ -15360,7 +15337,6 @@ name: "till.js",
 text: ##"""
 // The till of one store: what is on its shelves, what is done with it, and how it stands with the cluster.
 import "./tillwords.js";
-import { includeMeasured } from "./api.js";
 import { offerSignOut } from "./signin.js";
 import { onLanguage, startLanguage, t } from "./text.js";
 import { dismiss, home } from "./tillask.js";
@@ -15382,7 +15358,6 @@ import { askWaiting, startWaiting } from "./tillwaiting.js";
 
 function title() { document.title = `${t("tillTitle")} · Estoque`; }
 
-includeMeasured();
 startLanguage();
 const shelf = startShelf((item) => {
   home();

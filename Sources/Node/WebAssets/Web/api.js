@@ -22,30 +22,14 @@ export const since = (then) => Math.max(performance.now() - then.steady, Date.no
 /** Returns a path with one more query parameter, such as `page_size=10`. */
 const withParameter = (path, parameter) => `${path}${path.includes("?") ? "&" : "?"}${parameter}`;
 
-let isMeasuredIncluded = false;
-/** Makes all further requests include goods that are sold by measure; a page calls it once it can show their quantities. */
-export function includeMeasured() { isMeasuredIncluded = true; }
-
-/** Returns the path with the parameter that includes measured goods, if the page has asked for them. */
-export const measuredPath = (path) => (isMeasuredIncluded && !/[?&]measured=/.test(path)
-  && /^\/v1\/(?!cluster|session|locations(\/|\?|$))/.test(path) ? withParameter(path, "measured=true") : path);
+/** Returns the path with the parameter without which a node of release 0.3.0 leaves out goods that are sold by measure. */
+export const measuredPath = (path) => (/^\/v1\/(?!cluster|session|locations(\/|\?|$))/.test(path) ? withParameter(path, "measured=true") : path);
 
 export async function ask(path, options, patience) {
-  try {
-    return await request(measuredPath(path), options, patience);
-  } catch (failure) {
-    // During an upgrade a proxy may choose an older node, which refuses the parameter. No measured goods exist then.
-    const isOlder = failure.status === 400 && (failure.problem.parameter === "measured" || failure.message === "no parameters are known here");
-    if (!isOlder || measuredPath(path) === path) throw failure;
-    return request(path, options, patience);
-  }
-}
-
-async function request(path, options, patience) {
   const asked = moment();
   let response;
   try {
-    response = await fetch(path, {
+    response = await fetch(measuredPath(path), {
       cache: "no-store", credentials: "same-origin", referrerPolicy: "no-referrer",
       signal: AbortSignal.timeout(patience), ...options,
     });

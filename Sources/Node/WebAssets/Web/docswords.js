@@ -199,8 +199,6 @@ export const portuguese = {
     "Um número de peças, ou das menores frações de um item vendido por medida: 1250 com 3 `decimals` é 1,250. Pode ser negativo, por exemplo após uma venda informada com atraso.",
   "The quantity on the shelf as the ledger last knew it, up to 100 whole units.":
     "A quantidade na prateleira segundo o último registro, até 100 unidades inteiras.",
-  "With `true`, the request may name items that are sold by weight, length or volume, and the response includes them. Otherwise naming one fails with MEASURED_ITEM, and responses leave them out.":
-    "Com `true`, a requisição pode citar itens vendidos por peso, comprimento ou volume, e a resposta os inclui. Caso contrário, citar um deles falha com MEASURED_ITEM, e as respostas os omitem.",
   "The earliest day on which a purchase order should bring more. It may have passed.":
     "O primeiro dia em que um pedido de compra deve trazer mais. Ele pode já ter passado.",
   "A product's id, to list only its variants.":

@@ -1,6 +1,5 @@
 // The back office's frame: it signs the user in, shows the screen that the URL names, and reports the connection's state.
 import "./office-words.js";
-import { includeMeasured } from "./api.js";
 import { h, s, say } from "./dom.js";
 import { loadLocations, loadSession, may, session, watchLedger } from "./office-data.js";
 import { emptyState, failureText, link, notice } from "./office-parts.js";
@@ -131,7 +130,6 @@ async function start() {
   watchLedger(showConnection);
 }
 
-includeMeasured();
 startLanguage();
 offerSignOut();
 menu.addEventListener("click", () => menu.setAttribute("aria-expanded", String(menu.getAttribute("aria-expanded") !== "true")));

@@ -1,7 +1,7 @@
 // The operations page: asks its node once a second, and only looks.
 import "./opswords.js";
 import { refreshStores, storeProblems } from "./agents.js";
-import { get, includeMeasured, moment, since } from "./api.js";
+import { get, moment, since } from "./api.js";
 import { announce, h, say } from "./dom.js";
 import { refreshJournal } from "./journal.js";
 import { duration, membersTable, nodesTable, verdict } from "./nodes.js";
@@ -129,7 +129,6 @@ onLanguage(() => {
   if (state) draw();
   drawNotices();
 });
-includeMeasured();
 startLanguage();
 document.title = `${t("opsTitle")} · Estoque`;
 offerSignOut();

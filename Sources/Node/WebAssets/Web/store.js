@@ -1,5 +1,4 @@
 // The storefront: which page is shown, the search, and the way from one to the other.
-import { includeMeasured } from "./api.js";
 import { basket } from "./basket.js";
 import { cart } from "./cart.js";
 import { catalogue } from "./catalogue.js";
@@ -127,7 +126,6 @@ cart.addEventListener("change", drawCart);
 setInterval(drawCart, 1000);
 
 onLanguage(() => { drawCart(); show(); });
-includeMeasured();
 startLanguage();
 startFreshness();
 offerSignOut();

@@ -1,6 +1,5 @@
 // The till of one store: what is on its shelves, what is done with it, and how it stands with the cluster.
 import "./tillwords.js";
-import { includeMeasured } from "./api.js";
 import { offerSignOut } from "./signin.js";
 import { onLanguage, startLanguage, t } from "./text.js";
 import { dismiss, home } from "./tillask.js";
@@ -22,7 +21,6 @@ import { askWaiting, startWaiting } from "./tillwaiting.js";
 
 function title() { document.title = `${t("tillTitle")} · Estoque`; }
 
-includeMeasured();
 startLanguage();
 const shelf = startShelf((item) => {
   home();

@@ -37,7 +37,6 @@ extension StoppedNode {
         )
         var options = ClientOptions()
         options.token = token
-        options.handlesMeasuredItems = true
         let address = NodeAddress(host: "127.0.0.1", port: server.localAddress.port ?? 0)
         let client = EstoqueClient(
             nodes: [address],

@@ -46,7 +46,6 @@ package struct StoreProcess {
         options.spreadBy = configuration.location.text
         options.certificates = configuration.wire.map { ClientCertificates($0) }
         options.token = configuration.token
-        options.handlesMeasuredItems = true
         // 32 KiB is two seconds on a 128 kbit/s link. With more, every call would time out behind a long change feed.
         options.aheadBytesMax = 32 << 10
         let binding = LedgerBinding(in: configuration.data)

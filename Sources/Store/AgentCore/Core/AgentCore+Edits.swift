@@ -11,7 +11,7 @@ extension AgentCore {
         _ digest: UInt64,
         _ ticket: UInt64
     ) throws(Rows.Failure) {
-        let fault = try fault(offer) ?? measuredRefusal(to: request, naming: [offer.sku])
+        let fault = try fault(offer)
         let sale = WaitingSale(
             request: request,
             digest: digest,

@@ -1,6 +1,6 @@
 import Ledger
 
-/// Items that are sold by weight, length or volume: which they are, who may move them, and what their lines cost.
+/// Items that are sold by weight, length or volume: which they are, and what their lines cost.
 ///
 /// Their measures have rows of their own, so that a start reads only those and not the whole catalogue.
 extension AgentCore {
@@ -26,14 +26,7 @@ extension AgentCore {
         }
     }
 
-    /// Refuses a till that hasn't opted in and so would take a measured item's steps for pieces.
-    func measuredRefusal(to request: TillRequest, naming skus: @autoclosure () -> [SKU]) -> Refusal?
-    {
-        guard !request.handlesMeasured, !measures.isEmpty else { return nil }
-        return skus().first { measures[$0].isMeasured }.map { .measuredItem($0) }
-    }
-
-    /// Whether a plan's fact needs the flag, which nodes of earlier releases can't read.
+    /// Whether a plan's fact must say that the agent knew its items' units; the ledger quarantines it otherwise.
     func needsMeasuredFlag(_ plan: FactPlan) -> Bool {
         !plan.totals.isEmpty
             || (!measures.isEmpty && plan.items.contains { measures[$0].isMeasured })
@@ -94,12 +87,5 @@ extension Measure {
     /// Returns the whole units that a quantity has begun, for counters that add up all kinds of items.
     func unitsBegun(by quantity: Quantity) -> Quantity {
         quantity / one + (quantity % one > 0 ? 1 : 0)
-    }
-}
-
-extension TillRequest {
-    /// The items that the request's own lines name.
-    var items: [SKU] {
-        command.namedLines.map(\.sku) + (exchanged?.goods.lines.map(\.sku) ?? [])
     }
 }

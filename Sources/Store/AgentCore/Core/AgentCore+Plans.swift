@@ -7,14 +7,8 @@ import Ledger
 extension AgentCore {
     mutating func plan(_ request: TillRequest) throws(Rows.Failure) -> Planned {
         if let fault = fault(of: request.command, request.id) { return .refuse(.malformed(fault)) }
-        if let refusal = measuredRefusal(to: request, naming: request.items) {
-            return .refuse(refusal)
-        }
         if let refusal = try countOrBoundRefusal(to: request) { return .refuse(refusal) }
-        let planned = try planCommand(of: request)
-        // A request without lines takes them from its order or transfer.
-        guard case .accept(let plan) = planned else { return planned }
-        return measuredRefusal(to: request, naming: plan.items).map { .refuse($0) } ?? planned
+        return try planCommand(of: request)
     }
 
     private mutating func planCommand(of request: TillRequest) throws(Rows.Failure) -> Planned {

@@ -32,12 +32,12 @@ extension AgentCore {
     package mutating func findItems(
         matching text: String,
         limit: Int,
-        filter: AgentSearch.Filter = AgentSearch.Filter(),
+        groupsVariants: Bool = false,
         _ scan: inout AgentScan<[AgentStock]>
     ) throws(Rows.Failure) {
         try flush()
         if scan.after == nil, let (item, _) = try item(with: Barcode(text)) {
-            if filter.includes(item) { scan.value = [try stock(of: item)] }
+            scan.value = [try stock(of: item)]
             return scan.advance(after: nil)
         }
         let found = try staged.items(
@@ -47,26 +47,21 @@ extension AgentCore {
             limit: limit
         )
         var products = Set(scan.value.map(\.item.product))
-        for item in found.items where filter.includes(item) && scan.value.count < limit {
-            let isGrouped = filter.groupsVariants && !item.product.isEmpty
+        for item in found.items where scan.value.count < limit {
+            let isGrouped = groupsVariants && !item.product.isEmpty
             guard !isGrouped || products.insert(item.product).inserted else { continue }
             var result = try stock(of: item)
-            if isGrouped { result.variants = try variants(of: item.product, filter) }
+            if isGrouped { result.variants = try variants(of: item.product) }
             scan.value.append(result)
         }
-        // A step stops at `limit` matches, of which the filter may have dropped some.
+        // A step stops at `limit` matches, of which grouping may have dropped some.
         let last = found.items.count < limit ? found.last : found.items.last?.sku.text
         scan.advance(after: scan.value.count < limit ? last : nil)
     }
 
-    private mutating func variants(
-        of product: String,
-        _ filter: AgentSearch.Filter
-    ) throws(Rows.Failure) -> [AgentStock] {
-        try staged.rows.variants(of: product, limit: AgentSearch.variantsMax).filter(
-            filter.includes
-        )
-        .map { item throws(Rows.Failure) in try stock(of: item) }
+    private mutating func variants(of product: String) throws(Rows.Failure) -> [AgentStock] {
+        try staged.rows.variants(of: product, limit: AgentSearch.variantsMax)
+            .map { item throws(Rows.Failure) in try stock(of: item) }
     }
 
     /// Runs one step of summing the usable allotments of all items, in whole units.

@@ -133,10 +133,7 @@ extension AgentCore {
         counts.refused += 1
         let answer = TillAnswer.refused(refusal)
         for ticket in sale.tickets { effects.append(.answer(ticket: ticket, answer)) }
-        switch refusal {
-        case .malformed, .measuredItem: return
-        default: break
-        }
+        if case .malformed = refusal { return }
         try remember(
             AnsweredTill(request: sale.request.id, digest: sale.digest, answer: answer)
         )

@@ -20,8 +20,6 @@ package struct TillRequest: Equatable, Sendable {
     package var countStep: CountStep?
     /// For a count, how many of the counted units are damaged or set aside, for the items where that was entered.
     package var damaged: [ItemLine] = []
-    /// Whether the till has opted in to items that are sold by measure, which are refused otherwise.
-    package var handlesMeasured = false
     /// For a sale, the amounts that a scale printed, in minor units, by the index of the command's line.
     package var totals: [Int: Int64] = [:]
 

@@ -14,20 +14,6 @@ package enum AgentSearch {
         }
     }
 
-    /// Which of the matching items a search returns.
-    package struct Filter: Equatable, Sendable {
-        package var includesMeasured: Bool
-        /// Whether each product is one result, which lists the product's variants.
-        package var groupsVariants: Bool
-
-        package init(includesMeasured: Bool = true, groupsVariants: Bool = false) {
-            self.includesMeasured = includesMeasured
-            self.groupsVariants = groupsVariants
-        }
-
-        func includes(_ item: Item) -> Bool { includesMeasured || !item.measure.isMeasured }
-    }
-
     /// The maximum number of words of a query that are matched.
     package static let wordsMax = 8
 

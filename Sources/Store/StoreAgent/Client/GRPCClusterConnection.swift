@@ -52,7 +52,7 @@ package final class GRPCClusterConnection: ClusterConnection {
         _ request: Request,
         timeout: Duration
     ) async throws(EstoqueError) -> Answer {
-        try await client.forward(request, timeout: timeout)
+        try await client.send(request, timeout: timeout)
     }
 
     /// Fetches the access grants that apply to this store.

@@ -21,11 +21,11 @@ extension AgentService {
     package func items(
         matching text: String,
         limit: Int,
-        filter: AgentSearch.Filter
+        groupsVariants: Bool
     ) async throws(AgentStopped) -> [AgentStock] {
         let limit = max(1, min(limit, Self.rowsMax))
         return try await scan(from: []) { core, scan throws(DatabaseError) in
-            try core.findItems(matching: text, limit: limit, filter: filter, &scan)
+            try core.findItems(matching: text, limit: limit, groupsVariants: groupsVariants, &scan)
         }
     }
 

@@ -139,7 +139,7 @@ import Testing
         detailed.clear()
         detailed.writeHistory(
             HistoryPage(entries: [HistoryEntry(row: refused, movements: [])], nextPageToken: nil),
-            measures: .pieces
+            measures: MeasureDirectory()
         )
         check.check(try parse(String(buffer: detailed)), by: "MovementList")
         #expect(check.faults == [])
@@ -158,7 +158,7 @@ import Testing
             for read in MeasuredItemTests.reads {
                 let operation = APIOperation.all.first { $0.route == read.route }
                 guard case .json(let schema)? = operation?.content else { continue }
-                check.check(try parse(try await read.send(to: server, "true").body), by: schema)
+                check.check(try parse(try await read.send(to: server).body), by: schema)
             }
         }
         let item = """
@@ -264,7 +264,10 @@ import Testing
             )
         }
         var body = ByteBuffer()
-        body.writeHistory(HistoryPage(entries: entries, nextPageToken: nil), measures: .pieces)
+        body.writeHistory(
+            HistoryPage(entries: entries, nextPageToken: nil),
+            measures: MeasureDirectory()
+        )
         #expect(!String(buffer: body).contains("Ana Lima"))
         check.check(try parse(String(buffer: body)), by: "MovementList")
         body.clear()

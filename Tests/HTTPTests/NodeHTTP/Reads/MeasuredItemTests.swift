@@ -10,19 +10,17 @@ import Testing
 @testable import LedgerQueries
 @testable import NodeHTTP
 
-/// Tests that a caller sees and moves the items that are sold by measure only after opting in.
+/// Tests that a caller sees and moves the items that are sold by measure with their units.
 @Suite struct MeasuredItemTests {
     /// A read whose response is about the item `tea`, which a ``deli()`` sells by weight.
     struct Read: Sendable, CustomTestStringConvertible {
         let target: String
-        /// Whether the request names the item.
-        var namesItem = true
         var body = ""
 
         var route: Route { RequestTarget(target).route }
         var testDescription: String { target }
 
-        func send(to server: TestServer, _ measured: String?) async throws -> TestResponse {
+        func send(to server: TestServer, _ measured: String? = nil) async throws -> TestResponse {
             let option = measured.map { (target.contains("?") ? "&" : "?") + "measured=" + $0 }
             return try await server.get(
                 target + (option ?? ""),
@@ -44,11 +42,11 @@ import Testing
         Read(target: "/v1/movements?sku=tea"),
         Read(target: "/v1/movements?sku=tea&location=s1"),
         Read(target: "/v1/changes:poll?sku=tea"),
-        Read(target: "/v1/movements", namesItem: false),
-        Read(target: "/v1/reservations/r%2F7", namesItem: false),
-        Read(target: "/v1/transfers/t1", namesItem: false),
-        Read(target: "/v1/sales/till-2", namesItem: false),
-        Read(target: "/v1/conflicts", namesItem: false),
+        Read(target: "/v1/movements"),
+        Read(target: "/v1/reservations/r%2F7"),
+        Read(target: "/v1/transfers/t1"),
+        Read(target: "/v1/sales/till-2"),
+        Read(target: "/v1/conflicts"),
     ]
 
     private static let measure = #""unit":"kg","decimals":3"#
@@ -77,30 +75,24 @@ import Testing
     }
 
     @Test(arguments: reads)
-    func `a read shows a measured item only on request, and then with its unit`(
+    func `a read shows a measured item with its unit, whatever the measured parameter says`(
         read: Read
     )
         async throws
     {
         try await withServer(Self.deli()) { server in
-            let shown = try await read.send(to: server, "true")
+            let shown = try await read.send(to: server)
             #expect(shown.status == 200)
             #expect(shown.body.contains(Self.measure), "\(shown.body)")
             #expect(Self.unlabelled(try parse(shown.body)) == [])
-            for option in [nil, "false"] {
-                let hidden = try await read.send(to: server, option)
-                #expect(hidden.status == (read.namesItem ? 409 : 200))
-                #expect(hidden.body.contains("MEASURED_ITEM") == read.namesItem)
-                #expect(hidden.body.contains("\"tea\"") == read.namesItem, "\(hidden.body)")
+            for option in ["true", "false"] {
+                #expect(try await read.send(to: server, option).body == shown.body)
             }
-            let wrong = try await read.send(to: server, "yes")
-            #expect(wrong.status == 400)
-            #expect(wrong.body.contains("measured must be true or false"))
         }
     }
 
     @Test(arguments: reads)
-    func `opting in changes nothing about items that are sold by the piece`(
+    func `an item that is sold by the piece has no unit`(
         read: Read
     )
         async throws
@@ -109,12 +101,11 @@ import Testing
         node.weigh("cheese")
         try await withServer(node) { server in
             let plain = try await read.send(to: server, nil)
-            #expect(try await read.send(to: server, "true").body == plain.body)
             #expect(!plain.body.contains("\"unit\""))
         }
     }
 
-    @Test func `a search hides measured items unless the caller opts in, and can group variants`()
+    @Test func `a search can group variants`()
         async throws
     {
         let node = Self.deli()
@@ -124,13 +115,12 @@ import Testing
             #expect(try await server.get("/v1/items?group=size").status == 400)
         }
         let searches = node.with { $0.books.searches }
-        #expect(searches.map(\.hidesMeasured) == [true, false])
         #expect(searches.map(\.product) == ["shirt", nil])
         #expect(searches.map(\.groupsProducts) == [false, true])
     }
 
     @Test(arguments: WriteSample.all().indices)
-    func `a command may move measured items if its caller has opted in or its route is new`(
+    func `the answer to a command has the units of its measured items`(
         index: Int
     )
         async throws
@@ -138,7 +128,6 @@ import Testing
         let sample = WriteSample.all()[index]
         let node = Self.deli()
         node.with { $0.submitResult = .answered(HoldTests.answer(sample.outcome)) }
-        let isOlder = sample.route.measuredItems == .onRequest
         try await withServer(node, authorizer: staff.authorizer) { server in
             func post(_ query: String) async throws -> TestResponse {
                 try await server.get(
@@ -148,17 +137,14 @@ import Testing
                     body: sample.body
                 )
             }
-            #expect(try await post("").status == 200)
-            let shown = try await post("?measured=true")
+            #expect(try await post("?measured=true").status == 200)
+            let shown = try await post("")
             #expect(shown.status == 200)
             #expect(Self.unlabelled(try parse(shown.body)) == [])
-            if !isOlder { #expect(try await post("?measured=false").status == 400) }
         }
-        #expect(node.with { $0.submitted.map(\.handlesMeasured) } == [!isOlder, true])
     }
 
-    @Test func `a cart opts in for each request, and may hold a thousand whole units`() async throws
-    {
+    @Test func `a cart may hold a thousand whole units`() async throws {
         let node = Self.deli()
         var hold = HoldTests.held()
         hold.lines.append(ReservationLine(sku: "tea", location: "s1", requested: 500))
@@ -177,7 +163,7 @@ import Testing
             }
             func take(_ sku: String, _ quantity: Quantity) async throws -> TestResponse {
                 try await post(
-                    "/v1/holds?measured=true",
+                    "/v1/holds",
                     #","lines":[{"sku":"\#(sku)","quantity":\#(quantity)}]"#
                 )
             }
@@ -185,12 +171,11 @@ import Testing
             #expect(try await take("tea", 1_000_001).body.contains("1000000, which is 1000 kg"))
             #expect(try await take("cup", 1_001).status == 400)
             let extended = try await post("/v1/holds/\(HoldTests.reservation):extend")
-            #expect(extended.body.contains("\"sku\":\"a\"") && !extended.body.contains("tea"))
+            #expect(extended.body.contains("\"sku\":\"a\"") && extended.body.contains("tea"))
         }
-        #expect(node.with { $0.submitted.map(\.handlesMeasured) } == [true, false])
     }
 
-    @Test func `the feed sends a measured item's changes only to watchers that have opted in`()
+    @Test func `the feed sends a measured item's changes with its unit`()
         async throws
     {
         let node = Self.deli()
@@ -198,20 +183,16 @@ import Testing
             node.apply(.price("tea", 2_490), .delivery(["tea", "cup"], "s1", onHand: 1_250))
             for filter in ["", "&location=s1"] {
                 let target = "/v1/changes:poll?mode=log&after=42" + filter
-                let plain = try await server.get(target)
-                #expect(plain.body.contains("\"cup\"") && !plain.body.contains("tea"))
-                let all = try await server.get(target + "&measured=true")
+                let all = try await server.get(target)
                 #expect(
                     all.body.contains(Self.measure + #","status":"LOW_STOCK","available":1250"#)
                 )
                 #expect(Self.unlabelled(try parse(all.body)) == [])
             }
-            #expect(try await server.get("/v1/changes?sku=tea").status == 409)
         }
     }
 
-    @Test func `a mixed entry of the journal keeps each remaining line with its own price`() throws
-    {
+    @Test func `a mixed entry of the journal has every line with its total`() throws {
         var trace = FakeNode.trace
         trace.prices = [2_490, 350].map { Money(amount: $0, currency: "EUR") }
         trace.totals = [1_295, 350]
@@ -228,17 +209,12 @@ import Testing
             HistoryEntry(row: FakeNode.row(0, .sell, sale), movements: lines),
             HistoryEntry(row: FakeNode.row(1, .sell, refusal), movements: []),
         ]
-        func text(isOptedIn: Bool) -> String {
-            var body = ByteBuffer()
-            body.writeHistory(
-                HistoryPage(entries: entries, nextPageToken: nil),
-                measures: MeasureView(Self.deli().measures, isOptedIn: isOptedIn)
-            )
-            return String(buffer: body)
-        }
-        let (plain, all) = (text(isOptedIn: false), text(isOptedIn: true))
-        #expect(plain.contains(#""prices":[{"amount":350,"currency":"EUR"}],"notes""#))
-        #expect(!plain.contains("tea"))
+        var body = ByteBuffer()
+        body.writeHistory(
+            HistoryPage(entries: entries, nextPageToken: nil),
+            measures: Self.deli().measures
+        )
+        let all = String(buffer: body)
         #expect(all.contains(#""totals":[1295,350]"#) && all.contains("1.250 kg"))
         #expect(Self.unlabelled(try parse(all)) == [])
     }
@@ -263,35 +239,4 @@ import Testing
         }
     }
 
-    /// Returns whether a schema has a SKU anywhere in it, other than in an error.
-    private static func mentionsItems(_ schema: JSONValue) -> Bool {
-        if let name = schema["$ref"]?.text?.split(separator: "/").last {
-            return name != "Problem" && OpenAPI.schemas[String(name)].map(mentionsItems) == true
-        }
-        return schema.members.contains { $0.name == "sku" || mentionsItems($0.value) }
-    }
-
-    @Test(arguments: APIOperation.all)
-    func `a route that has items either is new or takes the opt-in, and is tested here`(
-        operation: APIOperation
-    ) {
-        let route = operation.route
-        if case .json(let schema) = operation.content, route.measuredItems == .never {
-            #expect(!Self.mentionsItems(OpenAPI.ref(schema)))
-        }
-        let tested = Self.reads.map(\.route) + [.items, .changes, .holds, .hold]
-        let releasedCommands = [
-            "sales", "receipts", "returns", "counts", "damage", "write-offs", "adjustments",
-            "prices",
-            "pickups/{reservation}/fulfill", "transfers", "transfers/{transfer}/ship",
-            "transfers/{transfer}/arrive", "items:upsert",
-        ]
-        let isReleasedCommand =
-            operation.method == "post"
-            && releasedCommands.contains { "/v1/" + $0 == operation.path }
-        #expect(
-            (route.measuredItems == .onRequest) == (tested.contains(route) || isReleasedCommand)
-        )
-        #expect(route.measuredItems != .always || route.declaration != nil)
-    }
 }

@@ -117,8 +117,7 @@ import Testing
             let next = try await server.get(asked + "&page_token=t")
             #expect(next.body == "{\"items\":[],\"nextPageToken\":null}\n")
         }
-        var search = ItemSearch(text: "earl gr", skuPrefix: "tea-", pageSize: 1)
-        search.hidesMeasured = true
+        let search = ItemSearch(text: "earl gr", skuPrefix: "tea-", pageSize: 1)
         #expect(node.with { $0.books.searches.first } == search)
     }
 

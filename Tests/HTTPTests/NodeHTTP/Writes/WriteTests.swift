@@ -40,8 +40,7 @@ import Testing
                 #expect(answer.status == 200, "\(sample.path) \(answer.body)")
                 #expect(answer.headers["estoque-position"] == "77")
                 #expect(answer.headers["access-control-allow-origin"] == nil)
-                var expected = Request(id: "k-1", actor: "the-admin", command: sample.command)
-                expected.handlesMeasured = sample.route.measuredItems == .always
+                let expected = Request(id: "k-1", actor: "the-admin", command: sample.command)
                 #expect(node.with { $0.submitted } == [expected])
             }
         }
