@@ -46,7 +46,7 @@ struct LedgerCheck: VerifyVisitor {
     private var replaced = IdentityFilter(expected: 0, bytesMax: 64 << 20)
     private var last: (sequence: UInt64, position: Position, logTime: LogTime)?
     private var overdue = OverdueHolds()
-    private var goods: Int64 = 0
+    private var goods: Int128 = 0
     /// The sum of hashes over the orders that can become overdue, less the same sum over the table that lists them.
     private var unpaid: UInt64 = 0
     private var batch: (id: RequestID, count: Int)?
@@ -167,7 +167,7 @@ struct LedgerCheck: VerifyVisitor {
         promised.add(quantity: level.reserved, BalanceHash.of(names, Bucket.reserved))
         promised.add(quantity: level.allotted, BalanceHash.of(names, Bucket.allotted))
         promised.add(quantity: level.incoming, BalanceHash.of(names, Bucket.incoming))
-        goods += level.onHand + level.incoming
+        goods += Int128(level.onHand) + Int128(level.incoming)
         settings.note(level, key)
     }
 
@@ -177,7 +177,7 @@ struct LedgerCheck: VerifyVisitor {
         let part = SlotHash.of(key.rawValue)
         chain.add(level.token(key), part)
         chain.take(StockLevel().token(key), part)
-        goods -= level.onHand + level.incoming
+        goods -= Int128(level.onHand) + Int128(level.incoming)
         settings.open(level, key)
     }
 
@@ -211,7 +211,7 @@ struct LedgerCheck: VerifyVisitor {
             let part = SlotHash.of(movement.key.rawValue)
             chain.add(movement.after.token(movement.key), part)
             chain.take(movement.before.token(movement.key), part)
-            goods -= movement.onHand + movement.incoming
+            goods -= Int128(movement.onHand) + Int128(movement.incoming)
             if let detail = settings.follow(movement, in: row.kind) {
                 fault(10, "journal row \(row.sequence): \(describe(movement.key)): \(detail)")
             }

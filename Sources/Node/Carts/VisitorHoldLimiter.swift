@@ -225,7 +225,7 @@ extension ItemView {
     /// The units that could be promised to carts, across all locations.
     fileprivate var promisable: Quantity {
         levels.reduce(0) {
-            $0 + ($1.place.sellsOnline ? $1.reachable.capacity(backorders: true) : 0)
+            $0.plus($1.place.sellsOnline ? $1.reachable.capacity(backorders: true) : 0)
         }
     }
 }

@@ -239,6 +239,8 @@ extension QueryFailure {
         case .database(let error) where error.code == .volumeMissing:
             self = .read(.volumeMissing(error.message))
         case .database(let error) where error.code == .notKept: self = .notKept(error.message)
+        case .database(let error) where error.code == .tooLarge:
+            self = .malformed(field: "location", reason: error.message)
         case .database(let error): self = .store(error.description)
         }
     }

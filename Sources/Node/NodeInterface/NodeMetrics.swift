@@ -115,6 +115,7 @@ extension MetricValue where Self: BinaryInteger {
 
 extension Int: MetricValue {}
 extension Int64: MetricValue {}
+extension Int128: MetricValue {}
 extension UInt32: MetricValue {}
 extension UInt64: MetricValue {}
 

@@ -19,17 +19,17 @@ package struct Takings: Equatable, Sendable {
 
     package init(currency: String) { self.currency = currency }
 
-    package var net: Int64 { Int64(clamping: Int128(gross) - Int128(discounts) - Int128(refunds)) }
+    package var net: Int64 { gross.minus(discounts).minus(refunds) }
 
     mutating func add(_ other: Takings) {
-        sales.addClamping(other.sales)
-        units.addClamping(other.units)
-        returnedUnits.addClamping(other.returnedUnits)
-        quantity.addClamping(other.quantity)
-        returnedQuantity.addClamping(other.returnedQuantity)
-        gross.addClamping(other.gross)
-        discounts.addClamping(other.discounts)
-        refunds.addClamping(other.refunds)
+        sales.add(other.sales)
+        units.add(other.units)
+        returnedUnits.add(other.returnedUnits)
+        quantity.add(other.quantity)
+        returnedQuantity.add(other.returnedQuantity)
+        gross.add(other.gross)
+        discounts.add(other.discounts)
+        refunds.add(other.refunds)
     }
 }
 
@@ -46,6 +46,13 @@ package struct Figures: Equatable, Sendable {
     package var quantity: Quantity { sum { $0.quantity } }
     package var returnedQuantity: Quantity { sum { $0.returnedQuantity } }
     package var unpricedUnits: Quantity { self[""].units }
+
+    /// Whether any figure is too large to be shown.
+    var isTooLarge: Bool {
+        let amounts = takings.flatMap { [$0.gross, $0.discounts, $0.refunds, $0.net] }
+        return (amounts + [units, returnedUnits, quantity, returnedQuantity])
+            .contains(where: \.isTooLarge)
+    }
 
     package subscript(currency: String) -> Takings {
         takings.first { $0.currency == currency } ?? Takings(currency: currency)
@@ -65,7 +72,7 @@ package struct Figures: Equatable, Sendable {
     }
 
     private func sum(_ value: (Takings) -> Int64) -> Int64 {
-        takings.reduce(into: 0) { $0.addClamping(value($1)) }
+        takings.reduce(into: 0) { $0.add(value($1)) }
     }
 }
 
@@ -74,12 +81,4 @@ extension Measure {
     ///
     /// A measured line counts as one unit, whatever it weighs, because grams and pieces can't be added.
     func units(in quantity: Quantity) -> Quantity { isMeasured ? quantity.signum() : quantity }
-}
-
-extension Int64 {
-    /// Adds without trapping, because the largest quantity times the largest price exceeds 64 bits.
-    mutating func addClamping(_ other: Int64) {
-        let (sum, overflow) = addingReportingOverflow(other)
-        self = overflow ? (other < 0 ? .min : .max) : sum
-    }
 }

@@ -70,6 +70,7 @@ extension ReportReader {
         ofEachItem: Bool = false,
         _ body: (Day, LevelKey, Takings) -> Void
     ) throws(DatabaseError) {
+        var total = Figures()
         try database.forEachRow(
             """
             SELECT * FROM \(ofEachItem || item != nil ? "sale" : "store_sale")
@@ -88,6 +89,9 @@ extension ReportReader {
             takings.quantity = row.integer(10)
             takings.returnedQuantity = row.integer(11)
             body(row.integer(0), row.levelKey(at: 1), takings)
+            total.add(takings)
         }
+        // No stored figure is negative, so if the total is exact, so is every sum of some of the rows.
+        if total.isTooLarge { throw .tooLarge }
     }
 }

@@ -33,9 +33,9 @@ package struct RefusedDemand: Equatable, Sendable {
     package init() {}
 
     package mutating func add(_ other: RefusedDemand) {
-        requests.addClamping(other.requests)
-        missingUnits.addClamping(other.missingUnits)
-        missingQuantity.addClamping(other.missingQuantity)
+        requests.add(other.requests)
+        missingUnits.add(other.missingUnits)
+        missingQuantity.add(other.missingQuantity)
     }
 }
 
@@ -61,6 +61,7 @@ extension ReportReader {
             )
             rows.append(Ranked(key: key, value: idle))
         }
+        if rows.reduce(Quantity(0), { $0.plus($1.value.units) }).isTooLarge { throw .tooLarge }
         rows.sort { ($1.value.units, $0.key) < ($0.value.units, $1.key) }
         return rows
     }

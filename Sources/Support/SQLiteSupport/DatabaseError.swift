@@ -30,6 +30,8 @@ package struct DatabaseError: Error, Equatable, Sendable, CustomStringConvertibl
         case volumeMissing
         /// The requested rows are too old: their history was dropped, or the change feed needs rows now archived.
         case notKept
+        /// A total of the selected rows is too large to be shown; the database is fine.
+        case tooLarge
         /// Any other SQLite error.
         case sqlite
     }
@@ -50,4 +52,12 @@ package struct DatabaseError: Error, Equatable, Sendable, CustomStringConvertibl
         sqliteCode == 0
             ? "\(code.rawValue): \(message)" : "\(code.rawValue) (SQLite \(sqliteCode)): \(message)"
     }
+}
+
+extension DatabaseError {
+    /// The error of a query whose total is too large; its message follows the name of the query's parameter.
+    package static let tooLarge = DatabaseError(
+        .tooLarge,
+        "selects a total of 10^18 or more, which is too large to show; select fewer locations, items or days"
+    )
 }

@@ -120,6 +120,8 @@ extension Measure {
 
 extension Measure {
     /// Returns the total of a line in minor units, rounded once, with a half rounded away from zero.
+    ///
+    /// A total beyond 64 bits stops at the largest amount, which is too large; see ``LedgerLimits/totalMax``.
     public func total(of quantity: Quantity, at price: Int64) -> Int64 {
         Int64(clamping: exactTotal(of: quantity, at: price))
     }

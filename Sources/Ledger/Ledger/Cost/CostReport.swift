@@ -33,10 +33,11 @@ public struct StockWorth: Equatable, Sendable {
 
     public init() {}
 
-    /// Returns the average cost of one whole unit, or nil if no unit has a cost.
+    /// Returns the average cost of one whole unit, or nil if no unit has a cost or the cost is too large.
     public func unitCost(_ measure: Measure) -> Int64? {
         let costed = onHand - uncostedUnits
-        return costed == 0 ? nil : value.share(measure.one * costed.signum(), of: abs(costed))
+        guard costed != 0 else { return nil }
+        return value.share(measure.one * costed.signum(), of: abs(costed)).ifExact
     }
 }
 
@@ -66,8 +67,8 @@ public struct CostFigures: Equatable, Sendable {
 
     public init() {}
 
-    public var margin: Int64 { revenue &- costOfSales &+ unpricedCost }
-    public var shrinkage: Int64 { writeOffs &+ adjustments &+ lostInTransit }
+    public var margin: Int64 { revenue.minus(costOfSales).plus(unpricedCost) }
+    public var shrinkage: Int64 { writeOffs.plus(adjustments).plus(lostInTransit) }
 }
 
 /// One row of a report about costs, whose ``CostGrouping`` decides which of the names are set.

@@ -36,7 +36,7 @@ package struct CostedUnits: Equatable, Sendable {
 /// The value of one stock level's goods.
 package struct StockValue: Equatable, Sendable {
     /// The largest amount of a level or a movement, which leaves room for their sums in 64 bits.
-    package static let amountMax: Int64 = 1_000_000_000_000_000_000
+    package static let amountMax = LedgerLimits.totalMax
 
     /// The units on hand that have a cost; the rest of the units on hand are uncosted.
     package var units: Quantity = 0

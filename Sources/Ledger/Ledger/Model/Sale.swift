@@ -29,10 +29,13 @@ public struct SaleReceipt: Equatable, Sendable {
     }
 
     /// Returns the amount that was charged for the whole `quantity` of a line, or nil if the line has no price.
+    ///
+    /// It is also nil if the amount is too large, which a till can report for a sale without a payment.
     public func total(ofLine index: Int, quantity: Quantity) -> Money? {
         guard index < prices.count else { return nil }
         guard index < totals.count else {
-            return Measure.piece.total(of: quantity, at: prices[index])
+            let total = Measure.piece.total(of: quantity, at: prices[index])
+            return total.amount.isTooLarge ? nil : total
         }
         return Money(amount: totals[index], currency: prices[index].currency)
     }

@@ -13,7 +13,7 @@ extension JournalAudit {
             sum.backorderLimit = movement.after.backorderLimit
         }
         sums[movement.key] = sum
-        goods += movement.onHand + movement.incoming
+        goods += Int128(movement.onHand + movement.incoming)
         if !sum.sameBuckets(as: movement.after) {
             report(
                 2,

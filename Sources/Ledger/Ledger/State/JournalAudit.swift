@@ -4,7 +4,7 @@ struct JournalAudit {
     /// The stock levels as recomputed from the rows so far, including their versions and policies.
     var sums: [LevelKey: StockLevel] = [:]
     /// The total of all goods on hand or in transit: receipts − sales + returns ± adjustments.
-    var goods: Quantity = 0
+    var goods: Int128 = 0
     private(set) var last: JournalRow?
 
     /// The time at which each request id was last answered.

@@ -153,7 +153,7 @@ public struct LedgerAudit: LedgerVisitor {
                 report(10, "\(key.text): stored \(level), journal \(sum)")
             }
         }
-        let goods = levels.values.reduce(0) { $0 + $1.onHand + $1.incoming }
+        let goods = levels.values.reduce(0) { $0 + Int128($1.onHand + $1.incoming) }
         if goods != journal.goods {
             report(
                 6,

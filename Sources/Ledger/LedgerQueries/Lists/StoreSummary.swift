@@ -28,9 +28,9 @@ package struct StoreSummary: Equatable, Sendable {
     package var openConflicts: [OpenConflicts] = []
     /// The number of facts that are currently quarantined.
     package var quarantined = 0
-    package var allottedUnits: Quantity = 0
+    package var allottedUnits: Int128 = 0
     /// The part of `allottedUnits` that is allotted to silent stores.
-    package var allottedSilent: Quantity = 0
+    package var allottedSilent: Int128 = 0
 
     /// The number of open conflicts of one kind.
     package struct OpenConflicts: Equatable, Sendable {
@@ -85,9 +85,9 @@ extension StoreSummary {
         facts += agent.factCount
         conflicted += agent.conflictCount
         setAside += agent.quarantineCount
-        allottedUnits += agent.allottedUnits
+        allottedUnits += Int128(agent.allottedUnits)
         guard agent.lastSeen < horizon else { return }
         silent += 1
-        allottedSilent += agent.allottedUnits
+        allottedSilent += Int128(agent.allottedUnits)
     }
 }

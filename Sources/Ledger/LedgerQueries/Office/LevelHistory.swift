@@ -98,7 +98,7 @@ package struct LevelHistory: ListQuery {
     ) throws(DatabaseError) -> StockTotal? {
         var total = StockTotal()
         do throws(DatabaseError) {
-            for key in keys { total.add(try history.level(key, before: end) ?? StockLevel()) }
+            for key in keys { try total.add(history.level(key, before: end) ?? StockLevel()) }
         } catch {
             guard error.code == .notKept else { throw error }
             return nil

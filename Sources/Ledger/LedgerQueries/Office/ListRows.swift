@@ -1,4 +1,5 @@
 package import Ledger
+import SQLiteSupport
 
 // The parts that the rows of several lists share.
 
@@ -42,12 +43,15 @@ package struct StockTotal: Equatable, Sendable {
 
     package var sellable: Quantity { onHand - reserved - unavailable }
 
-    mutating func add(_ level: StockLevel) {
-        onHand += level.onHand
-        reserved += level.reserved
-        allotted += level.allotted
-        unavailable += level.unavailable
-        incoming += level.incoming
+    mutating func add(_ level: StockLevel) throws(DatabaseError) {
+        onHand.add(level.onHand)
+        reserved.add(level.reserved)
+        allotted.add(level.allotted)
+        unavailable.add(level.unavailable)
+        incoming.add(level.incoming)
+        guard !onHand.isTooLarge, !reserved.isTooLarge, !allotted.isTooLarge,
+            !unavailable.isTooLarge, !incoming.isTooLarge
+        else { throw .tooLarge }
     }
 }
 

@@ -47,7 +47,7 @@ package struct ProductList: ListQuery {
     private func row(_ item: Item, _ context: ListContext) throws -> Row {
         var total = StockTotal()
         for (_, level) in try context.levels(of: try context.reader.knownItem(item.sku)) {
-            total.add(level)
+            try total.add(level)
         }
         return Row(item: item, total: total)
     }

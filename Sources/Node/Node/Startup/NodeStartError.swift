@@ -20,7 +20,7 @@ package enum NodeStartError: Error, CustomStringConvertible, Sendable {
     static func store(_ error: DatabaseError) -> Self {
         switch error.code {
         case .full, .fullAtSync, .busy, .tooManyFiles, .cancelled, .foreignCluster, .volumeMissing,
-            .notKept:
+            .notKept, .tooLarge:
             .store(error.description)
         case .unknownSchema:
             .store(

@@ -133,15 +133,13 @@ enum ReportHandlers {
     static func idleStock(_ call: StaffCall) async throws(HTTPProblem) -> HTTPResponse {
         let report = try await call.report { (reader) throws(DatabaseError) in
             let ranking = try reader.idleStock()
-            return (
-                ranking: ranking, units: ranking.reduce(Int128(0)) { $0 + Int128($1.value.units) }
-            )
+            return (ranking: ranking, units: ranking.reduce(Quantity(0)) { $0.plus($1.value.units) })
         }
         return try await call.respond(
             report,
             [
                 "days": .integer(Int64(report.period.count)),
-                "units": .integer(Int64(clamping: report.value.units)),
+                "units": .integer(report.value.units),
             ],
             named: "idle-stock",
             columns: ReportRow.idleColumns,

@@ -58,7 +58,8 @@ extension ReportRow {
 
     init(_ label: RowLabel, _ idle: IdleStock) {
         let measure = label.item.measure
-        let value: Money? = label.price.map { measure.total(of: idle.onHand, at: $0) }
+        var value: Money? = label.price.map { measure.total(of: idle.onHand, at: $0) }
+        if value?.amount.isTooLarge == true { value = nil }
         let valueJSON: JSONValue? = value.map {
             ["amount": .integer($0.amount), "currency": .text($0.currency)]
         }

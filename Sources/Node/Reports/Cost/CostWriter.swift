@@ -47,7 +47,14 @@ struct CostSums: Equatable {
         set { numbers[column.rawValue] = newValue }
     }
 
-    mutating func add(_ other: CostSums) { numbers &+= other.numbers }
+    mutating func add(_ other: CostSums) {
+        for index in numbers.indices { numbers[index].add(other.numbers[index]) }
+    }
+
+    /// Whether any sum of money is too large to be shown.
+    var isTooLarge: Bool {
+        (Column.amount.rawValue..<numbers.scalarCount).contains { numbers[$0].isTooLarge }
+    }
 }
 
 /// Adds the journal's changes of value to a ``ReportDatabase``.
@@ -97,7 +104,7 @@ struct CostWriter {
             added[flow] = change.flow.amount
             if flow == .sales, let sold = takings[change.key], sold.currency == currency {
                 added[.revenue] = sold.net.share(abs(change.flow.units), of: abs(added[.onHand]))
-                added[.uncostedRevenue] = sold.net &- added[.revenue]
+                added[.uncostedRevenue] = sold.net.minus(added[.revenue])
             } else if flow == .sales {
                 added[.unpricedCost] = -change.flow.amount
             }
@@ -112,7 +119,11 @@ struct CostWriter {
     /// Writes what was added since the last call.
     mutating func flush(to connection: Connection) throws(DatabaseError) {
         guard !sums.isEmpty else { return }
-        let update = Self.columns.map { "\($0) = \($0) + excluded.\($0)" }.joined(separator: ", ")
+        // As with `plus`, a sum that is too large stays so.
+        let most = LedgerLimits.totalMax
+        let update = Self.columns.map {
+            "\($0) = iif(max(abs(\($0)), abs(excluded.\($0))) < \(most), \($0) + excluded.\($0), \(most))"
+        }.joined(separator: ", ")
         let rest =
             "VALUES (?, ?, ?\(String(repeating: ", ?", count: Self.columns.count))) ON CONFLICT DO UPDATE SET \(update)"
         let addCost = try connection.prepare("INSERT INTO cost \(rest)")

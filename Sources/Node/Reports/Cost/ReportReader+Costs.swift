@@ -44,11 +44,13 @@ extension ReportReader {
             ranking.rank { onlyShrinkage ? $0.figures.shrinkage : $0.figures.margin }
         }
         let after = try valueAfterPeriod()
-        return PeriodCosts(
-            ranking: ranking,
-            valueBefore: after &- total[.amount] &- total[.inTransit],
-            valueAfter: after
-        )
+        let before = after.minus(total[.amount]).minus(total[.inTransit])
+        // Flows have both signs, so a row can be too large although the total is not.
+        guard !before.isTooLarge, !total.isTooLargeToShow,
+            !days.contains(where: \.isTooLargeToShow),
+            !groups.values.contains(where: \.isTooLargeToShow)
+        else { throw .tooLarge }
+        return PeriodCosts(ranking: ranking, valueBefore: before, valueAfter: after)
     }
 
     private func valueAfterPeriod() throws(DatabaseError) -> Int64 {
@@ -56,10 +58,10 @@ extension ReportReader {
         try database.forEachRow(
             "SELECT amount + in_transit FROM level_value WHERE \(levelSelection)"
         ) {
-            value &+= $0.integer(0)
+            value.add($0.integer(0))
         }
         try forEachCost(where: "day > \(period.upperBound)", ofEachItem: false) { _, _, later in
-            value &-= later[.amount] &+ later[.inTransit]
+            value = value.minus(later[.amount]).minus(later[.inTransit])
         }
         return value
     }
@@ -77,6 +79,14 @@ extension ReportReader {
         try database.forEachRow("SELECT * FROM \(table) WHERE \(condition) AND \(selection())") {
             body($0.integer(0), $0.levelKey(at: 1), CostSums($0))
         }
+    }
+}
+
+extension CostSums {
+    /// Whether a sum, or a figure that follows from the sums, is too large.
+    fileprivate var isTooLargeToShow: Bool {
+        let figures = CostFigures(self)
+        return isTooLarge || figures.margin.isTooLarge || figures.shrinkage.isTooLarge
     }
 }
 

@@ -22,11 +22,11 @@ extension ReportReader {
         var groups: [LevelKey: StockWorth] = [:]
         func add(_ key: LevelKey, now: CostSums, less later: CostSums) {
             var worth = StockWorth()
-            worth.onHand = now[.onHand] &- later[.onHand]
-            worth.uncostedUnits = worth.onHand &- now[.units] &+ later[.units]
+            worth.onHand = now[.onHand].minus(later[.onHand])
+            worth.uncostedUnits = worth.onHand.minus(now[.units]).plus(later[.units])
             worth.uncostedLevels = worth.uncostedUnits == 0 ? 0 : 1
-            worth.value = now[.amount] &- later[.amount]
-            worth.inTransit = now[.inTransit] &- later[.inTransit]
+            worth.value = now[.amount].minus(later[.amount])
+            worth.inTransit = now[.inTransit].minus(later[.inTransit])
             guard onlyUncosted ? worth.uncostedUnits != 0 : worth != StockWorth() else { return }
             ranking.total.add(worth, withUnits: false)
             guard grouping != .level else {
@@ -53,9 +53,12 @@ extension ReportReader {
             add(key, now: now, less: later[key] ?? CostSums())
         }
         ranking.rows += groups.map { .init(key: $0.key, figures: $0.value) }
+        guard !ranking.total.isTooLarge, !ranking.rows.contains(where: \.figures.isTooLarge) else {
+            throw .tooLarge
+        }
         let measures = try ledger.measuresByKey()
         ranking.rank { row in
-            guard onlyUncosted else { return row.figures.value &+ row.figures.inTransit }
+            guard onlyUncosted else { return row.figures.value + row.figures.inTransit }
             guard grouping.hasItem else { return row.figures.uncostedLevels }
             return (measures[row.key.item] ?? .piece).units(in: row.figures.uncostedUnits)
         }
@@ -92,7 +95,7 @@ extension ReportReader {
                     return isLaterDay ? !isSummed : !cut.isAtMidnight
                 }
                 for move in row.movements where move.onHand != 0 && isMissing(move.key) {
-                    later[move.key, default: CostSums()][.onHand] &+= move.onHand
+                    later[move.key, default: CostSums()][.onHand].add(move.onHand)
                 }
                 for change in row.values where isMissing(change.key) {
                     later[change.key, default: CostSums()].add(CostSums(change))
@@ -153,12 +156,16 @@ extension ReportReader {
 }
 
 extension StockWorth {
+    fileprivate var isTooLarge: Bool {
+        value.isTooLarge || inTransit.isTooLarge || onHand.isTooLarge || uncostedUnits.isTooLarge
+    }
+
     fileprivate mutating func add(_ other: StockWorth, withUnits: Bool) {
         uncostedLevels += other.uncostedLevels
-        value.addClamping(other.value)
-        inTransit.addClamping(other.inTransit)
+        value.add(other.value)
+        inTransit.add(other.inTransit)
         guard withUnits else { return }
-        onHand.addClamping(other.onHand)
-        uncostedUnits.addClamping(other.uncostedUnits)
+        onHand.add(other.onHand)
+        uncostedUnits.add(other.uncostedUnits)
     }
 }

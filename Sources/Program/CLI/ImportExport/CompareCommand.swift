@@ -238,12 +238,12 @@ extension StockGap {
 
 extension StockGap.Side {
     private var amounts: [Money] {
-        value.sorted { $0.key < $1.key }.map { Money(amount: Int64(clamping: $1), currency: $0) }
+        value.sorted { $0.key < $1.key }.map { Money(amount: $1, currency: $0) }
     }
 
     private var quantities: [(measure: Measure, steps: Quantity)] {
         measured.sorted { ($0.key.unit, $0.key.decimals) < ($1.key.unit, $1.key.decimals) }
-            .map { ($0.key, Quantity(clamping: $0.value)) }
+            .map { ($0.key, $0.value) }
     }
 
     fileprivate var unitsCell: Table.Cell {
@@ -259,7 +259,7 @@ extension StockGap.Side {
 
     fileprivate var json: JSONValue {
         let json: JSONValue = [
-            "items": .integer(Int64(levels)), "units": .integer(Int64(clamping: units)),
+            "items": .integer(Int64(levels)), "units": .integer(units),
             "value": .array(amounts.map(\.json)),
             "wrongAvailability": .integer(Int64(wrongAvailability)),
         ]

@@ -19,11 +19,11 @@ package struct StockGap: Equatable, Sendable {
     package struct Side: Equatable, Sendable {
         package var levels = 0
         /// The number of pieces.
-        package var units: Int128 = 0
+        package var units: Quantity = 0
         /// The quantities of measured items, in steps of their measure.
-        package var measured: [Measure: Int128] = [:]
+        package var measured: [Measure: Quantity] = [:]
         /// The units' value in minor units, by currency.
-        package var value: [String: Int128] = [:]
+        package var value: [String: Int64] = [:]
         /// The levels at which one system had stock and the other none.
         package var wrongAvailability = 0
     }
@@ -37,6 +37,14 @@ package struct StockGap: Equatable, Sendable {
 
     package init() {}
 
+    /// Whether any total is too large to be shown.
+    package var isTooLarge: Bool {
+        [overstated, hidden].contains {
+            ([$0.units] + Array($0.measured.values) + Array($0.value.values))
+                .contains(where: \.isTooLarge)
+        }
+    }
+
     mutating func add(_ level: StockDifference) {
         levels += 1
         if level.shown > level.actual { overstated.add(level) }
@@ -49,13 +57,13 @@ extension StockGap.Side {
         let difference = abs(level.shown - level.actual)
         levels += 1
         if level.measure.isMeasured {
-            measured[level.measure, default: 0] += Int128(difference)
+            measured[level.measure, default: 0].add(difference)
         } else {
-            units += Int128(difference)
+            units.add(difference)
         }
         if min(level.shown, level.actual) == 0 { wrongAvailability += 1 }
         guard let price = level.price else { return }
-        value[price.currency, default: 0] += Int128(
+        value[price.currency, default: 0].add(
             level.measure.total(of: difference, at: price.amount)
         )
     }
