@@ -217,17 +217,4 @@ import Testing
         let total = try await chain.total()
         #expect((total.units, total.unpricedUnits, total["EUR"].net) == (3, 1, 650))
     }
-
-    @Test func `sums beyond 64 bits stop at the largest amount`() async throws {
-        let chain = try Chain()
-        for _ in 0..<2 {
-            let sell = Sell(
-                lines: [line(.tea, LedgerLimits.quantityMax)],
-                sale: SaleID(unchecked: chain.newID())
-            )
-            let price = Money(amount: LedgerLimits.priceMax, currency: "EUR")
-            try chain.report(Fact(command: .sell(sell), prices: [price]), at: .lisbon)
-        }
-        #expect(try await chain.total()["EUR"].gross == .max)
-    }
 }

@@ -79,8 +79,12 @@ import Testing
         #expect(order.terms == nil && order.agreedTotal == [] && order.purchase.paid == nil)
     }
 
-    @Test func `the largest order's total stops at the largest amount`() throws {
+    @Test
+    func `the largest order of the third release replays with its total at the largest amount`()
+        throws
+    {
         var scene = Scene.shop()
+        scene.featureVersion = .thirdRelease
         let all = StockLine.line(LedgerLimits.quantityMax)
         scene.run(
             .price(LedgerLimits.priceMax),

@@ -60,6 +60,7 @@ extension LedgerRules {
         {
             return .refused(refusal)
         }
+        if let refusal = refusal(ofTotalOf: confirmed, origin) { return .refused(refusal) }
         confirmed.version += 1
         return store(confirmed, previous: previous, origin, &state, &changes)
     }

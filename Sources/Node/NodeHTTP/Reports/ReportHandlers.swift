@@ -133,7 +133,9 @@ enum ReportHandlers {
     static func idleStock(_ call: StaffCall) async throws(HTTPProblem) -> HTTPResponse {
         let report = try await call.report { (reader) throws(DatabaseError) in
             let ranking = try reader.idleStock()
-            return (ranking: ranking, units: ranking.reduce(Quantity(0)) { $0.plus($1.value.units) })
+            return (
+                ranking: ranking, units: ranking.reduce(Quantity(0)) { $0.plus($1.value.units) }
+            )
         }
         return try await call.respond(
             report,

@@ -162,6 +162,12 @@ struct CompareCommand: AsyncParsableCommand {
             try list?.write(hasUnits ? record + [level.measure.unit] : record)
         }
         try list?.close()
+        guard !comparison.total.isTooLarge else {
+            throw CommandFailure(
+                "the differences add up to 10^18 or more, which is too large to show: check the quantities and "
+                    + "prices in the list that --details writes"
+            )
+        }
         return comparison
     }
 

@@ -36,6 +36,7 @@ extension LedgerRules {
             decimals: decimals(of: order, state),
             payBy: nil
         )
+        if let refusal = refusal(ofTotalOf: order, origin) { return .refused(refusal) }
         order.payment = OrderPayment(reference: command.payment, time: now)
         order.recipient = command.recipient
         return store(order, previous: nil, origin, &state, &changes)

@@ -49,6 +49,17 @@ extension LedgerRules {
         return nil
     }
 
+    /// Returns the refusal for an order whose total is too large to be shown, paid or refunded exactly.
+    static func refusal(ofTotalOf order: Reservation, _ origin: CommandOrigin) -> Refusal? {
+        guard origin.featureVersion >= .fourthRelease,
+            order.agreedTotal.contains(where: { $0.amount.isTooLarge })
+        else { return nil }
+        return .malformed(
+            "lines",
+            "are worth 10^18 minor units or more; check the quantities and prices, or split the order"
+        )
+    }
+
     /// Returns the decimal places of each line's quantities, or an empty list in a ledger without measured items.
     static func decimals(of order: Reservation, _ state: borrowing some LedgerRows) -> [Int] {
         guard state.hasMeasuredItems else { return [] }

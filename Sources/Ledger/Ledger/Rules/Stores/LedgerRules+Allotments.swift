@@ -62,6 +62,9 @@ extension LedgerRules {
             }
         }
         guard !granted.isEmpty else { return .refused(.insufficientStock(shortages)) }
+        guard agent.canAllot(granted.reduce(0) { $0 + $1.1 }) else {
+            return .refused(.quantityOverflow(granted[0].0.sku, command.location))
+        }
         var views: [AllotmentView] = []
         views.reserveCapacity(granted.count)
         for (line, quantity) in granted {

@@ -192,7 +192,7 @@ extension LedgerRules {
         let change = allotment.allotted - before.allotted
         let slot = try pending.slot(of: line.level, &state)
         // If `allotted` would overflow, skip the change and leave the units available to everybody.
-        guard pending.add(change, to: .allotted, slot) else { return }
+        guard agent.canAllot(change), pending.add(change, to: .allotted, slot) else { return }
         set(allotment, line.level, change: change, of: &agent, &state)
     }
 

@@ -127,3 +127,10 @@ extension LedgerRules {
         state.setStoreRecord(.allotment(allotment), key: .allotment(key))
     }
 }
+
+extension StoreAgent {
+    /// Whether the total of the store's allotments still fits into 64 bits after this change.
+    func canAllot(_ change: Quantity) -> Bool {
+        !allottedUnits.addingReportingOverflow(change).overflow
+    }
+}
