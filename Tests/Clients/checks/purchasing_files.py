@@ -166,17 +166,16 @@ def purchasing_files_cost_the_opening_stock_and_deliveries(cluster):
         assert chain.imports("opening-costs", stock) == (1, 2, {})
         assert chain.values() == {("tea", "centro"): 12346, ("tea", "praia"): 123, ("ham", "centro"): 2500}
 
-        # A delivery that 0.2.0 imported without its costs is still imported.
-        assert chain.imports("stock", "sku,location,receive,unit_cost,document\nmug,praia,2,5.00,n1\n") == (1, 0, {})
-        assert "needs a column currency" in chain.report["understood"]
-        assert chain.imports("stock", "sku,location,receive,unit_cost,document\nmug,praia,1,n/a,n2\n", "--currency", "BRL") == (1, 0, {})
+        bad_cost = "sku,location,receive,unit_cost,document\nmug,praia,2,5.00,n1\nmug,praia,1,n/a,n1\n"
+        assert chain.imports("stock", bad_cost, "--currency", "BRL") == (1, 0, {3: "INVALID_PRICE"})
+        assert chain.imports("stock", bad_cost.replace("n/a", "2.00"), "--currency", "BRL") == (1, 1, {})
         delivery = ("sku,location,receive,unit_cost,total_cost,currency,document\n"
                     "ham,centro,0.5,21.30,,BRL,n3\nmug,centro,3,,10.00,BRL,n3\ntea,praia,1,1,,EUR,n3\n")
         imported, _, refused = chain.imports("stock", delivery)
         assert (imported, list(refused)) == (2, [4])
         assert chain.imports("stock", delivery)[:2] == (0, 2)
         assert sorted(chain.exported("opening-costs", "sku", "location", "unit_cost")) == [
-            ("ham", "centro", "11.883333"), ("mug", "centro", "3.333333"), ("mug", "praia", ""),
+            ("ham", "centro", "11.883333"), ("mug", "centro", "3.333333"), ("mug", "praia", "4.00"),
             ("tea", "centro", "0.12346"), ("tea", "praia", "0.1230")]
 
 

@@ -51,6 +51,15 @@ import Testing
         #expect(cluster.onHand("a", "s1") == 50)
     }
 
+    @Test func `a delivery is recognized by its document, however old it is`() async throws {
+        let cluster = FakeCluster().stocked()
+        #expect(try await Self.run(Self.receipt, into: cluster).summaries == ["2 ok"])
+        cluster.passDays(400)
+        let recent = DeliveryName(since: LogTime(microseconds: 340 * 86_400_000_000))
+        #expect(try await Self.run(Self.receipt, recent, into: cluster).summaries == ["2 there"])
+        #expect(cluster.onHand("a", "s1") == 50)
+    }
+
     @Test func `with --accept-short-history, a delivery is booked exactly once`() async throws {
         let cluster = FakeCluster().stocked()
         cluster.dropJournal()

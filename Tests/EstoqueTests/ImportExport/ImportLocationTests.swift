@@ -2,6 +2,7 @@ import Ledger
 import Testing
 
 @testable import ImportExport
+@testable import ProcessSupport
 
 @Suite struct `Importing the addresses of locations` {
     private func porto(_ cluster: FakeCluster) async throws -> Location {
@@ -38,48 +39,26 @@ import Testing
         ("address", String(repeating: "long ", count: 1_000)), ("Address", "#N/A"),
         ("coordinates", "41°09'N 8°37'W"), ("Time zone", "GMT+1"), ("Horário", "das 9 às 19"),
     ])
-    func `a file that 0.2.0 imported is still accepted, without the column that it ignored`(
+    func `an invalid cell refuses its line, and the other lines keep the column`(
         column: String,
         cell: String
     ) async throws {
         let cluster = FakeCluster()
-        let text = "id;name;\(column)\nlisbon;Lisbon;\nporto;Porto;\(cell)\n"
-        let report = try await runImport(text, as: LocationRows.self, into: cluster)
-        #expect(report.summaries == ["2 ok", "3 ok"])
-        #expect(report.understood?.contains("not used: \(column) (line 3 ") == true)
-        #expect(try await porto(cluster).presentFields.allSatisfy { !$0.isLater })
-    }
-
-    @Test
-    func `two columns called address are both left out, and a valid column beside them is read`()
-        async throws
-    {
-        let cluster = FakeCluster()
-        let text = "id,name,address,Address,timezone\nporto,Porto,Rua Nova,2nd floor,UTC\n"
-        let report = try await runImport(text, as: LocationRows.self, into: cluster)
-        #expect(report.summaries == ["2 ok"])
-        #expect(report.understood?.contains("not used: address, Address") == true)
-        #expect(try await porto(cluster).timeZone == "UTC")
-    }
-
-    @Test
-    func `an invalid cell refuses its line if the column is mapped, or is all that the file has`()
-        async throws
-    {
-        var map = ColumnMap()
-        map.add("time_zone", "time_zone")
-        let files = [
-            ("id,name,time_zone\ns1,One,UTC\ns2,Two,GMT+1\n", FileOptions(columns: map)),
-            ("id,time_zone\ns1,UTC\ns2,GMT+1\n", FileOptions()),
+        let valid = [
+            "coordinates": "41.15,-8.61", "Time zone": "UTC", "Horário": "Mo-Fr 09:00-19:00",
         ]
-        for (text, options) in files {
-            let report = try await runImport(
-                text,
-                as: LocationRows.self,
-                into: FakeCluster().stocked(),
-                options
-            )
-            #expect(report.summaries == ["2 ok", "3 MALFORMED"])
+        let text = "id;name;\(column)\nporto;Porto;\(valid[column] ?? "Rua Nova")\nfaro;Faro;\(cell)\n"
+        let report = try await runImport(text, as: LocationRows.self, into: cluster)
+        #expect(report.summaries.first == "2 ok")
+        #expect(report.message(of: 3) != nil)
+        #expect(try await porto(cluster).presentFields.contains { $0.isLater })
+    }
+
+    @Test func `two columns called address stop the import`() async throws {
+        let text = "id,name,address,Address\nporto,Porto,Rua Nova,2nd floor\n"
+        let error = await #expect(throws: FileError.self) {
+            try await runImport(text, as: LocationRows.self, into: FakeCluster())
         }
+        #expect(error?.description.contains("appears twice: address, Address") == true)
     }
 }

@@ -37,14 +37,24 @@ import Testing
 
     // MARK: - Items and locations
 
-    @Test func `a price list with units doesn't change the items that are sold by the piece`()
+    @Test func `a unit changes an item that never had stock, and refuses the line of any other`()
         async throws
     {
-        let text = "sku,title,Unidade\na,Apples,KG\nfigs,Figs,KG\n"
+        _ = try await runImport("sku,location,receive\nb,s1,1\n", as: StockRows.self, into: cluster)
+        let text = "sku,title,Unidade\na,Apples,KG\nb,Beans,KG\nfigs,Figs,KG\n"
         let result = try await runImport(text, as: ItemRows.self, into: cluster)
-        #expect(result.summaries == ["2 ok", "3 ok"])
-        #expect(["a", "figs"].map { cluster.item($0)?.unit } == ["", "kg"])
-        #expect(cluster.item("a")?.title == "Apples")
+        #expect(result.summaries == ["2 ok", "3 UNIT_FIXED", "4 ok"])
+        #expect(["a", "b", "figs"].map { cluster.item($0)?.unit } == ["kg", "", "kg"])
+    }
+
+    @Test func `an unknown unit refuses its own line, and the other lines keep theirs`() async throws {
+        let text = "sku,title,unit\nbrie,Brie,kg\nrope,Rope,fathom\n"
+        let result = try await runImport(text, as: ItemRows.self, into: cluster)
+        #expect(result.summaries == ["2 ok", "3 MALFORMED"])
+        #expect(cluster.item("brie")?.unit == "kg")
+        let fixed = text.replacing("fathom", with: "m")
+        let again = try await runImport(fixed, as: ItemRows.self, into: cluster)
+        #expect(again.summaries == ["2 there", "3 ok"])
     }
 
     @Test func `a unit has its usual decimals, unless the file or the item has others`()
@@ -85,15 +95,14 @@ import Testing
     @Test(arguments: [
         ("Unit", "6 x 330"), ("options", "red, large"), ("decimals", "2"), ("tolerance", "±1 mm"),
     ])
-    func `a file that 0.2.0 imported is still accepted, without the column that it ignored`(
+    func `an invalid cell of a measure or a variant refuses its line`(
         column: String,
         cell: String
     ) async throws {
         let text = "sku;Product;\(column)\nnew;New;\(cell)\n"
         let result = try await runImport(text, as: ItemRows.self, into: cluster)
-        #expect(result.understood?.contains("not used: \(column) (") == true)
-        #expect(cluster.item("new")?.title == "New")
-        #expect(cluster.item("new")?.presentFields.allSatisfy { !$0.isLater } == true)
+        #expect(result.message(of: 2) != nil)
+        #expect(cluster.item("new") == nil)
     }
 
     @Test func `abbreviated units, and whole numbers with a point, are understood`() async throws {
@@ -160,13 +169,14 @@ import Testing
             ham;s1;350;g
             ham;s1;350 g;
             saffron;s1;0,5;g
-            a;s1;1,250;kg
+            a;s1;1,250;un
+            a;s1;2;kg
             a;s1;1.250;un
             """
         let result = try await runImport(text, as: StockRows.self, into: cluster)
         let causes = [
             "at most 3 decimal places", "a thousand times", "counted in kg", "0.001 kg to",
-            "in whole g", "by the piece",
+            "in whole g", "by the piece", "unit is 'kg', but a is counted by the piece",
         ]
         for (index, cause) in causes.enumerated() {
             #expect(result.message(of: index + 2)?.contains(cause) == true)

@@ -60,7 +60,7 @@ import Testing
         #expect(cluster.item("4006381333931")?.barcodes == [])
     }
 
-    @Test func `a bad or shared code in a guessed column is left out, and its item is imported`()
+    @Test func `a bad or shared code in a guessed column refuses its line, but a placeholder doesn't`()
         async throws
     {
         let result = try await items(
@@ -74,10 +74,14 @@ import Testing
             u,U,4 006381 333931
             """
         )
-        #expect(result.tally.imported == 6)
+        #expect(
+            result.summaries == [
+                "2 ok", "3 MALFORMED", "4 INVALID_CELL", "5 REPEATED", "6 REPEATED", "7 ok",
+            ]
+        )
         let codes = ["p", "q", "r", "s", "t", "u"].flatMap { cluster.item($0)?.barcodes ?? [] }
         #expect(codes == ["4006381333931"])
-        #expect(result.understood?.contains("left out: 5 ('SEM GTIN' on line 2") == true)
+        #expect(result.message(of: 5)?.contains("also on line 6") == true)
     }
 
     @Test func `a guessed column adds to an item's barcodes, and the standard one replaces them`()
@@ -168,11 +172,13 @@ import Testing
     }
 
     @Test(arguments: ["Opening stock", "opening", "Conteo"])
-    func `a quantity column that 0.2.0 ignored is still not used beside a delivery`(
+    func `a second quantity column stops the import`(
         name: String
     ) async throws {
-        _ = try await stock("sku,location,\(name),received\na,s1,9,2\n")
-        #expect(cluster.onHand("a", "s1") == 2)
+        let error = await #expect(throws: FileError.self) {
+            try await stock("sku,location,\(name),received\na,s1,9,2\n")
+        }
+        #expect(error?.description.contains("exactly one of the columns") == true)
     }
 
     @Test func `the option document names a document as a file does`() throws {

@@ -20,10 +20,10 @@ struct ImportCommand: AsyncParsableCommand {
             the error names the option that resolves it. Every line is either imported, or reported with its number \
             and the reason. Fields for which the file has no column stay unchanged.
 
-            It is safe to import the same delivery again for 60 days, for example after an interruption, even if the \
-            file was sorted or corrected. Lines that were already imported are recognized by their document, their \
-            content and how often that content occurs. If the node has dropped journal rows of that period, the \
-            import stops and says so. Lines that were refused are tried again.
+            It is safe to import the same delivery again, for example after an interruption, even if the file was \
+            sorted or corrected. Lines that were already imported are recognized by their document, their content \
+            and how often that content occurs; lines without a document, for 60 days. If the node has dropped journal \
+            rows of that period, the import stops and says so. Lines that were refused are tried again.
 
             Use --dry-run first: it checks every line and shows what would change.
 

@@ -41,6 +41,7 @@ struct ImportJob {
 
     /// Imports the file named in `options`, using `Rows` to turn its rows into commands.
     static func run<Rows: RowMapping>(_ rows: Rows.Type, _ options: ImportOptions) async throws {
+        if options.exitWithParent { ParentWatch.begin() }
         try await reportingFailures(as: options.connection.output) {
             let (file, analysis) = try await open(rows, options)
             var job = try ImportJob(options, kind: rows.kind, fileBytes: file.bytes)
@@ -99,10 +100,6 @@ struct ImportJob {
             let position = try await client.position(within: options.connection.timeout)
             let locationNames = LocationNames(try await client.locations(from: position))
             var analysis = analysis
-            if analysis.hasTentativeColumns, try await client.hasOlderMember() {
-                analysis.dropTentativeColumns(because: "all nodes must be upgraded first")
-                understood = analysis.understood
-            }
             try await analysis.loadPurchasing(from: client, placesOrders: options.place)
             let entries = try FileEntries(
                 file.input,

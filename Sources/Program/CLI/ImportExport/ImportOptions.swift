@@ -60,6 +60,9 @@ struct ImportOptions: ParsableArguments {
     )
     var preview: String?
 
+    @Flag(help: ArgumentHelp("Exit when standard input is closed.", visibility: .hidden))
+    var exitWithParent = false
+
     @Flag(help: "Import at full speed, even though other clients' writes then wait longer.")
     var hurry = false
 

@@ -15,7 +15,9 @@ package struct DeliveryName: Equatable, Sendable {
     var hasNewCodes = false
     /// Whether the user has confirmed that the delivery is not among the journal rows that the node has dropped.
     var acceptsShortHistory = false
-    /// The earliest time from which the journal is searched for an earlier import of this delivery.
+    /// The earliest time from which the journal must be whole, and is searched for lines without a document.
+    ///
+    /// A document is searched for in all of the journal that the node has.
     var since = LogTime(microseconds: 0)
 
     package init(
@@ -32,7 +34,7 @@ package struct DeliveryName: Equatable, Sendable {
         self.since = since
     }
 
-    /// How far back an import looks for duplicates: 60 days, because a delivery note may be entered again weeks later.
+    /// The usual age of ``since``: 60 days, because a delivery may be entered again weeks later.
     package static let lookback = Milliseconds(60 * 86_400_000)
 }
 
@@ -281,11 +283,13 @@ final class ImportComparison<Reader: LedgerReader>: Sendable {
             state.knowsAll ? [] : keys.filter { state.past[$0] == nil }
         }
         // Bound the time range, or each query would also scan everything that this run has sent.
-        guard !keys.isEmpty, let end = try await end(), delivery.since <= end.time else { return }
-        let (times, position) = (delivery.since...end.time, position)
+        guard !keys.isEmpty, let end = try await end() else { return }
+        let (times, position) = (LogTime(microseconds: 0)...end.time, position)
         guard end.sequence > Self.rowsReadMax else { return try await loadAll(in: times) }
-        let found = try await reader.read(keys) { reader, key in
-            let requests = try await reader.requests(key.subject, in: times, from: position)
+        let found = try await reader.read(keys) { [delivery] reader, key -> PastLines? in
+            let since = key.isLevel ? delivery.since : times.lowerBound
+            guard since <= end.time else { return nil }
+            let requests = try await reader.requests(key.subject, in: since...end.time, from: position)
                 .filter { $0.position <= position && key.takes($0) }
             return requests.isEmpty ? nil : PastLines(requests)
         }
@@ -303,6 +307,7 @@ final class ImportComparison<Reader: LedgerReader>: Sendable {
         var requests: [PastKey: [PastRequest]] = [:]
         for request in try await reader.requests(.all, in: times, from: position)
         where request.position <= position && (request.isRefused || !request.lines.isEmpty) {
+            guard request.document != nil || request.time >= delivery.since else { continue }
             let keys =
                 request.document.map { [PastKey.document($0)] }
                 ?? Array(Set(request.lines.map { PastKey.level($0.sku, $0.location) }))

@@ -8,8 +8,6 @@ package struct LineCompletion: Sendable {
     var isOpening = false
     /// Whether the line's barcodes are added to the item's, which may include codes that were attached at a till.
     var addsBarcodes = false
-    /// Whether the line's unit is ignored if its item is already sold by the piece.
-    var keepsPieces = false
     /// The text of a price without a currency, which takes the currency that the item already has.
     var barePrice: (text: String, sign: DecimalSign)?
 }
@@ -33,7 +31,6 @@ extension CurrentState {
                 edit.values.barcodes =
                     item.barcodes + edit.values.barcodes.filter { !item.has(ItemCode($0)) }
             }
-            if completion.keepsPieces, item?.measure.isMeasured == false { edit.unit = "" }
             if edit.fields.contains(.unit), !edit.fields.contains(.decimals),
                 edit.unit != item?.unit ?? ""
             {

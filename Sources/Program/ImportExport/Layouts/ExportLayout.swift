@@ -92,7 +92,7 @@ struct ExportLayout: FileLayout {
         if variants > 0 { goodsColumns += ["product", "product_title", "options"] }
         if weighed > 0 { goodsColumns.append("unit") }
         goodsColumns.removeAll(where: export.added.map(\.name).contains)
-        // The name `barcode`, unlike `barcodes`, makes the import leave out a bad code instead of its whole line.
+        // The name `barcode`, unlike `barcodes`, adds to an item's codes, and allows placeholders.
         columns += [
             export.title == nil ? nil : "title", hasPrices ? "price" : nil,
             hasBarcodes ? "barcode" : nil,

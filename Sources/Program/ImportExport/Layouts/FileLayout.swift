@@ -67,8 +67,7 @@ struct FileShape: Sendable {
         totals = TotalsRow(found.header)
         guard isList else {
             layout = nil
-            try found.dropInvalidColumns(of: input)
-            found.header.resolveGoodsColumns()
+            found.header.resolveProductColumn()
             ownNames = found.header.names
             return
         }

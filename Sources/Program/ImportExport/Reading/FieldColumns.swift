@@ -67,15 +67,12 @@ struct FieldColumns<Thing: FieldOwner> {
 
     func completion(of row: TableRow) -> LineCompletion? {
         var completion = LineCompletion(addsBarcodes: format.guessedBarcodes != nil)
-        completion.keepsPieces = format.keepsPieces
         if let price, isBare(row, price) {
             completion.barePrice = (
                 row.trimmed(price), row.isNumber(price) ? .point : format.decimal
             )
         }
-        let isNeeded =
-            completion.addsBarcodes || completion.keepsPieces || completion.barePrice != nil
-        return isNeeded ? completion : nil
+        return completion.addsBarcodes || completion.barePrice != nil ? completion : nil
     }
 
     func read(
@@ -89,7 +86,7 @@ struct FieldColumns<Thing: FieldOwner> {
         case .text(let path): thing[path] = field.storedText(text)
         case .codes(let path):
             if let guessed = format.guessedBarcodes, guessed.index == index {
-                thing[path] = guessed.codes(of: row)
+                thing[path] = try guessed.codes(of: row)
                 return
             }
             try FieldText.refuseRounded(text, field.column, else: .malformed)

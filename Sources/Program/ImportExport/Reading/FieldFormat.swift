@@ -12,8 +12,6 @@ package struct FieldFormat: Sendable {
     var clearsEmpty = false
     /// The file's barcodes, if their column was recognized by a synonym.
     var guessedBarcodes: GuessedBarcodes?
-    /// Whether the file's units leave alone the items that are already sold by the piece.
-    var keepsPieces = false
     /// The resolver for the location names that the file uses.
     var locationNames = LocationNames()
     /// The ledger's measured items, whose quantities are decimal numbers.

@@ -59,16 +59,16 @@ extension FieldText {
         _ format: FieldFormat
     ) throws(Rejection) -> Measure {
         let measure = format.measures[sku]
-        // Pieces accept any unit, because 0.2.0 ignored the column, and shops counted whole kilos as pieces.
-        guard measure.isMeasured, let index, !row.isEmpty(index),
-            unit(named: row.trimmed(index)) != measure.unit
-        else { return measure }
+        guard let index, !row.isEmpty(index) else { return measure }
+        // Shops have many words for their packages, so only a known unit contradicts an item that is sold by the piece.
+        guard unit(named: row.trimmed(index)) ?? "" != measure.unit else { return measure }
+        let remedy =
+            measure.isMeasured
+            ? "in \(measure.unit): convert the quantity"
+            : "by the piece, or doesn't exist: give the item that unit, or correct the line"
         throw Rejection(
             .invalidQuantity,
-            """
-            the line's unit is '\(Printable.shortened(row.trimmed(index)))', but \(sku) is counted in \
-            \(measure.unit): convert the quantity
-            """
+            "the line's unit is '\(Printable.shortened(row.trimmed(index)))', but \(sku) is counted \(remedy)"
         )
     }
 

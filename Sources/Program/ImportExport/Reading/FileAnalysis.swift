@@ -31,12 +31,12 @@ package struct FileAnalysis<Rows: RowMapping>: Sendable {
         _ options: FileOptions = FileOptions()
     ) throws {
         shape = try FileShape(of: input, as: rows, options)
-        if rows.kind == StockRows.kind { shape.found.header.dropUnusableCosts(options) }
+        if rows.kind == StockRows.kind { shape.found.header.leaveOutOpeningCosts(options.columns) }
         let header = shape.found.header
         var barcodes = GuessedBarcodes(header)
         let ignored = Rows.columns.filter { !$0.isRead }.map(\.name)
         readColumns = header.names.indices.filter { index in
-            header.names[index].map { !ignored.contains($0) } == true && index != barcodes?.index
+            header.names[index].map { !ignored.contains($0) } == true
         }
         var format = FieldFormat()
         format.currency = options.currency
@@ -83,18 +83,10 @@ package struct FileAnalysis<Rows: RowMapping>: Sendable {
             trustsPoints: isAsExported
         )
         format.guessedBarcodes = barcodes
-        // 0.2.0 ignored a column of units, and a file that updated prices then must not be refused now.
-        if rows is ItemRows, shape.system == nil, header.index(of: "decimals") == nil,
-            let unit = header.tentative.first(where: { header.names[$0.index] == "unit" })
-        {
-            format.keepsPieces = true
-            let name = Printable.text(header.texts[unit.index])
-            notes.append("existing items stay by the piece, unless you add --map \"\(name)=unit\"")
-        }
         self.format = format
         encoding = reader.source.encoding
         repeated = subjects.repeated
-        notes += [barcodes?.summary].compactMap(\.self) + input.notes
+        notes += input.notes
         digest = "\(sum.0) \(sum.1)"
     }
 
@@ -114,22 +106,6 @@ package struct FileAnalysis<Rows: RowMapping>: Sendable {
 
     /// The column names of the lines, which are the file's own unless it has a layout.
     package var columnTexts: [String] { found.header.texts }
-
-    /// Whether the import reads a column that 0.2.0 ignored, and that the user did not ask for.
-    package var hasTentativeColumns: Bool { !found.header.tentative.isEmpty }
-
-    /// Leaves out the columns that 0.2.0 ignored, unless the user asked for them.
-    package mutating func dropTentativeColumns(because reason: String) {
-        for column in found.header.tentative {
-            shape.found.header.leaveOut(column.index, because: reason)
-        }
-        if shape.system != nil {
-            notes.append(
-                "variants become unrelated items and goods by weight are counted by the piece, "
-                    + "so import the file again after the upgrade"
-            )
-        }
-    }
 
     /// The line number of the header row.
     var headerLine: Int { found.line }

@@ -2,20 +2,16 @@ import Ledger
 import ProcessSupport
 import Tabular
 
-/// Finds the usable codes in a column that is taken for barcodes only because of a name such as `EAN`.
+/// Reads a column that is taken for barcodes because of a name such as `EAN`.
 ///
-/// Other systems check such a column loosely, and 0.2.0 ignored it. So a bad cell doesn't refuse its line: the item is
-/// imported without the code, and the report names it.
+/// Other systems fill such a column with a placeholder, such as `SEM GTIN` or `0`, for an item without a code.
 struct GuessedBarcodes: Sendable {
     let index: Int
     private let sku: Int
     /// The first line that has each code as its barcode or as its SKU.
     private var owners: [ItemCode: (line: Int, isBarcode: Bool)] = [:]
-    /// The codes that several lines have, since the import can't know which of them is right.
-    private var shared: Set<ItemCode> = []
-    private var leftOut: [Int: String] = [:]
-
-    private static let examplesMax = 10
+    /// The codes that several lines have, since the import can't know which of them is right, with two of those lines.
+    private var shared: [ItemCode: [Int]] = [:]
 
     init?(_ header: TableHeader) {
         guard let index = header.index(of: "barcodes"), header.isGuessed(index) else { return nil }
@@ -24,9 +20,7 @@ struct GuessedBarcodes: Sendable {
     }
 
     mutating func note(_ row: TableRow) {
-        let codes = parsed(row)
-        if codes == nil { leftOut[row.line] = row.trimmed(index) }
-        for code in codes ?? [] { claim(code, line: row.line, isBarcode: true) }
+        for code in parsed(row) ?? [] { claim(code, line: row.line, isBarcode: true) }
         claim(FieldText.code(row.trimmed(sku)), line: row.line, isBarcode: false)
     }
 
@@ -37,21 +31,37 @@ struct GuessedBarcodes: Sendable {
             return
         }
         guard owner.line != line, owner.isBarcode || isBarcode else { return }
-        shared.insert(code)
-        if owner.isBarcode { leftOut[owner.line] = text }
-        if isBarcode { leftOut[line] = text }
+        shared[code] = [owner.line, line]
     }
 
-    /// Returns the codes of a row that can be imported, once all rows have been noted.
-    func codes(of row: TableRow) -> [String] {
-        (parsed(row) ?? []).filter { !shared.contains(ItemCode($0)) }
+    /// Returns the codes of a row, once all rows have been noted.
+    func codes(of row: TableRow) throws(Rejection) -> [String] {
+        let text = row.trimmed(index)
+        try FieldText.refuseRounded(text, "barcode", else: .malformed)
+        guard let codes = parsed(row) else {
+            throw Rejection(
+                .malformed,
+                "'\(Printable.shortened(text))' is not a barcode: correct or empty the cell"
+            )
+        }
+        for code in codes {
+            guard let other = shared[ItemCode(code)]?.first(where: { $0 != row.line }) else {
+                continue
+            }
+            throw Rejection(
+                .repeated,
+                "the barcode \(code) is also on line \(other): keep it for only one item"
+            )
+        }
+        return codes
     }
 
-    /// Returns nil if the cell has anything other than barcodes.
+    /// Returns nil if the cell has anything other than barcodes or a placeholder.
     private func parsed(_ row: TableRow) -> [String]? {
         guard row.cellProblem(index) == nil else { return nil }
         let text = FieldText.oneLine(row.trimmed(index))
         guard !FieldText.isRounded(text) else { return nil }
+        guard text.contains(where: { "1"..."9" ~= $0 }) else { return [] }
         // A label prints one code in groups, as in `5 901234 123457`.
         let digits = text.filter { $0 != " " }
         if [8, 13].contains(digits.count), digits.allSatisfy({ "0"..."9" ~= $0 }) {
@@ -64,16 +74,5 @@ struct GuessedBarcodes: Sendable {
         }
         let isDistinct = Set(codes.map(ItemCode.init(_:))).count == codes.count
         return isValid && isDistinct && codes.count <= ItemCode.perItemMax ? codes : nil
-    }
-
-    /// A phrase for the user on the codes that are left out, or nil if there are none.
-    var summary: String? {
-        guard !leftOut.isEmpty else { return nil }
-        let examples = leftOut.keys.sorted().prefix(Self.examplesMax).map {
-            "'\(Printable.shortened(leftOut[$0] ?? ""))' on line \($0)"
-        }
-        return "barcodes that are invalid or belong to several items, and are left out: "
-            + "\(leftOut.count) (\(examples.joined(separator: ", "))"
-            + (leftOut.count > examples.count ? ", …)" : ")")
     }
 }

@@ -86,31 +86,13 @@ enum HeaderSearch {
         guard row.problem == nil else { return 0 }
         let known = Set(
             rows.columns.flatMap {
-                [ColumnName.simplified($0.name)] + $0.alsoCalled + $0.newerNames
+                [ColumnName.simplified($0.name)] + $0.alsoCalled
             }
         )
         return (0..<row.count).count { index in
             let text = row.trimmed(index)
             return known.contains(ColumnName.simplified(text)) || map.meaning(of: text) != nil
                 || rows.prefix.map { text.lowercased().hasPrefix($0) } == true
-        }
-    }
-}
-
-extension HeaderSearch.Found {
-    /// Reads the file, and leaves out each tentative column that has a cell which the import would refuse.
-    mutating func dropInvalidColumns(of input: some TableInput) throws {
-        guard !header.tentative.isEmpty else { return }
-        var reader = try input.reader(separator: separator, encoding: nil)
-        var row = TableRow()
-        while !header.tentative.isEmpty, try reader.next(&row) {
-            guard row.line > line, row.problem == nil else { continue }
-            for (index, check) in header.tentative {
-                let text = FieldText.oneLine(row.trimmed(index))
-                let problem = row.cellProblem(index) == nil ? check(text) : "has no usable value"
-                guard let problem else { continue }
-                header.leaveOut(index, because: "line \(row.line) \(problem)")
-            }
         }
     }
 }

@@ -9,15 +9,6 @@ package struct TableColumn: Sendable {
     var alsoCalled: [String] = []
     /// False for a column that exports include for the reader, and imports ignore.
     var isRead = true
-    /// For a column that 0.2.0 ignored, a function that returns why a cell's text is invalid, or nil if it is valid.
-    ///
-    /// Files that were imported then may have any content under this name, and must still be accepted. So the import
-    /// leaves out such a column if it can't use all of it.
-    var tentativeCheck: (@Sendable (String) -> String?)?
-    /// For one of several alternative columns, its names that 0.2.0 didn't know.
-    ///
-    /// They don't count beside an alternative that 0.2.0 read, because it imported such files.
-    var newerNames: [String] = []
 }
 
 /// Normalizes column names for comparison, so that `Preço unitário` becomes `precounitario`.

@@ -8,8 +8,6 @@ package struct TableHeader: Sendable {
     private(set) var names: [String?]
     /// The column names as the file writes them.
     let texts: [String]
-    /// The columns that are left out if they can't be used; see ``TableColumn/tentativeCheck``.
-    private(set) var tentative: [(index: Int, check: @Sendable (String) -> String?)] = []
     /// The reason for each column that was recognized but is left out, by its index.
     private var reasons: [Int: String] = [:]
 
@@ -33,17 +31,6 @@ package struct TableHeader: Sendable {
                 ColumnName.simplified(name) != ColumnName.simplified(text)
             else { continue }
             guessed.insert(index)
-        }
-        // A file with nothing else to import was refused by 0.2.0, and a mapped column is wanted in any case.
-        if rows.columns.contains(where: {
-            !$0.isRequired && $0.tentativeCheck == nil && names.contains($0.name)
-        }) {
-            for column in rows.columns {
-                guard let check = column.tentativeCheck, let index = index(of: column.name),
-                    map.meaning(of: texts[index]) == nil
-                else { continue }
-                tentative.append((index, check))
-            }
         }
         for column in rows.columns where column.isRequired && !names.contains(column.name) {
             let isLocation = column.name == TableColumn.location.name
@@ -73,21 +60,14 @@ package struct TableHeader: Sendable {
 
     func isGuessed(_ index: Int) -> Bool { guessed.contains(index) }
 
-    /// Leaves out a tentative column, which `unused` then lists with the reason.
+    /// Leaves out a column that belongs to another kind of import, which `unused` then lists with the reason.
     mutating func leaveOut(_ index: Int, because reason: String) {
         names[index] = nil
         reasons[index] = reason
-        tentative.removeAll { $0.index == index }
     }
 
-    /// Settles the columns of an items file whose meaning depends on another column, once invalid ones are left out.
-    mutating func resolveGoodsColumns() {
-        if let decimals = index(of: "decimals"), index(of: "unit") == nil,
-            tentative.contains(where: { $0.index == decimals })
-        {
-            leaveOut(decimals, because: "it needs the column unit")
-        }
-        // Alone, `Product` is a common name for the title.
+    /// Reads `Product`, which alone is a common name for the title, as the product if the file has variants.
+    mutating func resolveProductColumn() {
         if let title = index(of: "title"), isGuessed(title), index(of: "product") == nil,
             ColumnName.simplified(texts[title]) == "product",
             index(of: "options") ?? index(of: "product_title") != nil
@@ -144,35 +124,21 @@ package struct TableHeader: Sendable {
         let simple = texts.map(ColumnName.simplified)
         for column in rows.columns {
             let own = names.indices.filter { names[$0] == column.name }
-            let ways = [ColumnName.simplified(column.name)] + column.alsoCalled + column.newerNames
+            let ways = [ColumnName.simplified(column.name)] + column.alsoCalled
             let found =
                 own.isEmpty
                 ? ways.lazy.map { way in
                     names.indices.filter { names[$0] == nil && simple[$0] == way }
                 }.first { !$0.isEmpty } ?? [] : own
             guard found.count < 2 else {
-                // 0.2.0 ignored these columns, so it imported files that have them twice.
-                let isNew =
-                    column.name == "unit"
-                    || column.name == "barcodes" && simple[found[0]] != column.name
-                if own.isEmpty, column.tentativeCheck != nil || isNew { continue }
                 throw FileError(
-                    "the column \(column.name) appears twice: \(list(found.map { texts[$0] }))"
+                    """
+                    the column \(column.name) appears twice: \(list(found.map { texts[$0] })). Rename or delete one \
+                    of them
+                    """
                 )
             }
             if let index = found.first { names[index] = column.name }
-        }
-        let alternatives = rows.columns.filter { !$0.newerNames.isEmpty }.compactMap { column in
-            names.firstIndex(of: column.name).map { index in
-                (
-                    index: index,
-                    isNewer: map.meaning(of: texts[index]) == nil
-                        && column.newerNames.contains(simple[index])
-                )
-            }
-        }
-        if alternatives.contains(where: { !$0.isNewer }) {
-            for column in alternatives where column.isNewer { names[column.index] = nil }
         }
         if let prefix = rows.prefix {
             for (index, text) in texts.enumerated() where names[index] == nil {

@@ -73,33 +73,6 @@ extension Location: Importable {
     }
 }
 
-extension Importable {
-    /// Returns the ``TableColumn/tentativeCheck`` of a standard column, or nil if the column is always read.
-    fileprivate static func tentativeCheck(of column: String) -> (@Sendable (String) -> String?)? {
-        guard let field = fields.first(where: { $0.column == column }), field.level == .thirdRelease
-        else { return nil }
-        return { text in
-            guard !text.isEmpty, let blank = Identity("-") else { return nil }
-            var edit = Edit(values: Self(blank: blank))
-            edit.include(field)
-            switch field.shape {
-            case .text(let path): edit.values[path] = field.storedText(text)
-            case .options(let path):
-                guard let options = [Attribute](optionsText: text) else {
-                    return "must be like Size=M|Colour=Blue"
-                }
-                edit.values[path] = options
-            case .number(let path):
-                let number = (try? NumberText(text, .point)) ?? (try? NumberText(text, .comma))
-                guard let whole = number?.quantity else { return "must be a whole number" }
-                edit.values[path] = Int32(clamping: whole)
-            default: return nil
-            }
-            return edit.command.firstViolation?.description
-        }
-    }
-}
-
 package typealias ItemRows = CatalogueRows<Item>
 package typealias LocationRows = CatalogueRows<Location>
 
@@ -115,8 +88,7 @@ package struct CatalogueRows<Thing: Importable>: RowMapping {
             TableColumn(
                 name: $0,
                 isRequired: $0 == identity,
-                alsoCalled: Thing.otherNames[$0] ?? [],
-                tentativeCheck: Thing.tentativeCheck(of: $0)
+                alsoCalled: Thing.otherNames[$0] ?? []
             )
         }
     }

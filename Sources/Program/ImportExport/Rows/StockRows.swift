@@ -16,12 +16,7 @@ package struct StockRows: RowMapping {
         case opening
 
         var column: TableColumn {
-            TableColumn(
-                name: rawValue,
-                isRequired: false,
-                alsoCalled: otherNames,
-                newerNames: newerNames
-            )
+            .optional(rawValue, otherNames)
         }
 
         private var otherNames: [String] {
@@ -29,22 +24,15 @@ package struct StockRows: RowMapping {
             case .receive:
                 [
                     "received", "recebido", "recebida", "recebidos", "entrada",
-                    "quantidaderecebida", "qtderecebida", "receivedquantity",
+                    "quantidaderecebida", "qtderecebida", "receivedquantity", "recibido",
+                    "recibida", "recibidos", "cantidadrecibida",
                 ]
-            case .adjust: ["adjustment", "ajuste", "diferenca", "difference"]
-            case .counted: ["contado", "contada", "contados", "contagem"]
-            case .opening: []
-            }
-        }
-
-        private var newerNames: [String] {
-            switch self {
-            case .receive: ["recibido", "recibida", "recibidos", "cantidadrecibida"]
-            case .adjust: ["diferencia"]
-            case .counted: ["conteo", "recuento"]
+            case .adjust: ["adjustment", "ajuste", "diferenca", "difference", "diferencia"]
+            case .counted:
+                ["contado", "contada", "contados", "contagem", "conteo", "recuento"]
             case .opening:
                 [
-                    "opening", "openingstock", "openingbalance", "estoqueinicial", "stockinicial",
+                    "openingstock", "openingbalance", "estoqueinicial", "stockinicial",
                     "saldoinicial", "inventarioinicial", "existenciainicial",
                 ]
             }
@@ -140,7 +128,8 @@ package struct StockRows: RowMapping {
             return FileError(
                 "a stock file must have exactly one of the columns "
                     + Meaning.allCases.map(\.rawValue).joined(separator: ", ")
-                    + ", which says what its numbers mean; for a column for each size, add --per-size"
+                    + ", which says what its numbers mean. Ignore a second one with --map \"COLUMN=\"; "
+                    + "for a column for each size, add --per-size"
             )
         }
         let vagueName = Printable.text(vague)

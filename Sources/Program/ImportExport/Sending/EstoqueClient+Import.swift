@@ -13,16 +13,6 @@ extension EstoqueClient: BatchSender, LedgerReader {
         try await availability([SKU(unchecked: "-")], .linearizable, timeout: timeout).position
     }
 
-    /// Returns whether a node reports that it, or a member connected to it, runs 0.2.0 or an earlier release.
-    package func hasOlderMember() async throws(EstoqueError) -> Bool {
-        let status: ProtoGetStatusResponse = try await ask(
-            ServicePath.getStatus,
-            ProtoGetStatusRequest()
-        )
-        return status.versions.isEmpty
-            || status.versions.values.contains { $0.hasPrefix("0.1.") || $0.hasPrefix("0.2.") }
-    }
-
     package func item(
         _ sku: SKU,
         from position: Position
