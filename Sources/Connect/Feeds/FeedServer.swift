@@ -49,7 +49,16 @@ package struct FeedServer: Component {
                 "X-Content-Type-Options": "nosniff",
             ],
             body: .stream { send in
-                let leftOut = try await feed.write(list) { try await send(ByteBuffer(string: $0)) }
+                let leftOut: Int
+                do {
+                    leftOut = try await feed.write(list) { try await send(ByteBuffer(string: $0)) }
+                } catch {
+                    logger.warning(
+                        "a feed was broken off",
+                        metadata: ["feed": "\(feed.rawValue)", "error": "\(error)"]
+                    )
+                    throw error
+                }
                 guard leftOut > 0 else { return }
                 logger.warning(
                     "the feed lacks rows whose SKU is too long for it",

@@ -60,6 +60,14 @@ package struct RequestLog: Sendable {
         )
     }
 
+    /// Writes the line for a download that has failed after its status was sent.
+    package func brokeOff(_ target: String, by error: any Error, from origin: RequestOrigin) {
+        let metadata: Logger.Metadata = [
+            "request.path": "\(Self.path(of: target))", "error": "\(error)",
+        ]
+        logger.warning("a download was broken off", metadata: origin.adding(to: metadata))
+    }
+
     /// Writes the access log's line for a request that has ended.
     package func finished(
         _ method: String,

@@ -13,7 +13,13 @@ struct StatusEvents: Sendable {
     let slot: FollowerSlot
 
     /// Sends events until the task is cancelled, the agent has ended, or the caller has lost its access.
+    ///
+    /// Each event is complete by itself, so every end of the stream is a normal one.
     func run(send: HTTPResponse.Send) async throws {
+        try? await sendEvents(send)
+    }
+
+    private func sendEvents(_ send: HTTPResponse.Send) async throws {
         let policy = agent.settings.policy
         var lastSent: ByteBuffer?
         var quiet = Duration.zero

@@ -16,6 +16,7 @@ import Testing
         printf '%s\\n' "$ESTOQUE_TOKEN" >> "$(dirname "$3")/tokens"
         case "$(cat "$3")" in
             *wrong*) echo "estoque: 12.900 is two things: say --decimal" >&2; exit 1;;
+            *broken*) echo "estoque: $3 is damaged" >&2; exit 1;;
             *slow*) sleep 30;;
         esac
         echo '{"lines":{"read":1}}'
@@ -90,6 +91,13 @@ import Testing
 
     private func caller(_ name: String, isAdmin: Bool = false) -> ImportCaller {
         ImportCaller(name: name, isAdmin: isAdmin, token: BearerToken())
+    }
+
+    @Test func `an error names the file as it was uploaded, and not by its path`() async throws {
+        try await withService { service, _, _ in
+            let id = try await take("broken", service).id
+            #expect(try await wait(for: .needsInput, id, service).message == "Lager 1.CSV is damaged")
+        }
     }
 
     @Test func `a repeated idempotency key starts nothing, also after a restart`() async throws {

@@ -160,16 +160,13 @@ import Testing
         return limits
     }()
 
-    @Test func `an oversized field, record or line is reported, and the rest of the file is read`()
+    @Test func `an oversized field or record is reported, and the rest of the file is read`()
         throws
     {
         let long = String(repeating: "x", count: 17)
-        let endless = String(repeating: "y", count: 1_000)
         let text = """
             a,\(long)
             1,2,3,4,5
-            \(endless)
-            "\(endless)
             b
             "\(String(repeating: "z\n", count: 40))
             c
@@ -177,12 +174,19 @@ import Testing
         let found = try rows(of: ChunkedSource(text), limits: Self.small)
         #expect(found[0] == Row(line: 1, problem: .fieldTooLong(max: 16)))
         #expect(found[1] == Row(line: 2, problem: .tooManyFields(max: 4)))
-        #expect(found[2] == Row(line: 3, problem: .recordTooLong(max: 64)))
-        #expect(found[3] == Row(line: 4, problem: .recordTooLong(max: 64)))
-        #expect(found[4] == Row(line: 5, fields: ["b"]))
-        #expect(found[5] == Row(line: 6, problem: .unclosedQuote))
-        #expect(found[6] == Row(line: 7, fields: ["z"]))
-        #expect(found.last == Row(line: 47, fields: ["c"]))
+        #expect(found[2] == Row(line: 3, fields: ["b"]))
+        #expect(found[3] == Row(line: 4, problem: .unclosedQuote))
+        #expect(found[4] == Row(line: 5, fields: ["z"]))
+        #expect(found.last == Row(line: 45, fields: ["c"]))
+    }
+
+    @Test(arguments: ["", "\""])
+    func `an endless line ends the reading`(start: String) {
+        let text = "a\n" + start + String(repeating: "y", count: 1_000) + "\nb\n"
+        let error = #expect(throws: ByteSourceError.self) {
+            try rows(of: ChunkedSource(text), limits: Self.small)
+        }
+        #expect(error?.description.hasPrefix("line 2 is longer than 64 bytes") == true)
     }
 
     @Test(arguments: 0..<40)

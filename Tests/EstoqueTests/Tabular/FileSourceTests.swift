@@ -1,5 +1,6 @@
 import Foundation
 import Ledger
+import TestSupport
 import Testing
 
 @testable import ImportExport
@@ -61,6 +62,32 @@ import Testing
             #expect(read.progress.last == size)
             #expect(read.progress == read.progress.sorted())
         }
+    }
+
+    @Test(arguments: Compression.allCases)
+    func `a file that unpacks to far more than its size is refused early`(
+        compression: Compression
+    ) throws {
+        let directory = try TemporaryDirectory()
+        defer { withExtendedLifetime(directory) {} }
+        let path = directory.path("bomb")
+        let process = Process()
+        process.executableURL = URL(fileURLWithPath: "/bin/sh")
+        process.arguments = ["-c", "head -c 1M /dev/zero | \(compression.rawValue) >\"$0\"", path]
+        try process.run()
+        process.waitUntilExit()
+        let part = try Data(contentsOf: URL(fileURLWithPath: path))
+        try Data(repeatElement(part, count: 100).joined()).write(to: URL(fileURLWithPath: path))
+        var file = try OwnedFile(path)
+        var (buffer, total) = ([UInt8](), 0)
+        let error = #expect(throws: ByteSourceError.self) {
+            while try file.read(into: &buffer, max: 65_536) > 0 {
+                total += buffer.count
+                buffer.removeAll(keepingCapacity: true)
+            }
+        }
+        #expect(error?.description.contains("more than 200 times its size") == true)
+        #expect(total < 50 << 20)
     }
 
     @Test(arguments: Compression.allCases)

@@ -34,6 +34,22 @@ import Testing
         #expect(throws: ByteSourceError.self) { try WorkbookFile.open(bytes) }
     }
 
+    @Test func `a part that announces far more than its size is refused before it is unpacked`() throws {
+        var bytes = Self.delivery.bytes
+        let entry = try #require(bytes.firstRange(of: [0x50, 0x4B, 1, 2] as [UInt8]))
+        bytes[entry.lowerBound + 27] = 0x40
+        let error = #expect(throws: ByteSourceError.self) { try WorkbookFile.open(bytes) }
+        #expect(error?.description.contains("more than 200 times its size") == true)
+    }
+
+    @Test func `a row that repeats a long shared string is refused before its end`() {
+        let cells = String(repeating: "<c t=\"s\"><v>0</v></c>", count: 20)
+        let text = String(repeating: "x", count: 60_000)
+        let file = WorkbookFile(sheet: "<row>" + cells, texts: [text])
+        let error = #expect(throws: ByteSourceError.self) { try file.rows() }
+        #expect(error?.description.contains("row 1 is longer than") == true)
+    }
+
     @Test func `a zip64 workbook is read`() throws {
         var file = Self.delivery
         file.isZip64 = true

@@ -17,6 +17,11 @@ package struct HTTPRequest: Sendable {
 
     package var method: HTTPMethod { head.method }
 
+    /// The length of the body according to `Content-Length`, or 0 without that header.
+    package var announcedBytes: Int {
+        head.headers.first(name: "content-length").map { Int($0) ?? .max } ?? 0
+    }
+
     /// The value of a header, with repeated headers joined by commas.
     package subscript(header name: String) -> String? {
         let values = head.headers[name]
@@ -30,7 +35,9 @@ package struct HTTPResponse: Sendable {
 
     package enum Body: Sendable {
         case bytes(ByteBuffer)
-        /// A closure that sends chunks until it returns or throws, and is cancelled when the connection must close.
+        /// A closure that sends chunks, and is cancelled when the connection must close.
+        ///
+        /// If it throws, the connection breaks, so that the client can't take a part of the body for the whole.
         case stream(@Sendable (Send) async throws -> Void)
     }
 

@@ -1,5 +1,6 @@
 package import NIOCore
 package import NIOHTTP1
+import NetSupport
 
 /// The last handler of an HTTP/1 connection, which gives one request at a time to an ``HTTPResponder``.
 ///
@@ -15,6 +16,7 @@ package final class ResponderHandler: ChannelDuplexHandler {
         let head: HTTPRequestHead
         var isReceived = false
         var isAnswered = false
+        var isBodyWanted = false
     }
 
     private let responder: any HTTPResponder
@@ -139,6 +141,10 @@ package final class ResponderHandler: ChannelDuplexHandler {
     }
 
     private func nextBodyChunk(on loop: any EventLoop) -> EventLoopFuture<ByteBuffer?> {
+        if current?.isBodyWanted == false, current?.head.expectsContinue == true {
+            current?.isBodyWanted = true
+            context?.triggerUserOutboundEvent(BodyWantedEvent(), promise: nil)
+        }
         guard current?.isReceived == false else { return loop.makeSucceededFuture(nil) }
         guard context != nil else { return loop.makeFailedFuture(ChannelError.ioOnClosedChannel) }
         let reader = loop.makePromise(of: ByteBuffer?.self)
@@ -164,15 +170,35 @@ package final class ResponderHandler: ChannelDuplexHandler {
         case .stream(let produce):
             writeHead(of: response, length: nil, context)
             context.flush()
-            let handler = NIOLoopBound(self, eventLoop: context.eventLoop)
-            streaming = Task { [channel = context.channel] in
-                try? await produce {
+            stream(produce, isChunked: request.version != .http1_0, context)
+        }
+    }
+
+    /// Sends a streamed body, and breaks the connection if that fails.
+    ///
+    /// A chunked body then lacks its last chunk. Without chunks, a normal close marks the end, so it must be a reset.
+    private func stream(
+        _ produce: @escaping @Sendable (HTTPResponse.Send) async throws -> Void,
+        isChunked: Bool,
+        _ context: ChannelHandlerContext
+    ) {
+        let (channel, handler) = (context.channel, NIOLoopBound(self, eventLoop: context.eventLoop))
+        if !isChunked { channel.setResetsOnClose(true) }
+        streaming = Task {
+            do {
+                try await produce {
                     try await channel.writeAndFlush(HTTPServerResponsePart.body(.byteBuffer($0)))
                 }
-                channel.eventLoop.execute { handler.value.endResponse() }
+                channel.eventLoop.execute {
+                    if !isChunked { channel.setResetsOnClose(false) }
+                    handler.value.endResponse()
+                }
+            } catch {
+                // The `close_notify` of TLS would mark the end too.
+                channel.eventLoop.execute { ForcedCloseHandler.close(channel) }
             }
-            if isQuiescing { streaming?.cancel() }
         }
+        if isQuiescing { streaming?.cancel() }
     }
 
     /// Writes the response head; if `length` is nil, the body is sent with chunked encoding.

@@ -1,13 +1,13 @@
-import NIOCore
+package import NIOCore
 
 /// Closes a channel below TLS, which would otherwise keep its buffers for seconds while it waits for `close_notify`.
-final class ForcedCloseHandler: ChannelOutboundHandler {
-    typealias OutboundIn = NIOAny
+package final class ForcedCloseHandler: ChannelOutboundHandler {
+    package typealias OutboundIn = NIOAny
 
-    static func close(_ channel: any Channel) {
+    package static func close(_ channel: any Channel) {
         // This fails only if the channel is already closed.
         try? channel.pipeline.syncOperations.addHandler(ForcedCloseHandler(), position: .first)
     }
 
-    func handlerAdded(context: ChannelHandlerContext) { context.close(promise: nil) }
+    package func handlerAdded(context: ChannelHandlerContext) { context.close(promise: nil) }
 }

@@ -43,6 +43,11 @@ package protocol ImportService: Sendable {
     ) async throws(ImportRefusal) -> ByteBuffer
 }
 
+/// The limit on an uploaded file.
+package enum UploadLimit {
+    package static let bytesMax = 1 << 30
+}
+
 /// An upload in progress.
 package protocol ImportUpload: Sendable {
     func write(_ chunk: ByteBuffer) async throws(ImportRefusal)
@@ -61,8 +66,8 @@ package enum ImportRefusal: Error, Equatable, Sendable {
     case busy(String)
     /// The idempotency key belongs to a different request.
     case keyReused
-    /// The file exceeds the size limit.
-    case tooLong(max: Int)
+    /// The file exceeds the ``UploadLimit``.
+    case tooLong
     /// A disk or system error occurred.
     case failed(String)
 }
@@ -74,8 +79,9 @@ extension HTTPProblem {
         case .malformed(let what): self.init(.malformed, detail: what)
         case .busy(let what): self.init(.overloaded, detail: what)
         case .keyReused: self.init(.idempotencyKeyReused)
-        case .tooLong(let max):
-            self.init(.bodyTooLarge, detail: "the file must be at most \(max >> 20) MiB")
+        case .tooLong:
+            let detail = "the file must be at most \(UploadLimit.bytesMax >> 20) MiB: split it"
+            self.init(.bodyTooLarge, detail: detail)
         case .failed(let what): self.init(.storeFailed, detail: what)
         }
     }

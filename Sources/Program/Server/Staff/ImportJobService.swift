@@ -31,7 +31,6 @@ actor ImportJobService: ImportService {
     private static let retainedMax = 50
     /// The maximum number of checks and imports that run at the same time.
     private static let runningMax = 4
-    static let bytesMax = 1 << 30
 
     init(
         directory: String,
@@ -122,7 +121,7 @@ actor ImportJobService: ImportService {
             let file = "\(path)/\(order.file)"
             guard FileManager.default.createFile(atPath: file, contents: nil),
                 let handle = FileHandle(forWritingAtPath: file)
-            else { throw ImportRefusal.failed("could not create \(file)") }
+            else { throw ImportRefusal.failed("could not save the file on the node's disk") }
             return Upload(order: order, caller: caller, service: self, handle: handle)
         } catch {
             throw (error as? ImportRefusal) ?? .failed("\(error.localizedDescription)")
@@ -151,9 +150,7 @@ actor ImportJobService: ImportService {
 
         func write(_ chunk: ByteBuffer) async throws(ImportRefusal) {
             bytes += chunk.readableBytes
-            guard bytes <= ImportJobService.bytesMax else {
-                throw .tooLong(max: ImportJobService.bytesMax)
-            }
+            guard bytes <= UploadLimit.bytesMax else { throw .tooLong }
             do {
                 try handle.write(contentsOf: Data(chunk.readableBytesView))
                 Writeback.begin(handle.fileDescriptor)
@@ -356,7 +353,8 @@ actor ImportJobService: ImportService {
     }
 
     func state(of id: String, for caller: ImportCaller?) throws(ImportRefusal) -> String {
-        var json = try order(id, for: caller).json
+        let order = try order(id, for: caller)
+        var json = order.json
         let progress = (text("progress", id) ?? "").split(separator: " ").compactMap { Int64($0) }
         if progress.count == 3 {
             json =
@@ -367,7 +365,7 @@ actor ImportJobService: ImportService {
                 ]
         }
         if running[id] == nil, let errors = text("errors", id), !errors.isEmpty {
-            json = json + ["message": .string(Self.message(errors))]
+            json = json + ["message": .string(message(errors, of: order))]
         }
         var rendered = json.rendered
         // Splice in the child's report, which is already one line of JSON. Skip a failure object, which `message`
@@ -411,10 +409,16 @@ actor ImportJobService: ImportService {
             .map { String(decoding: $0, as: UTF8.self) }
     }
 
-    /// Returns the last 4,000 characters of the child's error output, without the `estoque: ` prefixes.
-    private static func message(_ errors: String) -> String {
-        let text = errors.trimmingCharacters(in: .whitespacesAndNewlines)
-        return String(text.suffix(4_000)).replacingOccurrences(of: "estoque: ", with: "")
+    /// Returns the last 4,000 characters of the child's error output, without `estoque: ` and the server's paths.
+    private func message(_ errors: String, of order: StaffImportJob) -> String {
+        var text = errors.trimmingCharacters(in: .whitespacesAndNewlines)
+            .replacingOccurrences(of: "estoque: ", with: "")
+            .replacingOccurrences(of: "\(path(order.id))/\(order.file)", with: order.name)
+            .replacingOccurrences(of: "\(path(order.id))/", with: "")
+        if let certificates, certificates.contains("/") {
+            text = text.replacingOccurrences(of: certificates, with: "certificates")
+        }
+        return String(text.suffix(4_000))
     }
 }
 

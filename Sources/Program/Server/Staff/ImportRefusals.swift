@@ -28,7 +28,7 @@ enum ImportRefusals {
                     ])
                 }
             } catch {
-                throw .failed("could not read the refused lines: \(error)")
+                throw .failed("could not read the refused lines; check the file again")
             }
         }
         return [

@@ -96,7 +96,7 @@ struct StaffImportJob: Codable, Equatable, Sendable {
     func arguments(in directory: String, node: String, isResumed: Bool) -> [String] {
         var arguments = [
             "import", kind, "\(directory)/\(file)", "--node", node, "--actor", "staff",
-            "--output", "json", "--accept-refused",
+            "--output", "json", "--accept-refused", "--exit-with-parent",
             "--rejects", "\(directory)/rejects.csv", "--mend", "\(directory)/refused.csv",
             "--progress", "\(directory)/progress",
         ]

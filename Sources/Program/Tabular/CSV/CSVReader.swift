@@ -1,7 +1,7 @@
 /// Reads a CSV file record by record, in constant memory.
 ///
 /// A malformed record loses only the line on which it begins. Reading continues at the next line, so one missing quote
-/// doesn't swallow the rest of the file.
+/// doesn't swallow the rest of the file. Only a line beyond the limit of a record ends the reading.
 package struct CSVReader<Source: ByteSource>: Sendable {
     private var source: TextSource<Source>
     private let scanner: CSVScanner
@@ -62,12 +62,14 @@ package struct CSVReader<Source: ByteSource>: Sendable {
                 record.problem = problem
                 consume(bytes)
                 return true
-            case .endlessLine(let bytes):
-                record.line = line
-                record.problem = .recordTooLong(max: scanner.limits.recordBytesMax)
-                consume(bytes)
-                try skipLine()
-                return true
+            case .endlessLine:
+                // Finding the next line could take any time, and such a file is hardly a table.
+                throw ByteSourceError(
+                    description: """
+                        line \(line) is longer than \(scanner.limits.recordBytesMax) bytes: check that the file is \
+                        CSV, and shorten or delete the line. Nothing was imported
+                        """
+                )
             case .needsMore:
                 if try !fill() { isAtEnd = true }
             }
@@ -94,17 +96,6 @@ package struct CSVReader<Source: ByteSource>: Sendable {
         for index in start..<start + bytes where buffer[index] == UInt8(ascii: "\n") { line += 1 }
         start += bytes
         bytesConsumed += bytes
-    }
-
-    private mutating func skipLine() throws(ByteSourceError) {
-        while true {
-            if let end = buffer[start...].firstIndex(of: UInt8(ascii: "\n")) {
-                consume(end + 1 - start)
-                return
-            }
-            consume(buffer.count - start)
-            guard try fill() else { return }
-        }
     }
 
     /// Appends more of the file to the unread bytes in `buffer`.

@@ -23,8 +23,8 @@ struct CSVScanner: Sendable {
         ///
         /// Only its first line is lost, so reading continues after `bytes`.
         case malformed(CSVProblem, bytes: Int)
-        /// The line is too long, and ends somewhere after `bytes`.
-        case endlessLine(bytes: Int)
+        /// The line doesn't end within the limit of a record.
+        case endlessLine
     }
 
     private enum State {
@@ -155,7 +155,7 @@ struct CSVScanner: Sendable {
             return .malformed(problem, bytes: index + 1)
         }
         if isWhole, end == input.count { return .malformed(problem, bytes: end) }
-        return input.count < limits.recordBytesMax ? .needsMore : .endlessLine(bytes: end)
+        return input.count < limits.recordBytesMax ? .needsMore : .endlessLine
     }
 }
 

@@ -19,7 +19,7 @@ final class AnonymousFile: Sendable {
             )
         } catch {
             throw ByteSourceError(
-                description: "could not create the temporary file \(path): \(error)"
+                description: "could not create a temporary file: \(error). Set TMPDIR to a writable directory"
             )
         }
         unlink(path)

@@ -8,6 +8,7 @@ package struct FileSource: ByteSource {
     private let unpacker: Decompressor?
     private let name: String
     private var chunk: [UInt8] = []
+    private var bytesRead = 0
 
     /// Opens the file; `-` is standard input.
     package init(_ path: String) throws(ByteSourceError) {
@@ -57,6 +58,10 @@ package struct FileSource: ByteSource {
         }
         // A truncated compressed file must not be mistaken for a complete one.
         if count == 0 { try unpacker?.checkEnd() }
+        bytesRead += count
+        if let packed = compressedBytesRead {
+            try UnpackingLimit.check(unpacked: bytesRead, packed: packed, of: name)
+        }
         buffer.append(contentsOf: chunk[..<count])
         return count
     }

@@ -13,13 +13,18 @@ struct SheetInput: TableInput {
         name: String,
         sheet wanted: String?
     ) throws(ByteSourceError) {
-        let workbook = try Workbook(try ZipArchive(file, name: name), name: name)
+        let archive = try ZipArchive(file, name: name)
+        let workbook = try Workbook(archive, name: name)
         let sheet = try workbook.sheet(named: wanted, in: name)
         let spool = try AnonymousFile()
         var sheetRows = SheetRows(workbook)
         var lines: [UInt8] = []
+        var bytes = 0
         try workbook.read(sheet.path) { event in
             guard let line = try sheetRows.take(event) else { return }
+            // Cells can repeat one long shared string, so the rows may be far larger than their XML.
+            bytes += line.count
+            try UnpackingLimit.check(unpacked: bytes, packed: archive.size, of: name)
             lines += line
             guard lines.count > 256 * 1_024 else { return }
             try spool.append(lines)

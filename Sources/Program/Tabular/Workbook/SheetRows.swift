@@ -18,6 +18,8 @@ struct SheetRows {
     private var column = 0
     private var cell: SheetCell?
     private var cells: [(column: Int, value: SheetCell.Value)] = []
+    /// The size of the texts in `cells`.
+    private var textBytes = 0
     /// For each column, the last row that an uncomputed array formula fills.
     ///
     /// Only the array's first cell holds the formula.
@@ -62,15 +64,28 @@ struct SheetRows {
             throw Invalid(cause: "the text of a cell in row \(row) is missing")
         }
         if value.problem == .uncomputedFormula, let range = cell.arrayRange.flatMap(Self.range) {
-            for column in stride(from: range.first.column, through: range.last.column, by: 1) {
+            // A row with further columns is refused anyway.
+            let last = min(range.last.column, CSVLimits().fieldsMax)
+            for column in stride(from: range.first.column, through: last, by: 1) {
                 arrays[column] = (range.last.row, value)
             }
         }
         if !value.text.isEmpty { cells.append((cell.column, value)) }
+        textBytes += value.text.count
+        try checkLength(textBytes)
+    }
+
+    /// Throws for a row that the CSV reader wouldn't take, before it has used more memory.
+    private func checkLength(_ bytes: Int) throws(Invalid) {
+        let limit = CSVLimits().recordBytesMax
+        guard bytes <= limit else {
+            throw Invalid(cause: "row \(row) is longer than \(limit) bytes")
+        }
     }
 
     private mutating func endRow() throws(Invalid) -> [UInt8] {
         defer { cells.removeAll(keepingCapacity: true) }
+        textBytes = 0
         if !arrays.isEmpty {
             arrays = arrays.filter { [row] in $0.value.lastRow >= row }
             cells = cells.filter { arrays[$0.column] == nil } + arrays.map { ($0, $1.value) }
@@ -91,13 +106,9 @@ struct SheetRows {
                 line.append(byte)
             }
             line.append(UInt8(ascii: "\""))
+            try checkLength(line.count + 1)
         }
         line.append(UInt8(ascii: "\n"))
-        // After an overlong row, the CSV reader would resume inside it and mistake its text for rows.
-        let limit = CSVLimits().recordBytesMax
-        guard line.count <= limit else {
-            throw Invalid(cause: "row \(row) is longer than \(limit) bytes")
-        }
         return line
     }
 

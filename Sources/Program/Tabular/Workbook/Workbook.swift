@@ -100,19 +100,19 @@ struct Workbook {
     }
 
     private mutating func readFormats(_ path: String) throws(ByteSourceError) {
-        var codes: [Int: String] = [:]
+        var custom: [Int: CellFormat] = [:]
         var found: [CellFormat] = []
         var isInCells = false
         try read(path) { event in
             switch event {
             case .start("numFmt", let facts):
                 guard let id = facts["numFmtId"].flatMap({ Int($0) }) else { return }
-                codes[id] = facts["formatCode"]
+                custom[id] = CellFormat(id: id, code: facts["formatCode"])
             case .start("cellXfs", _): isInCells = true
             case .end("cellXfs"): isInCells = false
             case .start("xf", let facts) where isInCells:
                 let id = facts["numFmtId"].flatMap { Int($0) } ?? 0
-                found.append(CellFormat(id: id, code: codes[id]))
+                found.append(custom[id] ?? CellFormat(id: id, code: nil))
             default: break
             }
         }

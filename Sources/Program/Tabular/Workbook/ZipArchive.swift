@@ -17,12 +17,11 @@ struct ZipArchive {
 
     private let file: FileDescriptor
     private let name: String
-    private let size: Int
+    /// The size of the archive in bytes.
+    let size: Int
     /// The files by their normalized paths.
     private var entries: [String: Entry] = [:]
 
-    /// The maximum unpacked size of one file, which guards against ZIP bombs.
-    private static let unpackedBytesMax = 4 * 1_024 * 1_024 * 1_024
     private static let chunkBytes = 256 * 1_024
 
     /// Returns whether `bytes` starts with the signature of a ZIP archive.
@@ -135,9 +134,10 @@ struct ZipArchive {
         }
         let head = try read(30, at: entry.offset)
         let start = entry.offset + 30 + head.half(at: 26) + head.half(at: 28)
-        guard head.word(at: 0) == 0x0403_4B50, entry.compressedBytes <= size - start,
-            entry.bytes <= Self.unpackedBytesMax
-        else { throw damaged() }
+        guard head.word(at: 0) == 0x0403_4B50, entry.compressedBytes <= size - start else {
+            throw damaged()
+        }
+        try UnpackingLimit.check(unpacked: entry.bytes, packed: entry.compressedBytes, of: name)
         let mismatch = damaged("\(shown) doesn't match its checksum")
         var checksum = crc32(0, nil, 0)
         var total = 0
