@@ -27,6 +27,7 @@ package struct ConnectCommand: AsyncParsableCommand {
 
     /// Parses the arguments, runs the command, and maps each failure to its exit code.
     package static func start() async {
+        if CommandLine.arguments.dropFirst().first == "run" { EarlyStop.allow() }
         signal(SIGPIPE, SIG_IGN)
         do {
             var command = try parseAsRoot()

@@ -59,8 +59,12 @@ extension Estoque {
     /// Every failure is mapped to an exit code that the help text lists.
     package static func start(_ root: any AsyncParsableCommand.Type = Estoque.self) async {
         if root == Estoque.self { estoque_exit_at_once_on_crash() }
-        SharedThreads.limit()
         let arguments = Array(startArguments.dropFirst())
+        // This can't wait for the command's `run`, because parsing the arguments is a part of the start.
+        if [["node", "start"], ["store", "run"]].contains(Array(arguments.prefix(2))) {
+            EarlyStop.allow()
+        }
+        SharedThreads.limit()
         do {
             if root == Estoque.self {
                 try SiblingProgram.execLaboratoryIfNeeded(arguments)

@@ -8,6 +8,6 @@ package enum ExitStatus: Int32 {
     ///
     /// A later retry may succeed.
     case unavailable = 69
-    /// A node has halted, and restarting it won't help until a person has investigated.
+    /// A node or an agent has halted or has damaged files, and restarting it won't help until a person has investigated.
     case halted = 70
 }

@@ -152,6 +152,13 @@ struct RestoreCommand: AsyncParsableCommand {
         if !erasures.isEmpty {
             notes.append("Later erasures of customers, which were repeated: \(erasures.count).")
         }
+        if replay?.ownCount ?? 0 == 0 {
+            notes.append(
+                """
+                Without an archive, erasures of customers after the backup are undone. Erase those customers again.
+                """
+            )
+        }
         if let foreign = replay?.foreignCount, foreign > 0 {
             notes.append(
                 "Archive files of other clusters or ledgers, which were ignored: \(foreign)."
