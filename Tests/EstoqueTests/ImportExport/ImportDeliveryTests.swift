@@ -15,9 +15,11 @@ import Testing
         c,s1,10,gr-90
         """
 
-    @Test func `a bad cost refuses its line, and the fixed file books only that line`() async throws {
+    @Test func `a bad cost refuses its line, and the fixed file books only that line`() async throws
+    {
         let cluster = FakeCluster().stocked()
-        let text = "sku,location,receive,document,unit_cost,currency\na,s1,10,n2,30.00,EUR\nb,s1,10,n2,n/a,EUR\n"
+        let text =
+            "sku,location,receive,document,unit_cost,currency\na,s1,10,n2,30.00,EUR\nb,s1,10,n2,n/a,EUR\n"
         let first = try await runImport(text, as: StockRows.self, into: cluster)
         #expect(first.summaries == ["2 ok", "3 INVALID_PRICE"])
         let fixed = text.replacing("n/a", with: "2.00")

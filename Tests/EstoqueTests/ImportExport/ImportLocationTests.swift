@@ -47,7 +47,8 @@ import Testing
         let valid = [
             "coordinates": "41.15,-8.61", "Time zone": "UTC", "Horário": "Mo-Fr 09:00-19:00",
         ]
-        let text = "id;name;\(column)\nporto;Porto;\(valid[column] ?? "Rua Nova")\nfaro;Faro;\(cell)\n"
+        let text =
+            "id;name;\(column)\nporto;Porto;\(valid[column] ?? "Rua Nova")\nfaro;Faro;\(cell)\n"
         let report = try await runImport(text, as: LocationRows.self, into: cluster)
         #expect(report.summaries.first == "2 ok")
         #expect(report.message(of: 3) != nil)

@@ -47,7 +47,9 @@ import Testing
         #expect(["a", "b", "figs"].map { cluster.item($0)?.unit } == ["kg", "", "kg"])
     }
 
-    @Test func `an unknown unit refuses its own line, and the other lines keep theirs`() async throws {
+    @Test func `an unknown unit refuses its own line, and the other lines keep theirs`()
+        async throws
+    {
         let text = "sku,title,unit\nbrie,Brie,kg\nrope,Rope,fathom\n"
         let result = try await runImport(text, as: ItemRows.self, into: cluster)
         #expect(result.summaries == ["2 ok", "3 MALFORMED"])

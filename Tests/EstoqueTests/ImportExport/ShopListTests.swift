@@ -60,7 +60,8 @@ import Testing
         #expect(cluster.item("4006381333931")?.barcodes == [])
     }
 
-    @Test func `a bad or shared code in a guessed column refuses its line, but a placeholder doesn't`()
+    @Test
+    func `a bad or shared code in a guessed column refuses its line, but a placeholder doesn't`()
         async throws
     {
         let result = try await items(

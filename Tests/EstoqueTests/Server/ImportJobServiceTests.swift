@@ -96,7 +96,9 @@ import Testing
     @Test func `an error names the file as it was uploaded, and not by its path`() async throws {
         try await withService { service, _, _ in
             let id = try await take("broken", service).id
-            #expect(try await wait(for: .needsInput, id, service).message == "Lager 1.CSV is damaged")
+            #expect(
+                try await wait(for: .needsInput, id, service).message == "Lager 1.CSV is damaged"
+            )
         }
     }
 

@@ -34,7 +34,9 @@ import Testing
         #expect(throws: ByteSourceError.self) { try WorkbookFile.open(bytes) }
     }
 
-    @Test func `a part that announces far more than its size is refused before it is unpacked`() throws {
+    @Test func `a part that announces far more than its size is refused before it is unpacked`()
+        throws
+    {
         var bytes = Self.delivery.bytes
         let entry = try #require(bytes.firstRange(of: [0x50, 0x4B, 1, 2] as [UInt8]))
         bytes[entry.lowerBound + 27] = 0x40

@@ -39,7 +39,8 @@ import Testing
             isWhole = try await server.connect { connection in
                 try await connection.send("GET \(path) HTTP/\(version)\r\nHost: localhost\r\n\r\n")
                 do {
-                    return try await connection.text(until: "\r\n0\r\n\r\n") != nil || version == "1.0"
+                    return try await connection.text(until: "\r\n0\r\n\r\n") != nil
+                        || version == "1.0"
                 } catch is IOError {
                     return false
                 }

@@ -216,7 +216,9 @@ extension StaffCall {
             guard let name = query.others["name"], let kind = query.others["kind"] else {
                 throw HTTPProblem.invalidQuery("the query parameters name and kind are required")
             }
-            guard request.announcedBytes <= UploadLimit.bytesMax else { throw ImportRefusal.tooLong }
+            guard request.announcedBytes <= UploadLimit.bytesMax else {
+                throw ImportRefusal.tooLong
+            }
             let upload = try await service.take(name, kind: kind, key: key(), by: caller)
             do {
                 while let chunk = try await request.nextBodyChunk() {

@@ -289,8 +289,12 @@ final class ImportComparison<Reader: LedgerReader>: Sendable {
         let found = try await reader.read(keys) { [delivery] reader, key -> PastLines? in
             let since = key.isLevel ? delivery.since : times.lowerBound
             guard since <= end.time else { return nil }
-            let requests = try await reader.requests(key.subject, in: since...end.time, from: position)
-                .filter { $0.position <= position && key.takes($0) }
+            let requests = try await reader.requests(
+                key.subject,
+                in: since...end.time,
+                from: position
+            )
+            .filter { $0.position <= position && key.takes($0) }
             return requests.isEmpty ? nil : PastLines(requests)
         }
         state.withLock { state in

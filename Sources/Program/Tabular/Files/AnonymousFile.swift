@@ -19,7 +19,8 @@ final class AnonymousFile: Sendable {
             )
         } catch {
             throw ByteSourceError(
-                description: "could not create a temporary file: \(error). Set TMPDIR to a writable directory"
+                description:
+                    "could not create a temporary file: \(error). Set TMPDIR to a writable directory"
             )
         }
         unlink(path)

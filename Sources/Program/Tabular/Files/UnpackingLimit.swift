@@ -3,7 +3,7 @@ enum UnpackingLimit {
     private static let bytesMax = 4 << 30
     /// The size up to which any ratio is allowed.
     private static let smallBytes = 16 << 20
-    /// Real tables shrink to a fifth or a fiftieth. Deflate shrinks a repeated byte to a thousandth.
+    /// Real tables shrink to a fifth or a fiftieth, whereas deflate shrinks a repeated byte to a thousandth.
     private static let ratioMax = 200
 
     /// Throws if `packed` bytes of the file `name` have given too many `unpacked` bytes.
