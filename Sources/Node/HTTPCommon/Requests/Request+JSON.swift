@@ -30,14 +30,17 @@ extension HTTPRequest {
 
     package func body(upTo bytesMax: Int) async throws(HTTPProblem) -> ByteBuffer {
         var body = ByteBuffer()
+        let announced = announcedBytes
         do {
-            while body.readableBytes <= bytesMax, let chunk = try await nextBodyChunk() {
+            while max(announced, body.readableBytes) <= bytesMax,
+                let chunk = try await nextBodyChunk()
+            {
                 body.writeImmutableBuffer(chunk)
             }
         } catch {
             throw HTTPProblem(.malformedRequest, detail: "the body is incomplete")
         }
-        guard body.readableBytes <= bytesMax else {
+        guard max(announced, body.readableBytes) <= bytesMax else {
             throw HTTPProblem(.bodyTooLarge, detail: "at most \(bytesMax) bytes are allowed")
         }
         return body

@@ -11,6 +11,8 @@ package enum NodeStartError: Error, CustomStringConvertible, Sendable {
     case halted(HaltNote)
     case badPeerDirectory(path: String)
     case damaged(path: String, reason: String)
+    /// The files can't be used for a reason that may pass, such as a full disk or another process's lock.
+    case unavailable(String)
     case log(String)
     case store(String)
     case restore(String)
@@ -21,15 +23,37 @@ package enum NodeStartError: Error, CustomStringConvertible, Sendable {
         switch error.code {
         case .full, .fullAtSync, .busy, .tooManyFiles, .cancelled, .foreignCluster, .volumeMissing,
             .notKept, .tooLarge:
-            .store(error.description)
+            .unavailable("the database can't be opened: \(error)")
         case .unknownSchema:
             .store(
                 "\(error): start the version that wrote it, or, if the file is damaged, "
                     + LogDamage.remedy
             )
-        // A damaged file can cause any of these SQLite errors.
-        case .io, .corrupt, .unrecognizedFile, .sqlite:
+        case .corrupt, .unrecognizedFile:
             .store("\(error); if the file is damaged, \(LogDamage.remedy)")
+        // A damaged file can cause any SQLite error, but so can a disk that isn't mounted yet.
+        case .io, .sqlite:
+            error.isDamage
+                ? .store("\(error); if the file is damaged, \(LogDamage.remedy)")
+                : .unavailable(
+                    "the database can't be opened: \(error); if the file is damaged, \(LogDamage.remedy)"
+                )
+        }
+    }
+
+    /// Wraps an error from opening the log.
+    static func log(_ error: LogError) -> Self {
+        switch error {
+        case .damaged, .unsupportedFormat: .log(error.description)
+        default: .unavailable("the log can't be opened: \(error)")
+        }
+    }
+
+    /// Whether the data directory's contents prevent every start, until a person has looked at them.
+    package var needsOperator: Bool {
+        switch self {
+        case .halted, .badPeerDirectory, .damaged, .log, .store, .restore: true
+        case .notAMember, .badMembers, .dataDirectory, .otherCluster, .unavailable, .listen: false
         }
     }
 
@@ -56,6 +80,8 @@ package enum NodeStartError: Error, CustomStringConvertible, Sendable {
             """
         case .damaged(let path, let reason):
             "\(path) is damaged: \(reason); \(LogDamage.remedy)"
+        case .unavailable(let reason):
+            reason
         case .log(let reason):
             "the log can't be opened: \(reason)"
         case .store(let reason):

@@ -113,7 +113,7 @@ struct RecoveredFiles: Sendable {
         } catch let error as DatabaseError {
             throw .store(error)
         } catch let error as LogError {
-            throw .log(error.description)
+            throw .log(error)
         } catch {
             throw .dataDirectory(path: directory.path, reason: "\(error)")
         }

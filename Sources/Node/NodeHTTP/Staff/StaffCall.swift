@@ -103,14 +103,19 @@ struct StaffCall: Sendable {
 
     /// Returns a response that sends a CSV file in chunks.
     ///
-    /// If `produce` throws, the connection closes before the last chunk, so a client can't take a part for the whole.
+    /// If `produce` throws, that is logged and the connection breaks, so a client can't take a part for the whole.
     func csv(
         named name: String,
         _ produce: @escaping @Sendable (HTTPResponse.Send) async throws -> Void
     ) -> HTTPResponse {
         .csv(
-            .stream { [channel = request.channel] send in
-                do { try await produce(send) } catch { try await channel.close() }
+            .stream { [log, origin, uri = request.head.uri] send in
+                do {
+                    try await produce(send)
+                } catch {
+                    log?.brokeOff(uri, by: error, from: origin)
+                    throw error
+                }
             },
             named: name
         )

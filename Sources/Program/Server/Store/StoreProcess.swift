@@ -120,7 +120,11 @@ package struct StoreProcess {
         do {
             try await group.run()
         } catch {
-            throw CommandFailure("the agent stopped: \(error)")
+            let status =
+                if case AgentExit.failed(let cause) = error { cause.exitStatus } else {
+                    ExitStatus.failed
+                }
+            throw CommandFailure("the agent stopped: \(error)", status)
         }
         await cluster.close()
         try? await loops.shutdownGracefully()
@@ -152,7 +156,7 @@ package struct StoreProcess {
         do throws(DatabaseError) {
             return try AgentDirectory(configuration.data).take()
         } catch {
-            throw CommandFailure("the agent can't start: \(error)")
+            throw CommandFailure("the agent can't start: \(error)", error.exitStatus)
         }
     }
 
@@ -172,7 +176,7 @@ package struct StoreProcess {
                 takesOver: configuration.takesOver
             )
         } catch {
-            throw CommandFailure("the agent can't start: \(error)")
+            throw CommandFailure("the agent can't start: \(error)", error.exitStatus)
         }
     }
 
@@ -212,6 +216,13 @@ package struct StoreProcess {
             if let answer = error.refused { return .answered(answer) }
             return error.isOutcomeUnknown ? .unknown : .noLeader
         }
+    }
+}
+
+extension DatabaseError {
+    /// The agent's exit code, which tells a service manager whether a restart can help.
+    fileprivate var exitStatus: ExitStatus {
+        isDamage || code == .unknownSchema ? .halted : .failed
     }
 }
 
