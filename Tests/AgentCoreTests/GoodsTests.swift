@@ -239,6 +239,15 @@ struct GoodsTests {
         #expect(shop.cluster.conflicts.map(\.kind) == [.unknownItem])
     }
 
+    @Test func `a delivery keeps its costs`() {
+        var shop = Shop.withCheckedReturns()
+        let cost = Money(amount: 900, currency: "EUR")
+        shop.submit(.receive(Receive(lines: [Shop.line(3)], costs: [cost])))
+        #expect(shop.cluster.state.journal.flatMap(\.values).map(\.flow.amount) == [900])
+        let twice = Receive(lines: [Shop.line(1), Shop.line(2)], costs: [cost, nil])
+        #expect(shop.submit(.receive(twice)).refusal?.reason == .malformed)
+    }
+
     @Test("Malformed till requests are refused without using up their request id")
     func refusesNonsense() {
         var shop = Shop()

@@ -419,9 +419,51 @@ import Testing
         let all = [ItemLine(sku: Shop.cup, quantity: 8)]
         shop.cluster.apply(.recallAllotment(RecallAllotment(location: Shop.location, lines: all)))
         shop.settle()
-        #expect(shop.stock(Shop.cup).usableAllotment == 1)
+        #expect(shop.level(Shop.cup).allotted == 1 && shop.stock(Shop.cup).usableAllotment == 0)
         shop.calls.append(call)
         shop.settle()
         #expect(shop.answers[1_000].receipt?.lines.map(\.overdrawn) == [0])
+    }
+
+    @Test(arguments: [false, true])
+    mutating func `an exchange and a sale that wait for the same grant don't share a unit`(
+        saleIsFirst: Bool
+    ) throws {
+        let exchange = exchange(try shop.sellPaid(1), cups: 1)
+        _ = shop.order([Shop.line(1, Shop.cup)])
+        shop.sell(8, Shop.cup)
+        let all = [ItemLine(sku: Shop.cup, quantity: 1)]
+        shop.cluster.apply(.recallAllotment(RecallAllotment(location: Shop.location, lines: all)))
+        shop.settle()
+        try #require(shop.level(Shop.cup).available == 1)
+        let sale = TillRequest(id: shop.mint(), command: exchange.command)
+        let (first, second) = saleIsFirst ? (sale, exchange) : (exchange, sale)
+        shop.handle([.till(ticket: 1_000, first), .till(ticket: 1_001, second)])
+        shop.settle()
+        #expect(shop.answers[1_000].receipt?.lines.map(\.overdrawn) == [0])
+        #expect(shop.answers[1_001].refusal?.reason == .insufficientStock)
+        #expect(shop.level(Shop.cup).onHand == 1 && shop.cluster.conflicts.isEmpty)
+    }
+
+    @Test mutating func `an open exchange keeps its units beyond the high watermark`() throws {
+        let call = try command(of: exchange(try shop.sellPaid(1), cups: 10))
+        shop.settle()
+        #expect(shop.level(Shop.cup).allotted == 10)
+        shop.calls.append(call)
+        shop.settle()
+        #expect(shop.answers[1_000].receipt?.lines.map(\.overdrawn) == [0])
+    }
+
+    @Test mutating func `two returns that wait for the ledger don't both refund the only unit`()
+        throws
+    {
+        let sale = try shop.sellPaid(1)
+        let (first, second) = (
+            shop.refundRequest(.sale(sale), 1, 250), shop.refundRequest(.sale(sale), 1, 250)
+        )
+        shop.handle([.till(ticket: 1_000, first), .till(ticket: 1_001, second)])
+        shop.cut()
+        #expect(shop.answers[1_000].receipt?.detail == .returned(.offline))
+        #expect(shop.answers[1_001].refusal?.reason == .exceedsSoldQuantity)
     }
 }

@@ -29,6 +29,18 @@ import Testing
         shop.expectAgreement()
     }
 
+    @Test func `a weighed sale whose total is beyond the limit is booked without its price`() {
+        var shop = Shop.withCheckedReturns(.forSource)
+        shop.add(Shop.ham) { ($0.unit, $0.decimals) = ("kg", 3) }
+        let price = Money(amount: LedgerLimits.priceMax, currency: "EUR")
+        var batch = SourceBatch()
+        batch.entries = [
+            SourceEntry(.sale(order: nil), lines: [.init(sku: Shop.ham, quantity: 2_000, price: price)])
+        ]
+        book(batch, at: &shop)
+        #expect(shop.level(Shop.ham).onHand == -2_000)
+    }
+
     @Test func `a sale that names an order fulfils it once, and the other units are sold`() {
         var shop = Shop(settings: .forSource)
         let (id, number) = (ReservationID(unchecked: "cart"), Reference(unchecked: "W1"))

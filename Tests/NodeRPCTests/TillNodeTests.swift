@@ -175,6 +175,28 @@ import Testing
         }
     }
 
+    @Test func `a dry run is refused as unsupported, and never reaches the agent`() async {
+        let desk = Desk(isCutOff: false, answer: .done(Self.receipt))
+        let node = TillNode(tillService: desk, on: MultiThreadedEventLoopGroup.singleton.next()) {
+            _,
+            _ in
+            .noLeader
+        }
+        let request = Request(
+            id: RequestID(unchecked: "request-1"),
+            actor: Actor(unchecked: "till"),
+            command: .sell(Sell(lines: [StockLine(sku: Self.tea, location: Self.store, quantity: 1)]))
+        )
+        let result = await node.validate(request, .now() + .seconds(20))
+        guard case .answered(let answer) = result,
+            case .refused(.malformed(let violation)) = answer.outcome
+        else {
+            Issue.record("\(result)")
+            return
+        }
+        #expect(violation.field == "validate_only" && desk.asked.withLock { $0.isEmpty })
+    }
+
     @Test func `the requests of a batch reach the agent in order, before any job runs`() {
         let desk = Desk(isCutOff: true, answer: .done(Self.receipt))
         let node = TillNode(tillService: desk, on: MultiThreadedEventLoopGroup.singleton.next()) {

@@ -8,6 +8,8 @@ package enum AgentBug: String, CaseIterable, Sendable {
     case ignoresRecalls = "ignores-recalls"
     /// The agent keeps its allotment although the stock on the shelf doesn't cover it.
     case keepsUncoveredAllotment = "keeps-uncovered-allotment"
+    /// The agent sells the units of an exchange to another till while the exchange waits for the ledger.
+    case sellsExchangedUnits = "sells-exchanged-units"
 }
 
 extension AgentSettings {

@@ -37,13 +37,23 @@ extension TillNode {
         }
     }
 
-    /// Always fails, because an agent has no ledger on which to dry-run a request.
+    /// Refuses every dry run, because an agent has no ledger on which to try a request.
     package func validate(
         _ request: Request,
         deadline: NIODeadline,
         completion: @escaping @Sendable (Result<Answer, ReadFailure>) -> Void
     ) {
-        eventLoop.execute { completion(.failure(.noQuorum)) }
+        let violation = FieldViolation(
+            field: "validate_only",
+            description: "is not supported by a store's agent; send the dry run to a node"
+        )
+        var answer = Answer(
+            position: status.applied,
+            logTime: LogTime(microseconds: 0),
+            outcome: .refused(.malformed(violation))
+        )
+        answer.validated = true
+        eventLoop.execute { [answer] in completion(.success(answer)) }
     }
 
     private func result(

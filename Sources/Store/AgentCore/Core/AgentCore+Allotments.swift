@@ -14,8 +14,7 @@ extension AgentCore {
         if settings.has(.ignoresRecalls) { review.recalls = [:] }
         var given: [StockLine] = []
         for (sku, wanted) in review.recalls.sorted(by: { $0.key < $1.key }) {
-            let spare = try allotment(sku).open - returns.exchanged(sku)
-            let quantity = min(wanted, spare, LedgerLimits.quantityMax)
+            let quantity = min(wanted, try spareAllotment(sku), LedgerLimits.quantityMax)
             if quantity > 0 {
                 given.append(StockLine(sku: sku, location: head.location, quantity: quantity))
             }
@@ -41,7 +40,7 @@ extension AgentCore {
         var requested: [ItemLine] = []
         var given: [StockLine] = []
         for sku in review.take(Self.linesMax) {
-            let open = try allotment(sku).open
+            let open = try spareAllotment(sku)
             let (low, high) = watermarks(sku)
             let excess = min(open - min(high, try allotmentToKeep(sku)), LedgerLimits.quantityMax)
             if excess > 0 {

@@ -50,7 +50,8 @@ extension AgentCore {
     /// The mirror must still hold the level from before head office's count.
     mutating func followCount(_ after: LevelView) throws(Rows.Failure) {
         guard var line = try counted(after.sku) else { return }
-        line.total.book += after.level.onHand - (try level(after.sku).onHand)
+        let book = line.total.book + after.level.onHand - (try level(after.sku).onHand)
+        line.total.book = min(max(book, -LedgerLimits.bucketMax), LedgerLimits.bucketMax)
         staged.set(.counted(line), AgentKey(.counted, after.sku.text))
     }
 
@@ -89,9 +90,9 @@ extension AgentCore {
                 }
                 damage?.counted += entered.quantity
             }
-            guard line.counted <= LedgerLimits.bucketMax else {
-                return .quantityOverflow(line.sku, head.location)
-            }
+            guard line.counted <= LedgerLimits.bucketMax,
+                damage?.counted ?? 0 <= LedgerLimits.quantityMax
+            else { return .quantityOverflow(line.sku, head.location) }
             sums.append(OpenCountLine(total: line, damage: damage))
         }
         for sum in sums { staged.set(.counted(sum), AgentKey(.counted, sum.total.sku.text)) }
@@ -109,7 +110,9 @@ extension AgentCore {
             guard let damage = request.countStep == .book ? try counted(line.sku)?.damage : entered
             else { continue }
             // Some damaged units may have been written off since they were counted.
-            let change = max(damage.counted - damage.book, -unavailable)
+            let found = max(damage.counted - damage.book, -unavailable)
+            // A line beyond the limit would invalidate the fact, and so put the other items' damaged units on sale.
+            let change = min(max(found, -LedgerLimits.quantityMax), LedgerLimits.quantityMax)
             if change != 0 {
                 changes.append(StockLine(sku: line.sku, location: head.location, quantity: change))
             }

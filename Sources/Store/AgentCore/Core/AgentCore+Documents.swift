@@ -90,7 +90,7 @@ extension AgentCore {
             )
             guard allotmentUsed < quantity else { continue }
             plan.shortages.append(shortage(sku, quantity, of: allotmentUsed))
-            let free = try ownFree(sku)
+            let free = try ownFree(sku) - returns.exchanged(sku)
             if free < quantity { plan.missing.append(shortage(sku, quantity, of: free)) }
         }
         return .accept(plan)

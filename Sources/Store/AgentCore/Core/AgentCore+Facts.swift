@@ -58,7 +58,7 @@ extension AgentCore {
         counts.sales += 1
         for line in plan.lines {
             let overdrawn = line.quantity - line.allotmentUsed
-            counts.overdrawnUnits += UInt64(measures[line.sku].unitsBegun(by: overdrawn))
+            counts.overdrawnUnits &+= UInt64(measures[line.sku].unitsBegun(by: overdrawn))
             demand.note(line.quantity, of: line.sku)
         }
     }

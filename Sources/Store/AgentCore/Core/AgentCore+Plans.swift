@@ -156,6 +156,9 @@ extension AgentCore {
     private mutating func plan(_ command: Receive) throws(Rows.Failure) -> Planned {
         let merged = MergedItems(command.lines)
         if let sku = merged.overflow { return .refuse(.quantityOverflow(sku, head.location)) }
+        guard command.costs.isEmpty || merged.lines.count == command.lines.count else {
+            return .refuse(.malformed("lines", "must not name an item twice if they have costs"))
+        }
         var lines: [FactPlan.Line] = []
         if let shop = try shop(), shop.state != .active {
             return .refuse(.locationClosed(head.location))
@@ -166,7 +169,8 @@ extension AgentCore {
         }
         let normalized = Receive(
             lines: merged.stock(at: head.location),
-            document: command.document
+            document: command.document,
+            costs: command.costs
         )
         return .accept(FactPlan(command: .receive(normalized), lines: lines))
     }
@@ -202,7 +206,7 @@ extension AgentCore {
             // Restate the same difference against the current book quantity, so the ledger can detect changes that the
             // agent missed.
             let own = try ownOnHand(line.sku)
-            if (0...LedgerLimits.bucketMax).contains(own + change) {
+            if (0...LedgerLimits.bucketMax).contains(own.clampedSum(change)) {
                 (normalized.lines[index].counted, normalized.lines[index].book) = (
                     own + change, own
                 )

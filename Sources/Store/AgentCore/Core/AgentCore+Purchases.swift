@@ -24,7 +24,7 @@ extension AgentCore {
         let sold = receipts.flatMap(\.lines)
         let prices = Dictionary(sold.map { ($0.sku, $0.price) }) { $0 ?? $1 }
         let totals = Dictionary(sold.map { ($0.sku, $0.total) }) { first, second in
-            first.flatMap { first in second.map { Int64(clamping: Int128(first) + Int128($0)) } }
+            first.flatMap { first in second.map(first.clampedSum) }
         }
         var lines: [Purchase.Line] = []
         for (sku, units) in MergedItems(sold.map { ($0.sku, $0.quantity) }).lines {
@@ -47,7 +47,7 @@ extension AgentCore {
         if var sum = payments.first, payments.count == receipts.count,
             payments.allSatisfy({ $0.currency == sum.currency })
         {
-            let paid = payments.reduce(0) { $0 + $1.amount.amount }
+            let paid = payments.reduce(Int64(0)) { $0.clampedSum($1.amount.amount) }
             found.purchase.paid = [Money(amount: paid, currency: sum.currency)]
             // Only the sum of the refunds is stored.
             sum.tenders = [Payment.Part(label: Payment.cash, amount: try number(.refunded(origin)))]
@@ -69,8 +69,9 @@ extension AgentCore {
             case .sale: try purchase(numbered: command.origin.id)
             case .reservation: try ownPurchase(command.origin)
             }
-        if let own {
+        if var own {
             goods.origin = own.origin
+            returns.include(in: &own)
             if let refusal = own.refusal(of: goods.lines, refund: refund ?? goods.refund) {
                 return .refuse(refusal)
             }
@@ -89,7 +90,7 @@ extension AgentCore {
             changes.append((.refunded(goods.origin), refund.amount.amount))
         }
         for (key, change) in changes {
-            staged.set(.number(Int64(clamping: Int128(try number(key)) + Int128(change))), key)
+            staged.set(.number(try number(key).clampedSum(change)), key)
         }
     }
 

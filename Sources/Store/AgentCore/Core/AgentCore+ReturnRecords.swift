@@ -80,7 +80,9 @@ extension AgentCore {
         var plan = FactPlan(command: sale.command, lines: [], prices: sale.prices, sale: sell.sale)
         plan.totals = sale.totals
         for line in sell.lines {
-            let used = min(line.quantity, try usableAllotment(line.sku))
+            // The units were set aside for this sale, so it uses them whatever has become of the stock since.
+            let allotment = try staged.record(AgentKey(.allotment, line.sku.text))
+            let used = min(line.quantity, openAllotment(in: allotment))
             plan.lines.append(
                 FactPlan.Line(sku: line.sku, quantity: line.quantity, allotmentUsed: used)
             )

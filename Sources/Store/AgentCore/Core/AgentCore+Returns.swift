@@ -175,7 +175,7 @@ extension AgentCore {
         case .returnExists where open.goods.returnID == nil || open.unanswered > 0:
             // An earlier command booked it. No later row may concern this store, so the mirror need not advance.
             returns.all[index].stage = .booked(at: Position(0))
-        case .returnExists, .exceedsSoldQuantity, .exceedsPayment:
+        case .returnExists, .exceedsSoldQuantity, .exceedsPayment, .quantityOverflow:
             try drop(returns.all.remove(at: index), .refused(refusal))
         case .saleNotFound, .reservationNotFound:
             try finish(returns.all.remove(at: index), .notFound)
@@ -212,6 +212,7 @@ extension AgentCore {
     /// Ends a return that was not booked.
     private mutating func drop(_ open: OpenReturn, _ result: TillAnswer) throws(Rows.Failure) {
         staged.set(nil, AgentKey(.openReturn, open.request.text))
+        for sku in open.items { review.add(sku) }
         if let number = open.refund?.receipt { try giveBack(receiptNumber: number) }
         if case .refused = result {
             counts.refused += 1

@@ -69,8 +69,8 @@ extension AgentCore {
         try flush()
         let page = try staged.records(.allotment, after: scan.after, limit: Self.allotmentsPerStep)
         for entry in page {
-            scan.value +=
-                usableAllotment(in: entry.record) / measures[SKU(unchecked: entry.name)].one
+            let units = openAllotment(in: entry.record) / measures[SKU(unchecked: entry.name)].one
+            scan.value = scan.value.clampedSum(units)
         }
         scan.advance(after: page.last?.name)
     }

@@ -50,11 +50,12 @@ extension AgentCore {
             try record(.adjust(adjust), entry.lines)
         case .count:
             let lines = try entry.lines.map { line throws(Rows.Failure) in
-                CountLine(
+                let limit = LedgerLimits.bucketMax
+                return CountLine(
                     sku: line.sku,
                     location: head.location,
                     counted: max(0, line.quantity),
-                    book: try ownOnHand(line.sku)
+                    book: min(max(try ownOnHand(line.sku), -limit), limit)
                 )
             }
             try record(.count(Count(lines: lines, document: entry.document)), entry.lines)
@@ -94,6 +95,10 @@ extension AgentCore {
         )
         let prices = lines.compactMap(\.price)
         if plan.isSale, prices.count == lines.count { plan.prices = prices }
+        // The goods have left, so a sale whose total is beyond the ledger's limit is booked without prices.
+        if needsMeasuredFlag(plan), totals(of: plan).contains(where: { $0 > LedgerLimits.priceMax }) {
+            plan.prices = []
+        }
         let sequence = head.sequence
         try recordFact(plan, for: nil)
         precondition(head.sequence > sequence, "a source's entry must make a valid fact")

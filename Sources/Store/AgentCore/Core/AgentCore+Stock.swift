@@ -77,9 +77,22 @@ extension AgentCore {
         try ownOnHand(sku) - ownUnavailable(sku) - ownReserved(sku)
     }
 
-    /// Returns how many units may be sold without contacting the cluster: the allotment, as far as stock covers it.
+    /// Returns how many units may be sold without contacting the cluster.
+    ///
+    /// An exchange can't be refused once its return is on the way to the ledger, so its units are set aside until then.
     mutating func usableAllotment(_ sku: SKU) throws(Rows.Failure) -> Quantity {
-        let open = usableAllotment(in: try staged.record(AgentKey(.allotment, sku.text)))
+        let setAside = settings.has(.sellsExchangedUnits) ? 0 : returns.exchanged(sku)
+        return max(0, try coveredAllotment(sku) - setAside)
+    }
+
+    /// Returns the units of an allotment that no open exchange is going to sell, which may be given back.
+    mutating func spareAllotment(_ sku: SKU) throws(Rows.Failure) -> Quantity {
+        max(0, try allotment(sku).open - returns.exchanged(sku))
+    }
+
+    /// Returns the allotment, as far as the store's stock covers it.
+    private mutating func coveredAllotment(_ sku: SKU) throws(Rows.Failure) -> Quantity {
+        let open = openAllotment(in: try staged.record(AgentKey(.allotment, sku.text)))
         guard open > 0, try unsellable(sku) == nil else { return 0 }
         if settings.has(.keepsUncoveredAllotment) { return open }
         // The units that the ledger will have available once it has all facts. Below zero, the allotment is too large.
@@ -98,7 +111,26 @@ extension AgentCore {
         return try item(sku)?.state == .archived ? .itemArchived(sku) : nil
     }
 
-    func usableAllotment(in record: AgentRecord?) -> Quantity {
+    /// Returns the refusal for a plan that would take a stock level out of range, which the ledger would quarantine.
+    mutating func overflow(of plan: FactPlan) throws(Rows.Failure) -> Refusal? {
+        var lines = FactEffect(plan.command).lines
+        if plan.isSale, let goods = plan.returned { lines += FactEffect(goods.command).lines }
+        for line in lines {
+            let sku = line.sku
+            // Open returns and exchanges were checked earlier, and must still fit when they are recorded.
+            let limit = LedgerLimits.bucketMax - returns.returned(sku) - returns.exchanged(sku)
+            func fits(_ change: Quantity, _ units: Quantity) -> Bool {
+                change == 0 || abs(Int128(units) + Int128(change)) <= Int128(limit)
+            }
+            guard fits(line.onHand, try ownOnHand(sku)),
+                fits(line.unavailable, try ownUnavailable(sku))
+            else { return .quantityOverflow(sku, head.location) }
+        }
+        return nil
+    }
+
+    /// Returns the unused units of an allotment's record, or 0 while the allotments are unknown.
+    func openAllotment(in record: AgentRecord?) -> Quantity {
         head.allotmentsUnknownThrough == nil ? max(0, allotment(in: record).open) : 0
     }
 

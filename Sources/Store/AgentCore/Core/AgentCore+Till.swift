@@ -105,6 +105,7 @@ extension AgentCore {
         if sale.request.countStep == .part || sale.request.countStep == .discard {
             return try noteCount(sale)
         }
+        if let refusal = try overflow(of: plan) { return try refuse(sale, refusal) }
         guard !plan.shortages.isEmpty else { return try accept(plan, for: sale) }
         switch stage {
         case .first:

@@ -32,7 +32,8 @@ package struct Takings: Equatable, Sendable {
         }
         sales += 1
         for line in receipt.lines {
-            overdrawnUnits += measures[line.sku].unitsBegun(by: line.overdrawn)
+            let units = measures[line.sku].unitsBegun(by: line.overdrawn)
+            overdrawnUnits = overdrawnUnits.clampedSum(units)
         }
         taken.add(net, payment.currency)
         discounts.add(payment.discounts, payment.currency)
@@ -44,9 +45,7 @@ extension [Takings.Sum] {
         for part in parts where part.amount != 0 {
             if let index = firstIndex(where: { $0.label == part.label && $0.currency == currency })
             {
-                self[index].amount = Int64(
-                    clamping: Int128(self[index].amount) + Int128(part.amount)
-                )
+                self[index].amount = self[index].amount.clampedSum(part.amount)
             } else {
                 append(Takings.Sum(label: part.label, currency: currency, amount: part.amount))
             }

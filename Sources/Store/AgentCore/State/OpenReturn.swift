@@ -89,6 +89,22 @@ struct OpenReturns: Sendable {
         }
     }
 
+    /// Returns the units of an item that open returns are going to take back.
+    func returned(_ sku: SKU) -> Quantity {
+        all.reduce(0) { $0 + ($1.goods.lines.first { $0.sku == sku }?.quantity ?? 0) }
+    }
+
+    /// Adds the units and the refunds of the open returns of a purchase, any of which may be accepted unchecked.
+    func include(in found: inout FoundPurchase) {
+        for open in all where open.goods.origin == found.origin {
+            for (index, line) in found.purchase.lines.enumerated() {
+                let back = open.goods.lines.first { $0.sku == line.sku }
+                found.purchase.lines[index].returned += back?.quantity ?? 0
+            }
+            found.purchase.refunds.append(Refund(id: nil, payment: open.payment, version: 0))
+        }
+    }
+
     /// Whether an open exchange is going to use this sale id.
     func sells(_ id: SaleID) -> Bool {
         all.contains {
