@@ -35,7 +35,10 @@ import Testing
         let price = Money(amount: LedgerLimits.priceMax, currency: "EUR")
         var batch = SourceBatch()
         batch.entries = [
-            SourceEntry(.sale(order: nil), lines: [.init(sku: Shop.ham, quantity: 2_000, price: price)])
+            SourceEntry(
+                .sale(order: nil),
+                lines: [.init(sku: Shop.ham, quantity: 2_000, price: price)]
+            )
         ]
         book(batch, at: &shop)
         #expect(shop.level(Shop.ham).onHand == -2_000)

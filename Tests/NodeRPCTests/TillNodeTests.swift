@@ -185,7 +185,9 @@ import Testing
         let request = Request(
             id: RequestID(unchecked: "request-1"),
             actor: Actor(unchecked: "till"),
-            command: .sell(Sell(lines: [StockLine(sku: Self.tea, location: Self.store, quantity: 1)]))
+            command: .sell(
+                Sell(lines: [StockLine(sku: Self.tea, location: Self.store, quantity: 1)])
+            )
         )
         let result = await node.validate(request, .now() + .seconds(20))
         guard case .answered(let answer) = result,

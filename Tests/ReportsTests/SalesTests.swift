@@ -191,6 +191,28 @@ import Testing
         #expect((total.units, total["EUR"].gross, total["EUR"].discounts) == (2, 1_000, 100))
     }
 
+    @Test(arguments: [false, true])
+    func `a sale of an unknown item counts on its own day once its conflict is applied`(
+        isCounted: Bool
+    ) async throws {
+        let chain = try Chain()
+        let new = SKU(unchecked: "new")
+        try chain.sell([(new, 1, 3_000), (.tea, 2, 500)], discount: 400)
+        chain.now = time("2026-03-04T12:00:00Z")
+        try chain.send(.upsertItem(UpsertItem(sku: new, title: "New")))
+        if isCounted {
+            let counted = CountLine(sku: new, location: .lisbon, counted: 4, book: 0)
+            try chain.send(.count(Count(lines: [counted])))
+        }
+        let conflict = StoreRecordKey.factConflict(LocationKey(1), 1, 1, line: 0)
+        let reason = Reference(unchecked: "created")
+        try chain.send(
+            ResolveConflict(conflict: conflict, decision: .apply, reason: reason).command
+        )
+        let days = try await chain.days().values.filter { $0.units > 0 }
+        #expect(days.map(\.units) == [3] && days.map { $0["EUR"].net } == [3_600])
+    }
+
     @Test func `of all adjustments, only a return from a store's own system counts`() async throws {
         let chain = try Chain()
         for (units, reason) in [(Quantity(2), "RETURN"), (5, "FOUND"), (-7, "LOSS")] {

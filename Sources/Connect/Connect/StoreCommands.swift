@@ -83,13 +83,7 @@ struct RecountCommand: ParsableCommand {
     func run() throws {
         let store = try option.read()
         try reportingFailure { try store.requestRecount() }
-        Terminal.out(
-            """
-            The connector will read \(store.location) anew.
-            Dismiss the store's UNKNOWN_ITEM conflicts from before this count, and don't apply them: \
-            the count includes their units. List them with: estoque conflict list
-            """
-        )
+        Terminal.out("The connector will read \(store.location) anew.")
     }
 }
 

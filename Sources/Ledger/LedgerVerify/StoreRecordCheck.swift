@@ -85,8 +85,10 @@ struct StoreRecordCheck {
 
     /// Checks that each store's facts are journaled without gaps; a replay may repeat an earlier sequence number.
     mutating func follow(_ row: JournalRow) {
-        if row.kind == .replayFact, let newest, newest.position == row.position {
-            // Forget a replayed fact that was taken for its epoch's latest, since it has an old sequence number.
+        if row.kind == .replayFact || row.kind == .resolveConflict, let newest,
+            newest.position == row.position
+        {
+            // Forget a fact that was booked late and taken for its epoch's latest, since its number is old.
             // It can be the first of its epoch that this check sees, if the earlier journal rows were archived.
             lastFacts[newest.epoch] = nil
         }

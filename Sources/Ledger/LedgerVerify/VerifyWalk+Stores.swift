@@ -110,7 +110,8 @@ extension VerifyWalk {
             visitor.fault(10, "the store record \(key) refers to an unknown location")
             return 0
         }
-        guard key.kind.isOfLevel else { return 0 }
+        // A count's record with a sequence names its item by a hash, because the catalogue may lack the item.
+        guard key.kind.isOfLevel, key.kind != .lastCount || key.sequence == 0 else { return 0 }
         let item = Int(truncatingIfNeeded: key.place & 0xFFFF_FFFF)
         guard skuHashes.indices.contains(item), item > 0 else {
             visitor.fault(10, "the store record \(key) refers to an unknown item")

@@ -43,8 +43,11 @@ extension JournalRow {
         let hasMoney = trace.map { !$0.prices.isEmpty || $0.payment != nil } == true
         // The connector books a source's returns as adjustments, because it doesn't know their sales.
         let isSourceReturn = trace != nil && kind == .adjust && reason?.text == "RETURN"
+        // The sale of an item that was not in the catalogue is booked as an adjustment when its conflict is applied.
+        let isLateSale = trace != nil && reason == .lateItem
         guard
-            kind == .sell || kind == .fulfill || kind == .returnGoods || hasMoney || isSourceReturn
+            isLateSale || kind == .sell || kind == .fulfill || kind == .returnGoods || hasMoney
+                || isSourceReturn
         else { return [] }
         let moved = movements.filter { isSourceReturn ? $0.onHand > 0 : $0.onHand != 0 }
         guard let first = moved.first else { return [] }

@@ -79,13 +79,15 @@ extension FactFate {
 
 extension FactTrace {
     var json: JSONValue {
-        let trace: JSONValue = [
+        var trace: JSONValue = [
             "mark": mark.json,
             "hash": .string(hash.hex),
             "claimedTime": .string(claimedTime.text),
             "prices": .array(prices.map(\.json)),
             "fate": fate.json,
         ]
+        if let reason { trace = trace + ["reason": .string(reason.text)] }
+        if let document { trace = trace + ["document": .string(document.text)] }
         guard let payment else { return trace }
         return trace + ["payment": payment.json]
     }
@@ -122,6 +124,7 @@ extension OpenConflict {
             "openedTime": .string(conflict.openedTime.text),
             "cause": conflict.cause?.json ?? .null,
             "quantity": measure.json(conflict.quantity),
+            "damaged": measure.json(conflict.damaged),
             "promises": .array(conflict.promises.map { .string($0.text) }),
             "mismatch": .text(conflict.mismatch?.word),
             "wanted": conflict.wanted?.json ?? .null,

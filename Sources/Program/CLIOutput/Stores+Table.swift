@@ -82,7 +82,7 @@ extension Table {
                 ($0.conflict.sku.map { measures[$0] } ?? .piece).cell($0.conflict.quantity)
             },
             .left("SINCE") { Cell($0.conflict.openedTime.text) },
-            .left("MORE") { Cell($0.conflict.more) }
+            .left("MORE") { Cell($0.conflict.more(measures)) }
         )
     }
 
@@ -114,7 +114,11 @@ extension Table {
 
 extension Conflict {
     /// The text of the MORE column: details that depend on the kind of conflict.
-    fileprivate var more: String {
+    fileprivate func more(_ measures: Measures) -> String {
+        if damaged > 0, let sku {
+            let damage = "\(measures[sku].label(damaged)) damaged"
+            return mismatch.map { "\($0.word); \(damage)" } ?? damage
+        }
         if isAboutCount {
             return
                 "stock moved during a count: count again, or --apply these units if they moved before it"

@@ -39,6 +39,7 @@ import Testing
         #expect(total.paidAtTills > 0 && total.paidElsewhere > 0 && total.unpaid > 0)
         #expect(total.valuedMovements > 100 && total.costDifferences > 0)
         #expect(total.refunds > 0 && total.refundsRefused > 0)
+        #expect(total.exchanges > 0 && total.unmatchedDamage > 0)
     }
 
     @Test func `simulated tills sell by weight, and hand over more than was ordered`() {
@@ -53,7 +54,11 @@ import Testing
     @Test(arguments: AgentBug.allCases)
     func `the store simulation finds each known agent bug`(bug: AgentBug) {
         let seeds = (1...60 as ClosedRange<UInt64>).lazy
-        let expected: Violation.Rule = bug == .keepsRecalledUnits ? .ledger : .shelf
+        let expected: Violation.Rule =
+            switch bug {
+            case .keepsRecalledUnits, .sellsExchangedUnits: .ledger
+            case .ignoresRecalls, .keepsUncoveredAllotment: .shelf
+            }
         #expect(
             seeds.contains { AgentRun.run(seed: $0, bug: bug).failure?.violation.rule == expected }
         )

@@ -325,59 +325,99 @@ package nonisolated struct ProtoAllotments: Sendable {
 }
 
 /// An inconsistency that a late fact caused, and that a person should review.
-package nonisolated struct ProtoConflict: Sendable {
+package nonisolated struct ProtoConflict: @unchecked Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
   /// The id to pass to ResolveConflict.
-  package var conflictID: String = String()
+  package var conflictID: String {
+    get {_storage._conflictID}
+    set {_uniqueStorage()._conflictID = newValue}
+  }
 
-  package var kind: ProtoConflict.Kind = .unspecified
+  package var kind: ProtoConflict.Kind {
+    get {_storage._kind}
+    set {_uniqueStorage()._kind = newValue}
+  }
 
-  package var locationID: String = String()
+  package var locationID: String {
+    get {_storage._locationID}
+    set {_uniqueStorage()._locationID = newValue}
+  }
 
   /// Empty if the conflict concerns the whole store.
-  package var sku: String = String()
+  package var sku: String {
+    get {_storage._sku}
+    set {_uniqueStorage()._sku = newValue}
+  }
 
   /// The log position and time at which the conflict was opened.
-  package var openedPosition: UInt64 = 0
+  package var openedPosition: UInt64 {
+    get {_storage._openedPosition}
+    set {_uniqueStorage()._openedPosition = newValue}
+  }
 
-  package var openedTimeUs: UInt64 = 0
+  package var openedTimeUs: UInt64 {
+    get {_storage._openedTimeUs}
+    set {_uniqueStorage()._openedTimeUs = newValue}
+  }
 
   /// The fact that opened the conflict; absent if another command did.
   package var cause: ProtoFactMark {
-    get {_cause ?? ProtoFactMark()}
-    set {_cause = newValue}
+    get {_storage._cause ?? ProtoFactMark()}
+    set {_uniqueStorage()._cause = newValue}
   }
   /// Returns true if `cause` has been explicitly set.
-  package var hasCause: Bool {self._cause != nil}
+  package var hasCause: Bool {_storage._cause != nil}
   /// Clears the value of `cause`. Subsequent reads from it will return its default value.
-  package mutating func clearCause() {self._cause = nil}
+  package mutating func clearCause() {_uniqueStorage()._cause = nil}
 
   /// The number of units that are missing, or that wait to be booked (negative if they are to be removed).
-  package var quantity: Int64 = 0
+  package var quantity: Int64 {
+    get {_storage._quantity}
+    set {_uniqueStorage()._quantity = newValue}
+  }
 
   /// The first few reservations at risk: holds before orders, and the newest first.
-  package var promises: [String] = []
+  package var promises: [String] {
+    get {_storage._promises}
+    set {_uniqueStorage()._promises = newValue}
+  }
 
   /// For KIND_UNMATCHED: why the document didn't match, as a reason from docs/errors.md.
-  package var mismatch: String = String()
+  package var mismatch: String {
+    get {_storage._mismatch}
+    set {_uniqueStorage()._mismatch = newValue}
+  }
 
   /// For KIND_EDIT: the price that the store wants; absent if it wants the item's own price.
   package var wanted: ProtoMoney {
-    get {_wanted ?? ProtoMoney()}
-    set {_wanted = newValue}
+    get {_storage._wanted ?? ProtoMoney()}
+    set {_uniqueStorage()._wanted = newValue}
   }
   /// Returns true if `wanted` has been explicitly set.
-  package var hasWanted: Bool {self._wanted != nil}
+  package var hasWanted: Bool {_storage._wanted != nil}
   /// Clears the value of `wanted`. Subsequent reads from it will return its default value.
-  package mutating func clearWanted() {self._wanted = nil}
+  package mutating func clearWanted() {_uniqueStorage()._wanted = nil}
+
+  /// The units that the fact reported as damaged or set aside (negative if it removed such units). For KIND_UNMATCHED they
+  /// are unavailable already, and for KIND_UNKNOWN_ITEM they become so when the conflict is applied.
+  package var damaged: Int64 {
+    get {_storage._damaged}
+    set {_uniqueStorage()._damaged = newValue}
+  }
 
   /// Set only for a measured item; see measures.proto.
-  package var unit: String = String()
+  package var unit: String {
+    get {_storage._unit}
+    set {_uniqueStorage()._unit = newValue}
+  }
 
-  package var decimals: Int32 = 0
+  package var decimals: Int32 {
+    get {_storage._decimals}
+    set {_uniqueStorage()._decimals = newValue}
+  }
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -450,8 +490,7 @@ package nonisolated struct ProtoConflict: Sendable {
 
   package init() {}
 
-  fileprivate var _cause: ProtoFactMark? = nil
-  fileprivate var _wanted: ProtoMoney? = nil
+  fileprivate var _storage = _StorageClass.defaultInstance
 }
 
 /// A fact that is kept unapplied until an admin replays or discards it.
@@ -533,6 +572,11 @@ package nonisolated struct ProtoFactTrace: Sendable {
 
   /// The amount that was charged for each line, in a fact with measured items.
   package var totals: [Int64] = []
+
+  /// The fact's own reason code and document, if it couldn't be booked as it was and so its row has others.
+  package var reason: String = String()
+
+  package var document: String = String()
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -956,93 +1000,160 @@ nonisolated extension ProtoAllotments: SwiftProtobuf.Message, SwiftProtobuf._Mes
 
 nonisolated extension ProtoConflict: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".Conflict"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}conflict_id\0\u{1}kind\0\u{3}location_id\0\u{1}sku\0\u{3}opened_position\0\u{3}opened_time_us\0\u{1}cause\0\u{1}quantity\0\u{1}promises\0\u{1}mismatch\0\u{1}wanted\0\u{2}\u{9}unit\0\u{1}decimals\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}conflict_id\0\u{1}kind\0\u{3}location_id\0\u{1}sku\0\u{3}opened_position\0\u{3}opened_time_us\0\u{1}cause\0\u{1}quantity\0\u{1}promises\0\u{1}mismatch\0\u{1}wanted\0\u{1}damaged\0\u{2}\u{8}unit\0\u{1}decimals\0")
+
+  fileprivate class _StorageClass {
+    var _conflictID: String = String()
+    var _kind: ProtoConflict.Kind = .unspecified
+    var _locationID: String = String()
+    var _sku: String = String()
+    var _openedPosition: UInt64 = 0
+    var _openedTimeUs: UInt64 = 0
+    var _cause: ProtoFactMark? = nil
+    var _quantity: Int64 = 0
+    var _promises: [String] = []
+    var _mismatch: String = String()
+    var _wanted: ProtoMoney? = nil
+    var _damaged: Int64 = 0
+    var _unit: String = String()
+    var _decimals: Int32 = 0
+
+      // This property is used as the initial default value for new instances of the type.
+      // The type itself is protecting the reference to its storage via CoW semantics.
+      // This will force a copy to be made of this reference when the first mutation occurs;
+      // hence, it is safe to mark this as `nonisolated(unsafe)`.
+      static nonisolated(unsafe) let defaultInstance = _StorageClass()
+
+    private init() {}
+
+    init(copying source: _StorageClass) {
+      _conflictID = source._conflictID
+      _kind = source._kind
+      _locationID = source._locationID
+      _sku = source._sku
+      _openedPosition = source._openedPosition
+      _openedTimeUs = source._openedTimeUs
+      _cause = source._cause
+      _quantity = source._quantity
+      _promises = source._promises
+      _mismatch = source._mismatch
+      _wanted = source._wanted
+      _damaged = source._damaged
+      _unit = source._unit
+      _decimals = source._decimals
+    }
+  }
+
+  fileprivate mutating func _uniqueStorage() -> _StorageClass {
+    if !isKnownUniquelyReferenced(&_storage) {
+      _storage = _StorageClass(copying: _storage)
+    }
+    return _storage
+  }
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
-    while let fieldNumber = try decoder.nextFieldNumber() {
-      // The use of inline closures is to circumvent an issue where the compiler
-      // allocates stack space for every case branch when no optimizations are
-      // enabled. https://github.com/apple/swift-protobuf/issues/1034
-      switch fieldNumber {
-      case 1: try { try decoder.decodeSingularStringField(value: &self.conflictID) }()
-      case 2: try { try decoder.decodeSingularEnumField(value: &self.kind) }()
-      case 3: try { try decoder.decodeSingularStringField(value: &self.locationID) }()
-      case 4: try { try decoder.decodeSingularStringField(value: &self.sku) }()
-      case 5: try { try decoder.decodeSingularUInt64Field(value: &self.openedPosition) }()
-      case 6: try { try decoder.decodeSingularUInt64Field(value: &self.openedTimeUs) }()
-      case 7: try { try decoder.decodeSingularMessageField(value: &self._cause) }()
-      case 8: try { try decoder.decodeSingularInt64Field(value: &self.quantity) }()
-      case 9: try { try decoder.decodeRepeatedStringField(value: &self.promises) }()
-      case 10: try { try decoder.decodeSingularStringField(value: &self.mismatch) }()
-      case 11: try { try decoder.decodeSingularMessageField(value: &self._wanted) }()
-      case 20: try { try decoder.decodeSingularStringField(value: &self.unit) }()
-      case 21: try { try decoder.decodeSingularInt32Field(value: &self.decimals) }()
-      default: break
+    _ = _uniqueStorage()
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      while let fieldNumber = try decoder.nextFieldNumber() {
+        // The use of inline closures is to circumvent an issue where the compiler
+        // allocates stack space for every case branch when no optimizations are
+        // enabled. https://github.com/apple/swift-protobuf/issues/1034
+        switch fieldNumber {
+        case 1: try { try decoder.decodeSingularStringField(value: &_storage._conflictID) }()
+        case 2: try { try decoder.decodeSingularEnumField(value: &_storage._kind) }()
+        case 3: try { try decoder.decodeSingularStringField(value: &_storage._locationID) }()
+        case 4: try { try decoder.decodeSingularStringField(value: &_storage._sku) }()
+        case 5: try { try decoder.decodeSingularUInt64Field(value: &_storage._openedPosition) }()
+        case 6: try { try decoder.decodeSingularUInt64Field(value: &_storage._openedTimeUs) }()
+        case 7: try { try decoder.decodeSingularMessageField(value: &_storage._cause) }()
+        case 8: try { try decoder.decodeSingularInt64Field(value: &_storage._quantity) }()
+        case 9: try { try decoder.decodeRepeatedStringField(value: &_storage._promises) }()
+        case 10: try { try decoder.decodeSingularStringField(value: &_storage._mismatch) }()
+        case 11: try { try decoder.decodeSingularMessageField(value: &_storage._wanted) }()
+        case 12: try { try decoder.decodeSingularInt64Field(value: &_storage._damaged) }()
+        case 20: try { try decoder.decodeSingularStringField(value: &_storage._unit) }()
+        case 21: try { try decoder.decodeSingularInt32Field(value: &_storage._decimals) }()
+        default: break
+        }
       }
     }
   }
 
   package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
-    // The use of inline closures is to circumvent an issue where the compiler
-    // allocates stack space for every if/case branch local when no optimizations
-    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
-    // https://github.com/apple/swift-protobuf/issues/1182
-    if !self.conflictID.isEmpty {
-      try visitor.visitSingularStringField(value: self.conflictID, fieldNumber: 1)
-    }
-    if self.kind != .unspecified {
-      try visitor.visitSingularEnumField(value: self.kind, fieldNumber: 2)
-    }
-    if !self.locationID.isEmpty {
-      try visitor.visitSingularStringField(value: self.locationID, fieldNumber: 3)
-    }
-    if !self.sku.isEmpty {
-      try visitor.visitSingularStringField(value: self.sku, fieldNumber: 4)
-    }
-    if self.openedPosition != 0 {
-      try visitor.visitSingularUInt64Field(value: self.openedPosition, fieldNumber: 5)
-    }
-    if self.openedTimeUs != 0 {
-      try visitor.visitSingularUInt64Field(value: self.openedTimeUs, fieldNumber: 6)
-    }
-    try { if let v = self._cause {
-      try visitor.visitSingularMessageField(value: v, fieldNumber: 7)
-    } }()
-    if self.quantity != 0 {
-      try visitor.visitSingularInt64Field(value: self.quantity, fieldNumber: 8)
-    }
-    if !self.promises.isEmpty {
-      try visitor.visitRepeatedStringField(value: self.promises, fieldNumber: 9)
-    }
-    if !self.mismatch.isEmpty {
-      try visitor.visitSingularStringField(value: self.mismatch, fieldNumber: 10)
-    }
-    try { if let v = self._wanted {
-      try visitor.visitSingularMessageField(value: v, fieldNumber: 11)
-    } }()
-    if !self.unit.isEmpty {
-      try visitor.visitSingularStringField(value: self.unit, fieldNumber: 20)
-    }
-    if self.decimals != 0 {
-      try visitor.visitSingularInt32Field(value: self.decimals, fieldNumber: 21)
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every if/case branch local when no optimizations
+      // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+      // https://github.com/apple/swift-protobuf/issues/1182
+      if !_storage._conflictID.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._conflictID, fieldNumber: 1)
+      }
+      if _storage._kind != .unspecified {
+        try visitor.visitSingularEnumField(value: _storage._kind, fieldNumber: 2)
+      }
+      if !_storage._locationID.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._locationID, fieldNumber: 3)
+      }
+      if !_storage._sku.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._sku, fieldNumber: 4)
+      }
+      if _storage._openedPosition != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._openedPosition, fieldNumber: 5)
+      }
+      if _storage._openedTimeUs != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._openedTimeUs, fieldNumber: 6)
+      }
+      try { if let v = _storage._cause {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 7)
+      } }()
+      if _storage._quantity != 0 {
+        try visitor.visitSingularInt64Field(value: _storage._quantity, fieldNumber: 8)
+      }
+      if !_storage._promises.isEmpty {
+        try visitor.visitRepeatedStringField(value: _storage._promises, fieldNumber: 9)
+      }
+      if !_storage._mismatch.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._mismatch, fieldNumber: 10)
+      }
+      try { if let v = _storage._wanted {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 11)
+      } }()
+      if _storage._damaged != 0 {
+        try visitor.visitSingularInt64Field(value: _storage._damaged, fieldNumber: 12)
+      }
+      if !_storage._unit.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._unit, fieldNumber: 20)
+      }
+      if _storage._decimals != 0 {
+        try visitor.visitSingularInt32Field(value: _storage._decimals, fieldNumber: 21)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
 
   package static func ==(lhs: ProtoConflict, rhs: ProtoConflict) -> Bool {
-    if lhs.conflictID != rhs.conflictID {return false}
-    if lhs.kind != rhs.kind {return false}
-    if lhs.locationID != rhs.locationID {return false}
-    if lhs.sku != rhs.sku {return false}
-    if lhs.openedPosition != rhs.openedPosition {return false}
-    if lhs.openedTimeUs != rhs.openedTimeUs {return false}
-    if lhs._cause != rhs._cause {return false}
-    if lhs.quantity != rhs.quantity {return false}
-    if lhs.promises != rhs.promises {return false}
-    if lhs.mismatch != rhs.mismatch {return false}
-    if lhs._wanted != rhs._wanted {return false}
-    if lhs.unit != rhs.unit {return false}
-    if lhs.decimals != rhs.decimals {return false}
+    if lhs._storage !== rhs._storage {
+      let storagesAreEqual: Bool = withExtendedLifetime((lhs._storage, rhs._storage)) { (_args: (_StorageClass, _StorageClass)) in
+        let _storage = _args.0
+        let rhs_storage = _args.1
+        if _storage._conflictID != rhs_storage._conflictID {return false}
+        if _storage._kind != rhs_storage._kind {return false}
+        if _storage._locationID != rhs_storage._locationID {return false}
+        if _storage._sku != rhs_storage._sku {return false}
+        if _storage._openedPosition != rhs_storage._openedPosition {return false}
+        if _storage._openedTimeUs != rhs_storage._openedTimeUs {return false}
+        if _storage._cause != rhs_storage._cause {return false}
+        if _storage._quantity != rhs_storage._quantity {return false}
+        if _storage._promises != rhs_storage._promises {return false}
+        if _storage._mismatch != rhs_storage._mismatch {return false}
+        if _storage._wanted != rhs_storage._wanted {return false}
+        if _storage._damaged != rhs_storage._damaged {return false}
+        if _storage._unit != rhs_storage._unit {return false}
+        if _storage._decimals != rhs_storage._decimals {return false}
+        return true
+      }
+      if !storagesAreEqual {return false}
+    }
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -1118,7 +1229,7 @@ nonisolated extension ProtoQuarantinedFact: SwiftProtobuf.Message, SwiftProtobuf
 
 nonisolated extension ProtoFactTrace: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".FactTrace"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}mark\0\u{1}hash\0\u{3}claimed_time_us\0\u{1}prices\0\u{1}fate\0\u{1}payment\0\u{1}totals\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}mark\0\u{1}hash\0\u{3}claimed_time_us\0\u{1}prices\0\u{1}fate\0\u{1}payment\0\u{1}totals\0\u{1}reason\0\u{1}document\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1133,6 +1244,8 @@ nonisolated extension ProtoFactTrace: SwiftProtobuf.Message, SwiftProtobuf._Mess
       case 5: try { try decoder.decodeSingularMessageField(value: &self._fate) }()
       case 6: try { try decoder.decodeSingularMessageField(value: &self._payment) }()
       case 7: try { try decoder.decodeRepeatedInt64Field(value: &self.totals) }()
+      case 8: try { try decoder.decodeSingularStringField(value: &self.reason) }()
+      case 9: try { try decoder.decodeSingularStringField(value: &self.document) }()
       default: break
       }
     }
@@ -1164,6 +1277,12 @@ nonisolated extension ProtoFactTrace: SwiftProtobuf.Message, SwiftProtobuf._Mess
     if !self.totals.isEmpty {
       try visitor.visitPackedInt64Field(value: self.totals, fieldNumber: 7)
     }
+    if !self.reason.isEmpty {
+      try visitor.visitSingularStringField(value: self.reason, fieldNumber: 8)
+    }
+    if !self.document.isEmpty {
+      try visitor.visitSingularStringField(value: self.document, fieldNumber: 9)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -1175,6 +1294,8 @@ nonisolated extension ProtoFactTrace: SwiftProtobuf.Message, SwiftProtobuf._Mess
     if lhs._fate != rhs._fate {return false}
     if lhs._payment != rhs._payment {return false}
     if lhs.totals != rhs.totals {return false}
+    if lhs.reason != rhs.reason {return false}
+    if lhs.document != rhs.document {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

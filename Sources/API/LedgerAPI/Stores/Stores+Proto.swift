@@ -87,6 +87,7 @@ extension ProtoConflict {
         openedTimeUs = conflict.openedTime.microseconds
         if let cause = conflict.cause { self.cause = ProtoFactMark(cause) }
         quantity = conflict.quantity
+        damaged = conflict.damaged
         promises = conflict.promises.map(\.text)
         mismatch = conflict.mismatch?.word ?? ""
         if let wanted = conflict.wanted { self.wanted = ProtoMoney(wanted) }
@@ -117,5 +118,7 @@ extension ProtoFactTrace {
         totals = trace.totals
         if let paid = trace.payment { payment = ProtoPayment(paid) }
         fate = ProtoFactFate(trace.fate)
+        reason = trace.reason?.text ?? ""
+        document = trace.document?.text ?? ""
     }
 }

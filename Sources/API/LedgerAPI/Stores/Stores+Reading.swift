@@ -95,6 +95,7 @@ extension FactTrace {
             payment: Payment(proto.payment),
             totals: proto.totals
         )
+        (reason, document) = (Reference(proto.reason), Reference(proto.document))
     }
 }
 
@@ -119,6 +120,7 @@ extension Conflict {
             quantity: proto.quantity
         )
         self.promises = promises
+        damaged = proto.damaged
         mismatch = Refusal.Reason(word: proto.mismatch)
         wanted = proto.hasWanted ? Money(proto.wanted) : nil
     }

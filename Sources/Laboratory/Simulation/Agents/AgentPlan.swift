@@ -35,6 +35,8 @@ struct AgentPlan: Sendable {
     var corrects: Bool
     /// Whether every other item is sold by weight.
     var weighs = false
+    /// Whether tills send exchanges, each together with a sale of the same item.
+    var exchanges = false
     var settings: AgentSettings
     var onlineShare: UInt8
     /// How often all feeds advance in a many-store run, or nil to advance them after every log entry.

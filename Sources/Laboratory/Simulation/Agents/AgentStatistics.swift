@@ -42,6 +42,9 @@ package struct AgentStatistics: Equatable, Sendable {
     package var refunds = 0
     /// The number of refunds that tills refused because they exceeded the payment.
     package var refundsRefused = 0
+    package var exchanges = 0
+    /// The number of facts with damaged goods that were booked as adjustments.
+    package var unmatchedDamage = 0
     package var purchases = 0
     /// The number of deliveries against purchase orders that were reported as facts.
     package var deliveries = 0
@@ -90,6 +93,8 @@ package struct AgentStatistics: Equatable, Sendable {
         unpaid += other.unpaid
         refunds += other.refunds
         refundsRefused += other.refundsRefused
+        exchanges += other.exchanges
+        unmatchedDamage += other.unmatchedDamage
         purchases += other.purchases
         deliveries += other.deliveries
         lateDeliveries += other.lateDeliveries
@@ -114,6 +119,7 @@ package struct AgentStatistics: Equatable, Sendable {
             "counts     \(lateCounts) overtook a store's sales and opened a conflict",
             "orders     \(paidAtTills) paid at tills, \(paidElsewhere) paid elsewhere, \(unpaid) cancelled unpaid",
             "refunds    \(refunds) booked, \(refundsRefused) refused as too large",
+            "returns    \(exchanges) exchanges, \(unmatchedDamage) unmatched facts with damaged goods",
             "purchases  \(purchases) orders, \(deliveries) deliveries as facts, \(lateDeliveries) with a conflict",
             "costs      \(valuedMovements) movements valued, \(costDifferences) differences booked",
             "weights    \(weighedSales) sales, \(heavierHandOvers) hand-overs heavier than ordered",

@@ -178,8 +178,25 @@ extension AgentWorld {
                     """
                 )
             }
+            try judge(damaged: acknowledgedFacts.damaged, in: booked ?? row)
         }
         if mustBeKnown { try checkBookStock(of: agent) }
+    }
+
+    /// Checks that a fact's damaged units became unavailable, whether or not the fact matched its document.
+    private func judge(damaged: [SKU: Quantity], in row: JournalRow) throws(Violation) {
+        var marked: [SKU: Quantity] = [:]
+        for movement in row.movements where movement.unavailable > 0 {
+            guard let sku = cluster.state.item(movement.key.item)?.sku else { continue }
+            marked[sku] = movement.unavailable
+        }
+        guard marked == damaged else {
+            throw Violation(
+                .ledger,
+                "a till reported \(damaged) as damaged, but row \(row.sequence) made \(marked) unavailable"
+            )
+        }
+        if !damaged.isEmpty, row.reason == .unmatchedFact { statistics.unmatchedDamage += 1 }
     }
 
     /// Checks that a fully synced agent has the same items, offers and stock as the ledger.
@@ -209,13 +226,15 @@ extension AgentWorld {
                 )
             }
             let level = cluster.state.level(key)
-            guard stock.onHand == level.onHand, stock.reserved == level.reserved else {
+            guard stock.onHand == level.onHand, stock.reserved == level.reserved,
+                stock.unavailable == level.unavailable
+            else {
                 throw Violation(
                     .history,
                     """
-                    \(agent.location)#\(agent.index) has \(stock.onHand) \(sku) on hand and \(stock.reserved) \
-                    reserved, but the ledger has \(level) at \(cluster.state.header.position); the mirror is \
-                    \(String(describing: core.head.mirror))
+                    \(agent.location)#\(agent.index) has \(stock.onHand) \(sku) on hand, \(stock.unavailable) \
+                    unavailable and \(stock.reserved) reserved, but the ledger has \(level) at \
+                    \(cluster.state.header.position); the mirror is \(String(describing: core.head.mirror))
                     """
                 )
             }

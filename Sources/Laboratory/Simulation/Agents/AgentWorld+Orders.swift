@@ -5,7 +5,7 @@ import Ledger
 extension AgentWorld {
     private static let recipient = Recipient(name: "A customer", contact: "customer@example.com")
     /// The unit price at which tills sell when they report a payment.
-    private static let price = Money(amount: 100, currency: "EUR")
+    static let price = Money(amount: 100, currency: "EUR")
 
     func confirm(_ id: ReservationID) {
         cluster.send(
@@ -79,15 +79,20 @@ extension AgentWorld {
             amount = total(of: quantity, line.sku, at: price)
         default: return request
         }
-        request.payment = Payment(
+        request.payment = cash(amount)
+        return request
+    }
+
+    /// Returns a till's payment or refund in cash.
+    func cash(_ amount: Int64) -> Payment {
+        Payment(
             receipt: Reference(unchecked: "231114"),
             currency: Self.price.currency,
             tenders: [Payment.Part(label: Payment.cash, amount: amount)]
         )
-        return request
     }
 
-    private func total(of quantity: Quantity, _ sku: SKU, at price: Money) -> Int64 {
+    func total(of quantity: Quantity, _ sku: SKU, at price: Money) -> Int64 {
         cluster.state.measure(of: sku).total(of: quantity, at: price.amount)
     }
 

@@ -12,6 +12,7 @@ extension AgentWorld {
         guard !open.isEmpty else { return }
         let agent = chance.pick(open)
         lastRequest += 1
+        if plan.exchanges, chance.once(in: 6) { return try raceExchange(at: agent) }
         let request = addingPayment(to: request(at: agent))
         try submit(request, at: agent)
         // An impatient till sends its request twice.
@@ -100,7 +101,7 @@ extension AgentWorld {
     /// Records the answer that a till received, which must stay true whatever happens to the agent later.
     func receive(_ answer: TillAnswer, _ ticket: UInt64, _ agent: SimulatedAgent) throws(Violation)
     {
-        guard agent.open.removeValue(forKey: ticket) != nil else {
+        guard let request = agent.open.removeValue(forKey: ticket) else {
             throw Violation(.answers, "a till request was answered twice: \(answer)")
         }
         switch answer {
@@ -110,22 +111,31 @@ extension AgentWorld {
         case .unavailable: statistics.unanswered += 1
         case .done(let receipt):
             statistics.done += 1
-            guard receipt.sequence > 0 else { return }
-            let acknowledgedFacts = acknowledgedFact(behind: receipt, at: agent)
-            if let before = agent.acknowledgedFacts[receipt.sequence],
-                before.changes != acknowledgedFacts.changes
-            {
-                throw Violation(
-                    .answers,
-                    "\(agent.location)#\(agent.index) issued two different receipts for fact \(receipt.sequence)"
-                )
+            try checkOverdraft(of: receipt, for: request, at: agent)
+            if case .exchange(for: let returned)? = receipt.detail {
+                statistics.exchanges += 1
+                try keep(returned, at: agent)
             }
-            if agent.acknowledgedFacts[receipt.sequence] == nil {
-                agent.acknowledgedFacts[receipt.sequence] = acknowledgedFacts
-            }
-            if let sale = receipt.sale, let line = receipt.lines.first {
-                agent.sales.append((sale, line.sku, line.quantity))
-            }
+            try keep(receipt, at: agent)
+        }
+    }
+
+    private func keep(_ receipt: TillReceipt, at agent: SimulatedAgent) throws(Violation) {
+        guard receipt.sequence > 0 else { return }
+        let acknowledgedFacts = acknowledgedFact(behind: receipt, at: agent)
+        if let before = agent.acknowledgedFacts[receipt.sequence],
+            before.changes != acknowledgedFacts.changes
+        {
+            throw Violation(
+                .answers,
+                "\(agent.location)#\(agent.index) issued two different receipts for fact \(receipt.sequence)"
+            )
+        }
+        if agent.acknowledgedFacts[receipt.sequence] == nil {
+            agent.acknowledgedFacts[receipt.sequence] = acknowledgedFacts
+        }
+        if let sale = receipt.sale, let line = receipt.lines.first {
+            agent.sales.append((sale, line.sku, line.quantity))
         }
     }
 
@@ -140,6 +150,9 @@ extension AgentWorld {
         else { return known }
         for line in fact.command.movedOnHand {
             known.changes[line.sku, default: 0] += line.quantity
+        }
+        for line in fact.command.damagedUnits where line.quantity > 0 {
+            known.damaged[line.sku] = line.quantity
         }
         if case .returnGoods(let goods) = fact.command { known.returnID = goods.returnID }
         return known
@@ -240,6 +253,17 @@ extension AgentWorld {
 }
 
 extension Command {
+    /// The units that each line of a fact's command reports as damaged.
+    fileprivate var damagedUnits: [(sku: SKU, quantity: Quantity)] {
+        switch self {
+        case .returnGoods(let command) where command.disposition == .damaged: movedOnHand
+        case .markUnavailable(let command): command.lines.map { ($0.sku, $0.quantity) }
+        case .receiveTransfer(let command): command.lines.map { ($0.sku, $0.rejected) }
+        case .receivePurchase(let command): command.lines.map { ($0.sku, $0.rejected) }
+        default: []
+        }
+    }
+
     /// The change in units on hand that each line of a fact's command makes.
     var movedOnHand: [(sku: SKU, quantity: Quantity)] {
         switch self {

@@ -70,8 +70,9 @@ final class AgentWorld {
     ) {
         chance = Chance(seed: seed)
         var plan = AgentPlan(&chance)
-        // The seed decides this without a draw, so that the other runs stay as they are.
+        // The seed decides these without a draw, so that the other runs stay as they are.
         plan.weighs = seed.isMultiple(of: 3)
+        plan.exchanges = seed % 4 == 1
         if let stores { plan.becomeChain(of: stores) }
         #if KNOWN_BUGS
         plan.settings.knownBug = bug

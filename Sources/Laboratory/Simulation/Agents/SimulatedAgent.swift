@@ -10,6 +10,8 @@ final class SimulatedAgent {
     struct AcknowledgedFact {
         /// The change in units on hand, by item.
         var changes: [SKU: Quantity]
+        /// The units that were reported as damaged, by item.
+        var damaged: [SKU: Quantity] = [:]
         /// The id of a return that the agent also sent as a command.
         var returnID: Reference?
         /// Whether the database that held the fact was lost before the fact reached the ledger.

@@ -78,6 +78,7 @@ extension [UInt8] {
     }
 
     mutating func append(trace: FactTrace) {
+        trace.numberedFields.writeAsPrefix(to: &self)
         append(mark: trace.mark)
         append(hash: trace.hash)
         append(varint: trace.claimedTime.microseconds)
@@ -190,6 +191,7 @@ extension ByteCursor {
     }
 
     mutating func trace(_ bytes: RawSpan) throws(LedgerCodecError) -> FactTrace {
+        let fields = try NumberedFields(prefixAt: &self, bytes)
         var trace = FactTrace(
             mark: try mark(bytes),
             hash: try hash(bytes),
@@ -197,11 +199,30 @@ extension ByteCursor {
             prices: try prices(bytes),
             fate: []
         )
+        try trace.load(fields)
         let flagged = try varint(bytes)
         trace.fate = try Self.fate(flagged & ~totalsFlag)
         guard flagged & totalsFlag != 0 else { return trace }
         trace.totals = try totals(bytes)
         guard !trace.totals.isEmpty else { throw .notCanonical }
         return trace
+    }
+}
+
+extension FactTrace: HasNumberedFields {
+    var numberedFields: NumberedFields {
+        var fields = NumberedFields()
+        if let reason { fields.add(1) { $0.append(identifier: reason) } }
+        if let document { fields.add(2) { $0.append(identifier: document) } }
+        return fields
+    }
+
+    mutating func read(_ fields: NumberedFields) throws(LedgerCodecError) {
+        func reference(_ number: UInt8) throws(LedgerCodecError) -> Reference? {
+            try fields.value(number) { cursor, bytes throws(LedgerCodecError) -> Reference in
+                try cursor.identifier(bytes)
+            }
+        }
+        (reason, document) = (try reference(1), try reference(2))
     }
 }

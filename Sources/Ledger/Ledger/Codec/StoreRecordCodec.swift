@@ -172,6 +172,7 @@ extension [UInt8] {
     }
 
     mutating func append(conflict: Conflict) {
+        conflict.numberedFields.writeAsPrefix(to: &self)
         append(conflict.kind.rawValue)
         append(identifier: conflict.location)
         append(identifierIfAny: conflict.sku)
@@ -250,6 +251,7 @@ extension ByteCursor {
     }
 
     mutating func conflict(_ bytes: RawSpan) throws(LedgerCodecError) -> Conflict {
+        let fields = try NumberedFields(prefixAt: &self, bytes)
         var conflict = Conflict(
             kind: try enumeration(bytes),
             location: try identifier(bytes),
@@ -269,6 +271,7 @@ extension ByteCursor {
             conflict.mismatch = mismatch
         }
         conflict.wanted = try priceIfAny(bytes)
+        try conflict.load(fields)
         return conflict
     }
 

@@ -233,7 +233,8 @@ extension LedgerRules {
         case .grantAllotment(let command): try grant(command, origin, &state, &pending)
         case .recallAllotment(let command): try recall(command, &state)
         case .revokeAllotment(let command): try revoke(command, &state, &pending, &changes)
-        case .resolveConflict(let command): try resolve(command, &state, &pending, &changes)
+        case .resolveConflict(let command):
+            try resolve(command, origin, &state, &pending, &changes)
         case .replayFact(let command): try replay(command, origin, &state, &changes)
         case .setAccess(let command): try setAccess(command, origin, &state, &changes)
         case .setRetention(let command): try setRetention(command, &state)

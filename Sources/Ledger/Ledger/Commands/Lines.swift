@@ -20,18 +20,25 @@ public struct ItemLine: Equatable, Sendable {
     }
 }
 
-/// The change of on-hand stock that one line of a fact reports.
+/// The change of stock that one line of a fact reports.
 struct PhysicalLine {
     let sku: SKU
     /// The location, or nil for the store that reports the fact.
     let location: LocationID?
     /// The change of on-hand stock, which is negative when goods left.
     let change: Quantity
+    /// The change of unavailable stock, which is positive when goods are damaged or set aside.
+    var damaged: Quantity = 0
 }
 
 extension StockLine {
-    func moving(_ sign: Quantity) -> PhysicalLine {
-        PhysicalLine(sku: sku, location: location, change: sign * quantity)
+    func moving(_ sign: Quantity, damaged: Quantity = 0) -> PhysicalLine {
+        PhysicalLine(
+            sku: sku,
+            location: location,
+            change: sign * quantity,
+            damaged: damaged * quantity
+        )
     }
 }
 

@@ -44,7 +44,7 @@ extension JournalRow {
     private var unmatchedTrade: ValueFlow? {
         guard case .fact(let trace, actor: _, outcome: _) = cause else { return nil }
         let isInbound = movements.contains { $0.onHand > 0 }
-        if !trace.prices.isEmpty || trace.payment != nil {
+        if !trace.prices.isEmpty || trace.payment != nil || reason == .lateItem {
             return isInbound ? .customerReturn : .sale
         }
         // The connector books a source's returns as adjustments, because it doesn't know their sales.

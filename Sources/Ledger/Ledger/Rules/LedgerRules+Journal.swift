@@ -72,7 +72,7 @@ extension Reference {
     public static let lostInTransit = Reference(unchecked: "LOST_IN_TRANSIT")
     /// The reason code of a journal row that books a fact as an adjustment because the fact doesn't match its document.
     public static let unmatchedFact = Reference(unchecked: "UNMATCHED_FACT")
-    /// The reason code of a journal row that books units of an item that was added to the catalogue late.
+    /// The reason code of a journal row that books the sale of an item that was added to the catalogue late.
     public static let lateItem = Reference(unchecked: "LATE_ITEM")
     /// The reason code of a journal row that cancels an order because it was not paid in time.
     public static let unpaid = Reference(unchecked: "UNPAID")

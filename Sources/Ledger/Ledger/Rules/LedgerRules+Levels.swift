@@ -93,7 +93,7 @@ extension LedgerRules {
                 booked.append((requested, line.key))
             }
         }
-        for (line, key) in booked { try noteCount(line, at: key, &state) }
+        for (line, key) in booked { try noteCount(line, at: key, origin, &state) }
         return applied.isEmpty
             ? .refused(.countOutdated(outdated))
             : .counted(applied: applied, outdated: outdated)

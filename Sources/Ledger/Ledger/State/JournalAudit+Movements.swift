@@ -76,6 +76,8 @@ extension Movement {
         case .count where isOfAllotments, .returnGoods where isOfAllotments,
             .returnAllotment where isOfAllotments:
             return true
+        // The adjustment that replaces a fact also moves the fact's damaged units.
+        case .adjust where row.reason == .unmatchedFact: return alone.isOfGoods
         default: return alone.isAllowed(in: row.kind)
         }
     }

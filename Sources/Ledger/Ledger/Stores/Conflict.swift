@@ -31,12 +31,18 @@ public struct Conflict: Equatable, Sendable {
     public var cause: FactMark?
     /// The number of missing units, or the pending change of on-hand stock, which may be negative.
     public var quantity: Quantity = 0
+    /// The units that the fact reported as damaged or set aside, or a negative number if it removed such units.
+    public var damaged: Quantity = 0
     /// The first few reservations at risk: holds and then confirmed orders, each newest first.
     public var promises: [ReservationID] = []
     /// The reason why the fact didn't match its document, or nil if the kind is not `unmatched`.
     public var mismatch: Refusal.Reason?
     /// The price that the store tried to set, if the kind is `edit`.
     public var wanted: Money?
+    /// The total cost of the pending units, if an unknown item was delivered with one.
+    package var cost: Money?
+    /// The time, price and document of the pending units, if an unknown item was sold.
+    package var sale: FactTrace?
 
     public init(
         kind: Kind,

@@ -105,6 +105,10 @@ public struct FactTrace: Equatable, Sendable {
     public var fate: FactFate
     /// The payment for a sale or an order, or the refund for a return, if the till reported one.
     public var payment: Payment?
+    /// The fact's own reason code, if its row has none or another.
+    public var reason: Reference?
+    /// The fact's own document, if its row has another.
+    public var document: Reference?
 
     public init(
         mark: FactMark,

@@ -7,6 +7,8 @@ extension Validation {
         case .returnAllotment(let command): check(some: command.lines)
         default: check(fact.command)
         }
+        // The sums in the lines can overflow unless their quantities are valid.
+        guard violations.isEmpty else { return }
         let lines = fact.command.physicalLines
         let count = lines.count
         require(

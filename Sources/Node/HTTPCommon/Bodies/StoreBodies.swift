@@ -59,6 +59,7 @@ extension ByteBuffer {
         writeStaticString(",\"fact\":")
         if let mark = conflict.cause { writeMark(mark) } else { writeStaticString("null") }
         writeNumber("quantity", conflict.quantity)
+        writeNumber("damaged", conflict.damaged)
         writeList(",\"promises\":", conflict.promises) { $0.writeJSONString($1.text) }
         writeText(",\"mismatch\":", conflict.mismatch?.word)
         writeStaticString(",\"wanted\":")
@@ -80,6 +81,8 @@ extension ByteBuffer {
         if !trace.totals.isEmpty { writeList(",\"totals\":", trace.totals) { $0.writeDecimal($1) } }
         writeList(",\"notes\":", trace.fate.words) { $0.writeJSONString($1) }
         writePayment(ifAny: trace.payment)
+        if let reason = trace.reason { writeText(",\"reason\":", reason.text) }
+        if let document = trace.document { writeText(",\"document\":", document.text) }
         writeStaticString("}")
     }
 

@@ -46,6 +46,7 @@ extension OpenAPI {
             "time": ref("Time"),
             "fact": ref("FactMark"),
             "quantity": ref("Quantity"),
+            "damaged": ref("Quantity"),
             "promises": list(of: "Identifier"),
             "mismatch": optionalText,
             "wanted": ref("Price"),
@@ -69,8 +70,10 @@ extension OpenAPI {
                 ],
                 "notes": ["type": "array", "items": oneOf(FactFate.all.words)],
                 "payment": ref("Payment"),
+                "reason": ref("Identifier"),
+                "document": ref("Identifier"),
             ],
-            optional: ["totals", "payment"]
+            optional: ["totals", "payment", "reason", "document"]
         ),
     ]
 

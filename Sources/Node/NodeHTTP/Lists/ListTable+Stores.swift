@@ -56,5 +56,6 @@ extension ListTable<ConflictList.Row> {
         ListColumn("mismatch", .optional(.text)) { $0.conflict.mismatch?.word },
         ListColumn("wanted", .price) { $0.conflict.wanted },
         ListColumn("price", .price) { $0.price },
+        ListColumn("damaged", .steps) { ($0.conflict.damaged, $0.measure) },
     ]
 }

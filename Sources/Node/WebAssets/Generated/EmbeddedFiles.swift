@@ -4312,6 +4312,10 @@ addWords({
   conflictOfficePrice: ["Keep head office’s price", "Manter o preço da central"],
   conflictOfficePriceText: ["Head office’s price for {product} will stay at {store}.", "O preço da central para {product} continua valendo em {store}."],
   conflictResolve: ["Resolve conflict", "Resolver o conflito"],
+  conflictBookText: [
+    "The stock of {product} at {store} will change by {change}, unless a count since then already includes that.",
+    "O estoque de {product} em {store} vai mudar em {change}, a menos que uma contagem posterior já inclua isso."],
+  conflictDamaged: ["Damaged, and kept off sale: {units}.", "Com avaria, e fora de venda: {units}."],
   conflictStockChanges: ["The stock of {product} at {store} will change by {change}.", "O estoque de {product} em {store} vai mudar em {change}."],
   conflictCreated: ["Product added.", "Produto cadastrado."],
   conflictSeeStore: ["See the store", "Ver a loja"],
@@ -4441,7 +4445,7 @@ function explain(conflict) {
     case "UNKNOWN_ITEM":
       // A title means that the product has been added to the catalogue since.
       return { title: "conflictUnknown", decisions: [
-        title === null ? createProduct(conflict) : decide(conflict, "APPLY", "item-created", "conflictBook", "conflictStockChanges"),
+        title === null ? createProduct(conflict) : decide(conflict, "APPLY", "item-created", "conflictBook", "conflictBookText"),
         decide(conflict, "DISMISS", "not-our-item", "conflictIgnore"),
       ] };
     case "UNMATCHED":
@@ -4465,6 +4469,7 @@ function conflictCard(conflict) {
   const sentence = text ?? `${title}Text`;
   const node = card({ title: t(title), lead: `${locationName(conflict.location)} · ${when(conflict.time)}` },
     h("p", {}, t(isMeasured(conflict) && hasText(`${sentence}Measured`) ? `${sentence}Measured` : sentence, wording(conflict)),
+      conflict.damaged > 0 && ` ${t("conflictDamaged", { units: formatQuantity(conflict.damaged, conflict) })}`,
       remark && h("span", { class: "muted" }, ` ${t(remark)}`)),
     h("div", { class: "actions" }, may("conflicts") && decisions, steps));
   node.classList.add("conflict");

@@ -96,6 +96,10 @@ addWords({
   conflictOfficePrice: ["Keep head office’s price", "Manter o preço da central"],
   conflictOfficePriceText: ["Head office’s price for {product} will stay at {store}.", "O preço da central para {product} continua valendo em {store}."],
   conflictResolve: ["Resolve conflict", "Resolver o conflito"],
+  conflictBookText: [
+    "The stock of {product} at {store} will change by {change}, unless a count since then already includes that.",
+    "O estoque de {product} em {store} vai mudar em {change}, a menos que uma contagem posterior já inclua isso."],
+  conflictDamaged: ["Damaged, and kept off sale: {units}.", "Com avaria, e fora de venda: {units}."],
   conflictStockChanges: ["The stock of {product} at {store} will change by {change}.", "O estoque de {product} em {store} vai mudar em {change}."],
   conflictCreated: ["Product added.", "Produto cadastrado."],
   conflictSeeStore: ["See the store", "Ver a loja"],

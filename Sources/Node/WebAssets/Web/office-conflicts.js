@@ -116,7 +116,7 @@ function explain(conflict) {
     case "UNKNOWN_ITEM":
       // A title means that the product has been added to the catalogue since.
       return { title: "conflictUnknown", decisions: [
-        title === null ? createProduct(conflict) : decide(conflict, "APPLY", "item-created", "conflictBook", "conflictStockChanges"),
+        title === null ? createProduct(conflict) : decide(conflict, "APPLY", "item-created", "conflictBook", "conflictBookText"),
         decide(conflict, "DISMISS", "not-our-item", "conflictIgnore"),
       ] };
     case "UNMATCHED":
@@ -140,6 +140,7 @@ function conflictCard(conflict) {
   const sentence = text ?? `${title}Text`;
   const node = card({ title: t(title), lead: `${locationName(conflict.location)} · ${when(conflict.time)}` },
     h("p", {}, t(isMeasured(conflict) && hasText(`${sentence}Measured`) ? `${sentence}Measured` : sentence, wording(conflict)),
+      conflict.damaged > 0 && ` ${t("conflictDamaged", { units: formatQuantity(conflict.damaged, conflict) })}`,
       remark && h("span", { class: "muted" }, ` ${t(remark)}`)),
     h("div", { class: "actions" }, may("conflicts") && decisions, steps));
   node.classList.add("conflict");

@@ -96,7 +96,8 @@ extension AgentCore {
         let prices = lines.compactMap(\.price)
         if plan.isSale, prices.count == lines.count { plan.prices = prices }
         // The goods have left, so a sale whose total is beyond the ledger's limit is booked without prices.
-        if needsMeasuredFlag(plan), totals(of: plan).contains(where: { $0 > LedgerLimits.priceMax }) {
+        if needsMeasuredFlag(plan), totals(of: plan).contains(where: { $0 > LedgerLimits.priceMax })
+        {
             plan.prices = []
         }
         let sequence = head.sequence

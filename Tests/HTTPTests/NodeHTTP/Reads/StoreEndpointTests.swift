@@ -47,7 +47,7 @@ import Testing
             let conflict = """
                 {"conflict":"7-100000002-9-c8","kind":"UNMATCHED","location":"s1","sku":"tea",\
                 "position":7,"time":"2025-11-25T18:00:00.000000Z","fact":{"location":"s1",\
-                "epoch":2,"sequence":9},"quantity":-3,"promises":["r1","r2"],\
+                "epoch":2,"sequence":9},"quantity":-3,"damaged":0,"promises":["r1","r2"],\
                 "mismatch":"SALE_EXISTS","wanted":{"amount":5,"currency":"EUR"}}
                 """
             let one = try await server.get("/v1/conflicts?location=s1")
@@ -57,7 +57,7 @@ import Testing
                 all.body == """
                     {"conflicts":[\(conflict),{"conflict":"9-200000000-0-0","kind":"FORK",\
                     "location":"s2","sku":null,"position":8,"time":"2025-11-25T18:00:01.000000Z",\
-                    "fact":null,"quantity":0,"promises":[],"mismatch":null,"wanted":null}],\
+                    "fact":null,"quantity":0,"damaged":0,"promises":[],"mismatch":null,"wanted":null}],\
                     "nextPageToken":null}
 
                     """

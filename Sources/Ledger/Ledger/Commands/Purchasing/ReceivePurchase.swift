@@ -50,8 +50,14 @@ extension ReceivePurchase: FactCommand {
     var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote(document: Reference(to: order)) }
     var physicalLines: [PhysicalLine] {
-        // A fact's lines are read during its validation, when the sum may still overflow.
-        lines.map { PhysicalLine(sku: $0.sku, location: location, change: $0.ok &+ $0.rejected) }
+        lines.map {
+            PhysicalLine(
+                sku: $0.sku,
+                location: location,
+                change: $0.ok + $0.rejected,
+                damaged: $0.rejected
+            )
+        }
     }
 
     static func allows(_ move: Movement) -> Bool {

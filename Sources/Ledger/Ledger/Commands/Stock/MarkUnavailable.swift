@@ -22,7 +22,7 @@ extension MarkUnavailable: FactCommand {
     var reach: Set<CommandReach>? { lines.locations }
     var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote(reason: reason, document: document) }
-    var physicalLines: [PhysicalLine] { lines.map { $0.moving(0) } }
+    var physicalLines: [PhysicalLine] { lines.map { $0.moving(0, damaged: 1) } }
 
     static func allows(_ move: Movement) -> Bool {
         move.isOfGoods && move.onHand == 0 && move.unavailable != 0

@@ -85,7 +85,12 @@ extension ReturnGoods: FactCommand {
     var hasOptions: Bool { returnID != nil || refund != nil }
     var physicalLines: [PhysicalLine] {
         lines.map {
-            PhysicalLine(sku: $0.sku, location: $0.location ?? $0.soldAt, change: $0.quantity)
+            PhysicalLine(
+                sku: $0.sku,
+                location: $0.location ?? $0.soldAt,
+                change: $0.quantity,
+                damaged: disposition == .damaged ? $0.quantity : 0
+            )
         }
     }
 

@@ -6,7 +6,7 @@ public struct ResolveConflict: Equatable, Sendable {
     public enum Decision: UInt8, Sendable {
         /// Closes the conflict and leaves the ledger's stock and prices unchanged.
         case dismiss = 1
-        /// Books the conflict's pending units, or adopts the store's price.
+        /// Books the conflict's pending units unless a later count includes them, or adopts the store's price.
         case apply = 2
     }
 
@@ -32,7 +32,9 @@ extension ResolveConflict: LedgerCommand {
         JournalNote(reason: reason, document: Reference(unchecked: conflict.description))
     }
 
-    static func allows(_ move: Movement) -> Bool { Adjust.allows(move) }
+    static func allows(_ move: Movement) -> Bool {
+        move.isOfGoods && move.onHand | move.unavailable != 0
+    }
 
     func validate(_ validation: inout Validation) {
         validation.require(conflict.isConflict, "conflict", "must name a conflict")

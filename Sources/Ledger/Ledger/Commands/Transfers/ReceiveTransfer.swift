@@ -47,7 +47,14 @@ extension ReceiveTransfer: FactCommand {
         )
     }
     var physicalLines: [PhysicalLine] {
-        lines.map { PhysicalLine(sku: $0.sku, location: nil, change: $0.ok + $0.rejected) }
+        lines.map {
+            PhysicalLine(
+                sku: $0.sku,
+                location: nil,
+                change: $0.ok + $0.rejected,
+                damaged: $0.rejected
+            )
+        }
     }
 
     static func allows(_ move: Movement) -> Bool {

@@ -138,6 +138,7 @@ extension LedgerRules {
     /// Applies a person's decision to an open conflict.
     static func resolve<State: LedgerRows>(
         _ command: ResolveConflict,
+        _ origin: CommandOrigin,
         _ state: inout State,
         _ pending: inout PendingLevels,
         _ changes: inout LedgerChanges
@@ -166,6 +167,16 @@ extension LedgerRules {
             )
             switch try resolve([line], to: .record, &state) {
             case .refused(let refusal): return .refused(refusal)
+            case .merged(let lines) where conflict.kind == .unknownItem:
+                let refusal = try bookLateItem(
+                    conflict,
+                    lines[0],
+                    origin,
+                    &state,
+                    &pending,
+                    &changes
+                )
+                if let refusal { return .refused(refusal) }
             case .merged(let lines):
                 let outcome = try moveOnHand(lines, sign: 1, &state, &pending)
                 if outcome.isRefusal { return outcome }

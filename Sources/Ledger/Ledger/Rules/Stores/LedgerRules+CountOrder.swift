@@ -11,9 +11,11 @@ extension LedgerRules {
     static func noteCount<State: LedgerRows>(
         _ line: CountLine,
         at key: LevelKey,
+        _ origin: CommandOrigin,
         _ state: inout State
     ) throws(State.Failure) {
         guard var agent = try agent(key.location, &state) else { return }
+        try noteCounted(line.sku, at: key.location, agent, origin, &state)
         try closeCountConflict(at: key, &state)
         guard line.counted != line.book else { return }
         agent.lastCountTime = state.header.logTime

@@ -9,6 +9,8 @@ extension LedgerRules {
         var sale: SaleID?
         /// Whether the fact reports a return that a command has already booked.
         var isRepeat = false
+        /// The fact's own reason and document, where an adjustment has replaced them.
+        var replaced = JournalNote()
     }
 
     /// Books a fact's command, or an adjustment if it doesn't match its document; returns nil on overflow.
@@ -36,14 +38,8 @@ extension LedgerRules {
         guard case .refused(let refusal) = outcome else {
             if let mismatch = pending.mismatch {
                 fate.insert(.unmatched)
-                openConflict(
-                    mismatch,
-                    sku: pending.mismatchedItem ?? command.physicalLines.first?.sku,
-                    units: 0,
-                    mark,
-                    key,
-                    &state
-                )
+                let sku = pending.mismatchedItem ?? command.physicalLines.first?.sku
+                openConflict(mismatch, sku: sku, units: 0, mark, key, &state)
             }
             return Booking(
                 kind: command.kind,
@@ -64,22 +60,54 @@ extension LedgerRules {
         }
         fate.insert(.unmatched)
         pending = PendingLevels(cause: mark)
-        let moved = command.physicalLines.filter { $0.change != 0 }.map {
-            StockLine(sku: $0.sku, location: mark.location, quantity: $0.change)
+        return try adjust(for: command, refusal.reason, mark, key, origin, &state, &pending)
+    }
+
+    /// Books the stock changes of a fact that doesn't match its document as an adjustment; returns nil on overflow.
+    private static func adjust<State: LedgerRows>(
+        for command: Command,
+        _ mismatch: Refusal.Reason,
+        _ mark: FactMark,
+        _ key: LocationKey,
+        _ origin: CommandOrigin,
+        _ state: inout State,
+        _ pending: inout PendingLevels
+    ) throws(State.Failure) -> Booking? {
+        // Older releases book only the change on hand, and all nodes must write identical rows.
+        let keepsDetails = origin.featureVersion >= .fourthRelease
+        var lines = command.physicalLines
+        if !keepsDetails { for index in lines.indices { lines[index].damaged = 0 } }
+        lines.removeAll { $0.change == 0 && $0.damaged == 0 }
+        var views: [LevelView] = []
+        for line in lines {
+            let slot = try pending.slot(of: levelKey(line.sku, mark.location, &state), &state)
+            guard pending.add(onHand: line.change, damaged: line.damaged, slot) else { return nil }
+            views.append(
+                LevelView(sku: line.sku, location: mark.location, level: pending.level(slot))
+            )
         }
-        guard case .merged(let lines) = try resolve(moved, to: .record, &state) else {
-            preconditionFailure("the fact's items and store were already looked up")
-        }
-        let corrected = try moveOnHand(lines, sign: 1, &state, &pending)
-        guard !corrected.isRefusal else { return nil }
-        let units = lines.reduce(0) { $0 + $1.quantity }
-        openConflict(refusal.reason, sku: lines.first?.sku, units: units, mark, key, &state)
-        return Booking(
+        let named = lines.first { $0.damaged > 0 } ?? lines.first
+        openConflict(
+            mismatch,
+            sku: named?.sku,
+            units: keepsDetails ? named?.change ?? 0 : lines.reduce(0) { $0 + $1.change },
+            damaged: named?.damaged ?? 0,
+            mark,
+            key,
+            &state
+        )
+        let note = command.journalNote
+        var booking = Booking(
             kind: .adjust,
-            outcome: corrected,
+            outcome: .levels(views),
             reason: .unmatchedFact,
             document: command.subject ?? note.document
         )
+        if keepsDetails {
+            booking.replaced.reason = note.reason
+            if booking.document != note.document { booking.replaced.document = note.document }
+        }
+        return booking
     }
 
     /// Opens the conflict about a fact that doesn't match the document that it names.
@@ -87,6 +115,7 @@ extension LedgerRules {
         _ mismatch: Refusal.Reason,
         sku: SKU?,
         units: Quantity,
+        damaged: Quantity = 0,
         _ mark: FactMark,
         _ key: LocationKey,
         _ state: inout State
@@ -100,7 +129,7 @@ extension LedgerRules {
             cause: mark,
             quantity: units
         )
-        conflict.mismatch = mismatch
+        (conflict.mismatch, conflict.damaged) = (mismatch, damaged)
         state.setStoreRecord(
             .conflict(conflict),
             key: .factConflict(key, mark.epoch, mark.sequence, line: LedgerLimits.factLinesMax)
@@ -129,6 +158,16 @@ extension LedgerRules {
             try returnGoods(goods.refunding(receipt.payment), origin, &state, &pending, &changes)
         default: try execute(command, origin, &state, &pending, &changes)
         }
+    }
+}
+
+extension PendingLevels {
+    /// Moves stock as a fact's line reports it, or returns false on overflow.
+    ///
+    /// The ledger may know fewer unavailable units than the store removed, and then removes those that it has.
+    mutating func add(onHand: Quantity, damaged: Quantity, _ slot: Int) -> Bool {
+        add(onHand, to: .onHand, slot)
+            && add(max(damaged, -level(slot).unavailable), to: .unavailable, slot)
     }
 }
 

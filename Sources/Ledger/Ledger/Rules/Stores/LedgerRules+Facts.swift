@@ -273,19 +273,25 @@ extension LedgerRules {
                 key: .quarantined(key, mark.epoch, mark.sequence)
             )
         }
+        var trace = FactTrace(
+            mark: mark,
+            hash: fact.hash,
+            claimedTime: fact.claimedTime,
+            prices: [],
+            fate: fate
+        )
+        // A fact with only unknown items is never replayed, so this row is the only record of its payment.
+        if origin.featureVersion >= .fourthRelease, !fate.contains(.quarantined),
+            case .known(let known) = fact.content
+        {
+            let note = known.command.journalNote
+            (trace.payment, trace.reason, trace.document) = (
+                known.payment, note.reason, note.document
+            )
+        }
         try append(
             kind: .setAsideFact,
-            cause: .fact(
-                FactTrace(
-                    mark: mark,
-                    hash: fact.hash,
-                    claimedTime: fact.claimedTime,
-                    prices: [],
-                    fate: fate
-                ),
-                actor: origin.actor,
-                outcome: .done
-            ),
+            cause: .fact(trace, actor: origin.actor, outcome: .done),
             movements: [],
             document: Reference(unchecked: mark.location.text),
             &state

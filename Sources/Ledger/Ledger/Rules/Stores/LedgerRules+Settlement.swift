@@ -60,7 +60,14 @@ extension LedgerRules {
         }
         for index in unknown {
             fate.insert(.unknownItem)
-            suspend(lines[index], index, mark, key, &state)
+            suspend(lines[index], index, of: fact, submitted, mark, key, origin, &state)
+        }
+        if case .count(let count) = fact.command {
+            // A book quantity of an unknown item consists of units that wait in conflicts, and are still to be booked.
+            for (index, line) in count.lines.enumerated()
+            where line.book == 0 || !unknown.contains(index) {
+                try noteCounted(line.sku, at: key, agent, origin, &state)
+            }
         }
         guard let booked else {
             try setAside(submitted, mark, fate, origin, key, &state)
@@ -102,22 +109,20 @@ extension LedgerRules {
             cures = try holdsToRelease(shortfalls, &state)
             if !cures.isEmpty { fate.insert(.curedHolds) }
         }
+        var trace = FactTrace(
+            mark: mark,
+            hash: submitted.hash,
+            claimedTime: submitted.claimedTime,
+            prices: booked.isRepeat ? [] : receipt.prices,
+            fate: fate,
+            // The command's row already shows the refund, which must count only once.
+            payment: booked.isRepeat ? nil : receipt.payment,
+            totals: booked.isRepeat ? [] : receipt.totals
+        )
+        (trace.reason, trace.document) = (booked.replaced.reason, booked.replaced.document)
         try append(
             kind: booked.kind,
-            cause: .fact(
-                FactTrace(
-                    mark: mark,
-                    hash: submitted.hash,
-                    claimedTime: submitted.claimedTime,
-                    prices: booked.isRepeat ? [] : receipt.prices,
-                    fate: fate,
-                    // The command's row already shows the refund, which must count only once.
-                    payment: booked.isRepeat ? nil : receipt.payment,
-                    totals: booked.isRepeat ? [] : receipt.totals
-                ),
-                actor: origin.actor,
-                outcome: booked.outcome
-            ),
+            cause: .fact(trace, actor: origin.actor, outcome: booked.outcome),
             movements: pending.changedMovements,
             costs: pending.costs,
             reason: booked.reason,
@@ -194,29 +199,6 @@ extension LedgerRules {
         // If `allotted` would overflow, skip the change and leave the units available to everybody.
         guard agent.canAllot(change), pending.add(change, to: .allotted, slot) else { return }
         set(allotment, line.level, change: change, of: &agent, &state)
-    }
-
-    /// Opens a conflict that holds a fact's line with an unknown item until a person resolves it.
-    private static func suspend<State: LedgerRows>(
-        _ line: PhysicalLine,
-        _ index: Int,
-        _ mark: FactMark,
-        _ key: LocationKey,
-        _ state: inout State
-    ) {
-        let conflict = Conflict(
-            kind: .unknownItem,
-            location: mark.location,
-            sku: line.sku,
-            openedAt: state.header.position,
-            openedTime: state.header.logTime,
-            cause: mark,
-            quantity: line.change
-        )
-        state.setStoreRecord(
-            .conflict(conflict),
-            key: .factConflict(key, mark.epoch, mark.sequence, line: index)
-        )
     }
 }
 
