@@ -448,7 +448,8 @@ let testing: [Target] = [
     tests(
         "NodeTests",
         imports: [
-            "ChangeFeed", "Doubles", "FreePorts", "JournalFeed", "Ledger", "LedgerDatabase",
+            "Carts", "ChangeFeed", "Doubles", "FreePorts", "JournalFeed", "Ledger",
+            "LedgerDatabase",
             "LedgerMachine", "LedgerQueries", "LedgerVerify", "NetSupport", "Node", "NodeHTTP",
             "NodeInterface", "Raft", "RaftLog", "RaftTransport", "Replica", "SQLiteSupport",
             "TestSupport", .logging, .nioCore, .nioPosix, .serviceLifecycle,

@@ -12,7 +12,7 @@ import time
 import uuid
 
 from command import figure, header, row
-from local_cluster import Cluster
+from local_cluster import NO_VISITOR_LIMITS, Cluster
 from local_line import between_nodes
 from local_store import ask
 
@@ -76,7 +76,7 @@ def all_are_made(cluster, name, leave, times):
 
 
 def main(times, milliseconds):
-    with tempfile.TemporaryDirectory() as folder, Cluster(folder, way_to=between_nodes(milliseconds, 200)) as nodes:
+    with tempfile.TemporaryDirectory() as folder, Cluster(folder, lambda _: NO_VISITOR_LIMITS, way_to=between_nodes(milliseconds, 200)) as nodes:
         nodes.stock(ITEMS)
         header("the leader leaves by", "holds", "failed", "longest wait, ms")
         planned = {"`cluster transfer-leader`": transfer, "SIGTERM": stop, "`cluster remove`": remove}

@@ -16,7 +16,7 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from command import figure, header, row
-from local_cluster import ESTOQUE, Cluster, free_ports
+from local_cluster import ESTOQUE, NO_VISITOR_LIMITS, Cluster, free_ports
 from local_store import STORE, ask
 
 # Each sample uses an item of its own, so that none has to wait for a new allotment.
@@ -42,7 +42,7 @@ class Setup(NamedTuple):
 @contextlib.contextmanager
 def started() -> Iterator[Setup]:
     """Runs three nodes and an agent, and waits until the agent holds every unit."""
-    with tempfile.TemporaryDirectory() as directory, Cluster(directory) as cluster:
+    with tempfile.TemporaryDirectory() as directory, Cluster(directory, lambda _: NO_VISITOR_LIMITS) as cluster:
         cluster.run("location", "upsert", STORE, "--name", "Store")
         cluster.bring("items", "sku,title,price,currency", (f"{sku},Thing,2.50,EUR" for sku in HELD + SOLD))
         cluster.bring("stock", "sku,location,receive", (f"{sku},{STORE},{UNITS}" for sku in HELD + SOLD))

@@ -14,6 +14,8 @@ ESTOQUE = os.path.abspath(os.environ.get("ESTOQUE", ROOT / ".build/release/estoq
 LOAD_GENERATORS = os.path.abspath(os.environ.get("LOAD_GENERATORS", os.path.dirname(ESTOQUE)))
 RESERVED = []
 AS_IN_THE_UNIT_FILE = {"GLIBC_TUNABLES": "glibc.malloc.tcache_count=1024"}
+# For loads whose carts all come from one address.
+NO_VISITOR_LIMITS = ("--visitor-holds", "none", "--visitor-share", "none", "--visitor-holds-all", "none")
 
 
 def built(path):
@@ -180,10 +182,11 @@ class Cluster:
         fields = pathlib.Path(f"/proc/{self.processes[name].pid}/stat").read_text().rsplit(")", 1)[1].split()
         return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
 
-    def metric(self, name, sample):
-        with self.open("/metrics", name) as answer:
-            return next(float(line.split()[1]) for line in answer.read().decode().splitlines()
-                        if line.startswith(sample + " "))
+    def health(self, name):
+        """What the node's readiness probe says, such as its `commit` and `applied` positions."""
+        request = urllib.request.Request(f"http://{self.nodes[name]['http']}/readyz", headers={"Accept": "application/json"})
+        with urllib.request.urlopen(request, timeout=10) as answer:
+            return json.load(answer)
 
     def status(self, names=None):
         """What `estoque cluster status` says; empty when nobody answers."""

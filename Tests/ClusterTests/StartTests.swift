@@ -62,7 +62,14 @@ extension ClusterTests {
 
         @Test(
             arguments: [
-                ([], "no limits", "none"),
+                ([], "20 holds per address, 50 % of an item, 10000 holds in total", "none"),
+                (
+                    [
+                        "--visitor-holds", "none", "--visitor-share", "none", "--visitor-holds-all",
+                        "none",
+                    ],
+                    "no limits", "none"
+                ),
                 (
                     ["--access", "roles"],
                     "20 holds per address, 50 % of an item, 10000 holds in total", "none"
@@ -73,12 +80,12 @@ extension ClusterTests {
                 ),
                 (
                     ["--visitor-share", "30", "--trusted-proxies", "10.0.0.0/8,::1"],
-                    "30 % of an item", "10.0.0.0/8,::1"
+                    "20 holds per address, 30 % of an item, 10000 holds in total", "10.0.0.0/8,::1"
                 ),
             ] as [([String], String, String)]
         )
         func
-            `anonymous callers' holds are limited with --access roles, or when a flag sets a limit`(
+            `anonymous callers' holds are limited with or without roles, unless a flag lifts a limit`(
                 flags: [String],
                 visitors: String,
                 proxies: String

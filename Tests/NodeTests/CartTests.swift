@@ -1,5 +1,9 @@
+import Carts
 import Foundation
 import Ledger
+import NIOCore
+import NodeHTTP
+import TestSupport
 import Testing
 
 @testable import Node
@@ -68,6 +72,70 @@ import Testing
                         json: Self.body(1, at: place)
                     )
                     #expect(held.status == 201)
+                }
+            }
+        }
+    }
+
+    private static func take(
+        _ quantity: Int,
+        _ address: SocketAddress,
+        ttl: Int = 600_000
+    )
+        async throws -> (id: String, status: Int)
+    {
+        let id = UUID().uuidString.lowercased()
+        let json = """
+            {"requestId":"\(id)","cart":"a-secret-of-many-letters","ttlMs":\(ttl),
+            "lines":[{"sku":"tea","quantity":\(quantity)}]}
+            """
+        return (id, try await ask(address, "POST /v1/holds", json: json).status)
+    }
+
+    private static func confirm(
+        _ id: String,
+        _ address: SocketAddress
+    ) async throws
+        -> (status: Int, body: String)
+    {
+        let json = """
+            {"requestId":"\(UUID().uuidString.lowercased())","cart":"a-secret-of-many-letters"}
+            """
+        return try await ask(address, "POST /v1/holds/\(id):confirm", json: json)
+    }
+
+    @Test
+    func `one visitor's unpaid orders take half of an item at most, and have a time to pay by`()
+        async throws
+    {
+        try await NodeCluster.run(1) { cluster in
+            let id = cluster.ids[0]
+            _ = try await cluster.leader()
+            for command in [Command.item("tea"), .place("shop"), .receive(500, "tea", at: "shop")] {
+                try await cluster.commit(command, at: id)
+            }
+            try await serving(try await cluster.node(id), change: { $0.visitors = .standard }) {
+                address in
+                #expect(try await Self.take(500, address).status == 429)
+                let lapsed = try await Self.take(10, address, ttl: 1)
+                try await eventually("the hold has expired") {
+                    try await ask(address, "GET /v1/reservations/\(lapsed.id)").body.contains(
+                        "EXPIRED"
+                    )
+                }
+                let hold = try await Self.take(250, address)
+                let order = try await Self.confirm(hold.id, address)
+                #expect(order.status == 200 && order.body.contains("\"payBy\""))
+                #expect(try await Self.take(1, address).status == 429)
+                #expect(try await Self.confirm(lapsed.id, address).status == 429)
+
+                let payment = MarkPaid(
+                    reservation: ReservationID(unchecked: hold.id),
+                    payment: Reference(unchecked: "pay-1")
+                )
+                try await cluster.commit(.markPaid(payment), at: id)
+                try await eventually("a paid order isn't counted") {
+                    try await Self.take(125, address).status == 201
                 }
             }
         }

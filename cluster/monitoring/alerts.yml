@@ -1,5 +1,5 @@
 # Alert rules for Prometheus 2. Test them with `promtool test rules alerts_test.yml`.
-# Scrape the nodes' HTTP ports in one job for each cluster. The job's name must contain `estoque`, and the rules tell
+# Scrape the nodes in one job for each cluster. The job's name must contain `estoque`, and the rules tell
 # clusters apart by the label `job`.
 groups:
   - name: estoque

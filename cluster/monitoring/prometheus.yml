@@ -8,7 +8,8 @@ scrape_configs:
     # For nodes without certificates, such as those of `cluster/local`, delete `scheme` and `tls_config`.
     scheme: https
     tls_config: {ca_file: estoque/authority.pem}
-    # The token that `estoque access grant prometheus --role operator --token` prints. For nodes without roles, delete this.
+    # The token that `estoque access grant prometheus --role operator --token` prints. For nodes without roles, delete this,
+    # and scrape their staff addresses.
     authorization: {credentials_file: estoque/token}
     static_configs:
       - targets: ['10.0.0.1:7021', '10.0.0.2:7021', '10.0.0.3:7021']

@@ -46,39 +46,43 @@ package final class CartService: Sendable {
         validateOnly: Bool = false,
         deadline: NIODeadline
     ) async throws(CartRefusal) -> SubmitResult {
-        let (request, changed) = try CartRules.restrict(original, to: cart.owner, node.measures)
+        let (restricted, changed) = try CartRules.restrict(original, to: cart.owner, node.measures)
+        let request = cart.isVisitor ? restricted.askedByVisitor : restricted
         let count = inFlight.add(1, ordering: .relaxed).newValue
         defer { inFlight.subtract(1, ordering: .relaxed) }
         guard count <= inFlightMax else { return .overloaded }
-        if let changed { try await checkOwner(of: changed, is: cart.owner, deadline) }
+        var hold: Reservation?
+        if let changed { hold = try await find(changed, ownedBy: cart.owner, deadline) }
         if validateOnly { return await node.validate(request, deadline) }
+        let client = cart.address?.client ?? ""
+        if case .confirm = request.command, cart.isVisitor, let hold, let visitors {
+            return try await visitors.confirm(hold, of: client, by: deadline) {
+                await node.submit(request, deadline)
+            }
+        }
         // An authenticated caller's new hold isn't counted, but its other commands may end a visitor's hold.
         let visitors = changed == nil && !cart.isVisitor ? nil : visitors
         if case .reserve(let reserve) = request.command {
-            try await visitors?.reserveCapacity(
-                for: reserve,
-                of: cart.address?.client ?? "",
-                by: deadline
-            )
+            try await visitors?.reserveCapacity(for: reserve, of: client, by: deadline)
         }
         let result = await node.submit(request, deadline)
         visitors?.record(result, of: request.command, by: deadline)
         return result
     }
 
-    /// Throws `holdNotFound` unless the hold belongs to `owner`, so that another owner's hold looks like a missing one.
+    /// Returns a hold that belongs to `owner`; another owner's hold looks like a missing one.
     ///
     /// A hold's owner never changes, so a stale read is enough if it finds the hold.
-    private func checkOwner(
-        of id: ReservationID,
-        is owner: Owner,
+    private func find(
+        _ id: ReservationID,
+        ownedBy owner: Owner,
         _ deadline: NIODeadline
-    ) async throws(CartRefusal) {
+    ) async throws(CartRefusal) -> Reservation {
         for consistency in [Consistency.stale, .linearizable] {
             switch await node.reservation(id, consistency, deadline) {
             case .success(let read):
                 guard let found = read.value else { continue }
-                if found.owner == owner { return }
+                if found.owner == owner { return found }
                 throw .holdNotFound(id)
             case .failure(let failure): throw .unreadable(failure)
             }

@@ -4,7 +4,7 @@ import NIOCore
 import NodeInterface
 import Synchronization
 
-/// Enforces the ``VisitorLimits`` on the holds that anonymous callers take through this node.
+/// Enforces the ``VisitorLimits`` on the holds and orders that anonymous callers take through this node.
 final class VisitorHoldLimiter: Sendable {
     private struct State: Sendable {
         var holds: VisitorHolds
@@ -35,29 +35,77 @@ final class VisitorHoldLimiter: Sendable {
         of client: String,
         by deadline: NIODeadline
     ) async throws(CartRefusal) {
-        let request = VisitorHolds.HoldRequest(reserve, client, node.measures)
-        let skus = readsStock ? Array(request.units.keys) : []
-        let loaded = try await load(skus, deadline)
         // The hold's lifetime starts when the ledger accepts it, which is at the deadline at the latest.
         let end = deadline + reserve.ttl.timeAmount
-        func take() -> VisitorHolds.LimitViolation? {
+        let request = VisitorHolds.HoldRequest(reserve, client, node.measures)
+        try await admit(request, deadline) {
+            $0.take(request, until: end, promisable: $1, at: .now())
+        }
+    }
+
+    /// Confirms a visitor's hold through `submit` if the limits allow it, and counts the order while it is unpaid.
+    func confirm(
+        _ hold: Reservation,
+        of client: String,
+        by deadline: NIODeadline,
+        submit: () async -> SubmitResult
+    ) async throws(CartRefusal) -> SubmitResult {
+        let request = VisitorHolds.HoldRequest(hold, client, node.measures)
+        // Confirming an expired hold reserves its stock again, so it must pass the limits of a new hold.
+        let isRetaken = hold.state == .expired
+        if isRetaken || hold.state == .held {
+            try await admit(request, deadline) { holds, promisable in
+                isRetaken
+                    ? holds.take(request, until: deadline, promisable: promisable, at: .now())
+                    : holds.violation(ofConfirming: request, promisable: promisable, at: .now())
+            }
+        }
+        let result = await submit()
+        state.withLock {
+            if let left = Self.timeToPay(after: result) {
+                $0.holds.ordered(request, until: .now() + left, at: .now())
+            } else if isRetaken {
+                $0.holds.refused(hold.id)
+            }
+        }
+        return result
+    }
+
+    /// Returns for how long the order of a `Confirm` may stay unpaid, or nil if there is certainly no order.
+    private static func timeToPay(after result: SubmitResult) -> TimeAmount? {
+        let usual = TimeAmount.minutes(Int64(OrderPolicy.visitorUnpaidMinutes))
+        guard case .answered(let answer) = result, case .reservation(let order) = answer.outcome
+        else { return result == .unknown ? usual : nil }
+        return order.terms?.payBy?.since(answer.logTime) ?? usual
+    }
+
+    /// Throws if `check` finds a violation, even after rechecking the holds that fill that limit.
+    ///
+    /// `check` gets the tracked holds, and the units of each item that the ledger could promise.
+    private func admit(
+        _ request: VisitorHolds.HoldRequest,
+        _ deadline: NIODeadline,
+        _ check: (inout VisitorHolds, [SKU: Quantity]) -> VisitorHolds.LimitViolation?
+    ) async throws(CartRefusal) {
+        let skus = readsStock ? Array(request.units.keys) : []
+        let loaded = try await load(skus, deadline)
+        func attempt() -> VisitorHolds.LimitViolation? {
             state.withLock {
                 // Read the stock again under the lock, or units that were held meanwhile would be counted twice.
                 let views = node.itemsInView(skus)?.value ?? loaded
-                let promisable = Self.promisable(views)
-                return $0.holds.take(request, until: end, promisable: promisable, at: .now())
+                return check(&$0.holds, Self.promisable(views))
             }
         }
-        guard var violation = take() else { return }
+        guard var violation = attempt() else { return }
         let candidates = state.withLock { [violation] in
-            $0.holds.candidatesToRecheck(of: violation, from: client, at: .now())
+            $0.holds.candidatesToRecheck(of: violation, from: request.client, at: .now())
         }
         if !candidates.isEmpty {
             await recheck(candidates, deadline)
-            guard let still = take() else { return }
+            guard let still = attempt() else { return }
             violation = still
         }
-        recordRefusal(violation, client)
+        recordRefusal(violation, request.client)
         throw CartRefusal(violation, request.measures)
     }
 
@@ -100,7 +148,7 @@ final class VisitorHoldLimiter: Sendable {
     var samples: [NodeMetrics.Sample] {
         let (open, refused) = state.withLock { ($0.holds.count(at: .now()), $0.refused) }
         let held: NodeMetrics.Sample = .gauge("estoque_visitor_holds", open)
-            .help("Open holds that anonymous callers took through this node.")
+            .help("Open holds and unpaid orders that anonymous callers took through this node.")
         return [held]
             + refused.sorted { $0.key < $1.key }
             .map { limit, count in
@@ -146,7 +194,14 @@ final class VisitorHoldLimiter: Sendable {
     private func observe(_ id: ReservationID, _ result: Result<Stamped<Reservation?>, ReadFailure>)
     {
         guard case .success(let read) = result else { return }
-        state.withLock { $0.holds.observe(id, read.value?.state) }
+        let isSettled = read.value.map { $0.isPaid || $0.lines.contains { $0.fulfilled > 0 } }
+        state.withLock {
+            if isSettled == true {
+                $0.holds.forget(id)
+            } else {
+                $0.holds.observe(id, read.value?.state)
+            }
+        }
     }
 
     /// Counts a refusal, and logs the client's address at most once a minute, which can reveal an untrusted proxy.
@@ -181,6 +236,13 @@ extension VisitorHolds.HoldRequest {
         )
         for sku in units.keys { measures[sku] = directory[sku] }
     }
+
+    fileprivate init(_ hold: Reservation, _ client: String, _ directory: MeasureDirectory) {
+        var units: [SKU: Quantity] = [:]
+        for line in hold.lines { units[line.sku, default: 0] += line.requested }
+        self.init(id: hold.id, client: client, units: units)
+        for sku in units.keys { measures[sku] = directory[sku] }
+    }
 }
 
 extension VisitorHolds.LimitViolation {
@@ -200,20 +262,20 @@ extension CartRefusal {
         switch violation {
         case .client(let open):
             self = .tooManyHolds(
-                "this address has \(open) holds open; confirm or release one, or wait until one expires",
+                "this address has \(open) holds or unpaid orders; release or pay one, or wait until one expires",
                 of: nil
             )
         case .item(let sku, let left):
             self = .tooManyHolds(
                 """
-                too much of \(sku.text) is in carts, so only \(measures[sku].label(left)) more may be held; request \
-                fewer, or wait until a hold ends
+                too much of \(sku.text) is in carts or in this address's unpaid orders, so only \
+                \(measures[sku].label(left)) more may be held; request fewer, or wait until a hold ends or an order is paid
                 """,
                 of: sku
             )
         case .node(let open):
             self = .tooManyHolds(
-                "\(open) holds are open at this node; wait until some end",
+                "\(open) holds and unpaid orders are open at this node; wait until some end",
                 of: nil
             )
         case .conflictingLines: self = .holdExists

@@ -1,11 +1,12 @@
 import Ledger
 import NIOCore
 
-/// Tracks the open holds that anonymous callers took through this node, and checks new ones against the limits.
+/// Tracks the open holds and unpaid orders that anonymous callers took through this node, and checks new ones against the limits.
 ///
 /// A hold is counted before it is submitted, so that concurrent requests can't exceed a limit together, and is
 /// uncounted if the ledger refuses it. A hold that ended through another node stays counted until it expires, or until
-/// a recheck notices: see ``candidatesToRecheck(of:from:at:)`` and ``observe(_:_:)``.
+/// a recheck notices: see ``candidatesToRecheck(of:from:at:)`` and ``observe(_:_:)``. An order is counted
+/// until it is due, or until a recheck finds that it was paid, handed over or cancelled.
 struct VisitorHolds: Sendable {
     /// A hold that a visitor requests.
     struct HoldRequest: Equatable, Sendable {
@@ -15,11 +16,13 @@ struct VisitorHolds: Sendable {
         /// The hold that this one replaces, if any.
         var replaces: ReservationID?
         var measures = Measures()
+        /// Whether the hold has been confirmed, and awaits its payment.
+        var isOrder = false
     }
 
     /// The reason why a visitor may not take a hold.
     enum LimitViolation: Equatable, Sendable {
-        /// The client has reached its limit of open holds.
+        /// The client has reached its limit of open holds and unpaid orders.
         case client(open: Int)
         /// Visitors hold so much of this item that only `left` more units may be held.
         case item(SKU, left: Quantity)
@@ -51,6 +54,11 @@ struct VisitorHolds: Sendable {
         var holds = HoldRotation()
     }
 
+    private struct Orders {
+        var count = 0
+        var units: [SKU: Quantity] = [:]
+    }
+
     private let limits: VisitorLimits
     private var entries: [ReservationID: Entry] = [:]
     private var ends: [Int64: Set<ReservationID>] = [:]
@@ -59,10 +67,12 @@ struct VisitorHolds: Sendable {
     private var clients: [String: HoldRotation] = [:]
     private var items: [SKU: Item] = [:]
     private var all = HoldRotation()
+    /// The unpaid orders of each client that has any; `items` counts only holds.
+    private var orders: [String: Orders] = [:]
 
     init(_ limits: VisitorLimits) { self.limits = limits }
 
-    /// Returns the number of open holds.
+    /// Returns the number of open holds and unpaid orders.
     mutating func count(at now: NIODeadline) -> Int {
         forgetEnded(at: now)
         return all.count
@@ -116,13 +126,51 @@ struct VisitorHolds: Sendable {
         entries[id]?.isTaken = true
         guard let end else { return }
         entries[id]?.replaced = nil
-        if let replaced = entry.replaced { forget(replaced) }
-        setEnd(of: id, end)
+        if let replaced = entry.replaced { forgetHold(replaced) }
+        extended(id, until: end)
     }
 
     /// Records a hold's new expiry time.
+    ///
+    /// An order keeps its time, or a visitor could shorten it by repeating one of the hold's requests.
     mutating func extended(_ id: ReservationID, until end: NIODeadline) {
-        if entries[id] != nil { setEnd(of: id, end) }
+        if entries[id]?.request.isOrder == false { setEnd(of: id, end) }
+    }
+
+    /// Returns the limit that a client would exceed by confirming an open hold, which another node may have taken.
+    ///
+    /// Only the client's own orders count, because the hold has already passed the other limits.
+    mutating func violation(
+        ofConfirming request: HoldRequest,
+        promisable: [SKU: Quantity],
+        at now: NIODeadline
+    ) -> LimitViolation? {
+        forgetEnded(at: now)
+        guard entries[request.id]?.request.isOrder != true, let own = orders[request.client] else {
+            return nil
+        }
+        if let max = limits.holdsPerClientMax, own.count >= max { return .client(open: own.count) }
+        for (sku, units) in request.units.sorted(by: { $0.key < $1.key }) {
+            guard let ordered = own.units[sku], let promisable = promisable[sku],
+                let most = share(of: promisable + ordered + units, request.measures[sku])
+            else { continue }
+            if ordered + units > most { return .item(sku, left: max(0, most - ordered)) }
+        }
+        return nil
+    }
+
+    /// Counts an unpaid order until `end`, in place of its hold if that was tracked.
+    mutating func ordered(_ request: HoldRequest, until end: NIODeadline, at now: NIODeadline) {
+        forgetEnded(at: now)
+        // A retry from another address must not move the order there.
+        guard entries[request.id]?.request.isOrder != true else { return }
+        forget(request.id)
+        guard entries.count < VisitorLimits.countedMax else { return }
+        var order = request
+        order.isOrder = true
+        entries[order.id] = Entry(request: order, requestsInFlight: 0, isTaken: true)
+        setEnd(of: order.id, end)
+        count(order)
     }
 
     /// Stops tracking a hold that has ended.
@@ -133,7 +181,12 @@ struct VisitorHolds: Sendable {
             for (sku, units) in entry.request.units { change(sku) { $0.seenUnits -= units } }
         }
         remove(id, from: entry.end)
-        if let replaced = entry.replaced { forget(replaced) }
+        if let replaced = entry.replaced { forgetHold(replaced) }
+    }
+
+    /// Stops tracking a replaced hold, unless it has become an order meanwhile.
+    private mutating func forgetHold(_ id: ReservationID) {
+        if entries[id]?.request.isOrder == false { forget(id) }
     }
 
     /// Updates a hold from its state on this node; `state` is nil if the node didn't find the hold.
@@ -143,6 +196,9 @@ struct VisitorHolds: Sendable {
     mutating func observe(_ id: ReservationID, _ state: Reservation.State?) {
         guard let entry = entries[id] else { return }
         switch state {
+        // A read may predate the confirmation.
+        case .held where entry.request.isOrder, .expired where entry.request.isOrder: break
+        case .confirmed where entry.request.isOrder: break
         case .held where entry.isSeen: break
         case .held:
             entries[id]?.isSeen = true
@@ -160,7 +216,9 @@ struct VisitorHolds: Sendable {
     ) -> [ReservationID] {
         switch violation {
         case .client: clients[client]?.nextBatch(at: now) ?? []
-        case .item(let sku, _): items[sku]?.holds.nextBatch(at: now) ?? []
+        case .item(let sku, _):
+            (items[sku]?.holds.nextBatch(at: now) ?? [])
+                + (orders[client] == nil ? [] : clients[client]?.nextBatch(at: now) ?? [])
         case .node: all.nextBatch(at: now)
         case .conflictingLines: []
         }
@@ -175,24 +233,30 @@ struct VisitorHolds: Sendable {
         let open = clients[request.client]?.count ?? 0
         if let max = limits.holdsPerClientMax, open >= max { return .client(open: open) }
         if let max = limits.holdsMax, all.count >= max { return .node(open: all.count) }
-        guard let share = limits.sharePercentMax.map({ Quantity($0) }) else { return nil }
         for (sku, units) in request.units.sorted(by: { $0.key < $1.key }) {
-            guard let promisable = promisable[sku] else { continue }
-            let held = items[sku]?.units ?? 0
-            let whole = promisable + (items[sku]?.seenUnits ?? 0)
-            // Allow at least one whole unit, so that the last one can be bought. Divide first, to avoid an overflow.
-            let most = max(
-                request.measures[sku].one,
-                whole / 100 * share + whole % 100 * share / 100
-            )
+            let ordered = orders[request.client]?.units[sku] ?? 0
+            let seen = (items[sku]?.seenUnits ?? 0) + ordered
+            guard let promisable = promisable[sku],
+                let most = share(of: promisable + seen, request.measures[sku])
+            else { continue }
+            let held = (items[sku]?.units ?? 0) + ordered
             if held + units > most { return .item(sku, left: max(0, most - held)) }
         }
         return nil
     }
 
-    /// Uncounts a hold while its replacement is in flight; returns false if it is unknown or already being replaced.
+    /// Returns how much of an item's `whole` stock visitors may have, or nil if there is no limit.
+    private func share(of whole: Quantity, _ measure: Measure) -> Quantity? {
+        guard let percent = limits.sharePercentMax.map({ Quantity($0) }) else { return nil }
+        // Allow at least one whole unit, so that the last one can be bought. Divide first, to avoid an overflow.
+        return max(measure.one, whole / 100 * percent + whole % 100 * percent / 100)
+    }
+
+    /// Uncounts a hold while its replacement is in flight; returns false if it is unknown or can't be replaced.
     private mutating func leave(_ id: ReservationID) -> Bool {
-        guard let entry = entries[id], !entry.isLeaving else { return false }
+        guard let entry = entries[id], !entry.isLeaving, !entry.request.isOrder else {
+            return false
+        }
         entries[id]?.isLeaving = true
         uncount(entry.request)
         return true
@@ -209,6 +273,7 @@ struct VisitorHolds: Sendable {
     private mutating func count(_ request: HoldRequest) {
         all.insert(request.id)
         clients[request.client, default: HoldRotation()].insert(request.id)
+        guard !request.isOrder else { return countOrder(request, times: 1) }
         for (sku, units) in request.units {
             change(sku) {
                 $0.units += units
@@ -221,12 +286,23 @@ struct VisitorHolds: Sendable {
         all.remove(request.id)
         clients[request.client]?.remove(request.id)
         if clients[request.client]?.isEmpty == true { clients[request.client] = nil }
+        guard !request.isOrder else { return countOrder(request, times: -1) }
         for (sku, units) in request.units {
             change(sku) {
                 $0.units -= units
                 $0.holds.remove(request.id)
             }
         }
+    }
+
+    private mutating func countOrder(_ order: HoldRequest, times: Int) {
+        var own = orders.removeValue(forKey: order.client) ?? Orders()
+        own.count += times
+        for (sku, units) in order.units {
+            let sum = own.units[sku, default: 0] + units * Quantity(times)
+            own.units[sku] = sum == 0 ? nil : sum
+        }
+        if own.count > 0 { orders[order.client] = own }
     }
 
     /// Updates an item's counts, and removes its entry once nothing of the item is held.

@@ -1,10 +1,13 @@
-/// The limits on the holds of anonymous callers; nil means no limit.
+/// The limits on the holds and unpaid orders of anonymous callers; nil means no limit.
 package struct VisitorLimits: Equatable, Sendable {
-    /// The maximum number of open holds for one client address.
+    /// The maximum number of open holds and unpaid orders for one client address.
     package var holdsPerClientMax: Int?
     /// The maximum percentage of an item's stock that visitors may hold together.
+    ///
+    /// An unpaid order counts only against the address that placed it. Otherwise one visitor's order could keep all
+    /// others from buying the item for days.
     package var sharePercentMax: Int?
-    /// The maximum number of visitors' open holds taken through one node.
+    /// The maximum number of visitors' open holds and unpaid orders taken through one node.
     package var holdsMax: Int?
 
     package init(
@@ -17,7 +20,7 @@ package struct VisitorLimits: Equatable, Sendable {
         self.holdsMax = holdsMax
     }
 
-    /// The default limits for a node with access control.
+    /// A node's default limits.
     package static let standard = VisitorLimits(
         holdsPerClientMax: 20,
         sharePercentMax: 50,

@@ -34,15 +34,15 @@ package struct PageFiles: Sendable {
 
     /// The file of all the back office's pages.
     package static let office = "office.html"
+    package static let operations = "ops.html"
     private static let store = Array("store.html".utf8)
-    private static let operations = Array("ops.html".utf8)
 
     /// Returns the name of the HTML file for a page's path, or nil if the path isn't a page.
     ///
     /// All storefront pages share one file, whose script chooses the view from the URL.
     package static func page(at path: ArraySlice<UInt8>) -> ArraySlice<UInt8>? {
         if path.elementsEqual("/".utf8) || path.elementsEqual("/cart".utf8) { return store[...] }
-        if path.elementsEqual("/ops".utf8) { return operations[...] }
+        if path.elementsEqual("/ops".utf8) { return ArraySlice(operations.utf8) }
         if path.elementsEqual("/office".utf8) || path.starts(with: "/office/".utf8) {
             return ArraySlice(office.utf8)
         }

@@ -14,7 +14,7 @@ package struct PageResponder {
     /// Serves the file with this name, preferring the storefront's customized version.
     package func respond(to request: HTTPRequest, file name: String) -> HTTPResponse {
         guard let file = storefront.files[name] ?? files.files[name] else {
-            return HTTPProblem.notFound.reply.response(isShared: true)
+            return HTTPProblem.notFound.reply.response(isShared: false)
         }
         let encodings = request[header: "accept-encoding"] ?? ""
         let compressed = Gzip.isAccepted(encodings) ? file.compressed : nil

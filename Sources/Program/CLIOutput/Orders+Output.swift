@@ -151,7 +151,9 @@ extension Table {
         Table(
             of: [policy],
             .left("UNPAID ORDERS ARE RELEASED") {
-                $0.unpaidMinutes == 0 ? "never" : "after \($0.unpaidMinutes) min"
+                $0.unpaidMinutes == 0
+                    ? "only visitors', after \(OrderPolicy.visitorUnpaidMinutes / 1_440) d"
+                    : "after \($0.unpaidMinutes) min"
             },
             .left("RECIPIENTS ARE ERASED") {
                 $0.recipientDays == 0

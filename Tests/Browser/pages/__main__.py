@@ -5,7 +5,7 @@ import sys
 from playwright.sync_api import sync_playwright
 
 from checks import runner
-from checks.cluster import Cluster
+from checks.cluster import NO_VISITOR_LIMITS, Cluster
 from pages.shop import Shop
 # In this order: the empty shop, then the ordinary, then the faults, then a long catalogue.
 from pages import (shelves, carts, language, accessible, operations, description, offline, stores, till,  # noqa: F401
@@ -25,8 +25,8 @@ def main():
     parser.add_argument("--shots")
     parser.add_argument("patterns", nargs="*")
     arguments = parser.parse_args()
-    cluster = Cluster(arguments.binary, arguments.work)
-    cluster.start()
+    cluster = Cluster(arguments.binary, arguments.work, has_staff=True)
+    cluster.start(lambda node: NO_VISITOR_LIMITS)
     with sync_playwright() as playwright:
         # The sandbox needs what containers don't allow; only pages of our own nodes are opened.
         browser = playwright.chromium.launch(executable_path=arguments.chromium,

@@ -9,7 +9,7 @@ import subprocess
 import urllib.request
 
 from checks.apart import Folders
-from checks.cluster import reserve_ports
+from checks.cluster import NO_VISITOR_LIMITS, reserve_ports
 from checks.runner import eventually
 
 
@@ -27,6 +27,8 @@ class Alone:
             f"127.0.0.1:{one.getsockname()[1]}" for one in self.reserved)
         self.scheme = "https" if is_secure else "http"
         self.settings, self.trust = list(settings), []
+        if "roles" not in settings:
+            self.settings += NO_VISITOR_LIMITS
         if has_desk:
             self.settings += ["--staff-address", self.staff]
         if is_secure:

@@ -66,7 +66,7 @@ class Counter:
     def read(self, page, path, **parameters):
         """Reads from a node, once the ledger has everything that the till booked."""
         eventually(lambda: page.request.get(f"{page.url}v1/status").json()["outboxDepth"] == 0, 60, "the agent has synced")
-        url = f"http://127.0.0.1:{self.shop.node.http_port}{path}"
+        url = f"http://127.0.0.1:{self.shop.node.staff_port}{path}"
         return page.request.get(url, params={**parameters, "measured": "true", "consistency": "linearizable"}).json()
 
     def on_hand(self, page, sku):

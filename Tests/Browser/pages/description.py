@@ -33,8 +33,7 @@ def the_descriptions_examples_are_of_this_cluster_and_write_only_when_told_to(sh
     sku, _ = shop.item("Sample tin", Lisboa=9)
     with shop.visitor() as visitor:
         page = visitor.go("/docs")
-        for name in ("GET /v1/availability", "POST /v1/availability:batchGet", "GET /v1/items/{sku}", "GET /v1/movements",
-                     "GET /v1/changes"):
+        for name in ("GET /v1/availability", "POST /v1/availability:batchGet", "GET /v1/items/{sku}", "GET /v1/changes"):
             answer = _try(page, name).locator(".answer")
             expect(answer).to_contain_text("200 OK")
             expect(answer).to_contain_text(sku)
@@ -46,4 +45,7 @@ def the_descriptions_examples_are_of_this_cluster_and_write_only_when_told_to(sh
         expect(hold.locator(".answer")).to_contain_text('"replayed": false')
         again = subprocess.run(hold.locator(".command").inner_text(), shell=True, capture_output=True, text=True, timeout=20)
         assert '"replayed":true' in again.stdout, again
-        expect(_try(page, "GET /v1/reservations/{reservation}").locator(".answer")).to_contain_text(sku)
+        expect(_try(page, "GET /v1/movements").locator(".answer")).to_contain_text("--staff-address")
+        page.goto(f"{visitor.staff}/docs")
+        for name in ("GET /v1/movements", "GET /v1/reservations/{reservation}"):
+            expect(_try(page, name).locator(".answer")).to_contain_text(sku)

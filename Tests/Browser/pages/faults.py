@@ -4,6 +4,7 @@ import re
 from playwright.sync_api import expect
 
 from checks import asking
+from checks.cluster import NO_VISITOR_LIMITS
 from checks.runner import check, eventually
 from pages.accessible import assert_accessible
 from pages.ages import WATCH_AGE
@@ -73,7 +74,7 @@ def a_node_that_is_killed_is_noticed_and_its_return_too(shop):
         others = [node for node in shop.cluster.nodes if node is not here]
         asking.ask(others[0], "Sell", lines=[asking.line(sku, lisboa, 4)])
         here.channel.close()
-        here.start(shop.cluster.binary, shop.cluster.members)
+        here.start(shop.cluster.binary, shop.cluster.members, settings=NO_VISITOR_LIMITS)
         shop.cluster.wait_ready(here, 30)
         expect(page.locator("#certificate")).to_have_attribute("data-state", "fresh", timeout=20_000)
         expect(stock_of(page, lisboa)).to_have_text("Only 5 left")

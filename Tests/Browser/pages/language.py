@@ -22,7 +22,9 @@ def the_browsers_language_is_spoken_and_the_switch_is_remembered(shop):
         page.reload()
         expect(stock_of(page)).to_have_text("7 in stock")
         expect(page.get_by_role("button", name="English")).to_have_attribute("aria-pressed", "true")
+        # The staff address is another origin, so the browser's language applies there again.
         page = visitor.go("/ops")
+        page.get_by_role("button", name="English").click()
         expect(page.get_by_role("heading", name="Operations", level=1)).to_be_visible()
         page.get_by_role("button", name="Português").click()
         expect(page.get_by_role("heading", name="Operações", level=1)).to_be_visible()
@@ -53,7 +55,7 @@ def other_languages_get_english_and_their_words_are_complete(shop):
         page = visitor.go("/")
         assert page.locator("html").get_attribute("lang") == "en"
         # A key without words would show as nothing.
-        missing = page.evaluate("""async () => {
+        missing = page.evaluate("""async (pages) => {
           const { words } = await import("/assets/words.js");
           await import("/assets/opswords.js");
           const found = new Set();
@@ -65,12 +67,11 @@ def other_languages_get_english_and_their_words_are_complete(shop):
           }
           const problems = await (await fetch("/assets/problem.js")).text();
           for (const [, key] of problems.matchAll(/"([A-Z][A-Z_]+)"/g)) if (!words.en[key]) found.add(key);
-          for (const path of ["/", "/ops"]) {
-            const text = await (await fetch(path)).text();
+          for (const text of pages) {
             for (const [, key] of text.matchAll(/data-(?:text|label|placeholder)="(\\w+)"/g)) {
               if (!words.en[key]) found.add(key);
             }
           }
           return [...found];
-        }""")
+        }""", [page.request.get(url).text() for url in (f"{visitor.base}/", f"{visitor.staff}/ops")])
         assert missing == [], missing

@@ -87,7 +87,7 @@ def screenshot(shop, page, name):
 
 def wait_for_metric(visitor, sample):
     """The alert rules depend on these samples."""
-    eventually(lambda: sample in visitor.page.request.get(f"{visitor.base}/metrics").text().splitlines(), 20, sample)
+    eventually(lambda: sample in visitor.page.request.get(f"{visitor.staff}/metrics").text().splitlines(), 20, sample)
 
 
 def fill_in_checkout(page):

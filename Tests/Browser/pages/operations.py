@@ -114,7 +114,7 @@ def the_operations_page_leads_to_the_other_nodes_and_to_the_description(shop):
     with shop.visitor() as visitor:
         page = visitor.go("/ops")
         page.get_by_role("link", name=leader.name).click()
-        expect(page).to_have_url(f"http://127.0.0.1:{leader.http_port}/ops")
+        expect(page).to_have_url(f"http://127.0.0.1:{leader.staff_port}/ops")
         page.get_by_role("link", name="API").click()
         expect(page.get_by_role("heading", level=1)).to_have_text("HTTP API")
 

@@ -54,7 +54,7 @@ def an_order_by_keyboard_reaches_the_till_and_nobody_else_learns_whose_it_is(sho
         for path, has in ((f"reservations/{order.reservation_id}", number),
                           (f"movements?document={number}&consistency=linearizable", number),
                           (f"changes:poll?sku={sku}&after=1&wait=1s", sku)):
-            text = other.request.get(f"{stranger.base}/v1/{path}").text()
+            text = other.request.get(f"{stranger.staff if path.startswith('movements') else stranger.base}/v1/{path}").text()
             assert has in text and "Lima" not in text and "ana@" not in text, text
         assert "Lima" not in page.evaluate("JSON.stringify(localStorage)")
 

@@ -138,7 +138,7 @@ def an_order_is_placed_while_the_cluster_cannot_compare_prices_yet(shop):
 
 @check
 def an_orders_page_shows_what_is_paid_cancelled_and_refunded(shop):
-    with alone(shop, has_desk=True) as node, shop.visitor_at(f"http://{node.http}", viewport=PHONE) as visitor:
+    with alone(shop, has_desk=True) as node, shop.visitor_at(f"http://{node.http}", f"http://{node.staff}", viewport=PHONE) as visitor:
         def post(path, **body):
             answer = visitor.context.request.post(f"http://{node.staff}/v1/{path}", data=json.dumps(body), headers={
                 "Content-Type": "application/json", "Idempotency-Key": asking.new_id()})

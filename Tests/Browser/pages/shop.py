@@ -22,9 +22,11 @@ addEventListener("securitypolicyviolation", (event) => {
 class Visitor:
     """Someone with a browser of their own: no cookies or storage shared with others."""
 
-    def __init__(self, context, base):
+    def __init__(self, context, base, staff=None):
         self.context = context
         self.base = base
+        #: Where the operations page, history and metrics are, which is the staff address unless the node has roles.
+        self.staff = staff or base
         self.errors = []
         self.page = context.new_page()
         self.page.set_default_timeout(PATIENCE_MS)
@@ -37,7 +39,7 @@ class Visitor:
             self.errors.append(f"console: {message.text}")
 
     def go(self, path):
-        self.page.goto(self.base + path)
+        self.page.goto((self.staff if path == "/ops" else self.base) + path)
         return self.page
 
     def assert_clean(self):
@@ -72,17 +74,17 @@ class Shop:
     def visitor(self, node=None, **options):
         """A visitor at a node; the page must be clean at the end."""
         node = node or self.node
-        with self.visitor_at(f"http://127.0.0.1:{node.http_port}", **options) as visitor:
+        with self.visitor_at(f"http://127.0.0.1:{node.http_port}", f"http://127.0.0.1:{node.staff_port}", **options) as visitor:
             yield visitor
 
     @contextlib.contextmanager
-    def visitor_at(self, base, **options):
+    def visitor_at(self, base, staff=None, **options):
         """The same at any address."""
         options = {"locale": "en-GB", "viewport": {"width": 1280, "height": 900}, **options}
         context = self.browser.new_context(**options)
         context.add_init_script(WATCH_POLICY)
         try:
-            visitor = Visitor(context, base)
+            visitor = Visitor(context, base, staff)
             yield visitor
             visitor.assert_clean()
         finally:

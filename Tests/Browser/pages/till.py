@@ -269,7 +269,7 @@ def a_till_hands_over_orders_and_moves_goods_between_stores(shop):
         expect(page.locator('.told[data-kind="done"] h3')).to_have_text("Marked as damaged")
         expect(page.locator("#standing-outbox")).to_have_text("All synced")
         told = json.load(urllib.request.urlopen(
-            f"http://127.0.0.1:{shop.node.http_port}/v1/movements?sku={sku}&consistency=linearizable", timeout=10))
+            f"http://127.0.0.1:{shop.node.staff_port}/v1/movements?sku={sku}&consistency=linearizable", timeout=10))
         assert "faulty" in [row.get("reason") for row in told["entries"]], told
 
 

@@ -42,7 +42,7 @@ def item(page, code):
 def ledger_rows(shop, page, **filters):
     """Returns the matching rows of the journal, once it has everything that this till booked."""
     eventually(lambda: page.request.get(f"{page.url}v1/status").json()["outboxDepth"] == 0, 60, "the agent has synced")
-    url = f"http://127.0.0.1:{shop.node.http_port}/v1/movements"
+    url = f"http://127.0.0.1:{shop.node.staff_port}/v1/movements"
     return page.request.get(url, params={**filters, "consistency": "linearizable"}).json()["entries"]
 
 
@@ -164,7 +164,7 @@ def a_shops_day_at_the_till(shop):
             page.get_by_role("button", name="Print payment barcodes").click()
             box, = re.findall(rb"/MediaBox \[0 0 ([\d.]+)", page.pdf(prefer_css_page_size=True))
             assert round(float(box) / 72 * 25.4) == width, box
-        told = page.request.get(f"http://127.0.0.1:{shop.node.http_port}/v1/movements?sku={mug}&consistency=linearizable").json()
+        told = page.request.get(f"http://127.0.0.1:{shop.node.staff_port}/v1/movements?sku={mug}&consistency=linearizable").json()
         assert f'"receipt": "{number}"' in json.dumps(told), told
 
 

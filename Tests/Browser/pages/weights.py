@@ -15,7 +15,7 @@ from pages.office import LAPTOP, PHONE, office
 def storefront(shop, desk, **options):
     """Yields a visitor of the storefront, once the node's database has all that the staff have written."""
     desk.get("/v1/locations?consistency=linearizable")
-    with shop.visitor_at(f"http://{desk.node.http}", **options) as visitor:
+    with shop.visitor_at(f"http://{desk.node.http}", desk.base, **options) as visitor:
         yield visitor
 
 

@@ -52,7 +52,7 @@ def branded(shop, *flags, **settings):
     folder = pathlib.Path(shop.cluster.nodes[0].directory)
     (folder / "mark.svg").write_bytes(PICTURE)
     (folder / "shop.json").write_text(json.dumps(settings))
-    return alone(shop, "--storefront", str(folder / "shop.json"), *flags)
+    return alone(shop, "--storefront", str(folder / "shop.json"), *flags, has_desk=True)
 
 
 def searchable(visitor):
@@ -162,4 +162,4 @@ def a_shop_has_its_own_name_colours_logo_texts_and_pictures(shop):
             page.get_by_role("link", name="shown").click()
             expect(page.locator(".order .primary")).to_be_in_viewport(ratio=1)
             expect(page).to_have_title(f"shown · {name}")
-            assert host not in page.request.get(f"{visitor.base}/ops").headers["content-security-policy"]
+            assert host not in page.request.get(f"http://{node.staff}/ops").headers["content-security-policy"]

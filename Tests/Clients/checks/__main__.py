@@ -5,7 +5,7 @@ import subprocess
 import sys
 
 from checks import asking, runner
-from checks.cluster import Cluster
+from checks.cluster import NO_VISITOR_LIMITS, Cluster
 # In this order: the ordinary first, then the hostile, then the faults, then the balance.
 from checks import (  # noqa: F401
     commands, workbooks, shop_lists, measured_files, exit_codes, examples, refusals, documents, books, stores, malformed, reads, http_reads, http_documents,
@@ -45,8 +45,8 @@ def main():
     parser.add_argument("--echo")
     parser.add_argument("patterns", nargs="*")
     arguments = parser.parse_args()
-    cluster = Cluster(arguments.binary, arguments.work)
-    cluster.start()
+    cluster = Cluster(arguments.binary, arguments.work, has_staff=True)
+    cluster.start(lambda node: NO_VISITOR_LIMITS)
     passed, failed = runner.run(cluster, arguments.patterns)
     if asking.asked_again:
         again = ", ".join(f"{n} × {reason}" for reason, n in sorted(asking.asked_again.items()))

@@ -45,9 +45,9 @@ class Folders:
 
 
 @contextlib.contextmanager
-def apart(cluster, settings_of=lambda node: (), credentials=None, has_one_port=False):
+def apart(cluster, settings_of=lambda node: (), credentials=None, has_one_port=False, has_staff=False):
     """Three nodes beside the common ones; they end with the block."""
-    own = Cluster(cluster.binary, cluster.nodes[0].directory, NAMES)
+    own = Cluster(cluster.binary, cluster.nodes[0].directory, NAMES, has_staff)
     for node in own.nodes:
         shutil.rmtree(node.directory / node.name, ignore_errors=True)
         node.credentials = credentials

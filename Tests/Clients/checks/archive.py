@@ -37,7 +37,7 @@ def restore(cluster, folder, name, *more, peer="127.0.0.1:1", code=0):
 @check
 def an_archive_is_restored_to_its_end_or_to_before_a_mistake_and_damage_is_named(cluster):
     folder = new_folder(cluster, "archive")
-    with killed_later(cluster, ("a1", "a2", "a3"), lambda node: ("--archive", folder, "--archive-seconds", "1")) as own:
+    with killed_later(cluster, ("a1", "a2", "a3"), lambda node: ("--archive", folder, "--archive-seconds", "1"), has_staff=True) as own:
         node = own.nodes[0]
         sku, location = stocked(node, 100)
         first = back_up(own, node, folder)
@@ -79,7 +79,7 @@ def an_archive_is_restored_to_its_end_or_to_before_a_mistake_and_damage_is_named
 @check
 def an_archive_command_that_fails_is_tried_again_and_old_generations_go(cluster):
     folder = cluster.nodes[0].directory / "by command"
-    with cluster.alone("archiving", "--archive-command", f'cp -t "{folder}" "$1"', "--archive-seconds", "1") as node:
+    with cluster.alone("archiving", "--archive-command", f'cp -t "{folder}" "$1"', "--archive-seconds", "1", has_staff=True) as node:
         sku, location = stocked(node, 100)
         eventually(lambda: "--archive-command exited with 1: cp:" in node.log, 20, "the log says why")
         assert samples(exposition(node))["estoque_archive_position"] == 0
@@ -107,7 +107,7 @@ def a_node_starts_and_sells_while_its_share_does_not_answer_and_says_so(cluster)
     silence = share.with_suffix(".silent")
     silence.touch()
     with preloaded("silent_share", share.parent, SHARE=f"{share}"), \
-            cluster.alone("with-a-share", "--volumes", share, "--archive", share, "--archive-seconds", "1") as node:
+            cluster.alone("with-a-share", "--volumes", share, "--archive", share, "--archive-seconds", "1", has_staff=True) as node:
         sku, location = stocked(node, 100)
         eventually(lambda: f"{share} doesn't answer" in node.log, 40, "the log says why")
         last = ask(node, "Sell", lines=[line(sku, location, 1)]).position

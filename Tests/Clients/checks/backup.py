@@ -213,9 +213,9 @@ def a_backup_is_verified_as_it_trickles_in_and_leaves_no_copy_when_that_is_cut_s
 
 
 @contextlib.contextmanager
-def killed_later(cluster, names=("k1", "k2", "k3"), settings_of=lambda node: ()):
+def killed_later(cluster, names=("k1", "k2", "k3"), settings_of=lambda node: (), has_staff=False):
     """Nodes of their own that a check kills; none is left behind."""
-    own = Cluster(cluster.binary, cluster.nodes[0].directory, names)
+    own = Cluster(cluster.binary, cluster.nodes[0].directory, names, has_staff)
     try:
         own.start(settings_of)
         yield own

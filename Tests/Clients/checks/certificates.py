@@ -78,9 +78,9 @@ def ask(folders, node, *arguments):
 
 
 @contextlib.contextmanager
-def running(folders, names, *settings):
+def running(folders, names, *settings, has_staff=False):
     """Runs a cluster without waiting for it, since Python's gRPC accepts no certificate that names no host."""
-    own = Cluster(folders.binary, folders.directory.parent, names)
+    own = Cluster(folders.binary, folders.directory.parent, names, has_staff)
     try:
         for node in own.nodes:
             node.start(own.binary, own.members, settings=folders.settings(node, *settings))
@@ -99,7 +99,7 @@ def certificates_that_peers_would_reject_or_that_have_expired_are_not_used(clust
     issue(folders, "company1")
     issue(folders, "company2", key=("ed25519",))
     issue(folders, "company3", key=("ec", "-pkeyopt", "ec_paramgen_curve:P-521"))
-    with running(folders, ("company1", "company2", "company3")) as own:
+    with running(folders, ("company1", "company2", "company3"), has_staff=True) as own:
         first = own.nodes[0]
         for node in own.nodes:
             done = ask(folders, node, "location", "upsert", node.name, "--name", node.name)
@@ -127,7 +127,7 @@ def certificates_that_peers_would_reject_or_that_have_expired_are_not_used(clust
 
         eventually(lambda: "renewal rejected" in first.log, 30, "the renewal is rejected")
         assert "lacks the extended key usage clientAuth" in first.log and "new certificates" not in first.log
-        assert "\nestoque_certificate_renewal_rejected 1" in fetch(first, "--insecure", path="/metrics")[1]
+        assert "\nestoque_certificate_renewal_rejected 1" in fetch(first.staff, "--insecure", path="/metrics")[1]
 
 
 @check

@@ -8,6 +8,7 @@ import signal
 import socket
 import subprocess
 import time
+import types
 import unittest.mock
 
 import grpc
@@ -16,6 +17,9 @@ from estoque.v1 import (books_pb2_grpc, cluster_pb2, cluster_pb2_grpc, ledger_pb
                         reads_pb2_grpc, stores_pb2_grpc)
 
 CHANNEL_OPTIONS = [("grpc.max_receive_message_length", -1), ("grpc.max_send_message_length", -1)]
+
+# For nodes at which the checks fill many carts, all from one address.
+NO_VISITOR_LIMITS = ("--visitor-holds", "none", "--visitor-share", "none", "--visitor-holds-all", "none")
 
 
 # How many files a node may open: by that it decides how many connections it serves.
@@ -74,14 +78,22 @@ def preloaded(name, directory, **variables):
 class Node:
     """One process, and a channel to it."""
 
-    def __init__(self, name, directory, ports):
+    def __init__(self, name, directory, ports, has_staff=False):
         self.name = name
         # What a channel shows and trusts; plain text without.
         self.credentials = None
         self.directory = pathlib.Path(directory)
         self.peer_port, self.rpc_port, self.http_port = ports
+        self.reserved = reserve_ports(1) if has_staff else []
+        self.staff_port = self.reserved[0].getsockname()[1] if has_staff else None
         self.process = None
         self.channel = None
+
+    @property
+    def staff(self):
+        """The staff address, for helpers that take a node. Without roles, only it serves history and metrics."""
+        assert self.staff_port, f"{self.name} needs has_staff=True"
+        return types.SimpleNamespace(name=self.name, http_port=self.staff_port)
 
     @property
     def log(self):
@@ -99,6 +111,7 @@ class Node:
                  "--rpc-address", f"127.0.0.1:{self.rpc_port}",
                  "--http-address", f"127.0.0.1:{self.http_port}", "--members", members,
                  "--log-level", "info", *settings,
+                 *(["--staff-address", f"127.0.0.1:{self.staff_port}"] if self.reserved else []),
                  *(["--join", "--cluster-id", joining] if joining else [])],
                 stdout=log, stderr=log, stdin=subprocess.DEVNULL, env=environment)
         (self.directory / f"{self.name}.pid").write_text(str(self.process.pid))
@@ -145,11 +158,11 @@ class Node:
 class Cluster:
     """The nodes n1, n2 and n3, unless other names are given."""
 
-    def __init__(self, binary, directory, names=("n1", "n2", "n3")):
+    def __init__(self, binary, directory, names=("n1", "n2", "n3"), has_staff=False):
         self.binary = binary
         self.reserved = reserve_ports(3 * len(names))
         ports = [one.getsockname()[1] for one in self.reserved]
-        self.nodes = [Node(name, directory, ports[3 * i:3 * i + 3]) for i, name in enumerate(names)]
+        self.nodes = [Node(name, directory, ports[3 * i:3 * i + 3], has_staff) for i, name in enumerate(names)]
 
     @property
     def members(self):
@@ -162,10 +175,10 @@ class Cluster:
             self.wait_ready(node, 30)
 
     @contextlib.contextmanager
-    def extra_node(self, name, members=None, **options):
+    def extra_node(self, name, members=None, has_staff=False, **options):
         """Starts a node that is killed at the end of the block. Without `members` it is a cluster of its own."""
         reserved = reserve_ports(3)
-        node = Node(name, self.nodes[0].directory, [one.getsockname()[1] for one in reserved])
+        node = Node(name, self.nodes[0].directory, [one.getsockname()[1] for one in reserved], has_staff)
         node.start(self.binary, members or f"{name}=127.0.0.1:{node.peer_port}", **options)
         try:
             yield node
@@ -182,9 +195,9 @@ class Cluster:
         return self.extra_node(name, self.members, joining=self.leader().status().cluster_id, settings=settings)
 
     @contextlib.contextmanager
-    def alone(self, name, *settings, files=FILES):
+    def alone(self, name, *settings, files=FILES, has_staff=False):
         """A node that is a cluster of its own, with settings of its own; it ends with the block."""
-        with self.extra_node(name, settings=settings, files=files) as node:
+        with self.extra_node(name, settings=settings, files=files, has_staff=has_staff) as node:
             self.wait_ready(node, 30)
             yield node
 
@@ -194,7 +207,7 @@ class Cluster:
             assert node.process.poll() is None, f"{node.name} ended:\n{node.log}"
             try:
                 status = node.status(timeout=1)
-                if status.ready and status.HasField("leader_id"):
+                if status.ready and status.HasField("leader_id") and (not node.reserved or listens(node.staff_port)):
                     return
             except grpc.RpcError:
                 pass

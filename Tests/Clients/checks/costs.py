@@ -152,7 +152,7 @@ def the_writer_of_the_log_goes_first_and_that_of_the_database_last(cluster):
 
 @check
 def readers_get_the_memory_that_was_given_to_them(cluster):
-    with cluster.alone("readers", "--read-memory", "16") as node:
+    with cluster.alone("readers", "--read-memory", "16", has_staff=True) as node:
         assert level(node, *stocked(node, 1)).on_hand == 1
         for page in range(700):
             node.stock.GetAvailability(

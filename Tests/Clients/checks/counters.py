@@ -31,7 +31,7 @@ def at_a_terminal(answer, *command):
 
 @check
 def the_ledger_keeps_a_shops_bound_and_its_payments(cluster):
-    with killed_later(cluster, ("co1", "co2", "co3")) as own:
+    with killed_later(cluster, ("co1", "co2", "co3"), has_staff=True) as own:
         node = own.nodes[0]
         at = ("--node", f"127.0.0.1:{node.rpc_port}")
         sku, place = stocked(node, 10)
@@ -67,7 +67,7 @@ def the_ledger_keeps_a_shops_bound_and_its_payments(cluster):
             assert sell()["payment"] == kept == http_ask(till, "/v1/sales/260301-1").json["payment"]
             assert [one["amount"] for one in http_ask(till, "/v1/days/2026-03-01").json["taken"]] == [100, 550]
             eventually(lambda: agents.has_told_all(till), 30, "the sale is told")
-        rows = http_ask(own.nodes[1], f"/v1/movements?sku={sku}&consistency=linearizable").json["entries"]
+        rows = http_ask(own.nodes[1].staff, f"/v1/movements?sku={sku}&consistency=linearizable").json["entries"]
         assert [row["fact"]["payment"] for row in rows if row["kind"] == "SELL"] == [kept], rows
         run(own, "cluster", "verify", *at)
 

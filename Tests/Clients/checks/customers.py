@@ -73,7 +73,7 @@ def recipients(node):
 
 @check
 def an_erased_customer_among_a_thousand_is_in_no_file_of_nodes_agent_or_new_backup(cluster):
-    with killed_later(cluster, ("erase1", "erase2", "erase3")) as own:
+    with killed_later(cluster, ("erase1", "erase2", "erase3"), has_staff=True) as own:
         node = own.nodes[0]
         sku, location = stocked(node, 2_000)
         owner = types_pb2.Owner(kind=1, reference="customer")
@@ -119,7 +119,7 @@ def an_erased_customer_among_a_thousand_is_in_no_file_of_nodes_agent_or_new_back
 def a_restore_repeats_the_erasures_in_its_archive_even_beyond_its_goal(cluster):
     folder = new_folder(cluster, "erasure-archive")
     early, late, kept, also_kept = (customer(n) for n in range(4))
-    with cluster.alone("erasing", "--archive", folder, "--archive-seconds", "1") as node:
+    with cluster.alone("erasing", "--archive", folder, "--archive-seconds", "1", has_staff=True) as node:
         sku, location = stocked(node, 100)
         first, second = (order(node, sku, location, one).reservation.reservation_id for one in (early, kept))
         goal = back_up(cluster, node, folder)["position"]

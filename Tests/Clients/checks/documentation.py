@@ -109,7 +109,7 @@ def the_docs_have_no_broken_link(_):
 @check
 def the_docs_name_only_metrics_and_alerts_that_exist(cluster):
     # The sources assemble some names at run time, and a plain node lacks the metrics of agents, certificates and backups.
-    texts = [get(f"http://127.0.0.1:{cluster.nodes[0].http_port}/metrics").decode(),
+    texts = [get(f"http://127.0.0.1:{cluster.nodes[0].staff_port}/metrics").decode(),
              *map(read, tracked("Sources/*.swift", "Package.swift", "cluster/monitoring/alerts.yml"))]
     known = set(re.findall(r"\b(?:estoque_|Estoque)\w+", "\n".join(texts)))
     unknown = [(page, name) for page in tracked("*.md") for name in re.findall(r"`((?:estoque_|Estoque)\w+)`", read(page))

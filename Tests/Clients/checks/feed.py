@@ -98,7 +98,7 @@ def known(node, position):
 
 def metric(node, name):
     """A number from /metrics."""
-    for text in http_ask(node, "/metrics").body.decode().splitlines():
+    for text in http_ask(node.staff, "/metrics").body.decode().splitlines():
         if text.startswith(name + " "):
             return float(text.split()[1])
     raise AssertionError(f"no {name}")
@@ -361,7 +361,7 @@ def a_wrong_question_to_the_feed_is_refused(cluster):
 
 @check
 def a_cursor_too_old_is_gone_and_too_many_watchers_are_turned_away(cluster):
-    with cluster.alone("solo", "--watchers-max", "3", "--changes-kept", "16") as node:
+    with cluster.alone("solo", "--watchers-max", "3", "--changes-kept", "16", has_staff=True) as node:
         sku, location = stocked(node, 100)
         for _ in range(40):
             last = ask(node, "Sell", lines=[line(sku, location, 1)]).position
@@ -419,7 +419,7 @@ def the_poll_tells_the_same_as_the_stream(cluster):
 
 @check
 def a_location_with_more_items_than_the_feed_keeps_is_told_whole(cluster):
-    with cluster.alone("bulk") as node:
+    with cluster.alone("bulk", has_staff=True) as node:
         place, skus = new_location(node), [f"bulk-{number}" for number in range(9_000)]
         for start in range(0, len(skus), 1_000):
             part = skus[start:start + 1_000]

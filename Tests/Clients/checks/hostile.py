@@ -293,7 +293,7 @@ def hostile_http_harms_nobody(cluster):
             ends = time.monotonic() + 1
             while time.monotonic() < ends:
                 try:
-                    deaf.send((b"GET /metrics HTTP/1.1\r\n" + host + b"\r\n") * 100)
+                    deaf.send((b"GET /openapi.json HTTP/1.1\r\n" + host + b"\r\n") * 100)
                 except BlockingIOError:
                     time.sleep(0.01)
                 except OSError:

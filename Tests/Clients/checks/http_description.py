@@ -15,6 +15,7 @@ from estoque.v1 import commands_pb2, types_pb2
 RUN = pathlib.Path(__file__).parent.parent
 SECONDS = 180
 #: What waits for a change has checks of its own, in feed.py.
+HISTORY_AND_STATUS = ("movements", "sales", "transfers", "stores", "conflicts", "cluster")
 WAITING = ("/v1/changes", "/v1/changes:poll")
 
 
@@ -77,9 +78,15 @@ def thousands_of_requests_are_answered_as_described(cluster):
         if "get" in methods:
             answer = http_ask(node, f"{path}?{fresh}")
             # A node without roles serves these only at its staff address.
-            assert answer.status == (403 if {"Orders", "Back office"} & {*methods["get"]["tags"]} else 200), (path, answer.status, answer.body)
+            is_for_staff = {"Orders", "Back office"} & {*methods["get"]["tags"]}
+            if path.split("/")[2] in HISTORY_AND_STATUS and not is_for_staff:
+                assert answer.status == 403, (path, answer.status, answer.body)
+                answer = http_ask(node.staff, f"{path}?{fresh}")
+            assert answer.status == (403 if is_for_staff else 200), (path, answer.status, answer.body)
     # At this address the back office only answers 403, so office_api.py fuzzes it.
     fuzz(node, "--phases", "examples,coverage,fuzzing", "--max-examples", "15", "--exclude-tag", "Back office",
          *(word for path in WAITING for word in ("--exclude-path", path)))
+    fuzz(node, "--phases", "examples,coverage,fuzzing", "--max-examples", "15", "--url", f"http://127.0.0.1:{node.staff_port}",
+         "--include-path-regex", r"^/v1/(movements|stores|conflicts|(sales|transfers|stores)/\{\w+\})$")
     told = json.loads(http_ask(node, "/readyz", headers={"Accept": "application/json"}).body)
     assert told["ready"] is True, told

@@ -35,14 +35,14 @@ def documents_are_read_over_http_at_every_node(cluster):
     for node in cluster.nodes:
         read = told(node, f"/v1/reservations/{held.reservation_id}", position)
         assert read["state"] == "HELD" and read["lines"][0]["requested"] == 3, read
-        read = told(node, f"/v1/sales/{sale}", position)
+        read = told(node.staff, f"/v1/sales/{sale}", position)
         assert [(l["sold"], l["returned"]) for l in read["lines"]] == [(4, 1)], read
-        read = told(node, f"/v1/transfers/{transfer}", position)
+        read = told(node.staff, f"/v1/transfers/{transfer}", position)
         assert read["state"] == "IN_TRANSIT" and read["lines"][0]["inTransit"] == 6, read
         read = told(node, f"/v1/offers/{location}/{sku}", position)
         assert read["price"] == {"amount": 199, "currency": "EUR"}, read
         for kind in ("reservation", "sale", "transfer"):
-            is_problem(http_ask(node, f"/v1/{kind}s/{new_name('no')}"), 404, f"{kind}-not-found")
+            is_problem(http_ask(node.staff, f"/v1/{kind}s/{new_name('no')}"), 404, f"{kind}-not-found")
         is_problem(http_ask(node, f"/v1/offers/{other}/{sku}"), 404, "offer-not-found")
 
 
@@ -55,7 +55,7 @@ def history_and_the_past_are_read_over_http_at_every_node(cluster):
     for node in cluster.nodes:
         entries, query = [], {"sku": sku, "location": location, "order": "oldest_first", "page_size": 2}
         while True:
-            page = told(node, "/v1/movements", last, **query)
+            page = told(node.staff, "/v1/movements", last, **query)
             entries += page["entries"]
             assert len(page["entries"]) <= 2, page
             if page["nextPageToken"] is None:
@@ -65,16 +65,16 @@ def history_and_the_past_are_read_over_http_at_every_node(cluster):
         assert [e["movements"][0]["after"]["onHand"] for e in entries] == [10, 9, 8, 7, 6, 5]
         for index, answer in enumerate(sold):
             for moment in (answer.position, entries[index + 1]["time"]):
-                past = http_ask(node, f"/v1/stock/{location}/{sku}?as_of={moment}")
+                past = http_ask(node.staff, f"/v1/stock/{location}/{sku}?as_of={moment}")
                 assert past.status == 200, past.body
                 assert past.json["onHand"] == 9 - index, (moment, past.json)
         told_of = is_problem(
-            http_ask(node, f"/v1/stock/{location}/{sku}?as_of={2 ** 60}"), 503, "session-ahead")
+            http_ask(node.staff, f"/v1/stock/{location}/{sku}?as_of={2 ** 60}"), 503, "session-ahead")
         assert told_of["position"] >= last, told_of
         query["sku"] = new_name("other")
         bad = urllib.parse.urlencode(query)
         assert is_problem(
-            http_ask(node, f"/v1/movements?{bad}"), 400, "invalid-argument")["parameter"] == "page_token"
+            http_ask(node.staff, f"/v1/movements?{bad}"), 400, "invalid-argument")["parameter"] == "page_token"
     assert level(leader, sku, location).on_hand == 5
 
 

@@ -119,5 +119,5 @@ def lists_know_linearizable_too(cluster):
         node = cluster.nodes[turn % 3]
         told = http_ask(node, f"/v1/items?sku_prefix={name}&consistency=linearizable")
         assert [i["sku"] for i in told.json["items"]] == [name], told.body
-        told = http_ask(node, f"/v1/movements?sku={name}&consistency=linearizable")
+        told = http_ask(node.staff, f"/v1/movements?sku={name}&consistency=linearizable")
         assert [e["kind"] for e in told.json["entries"]] == ["UPSERT_ITEM"], told.body

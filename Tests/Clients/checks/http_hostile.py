@@ -96,10 +96,10 @@ def paths_are_taken_as_they_are(cluster):
         "/v1/items/%": "invalid-argument", "/v1/items/%2": "invalid-argument",
         "/v1/items/%C3%A9": "item-not-found", "/v1/items?q=%ff": "invalid-argument",
         "/v1/items?q=%00": "invalid-argument", "/v1/items?%ff=a": "invalid-argument",
-        "/v1/movements?document=%e2%80%ae": "invalid-argument",
     }
     for path, kind in expected.items():
         is_problem(http_ask(node, path), 404 if kind.endswith("not-found") else 400, kind)
+    is_problem(http_ask(node.staff, "/v1/movements?document=%e2%80%ae"), 400, "invalid-argument")
 
 
 @check
@@ -232,7 +232,7 @@ def ten_thousand_connections_leave_the_node_unharmed(cluster):
 @check
 def a_node_whose_connections_all_have_work_tells_further_ones_so(cluster):
     files = 1_024
-    with cluster.alone("all-busy", files=files) as node:
+    with cluster.alone("all-busy", files=files, has_staff=True) as node:
         with contextlib.ExitStack() as crowd:
             for _ in range(served(files)):
                 busy = crowd.enter_context(opened(node.http_port, POST + b"Expect: 100-continue\r\nContent-Length: 2\r\n\r\n"))

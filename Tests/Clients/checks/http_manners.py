@@ -34,7 +34,7 @@ def until_closed(port, *lines):
 @check
 def connections_end_however_that_is_asked_for_and_two_hosts_are_refused(cluster):
     with with_staff(cluster, "manners") as (node, staff):
-        for port, path in ((node.http_port, "/openapi.json"), (node.http_port, "/metrics"), (staff, "/v1/imports")):
+        for port, path in ((node.http_port, "/openapi.json"), (node.http_port, "/livez"), (staff, "/v1/imports")):
             for version, *fields in (("1.0",), ("1.0", "Connection: Keep-Alive"), ("1.1", "Connection: Close"),
                                      ("1.1", "CONNECTION: TE, CLOSE")):
                 status, head, body = until_closed(port, f"GET {path} HTTP/{version}", "Host: localhost", *fields)

@@ -67,7 +67,7 @@ def methods_and_paths_that_are_not_there(cluster):
     node = cluster.nodes[1]
     sku, location = stocked(node, 1)
     for path in ("/v1/availability?sku=a", f"/v1/items/{sku}", f"/v1/stock/{location}/{sku}",
-                 "/livez", "/readyz", "/readyz/write", "/metrics"):
+                 "/livez", "/readyz", "/readyz/write"):
         for method in ("POST", "PUT", "DELETE", "PATCH"):
             answer = http_ask(node, path, method)
             is_problem(answer, 405, "method-not-allowed")
@@ -75,8 +75,9 @@ def methods_and_paths_that_are_not_there(cluster):
         assert http_ask(node, path, "OPTIONS").status == 204
         got, head = http_ask(node, path), http_ask(node, path, "HEAD")
         assert head.body == b"" and head.status == got.status == 200, (path, head.status)
-        if path != "/metrics":
-            assert abs(int(head.headers["content-length"]) - len(got.body)) < 8, path
+        assert abs(int(head.headers["content-length"]) - len(got.body)) < 8, path
+    is_problem(http_ask(node.staff, "/metrics", "POST"), 405, "method-not-allowed")
+    assert http_ask(node.staff, "/metrics", "HEAD").status == 200
     answer = http_ask(node, "/v1/availability:batchGet")
     is_problem(answer, 405, "method-not-allowed")
     for path in ("/v1", "/v1/", "/v1/items/", "/v1/items/a/b/c", "/v1/stock/a", "/v2/items/a",
@@ -102,7 +103,7 @@ def metrics_are_in_prometheus_form(cluster):
                         r"(-?\d+(\.\d+)?([eE][+-]?\d+)?|\+Inf|-Inf|NaN)")
     for node in cluster.nodes:
         http_ask(node, "/v1/availability?sku=a")
-        answer = http_ask(node, "/metrics")
+        answer = http_ask(node.staff, "/metrics")
         assert answer.headers["content-type"].startswith("text/plain; version=0.0.4")
         text = answer.body.decode()
         typed = set(re.findall(r"^# TYPE (\S+) ", text, re.M))

@@ -11,6 +11,7 @@ from checks.agents import has_told_all
 from checks.apart import apart
 from checks.asking import ask, line, new_id, new_item, new_location
 from checks.backup import run
+from checks.cluster import NO_VISITOR_LIMITS
 from checks.http_reads import http_ask
 from checks.recalls import availability, hold, node_flag
 from checks.runner import check, eventually
@@ -97,9 +98,9 @@ def race_in_store(cluster, number):
 
 @check
 def a_race_for_the_last_unit_never_has_two_winners(cluster):
-    with apart(cluster) as own, concurrent.futures.ThreadPoolExecutor(STORES) as pool:
+    with apart(cluster, lambda node: NO_VISITOR_LIMITS, has_staff=True) as own, concurrent.futures.ThreadPoolExecutor(STORES) as pool:
         counts = sum(pool.map(race_in_store, [own] * STORES, range(STORES)), collections.Counter())
         print(f"{ROUNDS} races: " + ", ".join(f"{count} {name}" for name, count in sorted(counts.items())), flush=True)
         assert counts["web wins"] and counts["till wins"], counts
-        assert http_ask(own.leader(), "/v1/conflicts?consistency=linearizable").json["conflicts"] == []
+        assert http_ask(own.leader().staff, "/v1/conflicts?consistency=linearizable").json["conflicts"] == []
         assert run(own, "cluster", "verify", *node_flag(own))["isWell"]

@@ -17,7 +17,7 @@ NAME = re.compile(r"\bestoque_[a-z0-9_]+\b")
 
 
 def exposition(node):
-    answer = http_ask(node, "/metrics")
+    answer = http_ask(node.staff, "/metrics")
     assert answer.status == 200 and answer.headers["content-type"].startswith("text/plain; version=0.0.4")
     return answer.body.decode()
 

@@ -10,6 +10,7 @@ from checks.apart import apart
 from checks.archive import back_up, new_folder, restore
 from checks.asking import ask, level, line, stocked
 from checks.backup import founded, joined, kill, run
+from checks.cluster import NO_VISITOR_LIMITS
 from checks.recalls import availability, hold, node_flag
 from checks.runner import check, eventually
 from checks.store_agent import StoreAgent
@@ -73,7 +74,7 @@ def both_programs_share_a_shelf_when_only_the_nodes_are_upgraded(cluster):
             agent.wait_for_allotment(node, sku)
             for member in own.nodes:
                 kill(member)
-                member.start(cluster.binary, own.members)
+                member.start(cluster.binary, own.members, settings=NO_VISITOR_LIMITS)
                 own.wait_ready(member, 30)
             assert agent.sell(sku, 1).status == 200
             eventually(lambda: availability(node, sku, store)["available"] == 4, 60, "the sale is booked and the allotment is shown")

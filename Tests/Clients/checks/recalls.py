@@ -13,6 +13,7 @@ import grpc
 from checks.apart import apart
 from checks.asking import ask, level, line, new_id, new_item, new_location, refused, reserve, stocked
 from checks.backup import run
+from checks.cluster import NO_VISITOR_LIMITS
 from checks.feed import Stream
 from checks.http_reads import http_ask
 from checks.runner import check, eventually
@@ -48,7 +49,7 @@ def sample_rows(table):
 def the_sample_with_four_connected_stores_shows_and_reserves_every_unit(cluster):
     shelves = {(row["sku"], row["location"]): int(row["receive"]) for row in sample_rows("stock")}
     stores = [row["id"] for row in sample_rows("locations") if row["kind"] == "store"]
-    with apart(cluster) as own, contextlib.ExitStack() as stack:
+    with apart(cluster, lambda node: NO_VISITOR_LIMITS) as own, contextlib.ExitStack() as stack:
         for table in ("locations", "items", "stock"):
             run(own, "import", table, SAMPLE / f"{table}.csv", *node_flag(own))
         agents = {store: stack.enter_context(StoreAgent(own, store)) for store in stores}
@@ -74,7 +75,7 @@ def the_sample_with_four_connected_stores_shows_and_reserves_every_unit(cluster)
 
 @check
 def every_command_that_needs_stock_recalls_allotted_units(cluster):
-    with apart(cluster) as own:
+    with apart(cluster, lambda node: NO_VISITOR_LIMITS) as own:
         node = own.followers()[0]
         store, warehouse = new_location(node), new_location(node)
 
@@ -128,7 +129,7 @@ def known_through(entry):
 
 @check
 def a_stopped_store_is_reported_as_unreachable_until_it_returns(cluster):
-    with apart(cluster) as own, concurrent.futures.ThreadPoolExecutor() as pool:
+    with apart(cluster, lambda node: NO_VISITOR_LIMITS) as own, concurrent.futures.ThreadPoolExecutor() as pool:
         node = own.followers()[0]
         wanted, store = stocked(node, 7)
         elsewhere = stocked(node, 1)

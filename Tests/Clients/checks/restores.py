@@ -37,7 +37,7 @@ def a_wiped_pilot_never_mixes_with_the_ledger_that_replaces_it(cluster):
     def sell(times):
         archived([node], [ask(node, "Sell", lines=[line("tea", "porto", 1)]) for _ in range(times)][-1].position)
 
-    with killed_later(cluster, ("pilot1",), settings) as own:
+    with killed_later(cluster, ("pilot1",), settings, has_staff=True) as own:
         (node,) = own.nodes
         open_shop(1000)
         with agents.agent(own, "porto", till_data) as till:
@@ -124,7 +124,7 @@ def a_restore_on_a_new_disk_prints_its_time_and_a_command_that_keeps_the_ledger_
 @check
 def requests_that_a_restore_left_out_are_sent_again_once_and_only_if_chosen(cluster):
     folder = new_folder(cluster, "resend-backups")
-    with cluster.alone("resend1", "--archive", folder) as node:
+    with cluster.alone("resend1", "--archive", folder, has_staff=True) as node:
         sku, location = stocked(node, 100)
         back_up(cluster, node, folder)
         mistake = ask(node, "Sell", lines=[line(sku, location, 90)]).position

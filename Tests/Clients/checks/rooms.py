@@ -44,10 +44,7 @@ def a_node_that_is_full_says_where_there_is_room(cluster):
 
 @check
 def a_program_that_forgets_its_connections_keeps_nobody_out(cluster):
-    (reserved,) = reserve_ports(1)
-    staff = reserved.getsockname()[1]
-    with reserved, contextlib.ExitStack() as stack, cluster.alone(
-            "forgotten", "--connections-max", "8", "--staff-address", f"127.0.0.1:{staff}", files=256) as node:
+    with contextlib.ExitStack() as stack, cluster.alone("forgotten", "--connections-max", "8", files=256, has_staff=True) as node:
         def is_served(channel):
             with contextlib.suppress(grpc.RpcError):
                 return status(channel).ready
@@ -64,10 +61,9 @@ def a_program_that_forgets_its_connections_keeps_nobody_out(cluster):
         eventually(lambda: metric(node, "estoque_rpc_connections") == 0, 10, "the others are gone")
         assert status(forgotten[0]).ready
 
-        eventually(lambda: listens(staff), 10, "the staff's port")
         # With so few files it has some ten places.
         for _ in range(25):
-            connection = stack.enter_context(contextlib.closing(http.client.HTTPConnection("127.0.0.1", staff, timeout=10)))
+            connection = stack.enter_context(contextlib.closing(http.client.HTTPConnection("127.0.0.1", node.staff_port, timeout=10)))
             connection.request("GET", "/none")
             assert connection.getresponse().status == 404
 

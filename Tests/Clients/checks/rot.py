@@ -45,7 +45,7 @@ def is_well(own):
 
 @check
 def rot_heals_in_a_follower_in_the_leader_and_in_a_node_that_was_stopped(cluster):
-    with killed_later(cluster, ("r1", "r2", "r3")) as own:
+    with killed_later(cluster, ("r1", "r2", "r3"), has_staff=True) as own:
         sku, location = stocked(own.nodes[0], 100)
 
         def while_stopped(spoil):

@@ -17,7 +17,7 @@ PAGE = pathlib.Path(__file__).parents[3] / "docs/runbooks.md"
 def the_runbooks_work_as_written(cluster):
     commands = iter(re.findall(r"^estoque .*", PAGE.read_text(), re.MULTILINE))
     work, backups = new_folder(cluster, "runbooks"), new_folder(cluster, "runbooks/backups")
-    own = Cluster(cluster.binary, work)
+    own = Cluster(cluster.binary, work, has_staff=True)
     n1, n2, n3 = own.nodes
     ours = {"/var/lib/estoque": work / "n1", "/var/backups/estoque": backups,
             "10.0.0.1:7001": f"127.0.0.1:{n1.peer_port}", "10.0.0.1:7011": f"127.0.0.1:{n1.rpc_port}",

@@ -97,7 +97,7 @@ def tls_is_what_other_programs_expect(cluster):
     folders = Folders(cluster, "others")
     folders.nodes()
     folders.authority("stranger")
-    with apart(cluster, folders.settings, folders.credentials()) as own:
+    with apart(cluster, folders.settings, folders.credentials(), has_staff=True) as own:
         node = own.nodes[0]
         stranger = ("--cacert", str(folders.directory / "stranger/authority.pem"))
         code, text = fetch(node, *stranger)
@@ -109,7 +109,7 @@ def tls_is_what_other_programs_expect(cluster):
                  "-CAfile", trusted, "-verify_ip", "127.0.0.1", "-verify_return_error"],
                 stdin=subprocess.DEVNULL, capture_output=True, timeout=20).stdout.decode(errors="replace")
             assert "TLSv1.3" in told and f"ALPN protocol: {protocol}" in told, told
-        _, metrics = fetch(node, "--cacert", trusted, path="/metrics")
+        _, metrics = fetch(node.staff, "--cacert", trusted, path="/metrics")
         end = [text.split()[1] for text in metrics.splitlines()
                if text.startswith("estoque_certificate_expiry_timestamp_seconds")]
         assert len(end) == 1 and 729 < (float(end[0]) - time.time()) / 86_400 < 731, end

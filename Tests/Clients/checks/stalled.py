@@ -82,8 +82,8 @@ def stall(node, server, sent, bytes_each, is_read=False, is_ended=False):
             eventually(are_counted, 8, f"{len(crowd)} are counted or cut off")
             assert kept() <= BOUND
         assert 3 <= cut_off() - before < count
-        # One more is the check's own.
-        eventually(lambda: metric(node, f"estoque_{server}_connections") == 1 + count - (cut_off() - before), 8,
+        # The check has a gRPC connection of its own.
+        eventually(lambda: metric(node, f"estoque_{server}_connections") == (server == "rpc") + count - (cut_off() - before), 8,
                    "who was cut off is closed")
         assert not is_closed(crowd[0]) and not is_closed(crowd[-1])
         assert len(http_ask(node, PAGE).json["items"]) == ITEMS
@@ -93,7 +93,7 @@ def stall(node, server, sent, bytes_each, is_read=False, is_ended=False):
 
 @check
 def clients_that_stall_keep_no_more_than_the_memory_for_them(cluster):
-    with cluster.alone("stalled", "--buffer-memory", str(BOUND >> 20)) as node:
+    with cluster.alone("stalled", "--buffer-memory", str(BOUND >> 20), has_staff=True) as node:
         for _ in range(ITEMS):
             new_item(node, attributes={f"text-{n}": "x" * 1_000 for n in range(ITEM_BYTES // 1_000)})
         eventually(lambda: len(http_ask(node, PAGE).json["items"]) == ITEMS, 30, "the database has the items")

@@ -88,6 +88,6 @@ def each_node_tells_the_versions_of_all(cluster):
     assert re.fullmatch(r"\d+\.\d+\.\d+(\+.*)?", version), version
     node = cluster.followers()[0]
     for members in (lambda: run(cluster, "cluster", "status", "--node", f"127.0.0.1:{node.rpc_port}")["members"],
-                    lambda: http_ask(node, "/v1/cluster").json["members"]):
+                    lambda: http_ask(node.staff, "/v1/cluster").json["members"]):
         eventually(lambda: [member["version"] for member in members()] == [version] * 3, 20, "three versions")
     assert samples(exposition(node))[f'estoque_build_info{{version="{version}"}}'] == 1

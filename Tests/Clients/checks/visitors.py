@@ -1,5 +1,6 @@
 """What callers without a name may hold over HTTP, through proxies and several nodes."""
 import concurrent.futures
+import datetime
 import itertools
 import json
 
@@ -34,13 +35,13 @@ def shown(node, quantity):
 
 @check
 def visitors_hold_no_more_than_they_may(cluster):
-    with apart(cluster, lambda node: FLAGS) as own:
+    with apart(cluster, lambda node: FLAGS, has_staff=True) as own:
         node, other = own.followers()
         sku = shown(node, 10)
         first, second = (take(node, sku, 1, "203.0.113.1") for _ in range(2))
         assert (first.status, second.status) == (201, 201), (first.body, second.body)
         told = is_problem(take(node, sku, 1, "203.0.113.1"), 429, "too-many-holds")
-        assert "this address has 2 holds open" in told["detail"], told
+        assert "this address has 2 holds or unpaid orders" in told["detail"], told
 
         # Half of ten, whoever holds them.
         told = is_problem(take(node, sku, 4, "2001:db8::1"), 429, "too-many-holds")
@@ -57,6 +58,19 @@ def visitors_hold_no_more_than_they_may(cluster):
         assert now["estoque_visitor_holds"] == 3, now
         assert now['estoque_visitor_holds_refused_total{limit="client"}'] >= 1, now
         assert now['estoque_visitor_holds_refused_total{limit="item"}'] >= 2, now
+
+
+@check
+def by_default_one_visitor_orders_half_of_an_item_at_most_and_must_pay_in_time(cluster):
+    with cluster.alone("one-visitor") as node:
+        sku = shown(node, 100)
+        is_problem(take(node, sku, 100, "203.0.113.1"), 429, "too-many-holds")
+        hold = take(node, sku, 50, "203.0.113.1").json["hold"]["reservation"]
+        order = post(node, f"/v1/holds/{hold}:confirm", "203.0.113.1", recipient={"name": "Ana", "contact": "ana@example.com"}).json
+        due, ordered = map(datetime.datetime.fromisoformat, (order["hold"]["payBy"], order["time"]))
+        assert due - ordered == datetime.timedelta(days=3), order
+        # No proxy is trusted, so this is the same visitor.
+        is_problem(take(node, sku, 1, "203.0.113.2"), 429, "too-many-holds")
 
 
 @check

@@ -9,7 +9,7 @@ import uuid
 
 import standardwebhooks
 
-from checks.cluster import reserve_ports
+from checks.cluster import NO_VISITOR_LIMITS, reserve_ports
 from checks.connector import Connector, chain, fetch
 from checks.returns import cash, post, waiting
 from checks.runner import check, eventually
@@ -106,7 +106,7 @@ def order(ledger, name, quantity=1):
 
 @check
 def webhooks_report_stock_orders_and_prices_to_the_endpoints_that_select_them(cluster):
-    with (chain(cluster, "hooks-kinds") as ledger, Receiver(ledger, "all") as everything,
+    with (chain(cluster, "hooks-kinds", *NO_VISITOR_LIMITS) as ledger, Receiver(ledger, "all") as everything,
           Receiver(ledger, "orders", 'events = ["order"]\nrecipients = true') as orders,
           Receiver(ledger, "north", 'locations = ["north"]') as north, connected(ledger, everything, orders, north) as connector):
         first, second = order(ledger, "Quillon Testbuyer"), order(ledger, "Second Buyer")
@@ -136,7 +136,7 @@ def webhooks_report_stock_orders_and_prices_to_the_endpoints_that_select_them(cl
 
 @check
 def webhooks_report_each_thing_that_one_command_does_to_an_order(cluster):
-    with chain(cluster, "hooks-orders") as ledger, Receiver(ledger, "shop", 'events = ["order"]') as shop, connected(ledger, shop):
+    with chain(cluster, "hooks-orders", *NO_VISITOR_LIMITS) as ledger, Receiver(ledger, "shop", 'events = ["order"]') as shop, connected(ledger, shop):
         ledger.run("order", "book", "M-1", "lamp@north=1:25.00", "--currency", "EUR", "--source", "market", "--payment", "p-1")
         hold = order(ledger, "Some Buyer", quantity=2)
         with StoreAgent(cluster, "south", ports=[ledger.node.rpc_port]) as till:
@@ -237,7 +237,7 @@ def a_webhook_behind_the_retention_is_asked_to_resynchronize(cluster):
 
 @check
 def webhooks_report_a_conflict_that_opened_and_closed_while_the_endpoint_was_down(cluster):
-    with (chain(cluster, "hooks-conflict") as ledger, Receiver(ledger, "steady", 'events = ["conflict"]') as steady,
+    with (chain(cluster, "hooks-conflict", *NO_VISITOR_LIMITS) as ledger, Receiver(ledger, "steady", 'events = ["conflict"]') as steady,
           Receiver(ledger, "down", 'events = ["conflict"]', lambda event: 503) as down, connected(ledger, steady, down)):
         order(ledger, "Some Buyer")
         ledger.load("stock", "sku,location,counted,book\nlamp,south,0,2\n")

@@ -1,5 +1,6 @@
 import Access
 import HTTPCommon
+import Ledger
 import Logging
 import NIOCore
 import NIOPosix
@@ -14,6 +15,9 @@ import Darwin
 #endif
 
 /// Runs an HTTP server for `node` on a free port while `body` runs, then shuts it down gracefully.
+///
+/// Without an authorizer, callers may read everything, so that a test of a route needs no token. ``withBothAddresses``
+/// runs the server as a node does.
 func withServer(
     _ node: FakeNode,
     limits: HTTPLimits = HTTPLimits(),
@@ -26,6 +30,12 @@ func withServer(
     configuration.trustedProxies = proxies
     configuration.authorizer = authorizer
     configuration.hosts = AcceptedHosts(["t", "test"])
+    configuration.callerWithoutRoles = AccessGrant(
+        name: Ledger.Actor(unchecked: "test"),
+        role: .admin,
+        locations: [],
+        tokens: []
+    )
     try await running(body) { logger, onServerRunning in
         NodeHTTPServer(
             node: node,
@@ -34,6 +44,45 @@ func withServer(
             logger: logger,
             onServerRunning: onServerRunning
         )
+    }
+}
+
+/// Runs a node's HTTP address and its staff address, with default settings, while `body` runs.
+func withBothAddresses(
+    _ node: FakeNode,
+    authorizer: Authorizer? = nil,
+    services: StaffServices = StaffServices(),
+    _ body: (_ shop: TestServer, _ staff: TestServer) async throws -> Void
+) async throws {
+    var configuration = NodeHTTPConfiguration(port: 0)
+    configuration.authorizer = authorizer
+    var server: NodeHTTPServer?
+    func withStaff(_ shop: TestServer) async throws {
+        guard let monitor = server?.monitor else { throw TestFailure("no server") }
+        func withBoth(_ staff: TestServer) async throws { try await body(shop, staff) }
+        try await running(host: "localhost", withBoth) { _, onServerRunning in
+            StaffServer(
+                services: services,
+                node: node,
+                monitor: monitor,
+                authorizer: authorizer,
+                host: "127.0.0.1",
+                port: 0,
+                eventLoopGroup: MultiThreadedEventLoopGroup.singleton,
+                onServerRunning: onServerRunning
+            )
+        }
+    }
+    try await running(host: "localhost", withStaff) { logger, onServerRunning in
+        let made = NodeHTTPServer(
+            node: node,
+            configuration: configuration,
+            eventLoopGroup: MultiThreadedEventLoopGroup.singleton,
+            logger: logger,
+            onServerRunning: onServerRunning
+        )
+        server = made
+        return made
     }
 }
 

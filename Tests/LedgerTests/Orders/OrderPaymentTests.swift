@@ -149,6 +149,33 @@ import Testing
         }
     }
 
+    @Test(
+        arguments: [
+            ("anonymous/web", .fourthRelease, 0, 4_320), ("anonymous", .fourthRelease, 0, 4_320),
+            ("anonymous/web", .fourthRelease, 10_000, 10_000),
+            ("anonymous/web", .thirdRelease, 0, nil),
+            ("web", .fourthRelease, 0, nil), ("anonymously", .fourthRelease, 0, nil),
+        ] as [(String, FeatureVersion, UInt32, UInt64?)]
+    )
+    mutating func `a visitor's order has three days to be paid, unless the policy sets a time`(
+        actor: String,
+        version: FeatureVersion,
+        policy: UInt32,
+        minutes: UInt64?
+    ) throws {
+        scene.featureVersion = version
+        scene.run(
+            .setOrderPolicy(SetOrderPolicy(unpaidMinutes: policy, recipientDays: 0)),
+            .reserve(.first, .line(1))
+        )
+        var request = Request(.confirm(.first), id: "confirm")
+        request.actor = Actor(unchecked: actor)
+        _ = scene.send(request)
+        let order = try scene.reservation(.first)
+        let due = minutes.map { scene.state.header.logTime.advanced(by: Milliseconds($0 * 60_000)) }
+        #expect(order.state == .confirmed && order.terms?.payBy == due)
+    }
+
     @Test func `a policy beyond its limits, and an overdue release of some lines, are invalid`() {
         let policy = SetOrderPolicy(unpaidMinutes: 525_601, recipientDays: 36_501)
         #expect(

@@ -127,7 +127,7 @@ extension Reason {
     package static let tooManyRequests = Reason("TOO_MANY_REQUESTS", .resourceExhausted, 429, .retry(seconds: 1), "This client has too many reads in flight", pt: "Este cliente tem leituras demais em andamento")
     package static let writesRefused = Reason("WRITES_REFUSED", .unavailable, 503, .retry(seconds: 5), "This node refuses writes", pt: "Este nó recusa gravações")
     package static let crossOrigin = Reason("CROSS_ORIGIN", .permissionDenied, 403, .change, "Cross-origin writes are not allowed", pt: "Gravações de outras origens não são permitidas")
-    package static let staffOnly = Reason("STAFF_ONLY", .permissionDenied, 403, .askAdmin, "Only authenticated staff may make this change", pt: "Só funcionários autenticados podem fazer esta alteração")
+    package static let staffOnly = Reason("STAFF_ONLY", .permissionDenied, 403, .askAdmin, "Only staff may make this request", pt: "Só funcionários podem fazer esta solicitação")
     public static let tooManyHolds = Reason("TOO_MANY_HOLDS", .resourceExhausted, 429, .wait(seconds: 60), "The limit on holds by anonymous visitors has been reached", pt: "O limite de reservas de visitantes anônimos foi atingido")
     package static let outboxFull = Reason("OUTBOX_FULL", .unavailable, 503, .retry(seconds: 5), "The store has too many facts waiting to be sent to the cluster")
     package static let diskFull = Reason("DISK_FULL", .unavailable, 503, .retry(seconds: 5), "The store's disk is full")

@@ -172,7 +172,8 @@ package nonisolated struct ProtoSetOrderPolicyRequest: Sendable {
 
   package var actor: String = String()
 
-  /// The time within which orders that are confirmed from now on must be paid, at most 525,600; 0 means no limit.
+  /// The time within which orders that are confirmed from now on must be paid, at most 525,600. With 0, only the
+  /// orders of anonymous visitors have a limit, of 3 days.
   package var unpaidMinutes: UInt32 = 0
 
   /// How long a recipient is kept after its order has closed, at most 36,500; 0 means until it is erased.

@@ -23,7 +23,7 @@ enum DemoOutput {
             return
         }
         Terminal.out(
-            "Open \(scheme)://\(last.http)/ to shop, and \(scheme)://\(last.http)/ops to watch the cluster."
+            "Open \(scheme)://\(last.http)/ to shop, and \(scheme)://\(last.staff ?? last.http)/ops to watch the cluster."
         )
         Terminal.out(
             "The back office, with \(DemoHistory.days) days of history, is at \(scheme)://\(last.staff ?? last.http)/office"
@@ -58,7 +58,7 @@ enum DemoOutput {
         return [
             "  storefront    \(scheme)://\(node.http)/",
             "  back office   \(scheme)://\(node.staff ?? node.http)/office",
-            "  operations    \(scheme)://\(node.http)/ops",
+            "  operations    \(scheme)://\(node.staff ?? node.http)/ops",
         ] + stores.map { "  till          http://\($0.http)/ (\($0.location))" }
     }
 

@@ -80,9 +80,19 @@ public struct AccessGrant: Equatable, Sendable {
 extension Actor {
     /// The name of any caller that presents neither a certificate nor a token.
     public static let anonymous = Actor(unchecked: "anonymous")
+
+    /// Whether this is a visitor: ``anonymous``, alone or followed by the name that it claimed.
+    var isVisitor: Bool { self == .anonymous || text.utf8.starts(with: "anonymous/".utf8) }
 }
 
 extension Request {
+    /// The request with a visitor as its actor, from which the rules know that an order needs a time to pay by.
+    package var askedByVisitor: Request {
+        var asked = self
+        if !actor.isVisitor { asked.actor = Actor("\(Actor.anonymous)/\(actor)") ?? .anonymous }
+        return asked
+    }
+
     /// Returns the request with its actor set to `authenticated/claimed`, so that the journal records both names.
     ///
     /// If the names are equal or too long together, the actor is the authenticated name alone.

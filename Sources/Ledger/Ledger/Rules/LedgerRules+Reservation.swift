@@ -55,6 +55,7 @@ extension LedgerRules {
             let refusal = try agreeOnPrices(
                 of: &confirmed,
                 expecting: command.expectedPrices,
+                origin,
                 &state
             )
         {

@@ -28,4 +28,11 @@ extension RequestTarget {
         let isHistorical = route == .stock && QueryParameters(query).contains { $0.name == "as_of" }
         return isHistorical ? .named : route.need
     }
+
+    /// Whether the HTTP address serves the target to `caller` while roles are not enforced.
+    ///
+    /// The operations page is static, but would have nothing to show. ``StaffAccess`` decides on the routes for staff.
+    func isOpen(to caller: AccessGrant) -> Bool {
+        route.declaration != nil || caller.allows(isOperationsPage ? .operations : need)
+    }
 }

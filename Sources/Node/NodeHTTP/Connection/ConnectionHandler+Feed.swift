@@ -108,8 +108,7 @@ extension ConnectionHandler: FeedClient {
         }
         admittedAt = now
         var head = current.head
-        let route = current.route
-        return objection(to: &head, route, needing: route.need, from: current.origin) == nil
+        return objection(to: &head, RequestTarget(current.head.uri), from: current.origin) == nil
     }
 
     func endStream() {

@@ -37,7 +37,7 @@ extension ConnectionHandler {
         let now = NIODeadline.now()
         let target = RequestTarget(head.uri, method: head.method)
         let origin = RequestOrigin(head, from: peer, trusting: service.configuration.trustedProxies)
-        let objection = objection(to: &head, target.route, needing: target.need, from: origin)
+        let objection = objection(to: &head, target, from: origin)
         let current = RequestContext(
             number: nextRequestNumber,
             head: head,
@@ -64,23 +64,24 @@ extension ConnectionHandler {
     /// Authorizes a request: returns the error if it is denied, and otherwise adds the caller's name to `head`.
     func objection(
         to head: inout HTTPRequestHead,
-        _ route: Route,
-        needing need: @autoclosure () -> AccessNeed,
+        _ target: RequestTarget,
         from origin: RequestOrigin
     ) -> HTTPProblem? {
         // Roles may be enforced before this request is answered, so a client's own value must never remain.
         if head.headers.contains(name: HTTPCaller.nameField) {
             head.headers.remove(name: HTTPCaller.nameField)
         }
-        let authorizer = service.configuration.authorizer?.ifEnforced
-        // Fast path for the most common case: a read on a node without access control.
-        guard authorizer != nil || route.isWrite else { return nil }
+        let route = target.route
         if route.isWrite || route.declaration != nil { origin.stamp(&head) }
-        guard let authorizer, let channel = context?.channel else { return nil }
+        guard let authorizer = service.configuration.authorizer?.ifEnforced else {
+            let caller = service.configuration.callerWithoutRoles
+            return target.isOpen(to: caller) || head.method == .OPTIONS ? nil : .staffOnly
+        }
+        guard let channel = context?.channel else { return nil }
         return HTTPCaller.objection(
             to: &head,
             route.label,
-            needing: need(),
+            needing: target.need,
             from: origin,
             on: channel,
             authorizer
@@ -221,7 +222,8 @@ extension ConnectionHandler {
         }
         request.isAnonymous =
             service.configuration.enforcesRoles
-            && !current.head.headers.contains(name: HTTPCaller.nameField)
+            ? !current.head.headers.contains(name: HTTPCaller.nameField)
+            : service.configuration.callerWithoutRoles.name == .anonymous
         let deadline = service.deadline(for: request)
         phase = .waiting(current, request)
         // The node enforces the read's deadline. This later one is a fallback in case the node never replies.

@@ -40,7 +40,7 @@ extension APIOperation {
             example: "/v1/holds/2c80e766-d348-43e6-847c-fe45112c746e:extend",
             content: .json("HoldAnswer"),
             body: "HoldChange",
-            problems: problems(of: .extend, .confirm, .release) + [.notFound]
+            problems: problems(of: .extend, .confirm, .release) + [.notFound, .tooManyHolds]
         ),
         APIOperation(
             route: .cluster,

@@ -22,7 +22,7 @@ extension OpenAPI {
         ),
         "OrderPolicy": closed([
             "unpaidMinutes": count(
-                "The minutes after which a new order expires if it isn't paid. 0 means never."
+                "The minutes after which a new order expires if it isn't paid. With 0, only visitors' orders expire, after 3 days."
             ),
             "recipientDays": count(
                 "The days after which a closed order's recipient is erased. 0 means never."

@@ -99,6 +99,9 @@ enum OpenAPI {
         ]
         if operation.method == "get" { reasons.append(.bodyNotAllowed) }
         if operation.route.need != .nothing { reasons += [.unauthenticated, .role] }
+        if !AccessRole.channel.allows(operation.route.need) || operation.route == .stock {
+            reasons.append(.staffOnly)
+        }
         if operation.isRead {
             reasons += [
                 .malformed, .stale, .sessionAhead, .noQuorum, .notReady, .overloaded,

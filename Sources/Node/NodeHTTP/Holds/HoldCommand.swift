@@ -6,7 +6,7 @@ import NodeInterface
 
 /// Converts a hold request to the gRPC message for the same command, so that both APIs share their validation.
 enum HoldCommand {
-    /// The actor that the journal records for an anonymous caller.
+    /// The actor of an anonymous caller, which the journal records as `anonymous/web`.
     private static let anonymousActor = "web"
 
     /// Builds the ledger's request from a parsed body, or throws an error that names the invalid fields.

@@ -26,9 +26,6 @@ final class HoldResponder: Sendable {
         self.limits = limits
     }
 
-    /// The metrics about anonymous visitors' holds.
-    var samples: [NodeMetrics.Sample] { carts.samples }
-
     /// Handles a request for ``Route/holds`` or ``Route/hold``.
     func respond(to request: HTTPRequest, _ target: RequestTarget) async -> Reply {
         do throws(HTTPProblem) {

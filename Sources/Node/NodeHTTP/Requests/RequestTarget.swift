@@ -29,6 +29,11 @@ struct RequestTarget: Sendable {
         route == .page && segments.first?.elementsEqual(PageFiles.office.utf8) == true
     }
 
+    /// Whether the target is the operations page.
+    var isOperationsPage: Bool {
+        route == .page && segments.first?.elementsEqual(PageFiles.operations.utf8) == true
+    }
+
     private static func withoutOrigin(_ target: ArraySlice<UInt8>) -> ArraySlice<UInt8> {
         guard target.first != UInt8(ascii: "/") else { return target }
         for scheme in ["http://", "https://"] where target.starts(with: scheme.utf8) {

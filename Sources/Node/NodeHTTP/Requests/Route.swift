@@ -126,6 +126,9 @@ enum Route: Hashable, CaseIterable, Sendable {
         }
     }
 
+    /// Whether the ``NodeMonitor`` answers the route.
+    var isMonitoring: Bool { isProbe || self == .cluster || self == .clusterHistory }
+
     /// Whether the route changes something or takes personal data, in which case cross-origin requests are rejected.
     var isWrite: Bool {
         switch self {

@@ -21,6 +21,13 @@ package struct NodeHTTPConfiguration: Sendable {
     /// Authorizes callers while it enforces roles; nil with `--access open`.
     package var authorizer: Authorizer?
     package var hosts = AcceptedHosts()
+    /// The rights of every caller while roles are not enforced: a shopper's, because this address may be public.
+    package var callerWithoutRoles = AccessGrant(
+        name: .anonymous,
+        role: .channel,
+        locations: [],
+        tokens: []
+    )
     /// The proxies whose `X-Forwarded-For` header is trusted.
     package var trustedProxies = TrustedProxies()
     /// The node's cart service, which gRPC shares.

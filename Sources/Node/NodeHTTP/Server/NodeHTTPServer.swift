@@ -15,6 +15,8 @@ import WebAssets
 /// A ``ConnectionHandler`` answers reads on each connection's own event loop, and passes all other requests on to
 /// ``OperationsResponder``. Add the server to the process's `ServiceGroup`, which delivers the graceful shutdown.
 package struct NodeHTTPServer: Service {
+    /// The source of the node's metrics and status, which the ``StaffServer`` serves too.
+    package let monitor: NodeMonitor
     private let listener: HTTPListener
     private let feed: Feed
     private let vitals: VitalsRecorder
@@ -49,12 +51,17 @@ package struct NodeHTTPServer: Service {
         vitals = VitalsRecorder(node: node, http: metrics, samples: samples)
         let service = ReadService(node: node, configuration: configuration)
         let carts = configuration.carts ?? CartService(node: node, limits: limits, logger: logger)
-        let responder = OperationsResponder(
+        monitor = NodeMonitor(
             node: node,
             metrics: metrics,
             feed: feed,
+            carts: carts,
             recorder: vitals,
             limits: limits,
+            samples: samples
+        )
+        let responder = OperationsResponder(
+            monitor: monitor,
             session: SessionResponder(
                 authorizer: configuration.authorizer,
                 cookie: .node,
@@ -68,8 +75,7 @@ package struct NodeHTTPServer: Service {
                 services: configuration.staff,
                 limits: limits,
                 log: configuration.requestLog
-            ),
-            samples: samples
+            )
         )
         let serveHTTP1: ChannelPreparation = { channel in
             let reads = ConnectionHandler(

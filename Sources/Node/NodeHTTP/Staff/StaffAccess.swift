@@ -85,7 +85,9 @@ extension HTTPProblem {
     /// The request is for staff, and has arrived at an address that may be public.
     static let staffOnly = HTTPProblem(
         .staffOnly,
-        detail:
-            "send the request to the node's --staff-address, or turn roles on with 'estoque access grant'"
+        detail: """
+            without roles, this address serves only what shoppers need; send the request to the node's \
+            --staff-address, or turn roles on with 'estoque access grant'
+            """
     )
 }

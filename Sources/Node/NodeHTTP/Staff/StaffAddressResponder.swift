@@ -1,14 +1,19 @@
 import Access
 import HTTPCommon
 import HTTPSupport
+import Ledger
+import LedgerAPI
 import NIOCore
 import NIOHTTP1
 import WebAssets
 
-/// Serves the staff address: its pages, the routes for staff, and the reads that those pages need.
+/// Serves the staff address: its pages, the routes for staff, the reads, the metrics and the API reference.
+///
+/// No response has CORS headers, so a page of another site can't read it through a staff member's browser.
 struct StaffAddressResponder: HTTPResponder {
     let staff: StaffResponder
     let reads: ReadService
+    let monitor: NodeMonitor
     let pages: PageResponder
     let session: SessionResponder
     let hosts: AcceptedHosts
@@ -29,19 +34,48 @@ struct StaffAddressResponder: HTTPResponder {
             if target.route.isRead {
                 return try await read(request, target).response(isShared: false)
             }
-            guard let file = Self.file(at: target, request.head.uri) else { throw .notFound }
+            if target.route.isMonitoring {
+                if target.need != .nothing {
+                    _ = try staff.access.grant(
+                        for: request,
+                        needing: target.need,
+                        target.route.label
+                    )
+                }
+                return await monitor.reply(to: request, target.route).response(isShared: false)
+            }
+            let response = try page(request, target)
             guard request.method == .GET || request.method == .HEAD else {
                 throw .methodNotAllowed(allow: "GET, HEAD")
             }
-            return pages.respond(to: request, file: file)
+            return response
         } catch {
             return error.reply.response(isShared: false)
         }
     }
 
+    private func page(
+        _ request: HTTPRequest,
+        _ target: RequestTarget
+    ) throws(HTTPProblem) -> HTTPResponse {
+        if let reply = StaticPages.reply(to: target.route) {
+            return reply.response(isShared: false)
+        }
+        if let file = Self.file(at: target, request.head.uri) {
+            return pages.respond(to: request, file: file)
+        }
+        guard target.route != .other else { throw .notFound }
+        throw HTTPProblem(
+            .notFound,
+            detail: "the storefront, carts and the change feed are at the node's --http-address"
+        )
+    }
+
     private static func file(at target: RequestTarget, _ uri: String) -> String? {
         if uri.prefix(while: { $0 != "?" }) == "/" { return "import.html" }
-        guard target.route == .pageFile || target.isOffice else { return nil }
+        guard target.route == .pageFile || target.isOffice || target.isOperationsPage else {
+            return nil
+        }
         return target.segments.first.flatMap(PercentEncoding.decode)
     }
 

@@ -6,7 +6,7 @@ package import NodeInterface
 import ServiceLifecycle
 package import WebAssets
 
-/// The HTTP server at the staff address, which serves the back office, the import page and the routes for staff.
+/// The HTTP server at the staff address, which serves the pages and routes for staff and operators.
 package struct StaffServer: Service {
     private let server: HTTPListener
 
@@ -16,6 +16,7 @@ package struct StaffServer: Service {
     package init(
         services: StaffServices,
         node: any LedgerNode,
+        monitor: NodeMonitor,
         authorizer: Authorizer? = nil,
         hosts: AcceptedHosts = AcceptedHosts(),
         trustedProxies: TrustedProxies = TrustedProxies(),
@@ -38,6 +39,7 @@ package struct StaffServer: Service {
                     log: requestLog
                 ),
                 reads: ReadService(node: node, configuration: NodeHTTPConfiguration()),
+                monitor: monitor,
                 pages: PageResponder(storefront),
                 session: SessionResponder(
                     authorizer: authorizer,

@@ -1467,11 +1467,25 @@ const read = (path) => fetch(path, { cache: "no-store" }).then((answer) => (answ
 const cart = uuid();
 let description;
 
+/**
+ * Finds an item in stock and its location, for a reader who may not see the history.
+ * @returns {Promise<{sku: string, location: string} | undefined>}
+ */
+async function onSale() {
+  const { items = [] } = await read("/v1/items?sort=newest&page_size=20");
+  if (!items.length) return undefined;
+  const { items: shown = [] } = await read(`/v1/availability?${new URLSearchParams(items.map(({ sku }) => ["sku", sku]))}`);
+  const sku = shown.find((one) => one.available > 0)?.sku;
+  if (!sku) return undefined;
+  const { locations = [] } = await read(`/v1/items/${encodeURIComponent(sku)}/locations`);
+  return { sku, location: locations.find((one) => one.status !== "OUT_OF_STOCK")?.location };
+}
+
 async function realNames() {
   const [{ items = [] }, { locations = [] }, { entries = [] }, { stores = [] }] = await Promise.all(
     ["items", "locations", "movements", "stores"].map((name) => read(`/v1/${name}?page_size=100`)));
   const newest = (kind) => entries.find((entry) => entry[kind])?.[kind];
-  const stocked = entries.flatMap((entry) => entry.movements).find((movement) => movement.after.onHand > 0);
+  const stocked = entries.flatMap((entry) => entry.movements).find((movement) => movement.after.onHand > 0) ?? await onSale();
   const sku = stocked?.sku ?? items[0]?.sku ?? "earl-grey";
   const location = stocked?.location ?? locations[0]?.location ?? "lisbon";
   return {
@@ -1982,8 +1996,8 @@ export const portuguese = {
   "Where the order was placed, such as a marketplace's name. It must not contain a colon.":
     "Onde o pedido foi feito, como o nome de um marketplace. Não pode conter dois-pontos.",
   "The `returnId` of the return.": "O `returnId` da devolução.",
-  "The minutes after which a new order expires if it isn't paid. 0 means never.":
-    "Os minutos após os quais um novo pedido expira se não for pago. 0 significa nunca.",
+  "The minutes after which a new order expires if it isn't paid. With 0, only visitors' orders expire, after 3 days.":
+    "Os minutos após os quais um novo pedido expira se não for pago. Com 0, só os pedidos de visitantes expiram, após 3 dias.",
   "The days after which a closed order's recipient is erased. 0 means never.":
     "Os dias após os quais o destinatário de um pedido encerrado é apagado. 0 significa nunca.",
   "The number of one order. Give either `order` or `contact`.": "O número de um pedido. Informe `order` ou `contact`.",
@@ -12725,7 +12739,7 @@ text: ##"""
   <div class="bar-inner">
     <a class="brand" href="/ops"><img src="/assets/icon.svg" alt="" width="26" height="26"><span>Estoque</span></a>
     <p class="cluster-name number" id="cluster-name"></p>
-    <nav><a href="/" data-text="storefront">Storefront</a><a href="/docs">API</a></nav>
+    <nav><a href="/office" data-text="backOffice">Back office</a><a href="/docs">API</a></nav>
     <div class="language" role="group" aria-label="Language" data-label="language">
       <button type="button" lang="en" data-language="en" aria-pressed="true" aria-label="English">EN</button>
       <button type="button" lang="pt-BR" data-language="pt-BR" aria-pressed="false" aria-label="Português">PT</button>
@@ -19654,7 +19668,7 @@ export const words = {
     signInFailed: "We couldn’t sign you in. Check your connection and try again.",
     notNow: "Not now",
     signOut: "Sign out",
-    storefront: "Storefront",
+    backOffice: "Back office",
     unknownValue: "unknown",
 
     asking: "Checking stock …",
@@ -19887,7 +19901,7 @@ export const words = {
     signInFailed: "Não foi possível entrar. Verifique a conexão e tente de novo.",
     notNow: "Agora não",
     signOut: "Sair",
-    storefront: "Loja virtual",
+    backOffice: "Retaguarda",
     unknownValue: "desconhecido",
 
     asking: "Consultando o estoque …",

@@ -7,11 +7,25 @@ const read = (path) => fetch(path, { cache: "no-store" }).then((answer) => (answ
 const cart = uuid();
 let description;
 
+/**
+ * Finds an item in stock and its location, for a reader who may not see the history.
+ * @returns {Promise<{sku: string, location: string} | undefined>}
+ */
+async function onSale() {
+  const { items = [] } = await read("/v1/items?sort=newest&page_size=20");
+  if (!items.length) return undefined;
+  const { items: shown = [] } = await read(`/v1/availability?${new URLSearchParams(items.map(({ sku }) => ["sku", sku]))}`);
+  const sku = shown.find((one) => one.available > 0)?.sku;
+  if (!sku) return undefined;
+  const { locations = [] } = await read(`/v1/items/${encodeURIComponent(sku)}/locations`);
+  return { sku, location: locations.find((one) => one.status !== "OUT_OF_STOCK")?.location };
+}
+
 async function realNames() {
   const [{ items = [] }, { locations = [] }, { entries = [] }, { stores = [] }] = await Promise.all(
     ["items", "locations", "movements", "stores"].map((name) => read(`/v1/${name}?page_size=100`)));
   const newest = (kind) => entries.find((entry) => entry[kind])?.[kind];
-  const stocked = entries.flatMap((entry) => entry.movements).find((movement) => movement.after.onHand > 0);
+  const stocked = entries.flatMap((entry) => entry.movements).find((movement) => movement.after.onHand > 0) ?? await onSale();
   const sku = stocked?.sku ?? items[0]?.sku ?? "earl-grey";
   const location = stocked?.location ?? locations[0]?.location ?? "lisbon";
   return {

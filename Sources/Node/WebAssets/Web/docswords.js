@@ -363,8 +363,8 @@ export const portuguese = {
   "Where the order was placed, such as a marketplace's name. It must not contain a colon.":
     "Onde o pedido foi feito, como o nome de um marketplace. Não pode conter dois-pontos.",
   "The `returnId` of the return.": "O `returnId` da devolução.",
-  "The minutes after which a new order expires if it isn't paid. 0 means never.":
-    "Os minutos após os quais um novo pedido expira se não for pago. 0 significa nunca.",
+  "The minutes after which a new order expires if it isn't paid. With 0, only visitors' orders expire, after 3 days.":
+    "Os minutos após os quais um novo pedido expira se não for pago. Com 0, só os pedidos de visitantes expiram, após 3 dias.",
   "The days after which a closed order's recipient is erased. 0 means never.":
     "Os dias após os quais o destinatário de um pedido encerrado é apagado. 0 significa nunca.",
   "The number of one order. Give either `order` or `contact`.": "O número de um pedido. Informe `order` ou `contact`.",

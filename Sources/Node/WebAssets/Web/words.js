@@ -15,7 +15,7 @@ export const words = {
     signInFailed: "We couldn’t sign you in. Check your connection and try again.",
     notNow: "Not now",
     signOut: "Sign out",
-    storefront: "Storefront",
+    backOffice: "Back office",
     unknownValue: "unknown",
 
     asking: "Checking stock …",
@@ -248,7 +248,7 @@ export const words = {
     signInFailed: "Não foi possível entrar. Verifique a conexão e tente de novo.",
     notNow: "Agora não",
     signOut: "Sair",
-    storefront: "Loja virtual",
+    backOffice: "Retaguarda",
     unknownValue: "desconhecido",
 
     asking: "Consultando o estoque …",

@@ -155,7 +155,10 @@ struct OrderPolicyCommand: AsyncParsableCommand {
     @Option(
         help: ArgumentHelp(
             "Release orders that are still unpaid after this time, 1m to 365d, or 'forever'.",
-            discussion: "This applies to orders that are confirmed from now on.",
+            discussion: """
+                This applies to orders that are confirmed from now on. With 'forever', the orders of anonymous \
+                visitors are still released after 3 days.
+                """,
             valueName: "duration"
         ),
         transform: { try count($0, of: .seconds(60), "minutes", max: 525_600, range: "1m to 365d") }

@@ -123,7 +123,7 @@ package struct NodeConfiguration {
             flag: settings.text("hostNames"),
             own: [node.peerAddress, http, staff].compactMap { $0?.host }
         )
-        httpLimits.visitors = try Self.visitors(settings, hasRoles: access == .roles)
+        httpLimits.visitors = try Self.visitors(settings)
         if let proxies = settings.text("trustedProxies") {
             do {
                 trustedProxies = try TrustedProxies(proxies)
@@ -155,9 +155,11 @@ package struct NodeConfiguration {
         )
         hasAccessLog = try settings.flag("accessLog")
         node.ports = ports
+        // The other members' operations pages link to this URL, so it must be one that serves that page.
+        let page = access == .roles ? http : staff ?? http
         let reached = PeerAddress(
-            host: http.isWildcard ? (node.peerAddress ?? node.peerListen).host : http.host,
-            port: http.port
+            host: page.isWildcard ? (node.peerAddress ?? node.peerListen).host : page.host,
+            port: page.port
         )
         node.url = "\(wire == nil ? "http" : "https")://\(reached)"
         try checkCertificate()
@@ -228,10 +230,8 @@ package struct NodeConfiguration {
     }
 
     /// Reads the limits on anonymous callers' holds.
-    ///
-    /// They are off by default without roles, because every caller is then anonymous.
-    private static func visitors(_ settings: Settings, hasRoles: Bool) throws -> VisitorLimits {
-        let usual = hasRoles ? VisitorLimits.standard : VisitorLimits()
+    private static func visitors(_ settings: Settings) throws -> VisitorLimits {
+        let usual = VisitorLimits.standard
         let holds = 1...VisitorLimits.countedMax
         return VisitorLimits(
             holdsPerClientMax: try settings.limit(

@@ -33,8 +33,8 @@ package struct NodeOptions: ParsableArguments {
 
     @Option(
         help: """
-            The HOST:PORT for the back office, the import page and writes over HTTP. Without roles, anyone \
-            who can reach it may read and change everything (default: disabled).
+            The HOST:PORT for the back office, the operations page, history, metrics and writes over HTTP. Without \
+            roles, anyone who can reach it may read and change everything (default: disabled).
             """
     )
     var staffAddress: String?
@@ -141,8 +141,8 @@ package struct NodeOptions: ParsableArguments {
     @Option(
         help: ArgumentHelp(
             """
-            The maximum number of open holds for anonymous callers from one IP address, 1 to 100000 or none (default: \
-            20 with --access roles, otherwise none).
+            The maximum number of open holds and unpaid orders for anonymous callers from one IP address, 1 to \
+            100000 or none (default: 20).
             """,
             valueName: "number"
         )
@@ -153,7 +153,7 @@ package struct NodeOptions: ParsableArguments {
         help: ArgumentHelp(
             """
             The maximum share of an item's stock that all anonymous callers may hold through this node, 1 to 100 \
-            percent or none (default: 50 with --access roles, otherwise none).
+            percent or none (default: 50).
             """,
             valueName: "percent"
         )
@@ -163,8 +163,8 @@ package struct NodeOptions: ParsableArguments {
     @Option(
         help: ArgumentHelp(
             """
-            The maximum number of open holds for all anonymous callers through this node, 1 to 100000 or none \
-            (default: 10000 with --access roles, otherwise none).
+            The maximum number of open holds and unpaid orders for all anonymous callers through this node, 1 to 100000 or none \
+            (default: 10000).
             """,
             valueName: "number"
         )

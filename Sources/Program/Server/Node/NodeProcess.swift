@@ -149,33 +149,31 @@ package struct NodeProcess {
         let archive = configuration.archive.map {
             ArchiveService($0, of: node, in: data, logger: logger)
         }
+        let httpServer = NodeHTTPServer(
+            node: node,
+            configuration: http,
+            eventLoopGroup: httpLoops,
+            logger: logger,
+            samples: { [wire = configuration.wire] in
+                let optional = [
+                    authorizer?.samples, archive?.samples, wire?.samples,
+                    MachineSamples.read(disk: data.path),
+                ]
+                let connections = NodeMetrics.Sample(
+                    "estoque_rpc_connections",
+                    .gauge,
+                    Double(acceptor.connectionCount),
+                    help: "Open gRPC connections to this node."
+                )
+                let shared =
+                    acceptor.limiter.samples(of: "rpc") + acceptor.buffers.samples(of: "rpc")
+                return [connections] + shared
+                    + optional.flatMap { $0 ?? [] } + [Self.versionSample, openLedger.sample]
+            }
+        )
         // Services stop in reverse order: first clients are sent elsewhere, then calls in flight end, then the node
         // stops.
-        var running: [any Service] = [
-            ReplicaService(node: node),
-            NodeHTTPServer(
-                node: node,
-                configuration: http,
-                eventLoopGroup: httpLoops,
-                logger: logger,
-                samples: { [wire = configuration.wire] in
-                    let optional = [
-                        authorizer?.samples, archive?.samples, wire?.samples,
-                        MachineSamples.read(disk: data.path),
-                    ]
-                    let connections = NodeMetrics.Sample(
-                        "estoque_rpc_connections",
-                        .gauge,
-                        Double(acceptor.connectionCount),
-                        help: "Open gRPC connections to this node."
-                    )
-                    let shared =
-                        acceptor.limiter.samples(of: "rpc") + acceptor.buffers.samples(of: "rpc")
-                    return [connections] + shared
-                        + optional.flatMap { $0 ?? [] } + [Self.versionSample, openLedger.sample]
-                }
-            ),
-        ]
+        var running: [any Service] = [ReplicaService(node: node), httpServer]
         // With a shared port, gRPC must stop first, because the HTTP server waits for every connection that it
         // accepted.
         running.insert(rpc, at: configuration.sharesPort ? 2 : 1)
@@ -191,6 +189,7 @@ package struct NodeProcess {
                 StaffServer(
                     services: http.staff,
                     node: node,
+                    monitor: httpServer.monitor,
                     authorizer: authorizer,
                     hosts: configuration.acceptedHosts,
                     trustedProxies: configuration.trustedProxies,

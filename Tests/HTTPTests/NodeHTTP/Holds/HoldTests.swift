@@ -46,7 +46,7 @@ import Testing
         }
         let sent = try #require(node.with { $0.submitted.first })
         #expect(sent.id.text == Self.request)
-        #expect(sent.actor.text == "web")
+        #expect(sent.actor.text == "anonymous/web")
         let owner = try #require(CartToken(Self.secret)).owner
         let expected = Reserve(
             reservation: ReservationID(unchecked: Self.reservation),

@@ -43,6 +43,42 @@ import Testing
         #expect(Self.take(&holds, second, promisable: ["tea": 1_200]) == .item("tea", left: 200))
     }
 
+    @Test func `an unpaid order counts against its own address until it is due`() {
+        var holds = VisitorHolds(.standard)
+        let order = Self.request("a", ["tea": 5])
+        holds.ordered(order, until: Self.start + .hours(1), at: Self.start)
+        // Neither repeating the hold's requests nor replacing it ends the count.
+        #expect(Self.take(&holds, order) == nil)
+        holds.taken(order.id, until: Self.start)
+        holds.extended(order.id, until: Self.start)
+        holds.observe(order.id, .confirmed)
+        let next = Self.request("b", replaces: order.id)
+        #expect(Self.take(&holds, next, promisable: ["tea": 5], after: 9) == .item("tea", left: 0))
+        let others = Self.request("c", of: "other", ["tea": 2])
+        #expect(Self.take(&holds, others, promisable: ["tea": 5], after: 9) == nil)
+        #expect(Self.take(&holds, next, promisable: ["tea": 5], after: 3_602) == nil)
+    }
+
+    @Test func `a hold from another node can't be confirmed beyond an address's limits`() {
+        var holds = VisitorHolds(VisitorLimits(holdsPerClientMax: 2, sharePercentMax: 50))
+        func confirm(_ request: VisitorHolds.HoldRequest) -> VisitorHolds.LimitViolation? {
+            let found = holds.violation(
+                ofConfirming: request,
+                promisable: ["tea": 3],
+                at: Self.start
+            )
+            if found == nil {
+                holds.ordered(request, until: Self.start + .hours(1), at: Self.start)
+            }
+            return found
+        }
+        #expect(confirm(Self.request("a", ["tea": 5])) == nil)
+        #expect(confirm(Self.request("b", ["tea": 2])) == .item("tea", left: 0))
+        #expect(confirm(Self.request("c", ["mug": 1])) == nil)
+        #expect(confirm(Self.request("d", ["pot": 1])) == .client(open: 2))
+        #expect(confirm(Self.request("a", ["tea": 5])) == nil)
+    }
+
     @Test(
         arguments: [
             VisitorLimits(holdsPerClientMax: 3), VisitorLimits(sharePercentMax: 50),

@@ -64,7 +64,9 @@ import Testing
             #expect(refused.headers["retry-after"] == "60")
             #expect(refused.body.contains("\"reason\":\"TOO_MANY_HOLDS\""))
             #expect(
-                refused.body.contains("this address has 2 holds open; confirm or release one")
+                refused.body.contains(
+                    "this address has 2 holds or unpaid orders; release or pay one"
+                )
             )
             #expect(node.with { $0.submitted.count } == 4)
             #expect(try await Self.take(3, server, replaces: 2).status == 201)
@@ -103,7 +105,8 @@ import Testing
                 let refused = try await Self.take(2, server, units: 2)
                 #expect(refused.status == 429)
                 #expect(
-                    refused.body.contains("too much of a is in carts, so only 1 more may be held")
+                    refused.body.contains("too much of a is in carts")
+                        && refused.body.contains("so only 1 more may be held")
                 )
                 #expect(refused.body.contains("\"sku\":\"a\""))
                 #expect(try await Self.take(2, server).status == 201)
@@ -198,7 +201,7 @@ import Testing
     }
 
     @Test(arguments: ["release", "confirm"])
-    func `a released or confirmed hold stops counting against the visitor's limit`(
+    func `a released hold stops counting against the visitor's limit, but a confirmed one doesn't`(
         action: String
     ) async throws {
         let node = Self.willing()
@@ -227,7 +230,7 @@ import Testing
             node.with {
                 $0.submitResult = .answered(HoldTests.answer(.reservation(HoldTests.held())))
             }
-            #expect(try await Self.take(1, server).status == 201)
+            #expect(try await Self.take(1, server).status == (action == "release" ? 201 : 429))
         }
     }
 

@@ -96,18 +96,10 @@ import Testing
         node: FakeNode = FakeNode(),
         _ body: (TestServer) async throws -> Void
     ) async throws {
-        try await running(host: "localhost", body) { logger, onServerRunning in
-            var services = StaffServices()
-            services.imports = FakeImportService()
-            return StaffServer(
-                services: services,
-                node: node,
-                authorizer: authorizer,
-                host: "127.0.0.1",
-                port: 0,
-                eventLoopGroup: MultiThreadedEventLoopGroup.singleton,
-                onServerRunning: onServerRunning
-            )
+        var services = StaffServices()
+        services.imports = FakeImportService()
+        try await withBothAddresses(node, authorizer: authorizer, services: services) { _, staff in
+            try await body(staff)
         }
     }
 

@@ -2,13 +2,17 @@ import Bytes
 
 /// The settings that limit how long unpaid orders and recipients are retained.
 public struct OrderPolicy: Equatable, Sendable {
-    /// The minutes after its confirmation at which an unpaid order is cancelled, or 0 for never.
+    /// The minutes after its confirmation at which an unpaid order is cancelled.
+    ///
+    /// With 0, only visitors' orders are cancelled, after ``visitorUnpaidMinutes``.
     public var unpaidMinutes: UInt32
     /// The days after an order closes at which its recipient is erased, or 0 for never.
     public var recipientDays: UInt32
 
     /// The longest time for which an order may stay unpaid before it is cancelled: a year.
     public static let unpaidMinutesMax: UInt32 = 525_600
+    /// The time for paying a visitor's order if the policy sets none: three days, so that a pick-up survives a weekend.
+    public static let visitorUnpaidMinutes: UInt32 = 4_320
     public static let recipientDaysMax: UInt32 = 36_500
 
     public init(unpaidMinutes: UInt32 = 0, recipientDays: UInt32 = 0) {

@@ -26,6 +26,7 @@ extension LedgerRules {
     static func agreeOnPrices<State: LedgerRows>(
         of order: inout Reservation,
         expecting expected: [LinePrice],
+        _ origin: CommandOrigin,
         _ state: inout State
     ) throws(State.Failure) -> Refusal? {
         var prices: [Money?] = []
@@ -40,7 +41,13 @@ extension LedgerRules {
             guard changed.isEmpty else { return .priceChanged(order.id, changed) }
         }
         // A store that sets stock aside for itself pays nothing, so its reservation has no deadline.
-        let policy = order.owner.kind == .store ? OrderPolicy() : try state.orderPolicy()
+        var policy = order.owner.kind == .store ? OrderPolicy() : try state.orderPolicy()
+        // Anybody can be a visitor, so a visitor's order must not take stock off sale for good.
+        if policy.unpaidMinutes == 0, origin.featureVersion >= .fourthRelease,
+            origin.actor.isVisitor
+        {
+            policy.unpaidMinutes = OrderPolicy.visitorUnpaidMinutes
+        }
         order.agree(
             on: prices,
             decimals: decimals(of: order, state),
