@@ -1,5 +1,6 @@
 import Foundation
 import Ledger
+import NodeInterface
 import Reports
 import SQLiteSupport
 import TestSupport
@@ -139,28 +140,48 @@ import Testing
         #expect(try await everything(chain) == expected)
     }
 
-    @Test
-    func `a report during the first reading says that it is partial, and the reading continues`()
-        async throws
-    {
+    @Test(arguments: [false, true])
+    func `no changed page gives a wrong figure`(losingChecksums: Bool) async throws {
+        let chain = try Chain(units: 20_000)
+        try chain.sell([(.tea, 12_345, 1)])
+        #expect(try await chain.total().units == 12_345)
+        try chain.restart {
+            // SQLite stores 12,345 as the bytes 30 39, and the file is still well-formed with 70 39.
+            let url = URL(filePath: chain.path)
+            let stored = [UInt8](try Data(contentsOf: url))
+            let changed = stored.replacing([0x30, 0x39], with: [0x70, 0x39])
+            try #require(changed != stored)
+            try Data(changed).write(to: url)
+            if losingChecksums { try FileManager.default.removeItem(atPath: chain.path + "-sums") }
+        }
+        #expect(try await chain.total().units == 12_345)
+    }
+
+    @Test func `an intact file is continued after a restart`() async throws {
+        let chain = try longChain()
+        #expect(try await chain.total().units == 2_500)
+        // A rebuild would need three batches, and there is time for only one.
+        try chain.restart(slice: .zero, timeout: .zero)
+        #expect(try await chain.total().units == 2_500)
+    }
+
+    @Test func `a report during the first reading waits or is refused, and is never partial`() async throws {
+        let chain = try longChain()
+        try chain.restart(slice: .zero, timeout: .zero)
+        let failure = await #expect(throws: QueryFailure.self) { try await chain.total() }
+        guard case .summing(1..<100)? = failure else {
+            Issue.record("the report failed with \(String(describing: failure))")
+            return
+        }
+        try chain.restart(slice: .zero) { try FileManager.default.removeItem(atPath: chain.path) }
+        #expect(try await chain.total().units == 2_500)
+    }
+
+    private func longChain() throws -> Chain {
         let chain = try Chain(units: 10_000)
         let sales = [Command](repeating: .sell(Sell(lines: [line(.tea, 1)])), count: 100)
         for _ in 0..<25 { try chain.send(.batch(Batch(commands: sales))) }
-        try chain.restart(slice: .zero)
-        var report = try await chain.run {
-            $0.days = 1
-        } _: {
-            try $0.salesByDay()[0].units
-        }
-        #expect((1..<100).contains(report.progress.percent))
-        #expect((1..<2_500).contains(report.value))
-        // The background job reads the second batch of rows, and the next report the third.
-        report = try await chain.run {
-            $0.days = 1
-        } _: {
-            try $0.salesByDay()[0].units
-        }
-        #expect((report.progress.percent, report.value) == (100, 2_500))
+        return chain
     }
 
     @Test func `a node has no file until a report is requested`() async throws {

@@ -17,6 +17,8 @@ package enum QueryFailure: Error, Equatable, Sendable {
     case ahead(applied: Position)
     /// The node no longer has the requested history, changes or digest.
     case notKept(String)
+    /// The node has read only a part of its journal for reports, and goes on; a retry will succeed.
+    case summing(percent: Int)
     /// The database couldn't be read; the node's log output has details.
     case store(String)
     /// The caller cancelled the query, or the node is stopping.

@@ -4,7 +4,7 @@ import SQLiteSupport
 /// The SQLite file of sums from which a node answers reports.
 ///
 /// It is derived from the journal alone, holds no personal data, and can be deleted and rebuilt at any time. Items and
-/// locations appear as the ledger's keys, and times as seconds since 1970.
+/// locations appear as the ledger's keys, and times as seconds since 1970. Each page is verified when it is read.
 ///
 /// ```
 /// cursor      the last journal row that was read, and the start of the history if older rows were dropped
@@ -27,7 +27,9 @@ final class ReportDatabase {
     }
 
     /// The version of the tables and of the way of counting; a file of any other version is rebuilt.
-    private static let version: Int64 = 5
+    private static let version: Int64 = 6
+    private static let pageBytes = 4_096
+    private static let checksumsSuffix = "-sums"
 
     // The tables aren't STRICT, so that a sum which overflows becomes a float and is read as the largest integer.
     private static let saleColumns = """
@@ -36,6 +38,7 @@ final class ReportDatabase {
         quantity INTEGER, returned_quantity INTEGER,
         PRIMARY KEY (day, location, item, currency)) WITHOUT ROWID
         """
+    // `cursor` comes first, because the checksums recognize their file by its first table.
     private static let tables = """
         CREATE TABLE cursor (sequence INTEGER, position INTEGER, log_time INTEGER, history_start INTEGER);
         INSERT INTO cursor VALUES (0, 0, 0, NULL);
@@ -56,14 +59,28 @@ final class ReportDatabase {
 
     let connection: Connection
 
-    /// Opens or creates the file, and throws `.corrupt` if it has another version.
-    init(path: String) throws(DatabaseError) {
-        let connection = try Connection(path: path, mode: .write, busyMilliseconds: 1_000)
+    /// Opens or creates the file, and throws `.corrupt` if it has another version or its pages can't be verified.
+    init(path: String, _ checksums: ChecksumVFS) throws(DatabaseError) {
+        var gap: ChecksumGap?
+        try checksums.beginChecking(
+            path,
+            checksumsPath: path + Self.checksumsSuffix,
+            newFilePageBytes: Self.pageBytes
+        ) { gap = $0 }
+        if let gap {
+            throw DatabaseError(gap == .noSpace ? .full : .corrupt, "the reports' file has no checksums")
+        }
+        let connection = try Connection(
+            path: path,
+            mode: .write,
+            busyMilliseconds: 1_000,
+            checksumVFS: checksums
+        )
         self.connection = connection
         // A crash may lose the last transactions, which are then read from the journal again.
         try connection.execute(
             """
-            PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL;
+            PRAGMA page_size = \(Self.pageBytes); PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL;
             PRAGMA cache_size = -32768; PRAGMA journal_size_limit = 8388608
             """
         )
@@ -79,7 +96,7 @@ final class ReportDatabase {
 
     /// Deletes the file, which must be closed.
     static func remove(path: String) {
-        for suffix in ["-wal", "-shm", ""] { FileOperations.removeIfThere(path + suffix) }
+        for suffix in ["-wal", "-shm", checksumsSuffix, ""] { FileOperations.removeIfThere(path + suffix) }
     }
 
     func cursor() throws(DatabaseError) -> Cursor {

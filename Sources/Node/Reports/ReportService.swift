@@ -14,9 +14,13 @@ import Synchronization
 package final class ReportService: @unchecked Sendable {
     private let path: String
     private let readers: ReaderPool
-    /// How long one job reads the journal, which bounds the wait for a report while the file is being built.
+    /// How long one job reads the journal, which bounds the wait of the next job while the file is being built.
     private let slice: Duration
+    /// How long a report waits for the rest of the journal to be read.
+    private let timeout: Duration
     private let isEager: Bool
+    private let onDamage: @Sendable (DatabaseError) -> Void
+    private let checksums = ChecksumVFS()
     private let isCatchingUp = Atomic(false)
     private var database: ReportDatabase?
 
@@ -25,18 +29,35 @@ package final class ReportService: @unchecked Sendable {
         path: String,
         readers: ReaderPool,
         isEager: Bool = false,
-        slice: Duration = .seconds(1)
+        slice: Duration = .seconds(1),
+        timeout: Duration = .seconds(3),
+        onDamage: @escaping @Sendable (DatabaseError) -> Void = { _ in }
     ) {
         self.path = path
         self.readers = readers
         self.isEager = isEager
         self.slice = slice
+        self.timeout = timeout
+        self.onDamage = onDamage
     }
 
     /// Reads the journal's new rows and computes a report.
     ///
-    /// If there are too many new rows, the report is partial, and reading continues in the background.
+    /// No report is partial: if the rows can't be read in time, this throws ``QueryFailure/summing(percent:)``, and
+    /// reading continues in the background.
     package func report<Value: Sendable>(
+        _ query: ReportQuery,
+        _ compute: @escaping @Sendable (ReportReader) throws(DatabaseError) -> Value
+    ) async throws(QueryFailure) -> Report<Value> {
+        let end = ContinuousClock.now + timeout
+        while true {
+            do { return try await reportAfterSlice(query, compute) } catch {
+                guard case .summing = error, .now < end, !Task.isCancelled else { throw error }
+            }
+        }
+    }
+
+    private func reportAfterSlice<Value: Sendable>(
         _ query: ReportQuery,
         _ compute: @escaping @Sendable (ReportReader) throws(DatabaseError) -> Value
     ) async throws(QueryFailure) -> Report<Value> {
@@ -55,7 +76,10 @@ package final class ReportService: @unchecked Sendable {
                 }
                 var writer = try ReportWriter(database, ledger, stores)
                 let progress = try writer.advance(until: deadline)
-                if !progress.isCurrent { catchUp() }
+                guard progress.isCurrent else {
+                    catchUp()
+                    return .failure(.summing(percent: progress.percent))
+                }
                 let value: Value
                 do throws(DatabaseError) { value = try compute(reader) } catch {
                     // A report about dropped history is refused, and is no reason to rebuild the file.
@@ -121,6 +145,7 @@ package final class ReportService: @unchecked Sendable {
         } catch {
             guard error.isDamage || error.code == .notKept else { throw error }
         }
+        if let damage = checksums.damage { onDamage(damage) }
         database = nil
         ReportDatabase.remove(path: path)
         return try body(openDatabase())
@@ -131,7 +156,7 @@ package final class ReportService: @unchecked Sendable {
         database = nil
         // A write-ahead log that has lost its database must not be applied to a new one.
         if access(path, F_OK) != 0 { ReportDatabase.remove(path: path) }
-        let opened = try ReportDatabase(path: path)
+        let opened = try ReportDatabase(path: path, checksums)
         database = opened
         return opened
     }

@@ -150,7 +150,8 @@ struct ReportWriter {
             try add(movement, at: time, isSale: isSale && movement.onHand < 0)
         }
         for (location, lines) in Dictionary(grouping: trade, by: { $0.key.location }) {
-            let day = try day(of: time, at: location)
+            let printed = try ledger.locationID(location).flatMap(row.printedDay)
+            let day = try printed ?? day(of: time, at: location)
             var total = Figures()
             for (index, line) in lines.enumerated() {
                 var takings = line.takings

@@ -1,19 +1,19 @@
 import Foundation
 package import Ledger
+import LedgerAPI
 
 /// A calendar day, as the number of days since 1970-01-01.
 package typealias Day = Int64
 
 /// Converts between the ledger's times and the days of one store's time zone.
 struct StoreCalendar {
-    /// The location's time zone as the catalogue spells it, which is empty if it has none.
+    /// The location's time zone, or else the ledger's; it is empty if neither has one, which means UTC.
     let zoneName: String
     private let zone: TimeZone
 
-    /// Uses UTC if the name is empty or not in the time zone database.
-    init(zoneName: String) {
-        self.zoneName = zoneName
-        zone = TimeZone(identifier: zoneName) ?? .gmt
+    init(of location: Location?, _ settings: LedgerSettings) {
+        zoneName = TimeZones.name(of: location, settings)
+        zone = TimeZones.zone(named: zoneName)
     }
 
     func day(of time: LogTime) -> Day { day(ofSecond: time.seconds) }

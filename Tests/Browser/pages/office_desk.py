@@ -164,17 +164,20 @@ def office_reports_show_filter_and_export_what_was_sold(shop):
             progress = [40]
 
             def partial(route):
+                if progress[0] < 100:
+                    return route.fulfill(status=503, json={"reason": "NOT_READY", "progress": progress[0]})
                 answer = route.fetch().json()
                 answer["rows"][-1]["incomplete"] = True
                 answer["waitingFor"] = [{"location": "porto", "name": "Porto", "knownThrough": None}]
-                route.fulfill(json={**answer, "progress": progress[0]})
+                route.fulfill(json=answer)
 
             page.route("**/v1/reports/sales?*", partial)
             page.route("**/v1/reports/sales?*", lambda route: route.abort(), times=1)
             go_to(page, "/reports?sku=mug")
-            expect(page.locator(".notice")).to_contain_text(["only the product mug", "40% of the history", "all their sales: Porto"])
-            expect(page.get_by_role("link", name="Export")).to_have_count(0)
+            expect(page.locator(".notice")).to_contain_text(["only the product mug", "40% of the history"])
+            expect(page.locator("tbody tr")).to_have_count(0)
             progress[0] = 100
+            expect(page.locator(".notice")).to_contain_text(["only the product mug", "all their sales: Porto"])
             expect(page.get_by_role("link", name="Export")).to_be_visible()
             expect(page.locator("tbody tr").first).to_contain_text("incomplete")
             expect(figure(page, "Units sold")).to_have_text("2")

@@ -67,7 +67,8 @@ import Testing
     @Test(arguments: [
         ["stock", "sell", "tea"], ["stock", "get", "tea"], ["stock", "frobnicate"],
         ["stock", "receive", "tea@s1=0"],
-        ["item", "upsert", "tea", "--title", "T", "--price", "1"],
+        ["item", "upsert", "tea", "--title", "T", "--currency", "EUR"],
+ ["settings", "set"],
         ["item", "upsert", "te\u{7F}a", "--title", "T"], ["stock", "get", "a", "b", "--node", "x"],
         ["stock", "get", "@b"], ["stock", "policy", "a@", "--safety-stock", "1"],
         ["stock", "get", "a", "b", "--max-staleness", "1s", "--consistency", "stale"],
@@ -76,7 +77,7 @@ import Testing
         ["reservation", "reserve", "--owner", "customer:a"], ["stock", "count", "a@b=1"],
         ["stock", "count", "a@b=1:2:x"], ["stock", "policy", "a", "b"],
         ["stock", "as-of", "a"], ["stock", "as-of", "a", "--time", "yesterday"],
-        ["offer", "set", "a", "b"], ["offer", "set", "a", "b", "--price", "1"],
+        ["offer", "set", "a", "b"], ["offer", "set", "a", "b", "--currency", "EUR"],
         ["transfer", "create", "a", "--from", "x", "--to", "y"],
         ["transfer", "receive", "t", "a=1:2:3:4"], ["item", "edit", "a"],
         ["location", "edit", "a"], ["history", "--item", "a", "--sale", "b"],

@@ -27,4 +27,15 @@ extension EstoqueClient {
         let settings = LedgerSettings(timeZone: answer.timeZone, currency: answer.currency)
         return ReadResult(settings, answer.stamp)
     }
+
+    /// Returns the settings, or empty ones from a store's agent or a node of 0.3.0, which don't have the method.
+    package func settingsIfServed(
+        _ consistency: ReadConsistency,
+        timeout: Duration? = nil
+    ) async throws(EstoqueError) -> LedgerSettings {
+        do { return try await settings(consistency, timeout: timeout).value } catch {
+            guard error.code == .unimplemented else { throw error }
+            return LedgerSettings()
+        }
+    }
 }

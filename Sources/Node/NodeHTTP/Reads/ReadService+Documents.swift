@@ -178,6 +178,10 @@ extension ReadResult.Outcome {
         case .locationNotFound: self = .refused(HTTPProblem(.locationNotFound))
         case .ahead(let applied): self = .failed(.sessionAhead(applied: applied))
         case .notKept: self = .refused(HTTPProblem(.notKept))
+        case .summing(let percent):
+            var problem = HTTPProblem(.notReady, detail: Problem.summingText(percent: percent))
+            problem.members = [.init(name: "progress", value: .number(UInt64(percent)))]
+            self = .refused(problem)
         case .store: self = .refused(HTTPProblem(.storeFailed))
         case .cancelled: self = .failed(.notReady)
         }

@@ -110,7 +110,7 @@ extension OpenAPI {
             ),
             "rows": ["type": "array", "items": row], "position": number,
             "progress": count(
-                "The percentage of the journal that the node has read. Below 100, the figures are partial."
+                "Always 100. Until the node has read its whole journal, it answers NOT_READY, with the percentage as `progress`."
             ),
             "historyStart": optionalTime + [
                 "description": "The start of the history, if the node has dropped older rows."

@@ -103,11 +103,9 @@ extension StaffCall {
         } catch {
             throw HTTPProblem(error)
         }
-        let report = try await report { (reader) throws(DatabaseError) in
+        return try await report { (reader) throws(DatabaseError) in
             try reader.suggestions(reorder)
         }
-        if let detail = report.incompleteness { throw HTTPProblem(.notReady, detail: detail) }
-        return report
     }
 }
 

@@ -29,23 +29,10 @@ extension StaffCall {
             guard selection.from == nil else { throw .invalid("days", "can't be used with from") }
             selection.days = days
         }
-        let (service, wantsCSV) = (try reportService, try wantsCSV)
+        let service = try reportService
         // Read the agents first, so that the report has at least the sales that they are said to have sent.
         try await addAgents(to: &selection, including: position)
-        let report: Report<Value>
-        do { report = try await service.report(selection, compute) } catch {
-            throw HTTPProblem(error)
-        }
-        guard report.progress.isCurrent || !wantsCSV else {
-            throw HTTPProblem(
-                .notReady,
-                detail: """
-                    The node has read \(report.progress.percent)% of its journal for reports, so the file would be \
-                    incomplete. Repeat the request in a few seconds.
-                    """
-            )
-        }
-        return report
+        do { return try await service.report(selection, compute) } catch { throw HTTPProblem(error) }
     }
 
     /// Returns a report as JSON, or its rows as a CSV file.

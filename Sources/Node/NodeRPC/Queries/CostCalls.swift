@@ -129,9 +129,9 @@ extension LedgerServices {
         var query = wanted.query
         query.now = try page.get().value.logTime
         while !Task.isCancelled {
-            guard try await reports.report(query, { _ in }).progress.isCurrent else { continue }
-            let report = try await reports.report(query, compute)
-            if report.progress.isCurrent { return report }
+            do { return try await reports.report(query, compute) } catch {
+                guard case .summing = error else { throw error }
+            }
         }
         throw .cancelled
     }

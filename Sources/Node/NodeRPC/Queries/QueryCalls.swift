@@ -184,6 +184,7 @@ extension LedgerServices {
         case .ahead(let applied):
             .sessionAhead(applied: applied, retryDelay: limits.retryDelay)
         case .notKept(let text): Problem(reason: .notKept, message: text)
+        case .summing(let percent): .summing(percent: percent, retryDelay: limits.retryDelay)
         case .store(let text): .unreadable(text)
         case .cancelled: .notReady(retryDelay: limits.retryDelay)
         }

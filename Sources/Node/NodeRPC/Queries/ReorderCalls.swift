@@ -68,11 +68,6 @@ extension LedgerServices {
                 let report = try await reports.report(selection) { (reader) throws(DatabaseError) in
                     try reader.suggestions(reorder)
                 }
-                if let message = report.incompleteness {
-                    var problem = Problem.notReady(retryDelay: limits.retryDelay)
-                    problem.message = message
-                    return handle.fail(GRPCStatus(problem))
-                }
                 var response = ProtoListSuggestionsResponse()
                 response.suggestions = report.value.rows.map(ProtoReorderSuggestion.init)
                 response.nextPageToken = report.value.nextPageToken ?? ""

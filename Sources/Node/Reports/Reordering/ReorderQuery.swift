@@ -59,14 +59,3 @@ package struct ReorderPage: Sendable {
     /// The token for the next page, or nil if this is the last page.
     package var nextPageToken: String?
 }
-
-extension Report<ReorderPage> {
-    /// Why the page must not be used, if it rests on only a part of the sales.
-    package var incompleteness: String? {
-        guard !progress.isCurrent else { return nil }
-        return """
-            The node has read \(progress.percent)% of its journal for reports, and suggestions need all of it. \
-            Repeat the request in a few seconds.
-            """
-    }
-}

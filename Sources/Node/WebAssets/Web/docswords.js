@@ -551,8 +551,8 @@ export const portuguese = {
   "The number of receipts and of orders that were shipped or handed over.": "O número de recibos e de pedidos enviados ou entregues.",
   "The units that were sold without a recorded price, which `money` lacks.": "As unidades vendidas sem preço registrado, que faltam em `money`.",
   "The number of rows in the whole report, all of which the CSV file has.": "O número de linhas do relatório inteiro; o arquivo CSV tem todas.",
-  "The percentage of the journal that the node has read. Below 100, the figures are partial.":
-    "A porcentagem do diário que o nó já leu. Abaixo de 100, os números são parciais.",
+  "Always 100. Until the node has read its whole journal, it answers NOT_READY, with the percentage as `progress`.":
+    "Sempre 100. Até ler todo o diário, o nó responde NOT_READY, com a porcentagem em `progress`.",
   "The start of the history, if the node has dropped older rows.": "O início do histórico, se o nó descartou linhas mais antigas.",
   "With `csv`, the response is a file with all pages.": "Com `csv`, a resposta é um arquivo com todas as páginas.",
 

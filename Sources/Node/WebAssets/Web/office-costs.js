@@ -4,7 +4,7 @@ import "./office-products-words.js";
 import { unitPrice } from "./amounts.js";
 import { h } from "./dom.js";
 import { formatQuantity, unitSymbol } from "./measure.js";
-import { locationName, may, read, url } from "./office-data.js";
+import { locationName, may, readReport, url } from "./office-data.js";
 import { dialog, field, filter, input, Invalid, locationFilter, productPicker, quantityInput, toolbar } from "./office-forms.js";
 import { button, card, emptyState, exportLink, figures, link, locationCell, notice, productCell, table, tabs } from "./office-parts.js";
 import { priceEditor } from "./office-products-fields.js";
@@ -203,7 +203,7 @@ export function show(view) {
   const load = async () => {
     const address = addressOf(name, view.query);
     if (!address) return null;
-    const answer = await read(address, { page_size: ROWS_MAX }).catch((failure) => {
+    const answer = await readReport(address, { page_size: ROWS_MAX }).catch((failure) => {
       // A report isn't live, so nothing else would load it once the node is back.
       if (failure.reason === "UNREACHABLE") reloadSoon();
       throw failure;
@@ -216,12 +216,13 @@ export function show(view) {
     if (!data) return notice("bad", t("reportsDatesReversed"));
     const { address, answer } = data;
     const { sku } = view.query;
+    if (answer.progress < 100) return caveats(answer);
     const { title, summary, columns } = CONTENTS[name](answer, view);
     const { by, rows, rowCount } = answer;
     return [
       Boolean(sku) && notice("plain", t("reportsOneProduct", { sku }), button(t("reportsAllProducts"), () => view.setQuery({ sku: "" }))),
       caveats(answer),
-      answer.progress === 100 && [
+      [
         card({ title, actions: rows.length > 0 && exportLink(address) }, summary),
         rows.length ? card(t("reportsDetails"), table({
           label: t(`costsName_${name}`), rows: by === "day" ? [...rows].reverse() : rows, columns: [...nameColumns(by), ...columns],

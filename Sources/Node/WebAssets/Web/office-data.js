@@ -1,5 +1,6 @@
 // What every screen of the back office reads: the caller, the locations, and the signal that the ledger has changed.
 import { get, including, list } from "./api.js";
+import { knownZone, todayIn } from "./text.js";
 
 /**
  * @typedef {{ name: string | null, role: string | null, locations: string[] | null, may: string[] }} Caller
@@ -12,11 +13,12 @@ const POLL_INTERVAL = 1000;
 const RELOAD_INTERVAL = 15_000;
 const READ_TIMEOUT = 15_000;
 
-/** @type {{ caller: Caller, locations: Map<string, Place> }} */
-export const session = { caller: { name: null, role: null, locations: [], may: [] }, locations: new Map() };
+/** @type {{ caller: Caller, locations: Map<string, Place>, settings: { timeZone?: string, currency?: string } }} */
+export const session = { caller: { name: null, role: null, locations: [], may: [] }, locations: new Map(), settings: {} };
 
 export async function loadLocations() {
-  const { rows } = await list("/v1/locations", "locations");
+  const [{ rows }, settings] = await Promise.all([list("/v1/locations", "locations"), read("/v1/settings").catch(() => session.settings)]);
+  session.settings = settings;
   /** @type {Place[]} */
   const places = rows.map((place) => ({ ...place, id: place.location, name: place.name || place.location }));
   places.sort((one, other) => one.name.localeCompare(other.name, undefined, { numeric: true }));
@@ -44,6 +46,16 @@ export const myLocations = () => allLocations().filter(({ id }) => isMine(id));
 export const locationName = (id) => session.locations.get(id)?.name ?? id;
 
 /**
+ * Returns the current day at a location, as the node counts it; without a location, the latest day of the caller's.
+ * @param {string} [id]
+ * @returns {string}
+ */
+export function today(id) {
+  const zones = new Set((id ? [session.locations.get(id)] : myLocations()).map((place) => place?.timeZone));
+  return [...(zones.size ? zones : [undefined])].map((zone) => todayIn(knownZone(zone) ?? knownZone(session.settings.timeZone) ?? "UTC")).sort().at(-1);
+}
+
+/**
  * Returns a path with a query, leaving out the parameters that are empty.
  * @param {string} path
  * @param {Parameters} [parameters]
@@ -62,6 +74,17 @@ export function url(path, parameters = {}) {
  * @returns {Promise<any>}
  */
 export const read = async (path, parameters) => (await get(url(path, parameters), READ_TIMEOUT)).data;
+
+/**
+ * Returns a report, or only its `progress` while the node is still adding up its history.
+ * @param {string} path
+ * @param {Parameters} [parameters]
+ * @returns {Promise<any>}
+ */
+export const readReport = (path, parameters) => read(path, parameters).catch((failure) => {
+  if (failure.problem?.progress === undefined) throw failure;
+  return { progress: failure.problem.progress };
+});
 
 /**
  * Reads pages of a list until it has `limit` rows or the list ends.

@@ -1,6 +1,7 @@
 // The fields in which a product's members are edited.
 import { h, say } from "./dom.js";
 import { isMeasured, unitSymbol } from "./measure.js";
+import { session } from "./office-data.js";
 import { field, input, Invalid } from "./office-forms.js";
 import { button } from "./office-parts.js";
 import { measureEditors, variantEditors } from "./office-products-goods.js";
@@ -17,12 +18,12 @@ import { decimalsOf, money, number, t } from "./text.js";
  */
 
 /**
- * @param {string} [currency] The currency that is offered while there is no price.
+ * @param {string} [currency] The currency that is offered while there is no price, if not the ledger's.
  * @returns {Editor}
  */
 export function priceEditor(currency = "", label = t("productsPrice")) {
   const amount = input("", { inputmode: "decimal" });
-  const code = input("", { maxlength: 3, autocapitalize: "characters", value: currency });
+  const code = input("", { maxlength: 3, autocapitalize: "characters", value: currency || session.settings.currency });
   return {
     node: h("div", { class: "row" }, field(label, amount), field(t("productsCurrency"), code)),
     get() {

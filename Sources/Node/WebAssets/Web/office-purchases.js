@@ -1,7 +1,7 @@
 // The back office's screen "Purchases": the list of purchase orders, and one order as it is shown and printed.
 import { h } from "./dom.js";
 import { costText, dayText, orderLink, readSuppliers, supplierLink } from "./office-buying.js";
-import { locationName, may, read, session } from "./office-data.js";
+import { locationName, may, read, session, today } from "./office-data.js";
 import { filter, locationFilter, toolbar } from "./office-forms.js";
 import { badge, button, card, emptyState, facts, failureText, locationCell, productCell, table, toast, when } from "./office-parts.js";
 import { orderActions } from "./office-purchases-actions.js";
@@ -16,8 +16,8 @@ const FILTERS = ["draft", "expected", "closed", "all"];
 const TONES = { ORDERED: "info", PARTLY_RECEIVED: "info", CLOSED: "good" };
 
 /** @param {any} order */
-function status({ state, expected }) {
-  const isLate = TONES[state] === "info" && expected !== null && new Date(`${expected}T23:59:59`) < new Date();
+function status({ state, expected, location }) {
+  const isLate = TONES[state] === "info" && expected !== null && expected < today(location);
   return h("div", { class: "states" }, badge(TONES[state] ?? "plain", t(`purchase_${state}`)), isLate && badge("warn", t("purchaseLate")));
 }
 

@@ -2,7 +2,7 @@
 import "./office-reorder-words.js";
 import { h } from "./dom.js";
 import { formatQuantity } from "./measure.js";
-import { locationName, may, read, url } from "./office-data.js";
+import { locationName, may, read, readReport, url } from "./office-data.js";
 import { filter, locationFilter, productPicker, toolbar } from "./office-forms.js";
 import { badge, button, card, emptyState, link, locationCell, notice, productCell, tabs } from "./office-parts.js";
 import { accept, canDraft, draft, editBounds, isChanged } from "./office-reorder-actions.js";
@@ -87,7 +87,7 @@ function pageActions(view, { suggestions, waitingFor }, onDrafted) {
 async function waitForReports(view) {
   const status = h("p", { class: "muted loading" });
   while (!view.isClosed) {
-    const { progress } = await read("/v1/reports/today");
+    const { progress } = await readReport("/v1/reports/today");
     if (progress === 100) break;
     status.textContent = t("reorderPreparing", { progress });
     view.add(status);

@@ -45,8 +45,8 @@ addWords({
   reportsOneProduct: ["This report shows only the product {sku}.", "Este relatório mostra apenas o produto {sku}."],
   reportsAllProducts: ["Show all products", "Mostrar todos os produtos"],
   reportsPreparing: [
-    "The report is being prepared: {progress}% of the history is read. These figures are partial.",
-    "O relatório está sendo preparado: {progress}% do histórico foi lido. Estes números são parciais."],
+    "The report is being prepared: {progress}% of the history is read.",
+    "O relatório está sendo preparado: {progress}% do histórico foi lido."],
   reportsWaiting: [
     "These figures are incomplete, because some stores haven’t reported all their sales: {stores}.",
     "Estes números estão incompletos, porque algumas lojas ainda não enviaram todas as vendas: {stores}."],

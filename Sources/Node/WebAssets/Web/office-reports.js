@@ -1,7 +1,7 @@
 // The back office's screen "Reports": the choice of a report, its filters, and the notices that all reports share.
 import "./office-reports-words.js";
 import { h } from "./dom.js";
-import { read, url } from "./office-data.js";
+import { readReport, today, url } from "./office-data.js";
 import { field, filter, input, locationFilter, productPicker, toolbar } from "./office-forms.js";
 import { button, card, emptyState, exportLink, link, notice, tabs, when } from "./office-parts.js";
 import { REPORTS } from "./office-reports-kinds.js";
@@ -14,10 +14,13 @@ const ROWS_MAX = 100;
 const STORES_NAMED = 5;
 const POLL_INTERVAL = 1000;
 
-/** @param {number} daysAgo */
-function localDay(daysAgo) {
-  const date = new Date();
-  return new Date(Date.UTC(date.getFullYear(), date.getMonth(), date.getDate() - daysAgo)).toISOString().slice(0, 10);
+/**
+ * Returns the default period, which ends with the current day at the chosen location.
+ * @param {string} [location]
+ */
+function recentDays(location) {
+  const to = today(location);
+  return { from: new Date(Date.parse(to) - (Number(DEFAULT_DAYS) - 1) * 86_400_000).toISOString().slice(0, 10), to };
 }
 
 /**
@@ -32,8 +35,9 @@ export function periodFilter(view) {
     ["dates", t("reportsDates")]]);
   const reveal = () => {
     for (const node of fields) node.hidden = view.query.days !== "dates";
-    dates[0].value ||= localDay(Number(DEFAULT_DAYS) - 1);
-    dates[1].value ||= localDay(0);
+    const recent = recentDays(view.query.location);
+    dates[0].value ||= recent.from;
+    dates[1].value ||= recent.to;
   };
   const apply = () => {
     // A date field reports every digit of a year as a change.
@@ -46,15 +50,15 @@ export function periodFilter(view) {
 }
 
 /** @param {Record<string, string>} query */
-export const period = ({ days, from, to }) => (days === "dates"
-  ? { from: from ?? localDay(Number(DEFAULT_DAYS) - 1), to: to ?? localDay(0) } : { days: days ?? DEFAULT_DAYS });
+export const period = ({ days, from, to, location }) => (days === "dates"
+  ? { from: from ?? recentDays(location).from, to: to ?? today(location) } : { days: days ?? DEFAULT_DAYS });
 
 /** @param {View} view */
 const idleFilter = (view) => filter(view, "idle", t("reportsIdleFor"),
   ["7", "14", "", "90", "180"].map((days) => [days, t("reportsDays", { count: Number(days || DEFAULT_DAYS) })]));
 
 /**
- * Returns the notices that say why a report's figures may be partial.
+ * Returns the notices that say why a report isn't there yet, or may lack sales.
  * @param {any} answer
  */
 export function caveats({ progress, waitingFor = [], historyStart, from }) {
@@ -97,7 +101,7 @@ export function show(view) {
     const days = report.hasPeriod ? period(view.query) : { days: idle };
     if ("from" in days && days.from > days.to) return null;
     const address = url(report.path, { ...days, location, sku, ...report.parameters?.(view.query) });
-    const answer = await read(address, { page_size: ROWS_MAX }).catch((failure) => {
+    const answer = await readReport(address, { page_size: ROWS_MAX }).catch((failure) => {
       // A report isn't live, so nothing else would load it once the node is back.
       if (failure.reason === "UNREACHABLE") reloadSoon();
       throw failure;
@@ -111,11 +115,11 @@ export function show(view) {
     const { address, answer } = data;
     const { sku } = view.query;
     const isReady = answer.progress === 100;
-    const content = report.draw(answer, view);
+    const content = isReady && report.draw(answer, view);
     return [
       Boolean(sku) && notice("plain", t("reportsOneProduct", { sku }), button(t("reportsAllProducts"), () => view.setQuery({ sku: "" }))),
       caveats(answer),
-      content && card({ title: content.title, actions: isReady && exportLink(address) }, content.summary),
+      content && card({ title: content.title, actions: exportLink(address) }, content.summary),
       content && card(t("reportsDetails"), content.table, answer.rowCount > answer.rows.length
         && h("p", { class: "muted small" }, t("reportsFirstRows", { shown: answer.rows.length, count: answer.rowCount }))),
       !content && isReady && card(null, emptyState(t(`reportsEmpty_${name}`), t("reportsEmptyHint"))),

@@ -5,7 +5,7 @@ import { segment } from "./api.js";
 import { h } from "./dom.js";
 import { formatQuantity } from "./measure.js";
 import { shareBar } from "./office-chart.js";
-import { allLocations, locationName, may, read, url } from "./office-data.js";
+import { allLocations, locationName, may, read, readReport, today, url } from "./office-data.js";
 import { ago, badge, card, emptyState, figures, link, locationCell, notice, table } from "./office-parts.js";
 import { dateFormat, money, named, number, t } from "./text.js";
 
@@ -78,7 +78,7 @@ function drawSales({ progress, total, rows, waitingFor }) {
 
 /** @param {import("./office-view.js").View} view */
 export function show(view) {
-  view.title(t("officeScreen_today"), { lead: dateFormat({ dateStyle: "full" }).format(new Date()) });
+  view.title(t("officeScreen_today"), { lead: dateFormat({ dateStyle: "full", timeZone: "UTC" }).format(new Date(today())) });
   if (!allLocations().length) {
     view.add(card(null, emptyState(t("todayWelcome"), t("todayWelcomeHint"),
       may("catalogue") && [link("/office/files?kind=locations", t("todayImportStores"), "button primary"), link("/office/products", t("officeScreen_products"), "button")])));
@@ -87,7 +87,7 @@ export function show(view) {
   /** @type {ReturnType<typeof setTimeout>} */
   let timer;
   const loadSales = async () => {
-    const { progress, total, rows, waitingFor } = await read("/v1/reports/today");
+    const { progress, total, rows, waitingFor } = await readReport("/v1/reports/today");
     clearTimeout(timer);
     // While the node reads its journal, the report changes although the ledger doesn't.
     if (progress < 100 && !view.isClosed) timer = setTimeout(() => view.reload(), 500);

@@ -2,7 +2,7 @@
 import { uuid } from "./api.js";
 import { h, say } from "./dom.js";
 import { formatQuantity, isMeasured, measureOf } from "./measure.js";
-import { allLocations, myLocations, read } from "./office-data.js";
+import { allLocations, myLocations, read, today } from "./office-data.js";
 import { dialog, field, Invalid, locationOptions, productPicker, select } from "./office-forms.js";
 import { LINES_MAX, productName, referenceInput, titleOf } from "./office-lines.js";
 import { button, table } from "./office-parts.js";
@@ -14,7 +14,7 @@ import { t } from "./text.js";
 /** @typedef {{ sku: string, title: string, unit?: string, decimals?: number, units: ReturnType<typeof quantityField>, stock: HTMLElement }} Line */
 
 /** Returns an id that people can read aloud, such as T-270104-3FA9C1. */
-const newID = () => `T-${new Date().toISOString().slice(2, 10).replaceAll("-", "")}-${uuid().slice(0, 6).toUpperCase()}`;
+const newID = () => `T-${today().slice(2).replaceAll("-", "")}-${uuid().slice(0, 6).toUpperCase()}`;
 
 /**
  * @param {string} name

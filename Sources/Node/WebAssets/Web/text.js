@@ -104,6 +104,27 @@ export const shortDay = (date) => format(Intl.DateTimeFormat, { day: "numeric", 
 export const calendarDay = (date) => format(Intl.DateTimeFormat, { dateStyle: "long" }).format(date);
 export const timeOfDay = (date) => format(Intl.DateTimeFormat, { timeStyle: "medium" }).format(date);
 
+/**
+ * Returns the name of a time zone if the browser knows it.
+ * @param {string | null | undefined} timeZone
+ */
+export function knownZone(timeZone) {
+  try {
+    return timeZone && dateFormat({ timeZone }) ? timeZone : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/**
+ * Returns the current day in a time zone, or without one in the browser's, as in 2027-03-04.
+ * @param {string | null | undefined} timeZone
+ */
+export function todayIn(timeZone) {
+  const parts = dateFormat({ timeZone: knownZone(timeZone), year: "numeric", month: "2-digit", day: "2-digit" }).formatToParts(new Date());
+  return ["year", "month", "day"].map((type) => parts.find((/** @type {{ type: string }} */ part) => part.type === type).value).join("-");
+}
+
 const listeners = new Set();
 /** Calls back after each change of the language. */
 export const onLanguage = (listener) => listeners.add(listener);

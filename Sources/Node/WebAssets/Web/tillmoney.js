@@ -1,10 +1,11 @@
 // What a slip comes to, and how it is paid; all in minor units.
 import { h } from "./dom.js";
-import { money, t } from "./text.js";
+import { money, t, todayIn } from "./text.js";
 import { field, question } from "./tillask.js";
 import { worthOf } from "./tillmeasure.js";
 import { exchanged, refundOf } from "./tillreturn.js";
 import { change, filled, isPaying, slip, soldLine } from "./tillstate.js";
+import { agent } from "./tillstatus.js";
 
 /** What the ledger is told, and how it is called here. */
 const METHODS = { CASH: "tillCash", CARD: "tillCard", PIX: "tillPix", VOUCHER: "tillVoucher", OTHER: "tillOther" };
@@ -17,7 +18,8 @@ export const methods = Object.keys(METHODS);
 export const labelled = (label) => (LABELS.has(label) ? t(LABELS.get(label)) : label);
 
 export const sum = (list, amount = (part) => part.amount) => list.reduce((all, one) => all + amount(one), 0);
-export const today = () => new Date(Date.now() - new Date().getTimezoneOffset() * 60_000).toISOString().slice(0, 10);
+/** The store's day, which a till whose own zone is wrong must print too. */
+export const today = () => todayIn(agent.status?.timeZone);
 
 /** What somebody typed, with a point or a comma; NaN for all else, "1.000" euros too. */
 export function amountOf(text, currency) {

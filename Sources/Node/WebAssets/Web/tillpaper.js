@@ -1,13 +1,13 @@
 // Receipts, on the screen and on a roll of 58 or 80 mm.
 import { h } from "./dom.js";
 import { isMeasured } from "./measure.js";
-import { currentLanguage, money, t } from "./text.js";
+import { currentLanguage, knownZone, money, t } from "./text.js";
 import { field } from "./tillask.js";
 import { barcode, codeOf } from "./tillbars.js";
 import { lineText, worthOf } from "./tillmeasure.js";
 import { EXCHANGE, labelled, sum } from "./tillmoney.js";
 import { priceText, titleOf } from "./tillshelf.js";
-import { shopName } from "./tillstatus.js";
+import { agent, shopName } from "./tillstatus.js";
 
 const KEY = "estoque.till.paper";
 const paper = document.getElementById("paper");
@@ -58,7 +58,7 @@ const lineRows = ({ lines, kind }) => lines.map((line) => {
 export function printReceipt(receipt) {
   const { time, order, kind, payment } = receipt;
   printOut(
-    h("p", { class: "centred" }, new Date(time).toLocaleString(currentLanguage(), { dateStyle: "medium", timeStyle: "short" })),
+    h("p", { class: "centred" }, new Date(time).toLocaleString(currentLanguage(), { dateStyle: "medium", timeStyle: "short", timeZone: knownZone(agent.status?.timeZone) })),
     order && h("p", { class: "centred" }, `${t("tillOrder")} ${order}`), h("hr"),
     lineRows(receipt), receipt.return && lineRows(receipt.return),
     h("hr"), paidRows(receipt),

@@ -1,6 +1,6 @@
 // Shows what a return refers to, and what the till could not check.
 import { h } from "./dom.js";
-import { calendarDay, money, t } from "./text.js";
+import { dateFormat, knownZone, money, t } from "./text.js";
 import { home } from "./tillask.js";
 import { inTurn } from "./tillkeys.js";
 import { lineText } from "./tillmeasure.js";
@@ -8,6 +8,7 @@ import { sum } from "./tillmoney.js";
 import { paidRows, printReceipt, row } from "./tillpaper.js";
 import { refundOf } from "./tillreturn.js";
 import { pick } from "./tillslip.js";
+import { agent } from "./tillstatus.js";
 
 /** @typedef {import("./tillreturn.js").Purchase} Purchase */
 /** @typedef {import("./tillstate.js").Basket} Basket */
@@ -37,7 +38,7 @@ export function cautionFor({ sale, unknownTo }) {
  * @returns {HTMLElement}
  */
 export function purchaseView(sale) {
-  const origin = [sale.order && `${t("tillOrder")} ${sale.order}`, sale.location, sale.time && calendarDay(new Date(sale.time))];
+  const origin = [sale.order && `${t("tillOrder")} ${sale.order}`, sale.location, sale.time && dateFormat({ dateStyle: "long", timeZone: knownZone(agent.status?.timeZone) }).format(new Date(sale.time))];
   // Only this store's receipts have its name and barcode, and an order that was paid in parts has several receipts.
   const canPrint = sale.epoch !== undefined && sale.payment && sum(sale.payment.tenders) - sale.payment.change === sale.paid?.amount;
   const print = () => { home(); printReceipt(sale); };

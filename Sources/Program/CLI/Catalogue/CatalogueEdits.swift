@@ -23,10 +23,10 @@ struct ItemEdit: AsyncParsableCommand {
     @Option(help: "The item's display name.")
     var title: String?
 
-    @Option(help: "The price as a decimal number, such as 2.50. Needs --currency.")
+    @Option(help: "The price as a decimal number, such as 2.50.")
     var price: String?
 
-    @Option(help: "The ISO 4217 currency code, such as GBP.")
+    @Option(help: "The ISO 4217 currency code, such as GBP. The default is that of the present price, or else the ledger's.")
     var currency: String?
 
     @OptionGroup var details: ItemDetails
@@ -51,8 +51,8 @@ struct ItemEdit: AsyncParsableCommand {
     }
 
     func validate() throws {
-        guard (price == nil) == (currency == nil) else {
-            throw ValidationError("--price and --currency must be given together")
+        guard price != nil || currency == nil else {
+            throw ValidationError("--currency needs --price")
         }
         guard !(archive && restore) else {
             throw ValidationError("use either --archive or --restore, not both")
@@ -63,7 +63,8 @@ struct ItemEdit: AsyncParsableCommand {
     }
 
     func run() async throws {
-        let money = try Money(price: price, currency: currency)
+        let money = try await write.money(price: price, currency: currency) {
+ try await $0.item(sku, .linearizable).value.item.currency }
         let edit = UpsertItem(
             sku: sku,
             title: title ?? "",

@@ -34,10 +34,10 @@ struct ItemUpsert: AsyncParsableCommand {
     @Option(help: "The item's display name.")
     var title: String
 
-    @Option(help: "The price as a decimal number, such as 2.50. Needs --currency.")
+    @Option(help: "The price as a decimal number, such as 2.50.")
     var price: String?
 
-    @Option(help: "The ISO 4217 currency code, such as GBP.")
+    @Option(help: "The ISO 4217 currency code, such as GBP. The default is the ledger's.")
     var currency: String?
 
     @OptionGroup var details: ItemDetails
@@ -54,10 +54,10 @@ struct ItemUpsert: AsyncParsableCommand {
     @OptionGroup var write: WriteOptions
 
     func run() async throws {
-        guard (price == nil) == (currency == nil) else {
-            throw ValidationError("--price and --currency must be given together")
+        guard price != nil || currency == nil else {
+            throw ValidationError("--currency needs --price")
         }
-        let money = try Money(price: price, currency: currency)
+        let money = try await write.money(price: price, currency: currency)
         let item = UpsertItem(
             sku: sku,
             title: title,

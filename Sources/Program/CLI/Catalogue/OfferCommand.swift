@@ -27,10 +27,10 @@ struct OfferSet: AsyncParsableCommand {
 
     @OptionGroup var target: LevelTarget
 
-    @Option(help: "The price as a decimal number, such as 2.50. Needs --currency.")
+    @Option(help: "The price as a decimal number, such as 2.50.")
     var price: String?
 
-    @Option(help: "The ISO 4217 currency code, such as GBP.")
+    @Option(help: "The ISO 4217 currency code, such as GBP. The default is that of the present price, or else the ledger's.")
     var currency: String?
 
     @Flag(help: "Clear this location's price, so that the item's own price applies.")
@@ -57,8 +57,8 @@ struct OfferSet: AsyncParsableCommand {
     @OptionGroup var write: WriteOptions
 
     func validate() throws {
-        guard (price == nil) == (currency == nil) else {
-            throw ValidationError("--price and --currency must be given together")
+        guard price != nil || currency == nil else {
+            throw ValidationError("--currency needs --price")
         }
         guard price == nil || !noPrice else {
             throw ValidationError("use either --price or --no-price, not both")
@@ -81,8 +81,10 @@ struct OfferSet: AsyncParsableCommand {
     }
 
     func run() async throws {
-        let money = try Money(price: price, currency: currency)
         let (sku, location) = try target.level()
+        let money = try await write.money(price: price, currency: currency) {
+            try await $0.currency(of: sku, at: location)
+        }
         let payload = SetOffer(
             sku: sku,
             location: location,

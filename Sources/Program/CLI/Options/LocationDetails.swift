@@ -1,5 +1,6 @@
 import ArgumentParser
 import Ledger
+import LedgerAPI
 
 /// The options that `location upsert` and `location edit` share.
 struct LocationDetails: ParsableArguments {
@@ -19,7 +20,7 @@ struct LocationDetails: ParsableArguments {
     )
     var coordinates: String?
 
-    @Option(help: ArgumentHelp("The IANA time zone, such as Europe/Lisbon.", valueName: "name"))
+    @Option(help: ArgumentHelp("The IANA time zone, such as Europe/Lisbon. A new location gets the ledger's, or else this machine's.", valueName: "name"))
     var timeZone: String?
 
     @Option(
@@ -65,6 +66,7 @@ struct LocationDetails: ParsableArguments {
         edit.address = address ?? ""
         edit.coordinates = coordinates ?? ""
         edit.timeZone = timeZone ?? ""
+        edit.defaultTimeZone = TimeZones.local
         edit.openingHours = openingHours ?? ""
         edit.scaleLabels = scaleLabels ?? ""
         edit.taxId = (taxId ?? "").uppercased().filter { !"./- ".contains($0) }

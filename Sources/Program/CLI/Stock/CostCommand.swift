@@ -31,8 +31,8 @@ struct CostSet: AsyncParsableCommand {
     @Argument(help: "SKU@LOCATION=COST, with the cost of one piece, kilogram or other whole unit.")
     var lines: [String]
 
-    @Option(help: "The currency of the costs, such as EUR.", transform: Arguments.currency)
-    var currency: String
+    @Option(help: "The currency of the costs, such as EUR. The default is the ledger's.", transform: Arguments.currency)
+    var currency: String?
 
     @Option(
         help: ArgumentHelp(
@@ -51,6 +51,7 @@ struct CostSet: AsyncParsableCommand {
     @OptionGroup var write: WriteOptions
 
     func run() async throws {
+        let currency = try await write.currency(currency)
         let lines = try lines.map { text in
             let form = "SKU@LOCATION=COST, such as TEA-250@store-7=2.10"
             let (name, cost) = try Arguments.cost(text, currency: currency, form: form)
@@ -91,14 +92,15 @@ struct DeliveryCostOptions: ParsableArguments {
     )
     var costs: [String] = []
 
-    @Option(help: "The currency of the costs, such as EUR.", transform: Arguments.currency)
+    @Option(help: "The currency of the costs, such as EUR. The default is the ledger's.", transform: Arguments.currency)
     var currency: String?
 
     /// Returns the cost of each line, given the lines' items.
-    func costs(of skus: [SKU]) throws -> [Money?] {
+    func costs(of skus: [SKU], _ write: WriteOptions) async throws -> [Money?] {
         var found = [Money?](repeating: nil, count: skus.count)
+        guard !costs.isEmpty else { return found }
+        let currency = try await write.currency(currency)
         for text in costs {
-            guard let currency else { throw ValidationError("--cost needs --currency") }
             let (name, cost) = try Arguments.cost(
                 text,
                 currency: currency,

@@ -125,7 +125,7 @@ struct StockReceive: AsyncParsableCommand {
     @OptionGroup var write: WriteOptions
 
     func run() async throws {
-        let costs = try cost.costs(of: lines.skus)
+        let costs = try await cost.costs(of: lines.skus, write)
         try await write.run(naming: lines.skus) { measures, _ in
             Receive(
                 lines: try lines.resolved(measures),

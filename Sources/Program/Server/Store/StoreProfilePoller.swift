@@ -2,7 +2,7 @@ import Ledger
 import ServiceLifecycle
 package import StoreAgent
 
-/// Polls the store's name and quantity bound for its agent, because the change feed omits them.
+/// Polls the store's name, time zone and quantity bound for its agent, because the change feed omits them.
 package struct StoreProfilePoller: Service {
     private let cluster: GRPCClusterConnection
     private let agent: AgentService<ProtobufFactCodec>

@@ -10,6 +10,7 @@ extension LedgerRules {
             return .refused(.versionMismatch(current: supplier.version))
         }
         supplier.edit(command)
+        if supplier.currency.isEmpty { supplier.currency = try state.settings().currency }
         guard !supplier.name.isEmpty else { return .refused(.supplierNotFound(supplier.id)) }
         guard !supplier.currency.isEmpty else {
             return .refused(.malformed("currency", "is required for a new supplier"))

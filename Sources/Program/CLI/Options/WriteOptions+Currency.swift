@@ -1,0 +1,34 @@
+import ArgumentParser
+import CLIArguments
+import Ledger
+import LedgerClient
+
+extension WriteOptions {
+    /// Returns the currency of typed amounts: the `given` one, else the `present` one of what they replace, else the ledger's.
+    func currency(
+        _ given: String?,
+        present: (EstoqueClient) async throws -> String? = { _ in nil }
+    ) async throws -> String {
+        if let given { return given }
+        let found = try await connection.withClient { client in
+            if let own = try await present(client), !own.isEmpty { return own }
+            return try await client.settingsIfServed(.linearizable).currency
+        }
+        guard !found.isEmpty else {
+            throw ValidationError(
+                "the amount has no currency: add --currency, or set the ledger's with: estoque settings set --currency EUR"
+            )
+        }
+        return found
+    }
+
+    /// Parses the values of `--price` and `--currency`, or returns nil if no price is given.
+    func money(
+        price: String?,
+        currency given: String?,
+        present: (EstoqueClient) async throws -> String? = { _ in nil }
+    ) async throws -> Money? {
+        guard price != nil else { return nil }
+        return try Money(price: price, currency: try await currency(given, present: present))
+    }
+}
