@@ -187,7 +187,11 @@ final class Chain {
     }
 
     /// Replaces the service, as a restart of the node does, after `change` has had a chance to alter the closed file.
-    func restart(slice: Duration = .seconds(600), timeout: Duration = .seconds(600), _ change: () throws -> Void = {}) throws {
+    func restart(
+        slice: Duration = .seconds(600),
+        timeout: Duration = .seconds(600),
+        _ change: () throws -> Void = {}
+    ) throws {
         readers.suspend()
         service = ReportService(path: path, readers: readers, slice: slice, timeout: timeout)
         try change()

@@ -165,7 +165,9 @@ import Testing
         #expect(try await chain.total().units == 2_500)
     }
 
-    @Test func `a report during the first reading waits or is refused, and is never partial`() async throws {
+    @Test func `a report during the first reading waits or is refused, and is never partial`()
+        async throws
+    {
         let chain = try longChain()
         try chain.restart(slice: .zero, timeout: .zero)
         let failure = await #expect(throws: QueryFailure.self) { try await chain.total() }

@@ -18,13 +18,16 @@ import Testing
         return chain
     }
 
-    @Test func `a store that was created in São Paulo counts its evening on that day`() async throws {
+    @Test func `a store that was created in São Paulo counts its evening on that day`() async throws
+    {
         let chain = try eveningSale(creatorZone: "America/Sao_Paulo")
         #expect(try await Array(chain.days(at: shop).keys) == [day("2026-03-02")])
     }
 
     @Test(arguments: ["", "America/Sao_Paolo"])
-    func `a store without a real zone follows the ledger's, for past days too`(zone: String) async throws {
+    func `a store without a real zone follows the ledger's, for past days too`(
+        zone: String
+    ) async throws {
         let chain = try eveningSale(zone: zone)
         #expect(try await Array(chain.days(at: shop).keys) == [day("2026-03-03")])
         try chain.send(.setSettings(SetSettings(timeZone: "America/Sao_Paulo")))
@@ -51,7 +54,9 @@ import Testing
         )
         try chain.report(fact, at: .lisbon)
         let back = ReturnLine(sku: .tea, soldAt: .lisbon, quantity: 1)
-        try chain.send(.returnGoods(ReturnGoods(origin: .sale(sale), lines: [back], refund: payment)))
+        try chain.send(
+            .returnGoods(ReturnGoods(origin: .sale(sale), lines: [back], refund: payment))
+        )
         let days = try await chain.days(at: .lisbon)
         #expect(Array(days.keys) == [day(counted)])
         #expect(days.values.map { [$0.units, $0.returnedUnits] } == [[1, 1]])

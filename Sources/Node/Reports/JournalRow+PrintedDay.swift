@@ -6,7 +6,9 @@ extension JournalRow {
     /// A store's agent numbers its receipts `STORE-YYMMDD-COUNTER`, and sums its takings by that day.
     func printedDay(at store: LocationID) -> Day? {
         var payment = refund?.payment
-        if case .fact(let trace, actor: _, outcome: _) = cause { payment = trace.payment ?? payment }
+        if case .fact(let trace, actor: _, outcome: _) = cause {
+            payment = trace.payment ?? payment
+        }
         let prefix = "\(store.text.prefix(32))-"
         guard let number = payment?.receipt.text, number.hasPrefix(prefix) else { return nil }
         let parts = number.dropFirst(prefix.count).split(separator: "-")

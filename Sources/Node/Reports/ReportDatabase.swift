@@ -68,7 +68,10 @@ final class ReportDatabase {
             newFilePageBytes: Self.pageBytes
         ) { gap = $0 }
         if let gap {
-            throw DatabaseError(gap == .noSpace ? .full : .corrupt, "the reports' file has no checksums")
+            throw DatabaseError(
+                gap == .noSpace ? .full : .corrupt,
+                "the reports' file has no checksums"
+            )
         }
         let connection = try Connection(
             path: path,
@@ -96,7 +99,9 @@ final class ReportDatabase {
 
     /// Deletes the file, which must be closed.
     static func remove(path: String) {
-        for suffix in ["-wal", "-shm", checksumsSuffix, ""] { FileOperations.removeIfThere(path + suffix) }
+        for suffix in ["-wal", "-shm", checksumsSuffix, ""] {
+            FileOperations.removeIfThere(path + suffix)
+        }
     }
 
     func cursor() throws(DatabaseError) -> Cursor {

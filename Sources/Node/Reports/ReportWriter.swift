@@ -151,7 +151,7 @@ struct ReportWriter {
         }
         for (location, lines) in Dictionary(grouping: trade, by: { $0.key.location }) {
             let printed = try ledger.locationID(location).flatMap(row.printedDay)
-            let day = try printed ?? day(of: time, at: location)
+            let day = if let printed { printed } else { try day(of: time, at: location) }
             var total = Figures()
             for (index, line) in lines.enumerated() {
                 var takings = line.takings

@@ -25,7 +25,10 @@ struct StoreDirectory {
         self.settings = settings
         stores = all.sorted { $0.location.id < $1.location.id }
         for store in all { calendars[store.key] = store.calendar }
-        calendars[.unnamed] = StoreCalendar(of: settings.timeZone.isEmpty ? all.first?.location : nil, settings)
+        calendars[.unnamed] = StoreCalendar(
+            of: settings.timeZone.isEmpty ? all.first?.location : nil,
+            settings
+        )
     }
 
     /// Returns a location's calendar; requests that name no location use the ledger's, or else the oldest location's.

@@ -37,6 +37,7 @@ package struct Estoque: AsyncParsableCommand {
             ImportCommand.self, ExportCommand.self, BackupCommand.self, RestoreCommand.self,
             ResendCommand.self, CompareCommand.self,
             CertificateCommand.self, AccessCommand.self, RetentionCommand.self,
+            SettingsCommand.self,
         ]
     )
 

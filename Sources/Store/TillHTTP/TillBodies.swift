@@ -100,6 +100,7 @@ extension ByteBuffer {
         if let shop = status.shop {
             writeText(",\"name\":", shop.name)
             writeNumber("quantityBound", Int64(shop.quantityBound))
+            if !shop.timeZone.isEmpty { writeText(",\"timeZone\":", shop.timeZone) }
         }
         writeText(",\"state\":", status.word)
         writeText(",\"reason\":", status.trouble?.reason)

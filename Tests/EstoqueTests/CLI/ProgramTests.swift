@@ -68,7 +68,7 @@ import Testing
         ["stock", "sell", "tea"], ["stock", "get", "tea"], ["stock", "frobnicate"],
         ["stock", "receive", "tea@s1=0"],
         ["item", "upsert", "tea", "--title", "T", "--currency", "EUR"],
- ["settings", "set"],
+        ["settings", "set"],
         ["item", "upsert", "te\u{7F}a", "--title", "T"], ["stock", "get", "a", "b", "--node", "x"],
         ["stock", "get", "@b"], ["stock", "policy", "a@", "--safety-stock", "1"],
         ["stock", "get", "a", "b", "--max-staleness", "1s", "--consistency", "stale"],

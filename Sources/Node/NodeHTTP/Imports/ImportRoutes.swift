@@ -33,6 +33,11 @@ extension StaffRoute {
             parameters: [
                 .init("name", "The name of a file.", ["type": "string"], isRequired: true),
                 .init("kind", "What the file contains.", ["type": "string"], isRequired: true),
+                .init(
+                    "time_zone",
+                    "The uploader's time zone, which new locations get if the file and the settings name none.",
+                    ["type": "string"]
+                ),
             ],
             ignoresUnknownParameters: true,
             takesFile: true,
@@ -219,7 +224,13 @@ extension StaffCall {
             guard request.announcedBytes <= UploadLimit.bytesMax else {
                 throw ImportRefusal.tooLong
             }
-            let upload = try await service.take(name, kind: kind, key: key(), by: caller)
+            let upload = try await service.take(
+                name,
+                kind: kind,
+                timeZone: query.others["time_zone"].flatMap(TimeZones.usableDefault),
+                key: key(),
+                by: caller
+            )
             do {
                 while let chunk = try await request.nextBodyChunk() {
                     try await upload.write(chunk)

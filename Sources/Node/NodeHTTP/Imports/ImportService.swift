@@ -9,9 +9,12 @@ package import NIOCore
 /// gets the import's current state.
 package protocol ImportService: Sendable {
     /// Starts the upload of a new file, whose content then arrives in chunks.
+    ///
+    /// `timeZone` is the uploader's, which new locations get if the file and the ledger name none.
     func take(
         _ name: String,
         kind: String,
+        timeZone: String?,
         key: String?,
         by caller: ImportCaller?
     ) async throws(ImportRefusal) -> any ImportUpload

@@ -32,7 +32,9 @@ extension StaffCall {
         let service = try reportService
         // Read the agents first, so that the report has at least the sales that they are said to have sent.
         try await addAgents(to: &selection, including: position)
-        do { return try await service.report(selection, compute) } catch { throw HTTPProblem(error) }
+        do { return try await service.report(selection, compute) } catch {
+            throw HTTPProblem(error)
+        }
     }
 
     /// Returns a report as JSON, or its rows as a CSV file.

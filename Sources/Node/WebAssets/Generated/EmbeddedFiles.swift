@@ -2104,6 +2104,8 @@ export const portuguese = {
   "The currency of prices and costs that are imported or typed without one.": "A moeda dos preços e custos importados ou digitados sem uma.",
   "The creator's time zone, which a new location gets if neither `timeZone` nor the settings name one.":
     "O fuso horário de quem cria o local, usado se nem `timeZone` nem as configurações indicarem um.",
+  "The uploader's time zone, which new locations get if the file and the settings name none.":
+    "O fuso horário de quem envia, usado nos locais novos se nem o arquivo nem as configurações indicarem um.",
   "A transfer is overdue if it is open and has not changed for three days.":
     "Uma transferência está atrasada se está aberta e não muda há três dias.",
   "Locations with their connection and backlog": "Locais com a sua conexão e o seu atraso",
@@ -2184,8 +2186,8 @@ export const portuguese = {
   "The number of receipts and of orders that were shipped or handed over.": "O número de recibos e de pedidos enviados ou entregues.",
   "The units that were sold without a recorded price, which `money` lacks.": "As unidades vendidas sem preço registrado, que faltam em `money`.",
   "The number of rows in the whole report, all of which the CSV file has.": "O número de linhas do relatório inteiro; o arquivo CSV tem todas.",
-  "The percentage of the journal that the node has read. Below 100, the figures are partial.":
-    "A porcentagem do diário que o nó já leu. Abaixo de 100, os números são parciais.",
+  "Always 100. Until the node has read its whole journal, it answers NOT_READY, with the percentage as `progress`.":
+    "Sempre 100. Até ler todo o diário, o nó responde NOT_READY, com a porcentagem em `progress`.",
   "The start of the history, if the node has dropped older rows.": "O início do histórico, se o nó descartou linhas mais antigas.",
   "With `csv`, the response is a file with all pages.": "Com `csv`, a resposta é um arquivo com todas as páginas.",
 
@@ -2791,7 +2793,7 @@ import { ask, get, segment } from "./api.js";
 import { announce, h, say } from "./dom.js";
 import { show } from "./importstate.js";
 import { offerSignOut } from "./signin.js";
-import { named, onLanguage, startLanguage, t, timeOfDay } from "./text.js";
+import { named, onLanguage, startLanguage, t, timeOfDay, uploadParameters } from "./text.js";
 
 const $ = (id) => document.getElementById(id);
 const drop = $("drop");
@@ -2882,7 +2884,7 @@ async function send(file) {
   say($("h-current"), file.name);
   $("state").replaceChildren(h("p", { class: "muted" }, t("importSending", { name: file.name })));
   const options = { body: file, headers: { "content-type": "application/octet-stream" } };
-  await turnTo(post(`/v1/imports?${parameters({ kind, name: file.name })}`, options, SENDING));
+  await turnTo(post(`/v1/imports?${parameters(uploadParameters(kind, file.name))}`, options, SENDING));
   $("file").value = "";
 }
 
@@ -4598,7 +4600,7 @@ import "./office-products-words.js";
 import { unitPrice } from "./amounts.js";
 import { h } from "./dom.js";
 import { formatQuantity, unitSymbol } from "./measure.js";
-import { locationName, may, read, url } from "./office-data.js";
+import { locationName, may, readReport, url } from "./office-data.js";
 import { dialog, field, filter, input, Invalid, locationFilter, productPicker, quantityInput, toolbar } from "./office-forms.js";
 import { button, card, emptyState, exportLink, figures, link, locationCell, notice, productCell, table, tabs } from "./office-parts.js";
 import { priceEditor } from "./office-products-fields.js";
@@ -4797,7 +4799,7 @@ export function show(view) {
   const load = async () => {
     const address = addressOf(name, view.query);
     if (!address) return null;
-    const answer = await read(address, { page_size: ROWS_MAX }).catch((failure) => {
+    const answer = await readReport(address, { page_size: ROWS_MAX }).catch((failure) => {
       // A report isn't live, so nothing else would load it once the node is back.
       if (failure.reason === "UNREACHABLE") reloadSoon();
       throw failure;
@@ -4810,12 +4812,13 @@ export function show(view) {
     if (!data) return notice("bad", t("reportsDatesReversed"));
     const { address, answer } = data;
     const { sku } = view.query;
+    if (answer.progress < 100) return caveats(answer);
     const { title, summary, columns } = CONTENTS[name](answer, view);
     const { by, rows, rowCount } = answer;
     return [
       Boolean(sku) && notice("plain", t("reportsOneProduct", { sku }), button(t("reportsAllProducts"), () => view.setQuery({ sku: "" }))),
       caveats(answer),
-      answer.progress === 100 && [
+      [
         card({ title, actions: rows.length > 0 && exportLink(address) }, summary),
         rows.length ? card(t("reportsDetails"), table({
           label: t(`costsName_${name}`), rows: by === "day" ? [...rows].reverse() : rows, columns: [...nameColumns(by), ...columns],
@@ -5240,6 +5243,7 @@ name: "office-data.js",
 text: ##"""
 // What every screen of the back office reads: the caller, the locations, and the signal that the ledger has changed.
 import { get, including, list } from "./api.js";
+import { knownZone, todayIn } from "./text.js";
 
 /**
  * @typedef {{ name: string | null, role: string | null, locations: string[] | null, may: string[] }} Caller
@@ -5252,11 +5256,12 @@ const POLL_INTERVAL = 1000;
 const RELOAD_INTERVAL = 15_000;
 const READ_TIMEOUT = 15_000;
 
-/** @type {{ caller: Caller, locations: Map<string, Place> }} */
-export const session = { caller: { name: null, role: null, locations: [], may: [] }, locations: new Map() };
+/** @type {{ caller: Caller, locations: Map<string, Place>, settings: { timeZone?: string, currency?: string } }} */
+export const session = { caller: { name: null, role: null, locations: [], may: [] }, locations: new Map(), settings: {} };
 
 export async function loadLocations() {
-  const { rows } = await list("/v1/locations", "locations");
+  const [{ rows }, settings] = await Promise.all([list("/v1/locations", "locations"), read("/v1/settings").catch(() => session.settings)]);
+  session.settings = settings;
   /** @type {Place[]} */
   const places = rows.map((place) => ({ ...place, id: place.location, name: place.name || place.location }));
   places.sort((one, other) => one.name.localeCompare(other.name, undefined, { numeric: true }));
@@ -5284,6 +5289,16 @@ export const myLocations = () => allLocations().filter(({ id }) => isMine(id));
 export const locationName = (id) => session.locations.get(id)?.name ?? id;
 
 /**
+ * Returns the current day at a location, as the node counts it; without a location, the latest day of the caller's.
+ * @param {string} [id]
+ * @returns {string}
+ */
+export function today(id) {
+  const zones = new Set((id ? [session.locations.get(id)] : myLocations()).map((place) => place?.timeZone));
+  return [...(zones.size ? zones : [undefined])].map((zone) => todayIn(knownZone(zone) ?? knownZone(session.settings.timeZone) ?? "UTC")).sort().at(-1);
+}
+
+/**
  * Returns a path with a query, leaving out the parameters that are empty.
  * @param {string} path
  * @param {Parameters} [parameters]
@@ -5302,6 +5317,17 @@ export function url(path, parameters = {}) {
  * @returns {Promise<any>}
  */
 export const read = async (path, parameters) => (await get(url(path, parameters), READ_TIMEOUT)).data;
+
+/**
+ * Returns a report, or only its `progress` while the node is still adding up its history.
+ * @param {string} path
+ * @param {Parameters} [parameters]
+ * @returns {Promise<any>}
+ */
+export const readReport = (path, parameters) => read(path, parameters).catch((failure) => {
+  if (failure.problem?.progress === undefined) throw failure;
+  return { progress: failure.problem.progress };
+});
 
 /**
  * Reads pages of a list until it has `limit` rows or the list ends.
@@ -6049,7 +6075,7 @@ import { field, locationFilter, select, toolbar } from "./office-forms.js";
 import { card, link, notice, table, when } from "./office-parts.js";
 import { go } from "./office-view.js";
 import { writeImport } from "./office-write.js";
-import { named, t } from "./text.js";
+import { named, t, uploadParameters } from "./text.js";
 
 /** @typedef {import("./office-view.js").View} View */
 
@@ -6083,7 +6109,7 @@ function upload(view) {
   const send = async (file) => {
     status.replaceChildren(notice("info", t("importSending", { name: file.name })));
     try {
-      const job = await writeImport(url("/v1/imports", { kind: kind.value, name: file.name }), file, UPLOAD_TIMEOUT);
+      const job = await writeImport(url("/v1/imports", uploadParameters(kind.value, file.name)), file, UPLOAD_TIMEOUT);
       if (!view.isClosed) go(`/office/files/${segment(job.id)}`);
     } catch (failure) {
       status.replaceChildren(notice("bad", importFailure(failure)));
@@ -8409,6 +8435,7 @@ text: ##"""
 // The fields in which a product's members are edited.
 import { h, say } from "./dom.js";
 import { isMeasured, unitSymbol } from "./measure.js";
+import { session } from "./office-data.js";
 import { field, input, Invalid } from "./office-forms.js";
 import { button } from "./office-parts.js";
 import { measureEditors, variantEditors } from "./office-products-goods.js";
@@ -8425,12 +8452,12 @@ import { decimalsOf, money, number, t } from "./text.js";
  */
 
 /**
- * @param {string} [currency] The currency that is offered while there is no price.
+ * @param {string} [currency] The currency that is offered while there is no price, if not the ledger's.
  * @returns {Editor}
  */
 export function priceEditor(currency = "", label = t("productsPrice")) {
   const amount = input("", { inputmode: "decimal" });
-  const code = input("", { maxlength: 3, autocapitalize: "characters", value: currency });
+  const code = input("", { maxlength: 3, autocapitalize: "characters", value: currency || session.settings.currency });
   return {
     node: h("div", { class: "row" }, field(label, amount), field(t("productsCurrency"), code)),
     get() {
@@ -9224,7 +9251,7 @@ text: ##"""
 // The back office's screen "Purchases": the list of purchase orders, and one order as it is shown and printed.
 import { h } from "./dom.js";
 import { costText, dayText, orderLink, readSuppliers, supplierLink } from "./office-buying.js";
-import { locationName, may, read, session } from "./office-data.js";
+import { locationName, may, read, session, today } from "./office-data.js";
 import { filter, locationFilter, toolbar } from "./office-forms.js";
 import { badge, button, card, emptyState, facts, failureText, locationCell, productCell, table, toast, when } from "./office-parts.js";
 import { orderActions } from "./office-purchases-actions.js";
@@ -9239,8 +9266,8 @@ const FILTERS = ["draft", "expected", "closed", "all"];
 const TONES = { ORDERED: "info", PARTLY_RECEIVED: "info", CLOSED: "good" };
 
 /** @param {any} order */
-function status({ state, expected }) {
-  const isLate = TONES[state] === "info" && expected !== null && new Date(`${expected}T23:59:59`) < new Date();
+function status({ state, expected, location }) {
+  const isLate = TONES[state] === "info" && expected !== null && expected < today(location);
   return h("div", { class: "states" }, badge(TONES[state] ?? "plain", t(`purchase_${state}`)), isLate && badge("warn", t("purchaseLate")));
 }
 
@@ -9646,7 +9673,7 @@ text: ##"""
 import "./office-reorder-words.js";
 import { h } from "./dom.js";
 import { formatQuantity } from "./measure.js";
-import { locationName, may, read, url } from "./office-data.js";
+import { locationName, may, read, readReport, url } from "./office-data.js";
 import { filter, locationFilter, productPicker, toolbar } from "./office-forms.js";
 import { badge, button, card, emptyState, link, locationCell, notice, productCell, tabs } from "./office-parts.js";
 import { accept, canDraft, draft, editBounds, isChanged } from "./office-reorder-actions.js";
@@ -9731,7 +9758,7 @@ function pageActions(view, { suggestions, waitingFor }, onDrafted) {
 async function waitForReports(view) {
   const status = h("p", { class: "muted loading" });
   while (!view.isClosed) {
-    const { progress } = await read("/v1/reports/today");
+    const { progress } = await readReport("/v1/reports/today");
     if (progress === 100) break;
     status.textContent = t("reorderPreparing", { progress });
     view.add(status);
@@ -10093,8 +10120,8 @@ addWords({
   reportsOneProduct: ["This report shows only the product {sku}.", "Este relatório mostra apenas o produto {sku}."],
   reportsAllProducts: ["Show all products", "Mostrar todos os produtos"],
   reportsPreparing: [
-    "The report is being prepared: {progress}% of the history is read. These figures are partial.",
-    "O relatório está sendo preparado: {progress}% do histórico foi lido. Estes números são parciais."],
+    "The report is being prepared: {progress}% of the history is read.",
+    "O relatório está sendo preparado: {progress}% do histórico foi lido."],
   reportsWaiting: [
     "These figures are incomplete, because some stores haven’t reported all their sales: {stores}.",
     "Estes números estão incompletos, porque algumas lojas ainda não enviaram todas as vendas: {stores}."],
@@ -10145,7 +10172,7 @@ text: ##"""
 // The back office's screen "Reports": the choice of a report, its filters, and the notices that all reports share.
 import "./office-reports-words.js";
 import { h } from "./dom.js";
-import { read, url } from "./office-data.js";
+import { readReport, today, url } from "./office-data.js";
 import { field, filter, input, locationFilter, productPicker, toolbar } from "./office-forms.js";
 import { button, card, emptyState, exportLink, link, notice, tabs, when } from "./office-parts.js";
 import { REPORTS } from "./office-reports-kinds.js";
@@ -10158,10 +10185,13 @@ const ROWS_MAX = 100;
 const STORES_NAMED = 5;
 const POLL_INTERVAL = 1000;
 
-/** @param {number} daysAgo */
-function localDay(daysAgo) {
-  const date = new Date();
-  return new Date(Date.UTC(date.getFullYear(), date.getMonth(), date.getDate() - daysAgo)).toISOString().slice(0, 10);
+/**
+ * Returns the default period, which ends with the current day at the chosen location.
+ * @param {string} [location]
+ */
+function recentDays(location) {
+  const to = today(location);
+  return { from: new Date(Date.parse(to) - (Number(DEFAULT_DAYS) - 1) * 86_400_000).toISOString().slice(0, 10), to };
 }
 
 /**
@@ -10176,8 +10206,9 @@ export function periodFilter(view) {
     ["dates", t("reportsDates")]]);
   const reveal = () => {
     for (const node of fields) node.hidden = view.query.days !== "dates";
-    dates[0].value ||= localDay(Number(DEFAULT_DAYS) - 1);
-    dates[1].value ||= localDay(0);
+    const recent = recentDays(view.query.location);
+    dates[0].value ||= recent.from;
+    dates[1].value ||= recent.to;
   };
   const apply = () => {
     // A date field reports every digit of a year as a change.
@@ -10190,15 +10221,15 @@ export function periodFilter(view) {
 }
 
 /** @param {Record<string, string>} query */
-export const period = ({ days, from, to }) => (days === "dates"
-  ? { from: from ?? localDay(Number(DEFAULT_DAYS) - 1), to: to ?? localDay(0) } : { days: days ?? DEFAULT_DAYS });
+export const period = ({ days, from, to, location }) => (days === "dates"
+  ? { from: from ?? recentDays(location).from, to: to ?? today(location) } : { days: days ?? DEFAULT_DAYS });
 
 /** @param {View} view */
 const idleFilter = (view) => filter(view, "idle", t("reportsIdleFor"),
   ["7", "14", "", "90", "180"].map((days) => [days, t("reportsDays", { count: Number(days || DEFAULT_DAYS) })]));
 
 /**
- * Returns the notices that say why a report's figures may be partial.
+ * Returns the notices that say why a report isn't there yet, or may lack sales.
  * @param {any} answer
  */
 export function caveats({ progress, waitingFor = [], historyStart, from }) {
@@ -10241,7 +10272,7 @@ export function show(view) {
     const days = report.hasPeriod ? period(view.query) : { days: idle };
     if ("from" in days && days.from > days.to) return null;
     const address = url(report.path, { ...days, location, sku, ...report.parameters?.(view.query) });
-    const answer = await read(address, { page_size: ROWS_MAX }).catch((failure) => {
+    const answer = await readReport(address, { page_size: ROWS_MAX }).catch((failure) => {
       // A report isn't live, so nothing else would load it once the node is back.
       if (failure.reason === "UNREACHABLE") reloadSoon();
       throw failure;
@@ -10255,11 +10286,11 @@ export function show(view) {
     const { address, answer } = data;
     const { sku } = view.query;
     const isReady = answer.progress === 100;
-    const content = report.draw(answer, view);
+    const content = isReady && report.draw(answer, view);
     return [
       Boolean(sku) && notice("plain", t("reportsOneProduct", { sku }), button(t("reportsAllProducts"), () => view.setQuery({ sku: "" }))),
       caveats(answer),
-      content && card({ title: content.title, actions: isReady && exportLink(address) }, content.summary),
+      content && card({ title: content.title, actions: exportLink(address) }, content.summary),
       content && card(t("reportsDetails"), content.table, answer.rowCount > answer.rows.length
         && h("p", { class: "muted small" }, t("reportsFirstRows", { shown: answer.rows.length, count: answer.rowCount }))),
       !content && isReady && card(null, emptyState(t(`reportsEmpty_${name}`), t("reportsEmptyHint"))),
@@ -11223,7 +11254,7 @@ import { segment } from "./api.js";
 import { h } from "./dom.js";
 import { formatQuantity } from "./measure.js";
 import { shareBar } from "./office-chart.js";
-import { allLocations, locationName, may, read, url } from "./office-data.js";
+import { allLocations, locationName, may, read, readReport, today, url } from "./office-data.js";
 import { ago, badge, card, emptyState, figures, link, locationCell, notice, table } from "./office-parts.js";
 import { dateFormat, money, named, number, t } from "./text.js";
 
@@ -11296,7 +11327,7 @@ function drawSales({ progress, total, rows, waitingFor }) {
 
 /** @param {import("./office-view.js").View} view */
 export function show(view) {
-  view.title(t("officeScreen_today"), { lead: dateFormat({ dateStyle: "full" }).format(new Date()) });
+  view.title(t("officeScreen_today"), { lead: dateFormat({ dateStyle: "full", timeZone: "UTC" }).format(new Date(today())) });
   if (!allLocations().length) {
     view.add(card(null, emptyState(t("todayWelcome"), t("todayWelcomeHint"),
       may("catalogue") && [link("/office/files?kind=locations", t("todayImportStores"), "button primary"), link("/office/products", t("officeScreen_products"), "button")])));
@@ -11305,7 +11336,7 @@ export function show(view) {
   /** @type {ReturnType<typeof setTimeout>} */
   let timer;
   const loadSales = async () => {
-    const { progress, total, rows, waitingFor } = await read("/v1/reports/today");
+    const { progress, total, rows, waitingFor } = await readReport("/v1/reports/today");
     clearTimeout(timer);
     // While the node reads its journal, the report changes although the ledger doesn't.
     if (progress < 100 && !view.isClosed) timer = setTimeout(() => view.reload(), 500);
@@ -11327,7 +11358,7 @@ text: ##"""
 import { uuid } from "./api.js";
 import { h, say } from "./dom.js";
 import { formatQuantity, isMeasured, measureOf } from "./measure.js";
-import { allLocations, myLocations, read } from "./office-data.js";
+import { allLocations, myLocations, read, today } from "./office-data.js";
 import { dialog, field, Invalid, locationOptions, productPicker, select } from "./office-forms.js";
 import { LINES_MAX, productName, referenceInput, titleOf } from "./office-lines.js";
 import { button, table } from "./office-parts.js";
@@ -11339,7 +11370,7 @@ import { t } from "./text.js";
 /** @typedef {{ sku: string, title: string, unit?: string, decimals?: number, units: ReturnType<typeof quantityField>, stock: HTMLElement }} Line */
 
 /** Returns an id that people can read aloud, such as T-270104-3FA9C1. */
-const newID = () => `T-${new Date().toISOString().slice(2, 10).replaceAll("-", "")}-${uuid().slice(0, 6).toUpperCase()}`;
+const newID = () => `T-${today().slice(2).replaceAll("-", "")}-${uuid().slice(0, 6).toUpperCase()}`;
 
 /**
  * @param {string} name
@@ -14953,6 +14984,34 @@ export const shortDay = (date) => format(Intl.DateTimeFormat, { day: "numeric", 
 export const calendarDay = (date) => format(Intl.DateTimeFormat, { dateStyle: "long" }).format(date);
 export const timeOfDay = (date) => format(Intl.DateTimeFormat, { timeStyle: "medium" }).format(date);
 
+/**
+ * Returns the name of a time zone if the browser knows it.
+ * @param {string | null | undefined} timeZone
+ */
+export function knownZone(timeZone) {
+  try {
+    return timeZone && dateFormat({ timeZone }) ? timeZone : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/**
+ * Returns the parameters of an upload, with the browser's time zone for a file that can create locations.
+ * @param {string} kind
+ * @param {string} name
+ */
+export const uploadParameters = (kind, name) => ({ kind, name, ...(kind === "locations" && { time_zone: dateFormat({}).resolvedOptions().timeZone }) });
+
+/**
+ * Returns the current day in a time zone, or without one in the browser's, as in 2027-03-04.
+ * @param {string | null | undefined} timeZone
+ */
+export function todayIn(timeZone) {
+  const parts = dateFormat({ timeZone: knownZone(timeZone), year: "numeric", month: "2-digit", day: "2-digit" }).formatToParts(new Date());
+  return ["year", "month", "day"].map((type) => parts.find((/** @type {{ type: string }} */ part) => part.type === type).value).join("-");
+}
+
 const listeners = new Set();
 /** Calls back after each change of the language. */
 export const onLanguage = (listener) => listeners.add(listener);
@@ -16295,11 +16354,12 @@ name: "tillmoney.js",
 text: ##"""
 // What a slip comes to, and how it is paid; all in minor units.
 import { h } from "./dom.js";
-import { money, t } from "./text.js";
+import { money, t, todayIn } from "./text.js";
 import { field, question } from "./tillask.js";
 import { worthOf } from "./tillmeasure.js";
 import { exchanged, refundOf } from "./tillreturn.js";
 import { change, filled, isPaying, slip, soldLine } from "./tillstate.js";
+import { agent } from "./tillstatus.js";
 
 /** What the ledger is told, and how it is called here. */
 const METHODS = { CASH: "tillCash", CARD: "tillCard", PIX: "tillPix", VOUCHER: "tillVoucher", OTHER: "tillOther" };
@@ -16312,7 +16372,8 @@ export const methods = Object.keys(METHODS);
 export const labelled = (label) => (LABELS.has(label) ? t(LABELS.get(label)) : label);
 
 export const sum = (list, amount = (part) => part.amount) => list.reduce((all, one) => all + amount(one), 0);
-export const today = () => new Date(Date.now() - new Date().getTimezoneOffset() * 60_000).toISOString().slice(0, 10);
+/** The store's day, which a till whose own zone is wrong must print too. */
+export const today = () => todayIn(agent.status?.timeZone);
 
 /** What somebody typed, with a point or a comma; NaN for all else, "1.000" euros too. */
 export function amountOf(text, currency) {
@@ -16531,13 +16592,13 @@ text: ##"""
 // Receipts, on the screen and on a roll of 58 or 80 mm.
 import { h } from "./dom.js";
 import { isMeasured } from "./measure.js";
-import { currentLanguage, money, t } from "./text.js";
+import { currentLanguage, knownZone, money, t } from "./text.js";
 import { field } from "./tillask.js";
 import { barcode, codeOf } from "./tillbars.js";
 import { lineText, worthOf } from "./tillmeasure.js";
 import { EXCHANGE, labelled, sum } from "./tillmoney.js";
 import { priceText, titleOf } from "./tillshelf.js";
-import { shopName } from "./tillstatus.js";
+import { agent, shopName } from "./tillstatus.js";
 
 const KEY = "estoque.till.paper";
 const paper = document.getElementById("paper");
@@ -16588,7 +16649,7 @@ const lineRows = ({ lines, kind }) => lines.map((line) => {
 export function printReceipt(receipt) {
   const { time, order, kind, payment } = receipt;
   printOut(
-    h("p", { class: "centred" }, new Date(time).toLocaleString(currentLanguage(), { dateStyle: "medium", timeStyle: "short" })),
+    h("p", { class: "centred" }, new Date(time).toLocaleString(currentLanguage(), { dateStyle: "medium", timeStyle: "short", timeZone: knownZone(agent.status?.timeZone) })),
     order && h("p", { class: "centred" }, `${t("tillOrder")} ${order}`), h("hr"),
     lineRows(receipt), receipt.return && lineRows(receipt.return),
     h("hr"), paidRows(receipt),
@@ -17043,7 +17104,7 @@ name: "tillreturnview.js",
 text: ##"""
 // Shows what a return refers to, and what the till could not check.
 import { h } from "./dom.js";
-import { calendarDay, money, t } from "./text.js";
+import { dateFormat, knownZone, money, t } from "./text.js";
 import { home } from "./tillask.js";
 import { inTurn } from "./tillkeys.js";
 import { lineText } from "./tillmeasure.js";
@@ -17051,6 +17112,7 @@ import { sum } from "./tillmoney.js";
 import { paidRows, printReceipt, row } from "./tillpaper.js";
 import { refundOf } from "./tillreturn.js";
 import { pick } from "./tillslip.js";
+import { agent } from "./tillstatus.js";
 
 /** @typedef {import("./tillreturn.js").Purchase} Purchase */
 /** @typedef {import("./tillstate.js").Basket} Basket */
@@ -17080,7 +17142,7 @@ export function cautionFor({ sale, unknownTo }) {
  * @returns {HTMLElement}
  */
 export function purchaseView(sale) {
-  const origin = [sale.order && `${t("tillOrder")} ${sale.order}`, sale.location, sale.time && calendarDay(new Date(sale.time))];
+  const origin = [sale.order && `${t("tillOrder")} ${sale.order}`, sale.location, sale.time && dateFormat({ dateStyle: "long", timeZone: knownZone(agent.status?.timeZone) }).format(new Date(sale.time))];
   // Only this store's receipts have its name and barcode, and an order that was paid in parts has several receipts.
   const canPrint = sale.epoch !== undefined && sale.payment && sum(sale.payment.tenders) - sale.payment.change === sale.paid?.amount;
   const print = () => { home(); printReceipt(sale); };

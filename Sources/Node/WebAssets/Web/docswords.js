@@ -471,6 +471,8 @@ export const portuguese = {
   "The currency of prices and costs that are imported or typed without one.": "A moeda dos preços e custos importados ou digitados sem uma.",
   "The creator's time zone, which a new location gets if neither `timeZone` nor the settings name one.":
     "O fuso horário de quem cria o local, usado se nem `timeZone` nem as configurações indicarem um.",
+  "The uploader's time zone, which new locations get if the file and the settings name none.":
+    "O fuso horário de quem envia, usado nos locais novos se nem o arquivo nem as configurações indicarem um.",
   "A transfer is overdue if it is open and has not changed for three days.":
     "Uma transferência está atrasada se está aberta e não muda há três dias.",
   "Locations with their connection and backlog": "Locais com a sua conexão e o seu atraso",

@@ -4,7 +4,7 @@ import { ask, get, segment } from "./api.js";
 import { announce, h, say } from "./dom.js";
 import { show } from "./importstate.js";
 import { offerSignOut } from "./signin.js";
-import { named, onLanguage, startLanguage, t, timeOfDay } from "./text.js";
+import { named, onLanguage, startLanguage, t, timeOfDay, uploadParameters } from "./text.js";
 
 const $ = (id) => document.getElementById(id);
 const drop = $("drop");
@@ -95,7 +95,7 @@ async function send(file) {
   say($("h-current"), file.name);
   $("state").replaceChildren(h("p", { class: "muted" }, t("importSending", { name: file.name })));
   const options = { body: file, headers: { "content-type": "application/octet-stream" } };
-  await turnTo(post(`/v1/imports?${parameters({ kind, name: file.name })}`, options, SENDING));
+  await turnTo(post(`/v1/imports?${parameters(uploadParameters(kind, file.name))}`, options, SENDING));
   $("file").value = "";
 }
 

@@ -10,7 +10,7 @@ import { field, locationFilter, select, toolbar } from "./office-forms.js";
 import { card, link, notice, table, when } from "./office-parts.js";
 import { go } from "./office-view.js";
 import { writeImport } from "./office-write.js";
-import { named, t } from "./text.js";
+import { named, t, uploadParameters } from "./text.js";
 
 /** @typedef {import("./office-view.js").View} View */
 
@@ -44,7 +44,7 @@ function upload(view) {
   const send = async (file) => {
     status.replaceChildren(notice("info", t("importSending", { name: file.name })));
     try {
-      const job = await writeImport(url("/v1/imports", { kind: kind.value, name: file.name }), file, UPLOAD_TIMEOUT);
+      const job = await writeImport(url("/v1/imports", uploadParameters(kind.value, file.name)), file, UPLOAD_TIMEOUT);
       if (!view.isClosed) go(`/office/files/${segment(job.id)}`);
     } catch (failure) {
       status.replaceChildren(notice("bad", importFailure(failure)));

@@ -117,6 +117,13 @@ export function knownZone(timeZone) {
 }
 
 /**
+ * Returns the parameters of an upload, with the browser's time zone for a file that can create locations.
+ * @param {string} kind
+ * @param {string} name
+ */
+export const uploadParameters = (kind, name) => ({ kind, name, ...(kind === "locations" && { time_zone: dateFormat({}).resolvedOptions().timeZone }) });
+
+/**
  * Returns the current day in a time zone, or without one in the browser's, as in 2027-03-04.
  * @param {string | null | undefined} timeZone
  */

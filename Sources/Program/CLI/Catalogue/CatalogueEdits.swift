@@ -26,7 +26,10 @@ struct ItemEdit: AsyncParsableCommand {
     @Option(help: "The price as a decimal number, such as 2.50.")
     var price: String?
 
-    @Option(help: "The ISO 4217 currency code, such as GBP. The default is that of the present price, or else the ledger's.")
+    @Option(
+        help:
+            "The ISO 4217 currency code, such as GBP. The default is that of the present price, or else the ledger's."
+    )
     var currency: String?
 
     @OptionGroup var details: ItemDetails
@@ -64,7 +67,8 @@ struct ItemEdit: AsyncParsableCommand {
 
     func run() async throws {
         let money = try await write.money(price: price, currency: currency) {
- try await $0.item(sku, .linearizable).value.item.currency }
+            try await $0.item(sku, .linearizable).value.item.currency
+        }
         let edit = UpsertItem(
             sku: sku,
             title: title ?? "",

@@ -30,7 +30,10 @@ struct OfferSet: AsyncParsableCommand {
     @Option(help: "The price as a decimal number, such as 2.50.")
     var price: String?
 
-    @Option(help: "The ISO 4217 currency code, such as GBP. The default is that of the present price, or else the ledger's.")
+    @Option(
+        help:
+            "The ISO 4217 currency code, such as GBP. The default is that of the present price, or else the ledger's."
+    )
     var currency: String?
 
     @Flag(help: "Clear this location's price, so that the item's own price applies.")

@@ -75,6 +75,8 @@ struct SettingsSet: AsyncParsableCommand {
     }
 
     func run() async throws {
-        try await write.run(SetSettings(timeZone: timeZone, currency: currency?.uppercased()).command)
+        try await write.run(
+            SetSettings(timeZone: timeZone, currency: currency?.uppercased()).command
+        )
     }
 }

@@ -100,6 +100,7 @@ struct ImportJob {
             let position = try await client.position(within: options.connection.timeout)
             let locationNames = LocationNames(try await client.locations(from: position))
             var analysis = analysis
+            analysis.inherit(try await client.settingsIfServed(.session(minPosition: position)))
             try await analysis.loadPurchasing(from: client, placesOrders: options.place)
             let entries = try FileEntries(
                 file.input,

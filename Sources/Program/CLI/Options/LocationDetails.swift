@@ -20,7 +20,12 @@ struct LocationDetails: ParsableArguments {
     )
     var coordinates: String?
 
-    @Option(help: ArgumentHelp("The IANA time zone, such as Europe/Lisbon. A new location gets the ledger's, or else this machine's.", valueName: "name"))
+    @Option(
+        help: ArgumentHelp(
+            "The IANA time zone, such as Europe/Lisbon. A new location gets the ledger's, or else this machine's.",
+            valueName: "name"
+        )
+    )
     var timeZone: String?
 
     @Option(

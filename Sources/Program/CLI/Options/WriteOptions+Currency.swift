@@ -1,6 +1,7 @@
 import ArgumentParser
 import CLIArguments
 import Ledger
+import LedgerAPI
 import LedgerClient
 
 extension WriteOptions {
@@ -30,5 +31,19 @@ extension WriteOptions {
     ) async throws -> Money? {
         guard price != nil else { return nil }
         return try Money(price: price, currency: try await currency(given, present: present))
+    }
+}
+
+extension EstoqueClient {
+    /// Returns the currency in which a location sells an item now, which is empty if the item has no price.
+    func currency(of sku: SKU, at location: LocationID) async throws(EstoqueError) -> String {
+        do {
+            if let own = try await offer(sku, at: location, .linearizable).value.price {
+                return own.currency
+            }
+        } catch {
+            guard error.reason == .offerNotFound else { throw error }
+        }
+        return try await item(sku, .linearizable).value.item.currency
     }
 }

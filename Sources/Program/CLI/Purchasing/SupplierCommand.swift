@@ -29,7 +29,10 @@ struct SupplierSet: AsyncParsableCommand {
     @Option(help: "The supplier's name. A new supplier needs one.")
     var name: String?
 
-    @Option(help: "The currency of the supplier's costs, such as BRL. A new supplier's default is the ledger's.")
+    @Option(
+        help:
+            "The currency of the supplier's costs, such as BRL. A new supplier's default is the ledger's."
+    )
     var currency: String?
 
     @Option(

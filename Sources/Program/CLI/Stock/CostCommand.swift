@@ -31,7 +31,10 @@ struct CostSet: AsyncParsableCommand {
     @Argument(help: "SKU@LOCATION=COST, with the cost of one piece, kilogram or other whole unit.")
     var lines: [String]
 
-    @Option(help: "The currency of the costs, such as EUR. The default is the ledger's.", transform: Arguments.currency)
+    @Option(
+        help: "The currency of the costs, such as EUR. The default is the ledger's.",
+        transform: Arguments.currency
+    )
     var currency: String?
 
     @Option(
@@ -92,7 +95,10 @@ struct DeliveryCostOptions: ParsableArguments {
     )
     var costs: [String] = []
 
-    @Option(help: "The currency of the costs, such as EUR. The default is the ledger's.", transform: Arguments.currency)
+    @Option(
+        help: "The currency of the costs, such as EUR. The default is the ledger's.",
+        transform: Arguments.currency
+    )
     var currency: String?
 
     /// Returns the cost of each line, given the lines' items.

@@ -1,4 +1,5 @@
 package import Ledger
+import LedgerAPI
 import LedgerClient
 
 /// The current ledger rows that the commands of a batch refer to.
@@ -75,8 +76,9 @@ package struct CurrentState: Sendable {
         case .upsertItem(let item):
             return try item.completed(over: items[item.sku]).map(Command.upsertItem)
         case .upsertLocation(let location):
-            return try location.completed(over: locations[location.id])
-                .map(Command.upsertLocation)
+            var edit = try location.completed(over: locations[location.id])
+            edit?.defaultTimeZone = TimeZones.local
+            return edit?.command
         case .setOffer(let offer):
             let key = LevelName(sku: offer.sku, location: offer.location)
             return offer.completed(over: offers[key]).map(Command.setOffer)

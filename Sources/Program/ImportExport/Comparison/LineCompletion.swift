@@ -8,8 +8,8 @@ package struct LineCompletion: Sendable {
     var isOpening = false
     /// Whether the line's barcodes are added to the item's, which may include codes that were attached at a till.
     var addsBarcodes = false
-    /// The text of a price without a currency, which takes the currency that the item already has.
-    var barePrice: (text: String, sign: DecimalSign)?
+    /// The text of a price without a currency, which takes the currency that the item already has, or else the ledger's.
+    var barePrice: (text: String, sign: DecimalSign, ledgerCurrency: String)?
 }
 
 extension CurrentState {
@@ -17,8 +17,13 @@ extension CurrentState {
     func completed(_ command: Command, by completion: LineCompletion) throws(Rejection) -> Command?
     {
         func money(in currency: String?) throws(Rejection) -> Money? {
-            guard let (text, sign) = completion.barePrice else { return nil }
-            let price = try FieldText.price(text, sign, currency: currency ?? "")
+            guard let (text, sign, standard) = completion.barePrice else { return nil }
+            let present = currency ?? ""
+            let price = try FieldText.price(
+                text,
+                sign,
+                currency: present.isEmpty ? standard : present
+            )
             return Money(amount: price.amount, currency: price.currency)
         }
         switch command {

@@ -85,10 +85,10 @@ struct PurchasingCells: Sendable {
         )
     }
 
-    /// Returns the currency that the row or the user names, or else `standard`.
+    /// Returns the currency that the row or the user names, or else `standard`, or else the ledger's.
     func currency(_ row: TableRow, else standard: String = "") -> String {
         let named = FieldText.currency(row, header.index(of: "currency"), format)
-        return named.isEmpty ? standard : named
+        return [named, standard].first { !$0.isEmpty } ?? format.ledgerCurrency
     }
 
     /// Parses the column `unit_cost`, or returns nil if the cell is empty.

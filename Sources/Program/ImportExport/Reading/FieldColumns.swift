@@ -69,7 +69,8 @@ struct FieldColumns<Thing: FieldOwner> {
         var completion = LineCompletion(addsBarcodes: format.guessedBarcodes != nil)
         if let price, isBare(row, price) {
             completion.barePrice = (
-                row.trimmed(price), row.isNumber(price) ? .point : format.decimal
+                row.trimmed(price), row.isNumber(price) ? .point : format.decimal,
+                format.ledgerCurrency
             )
         }
         return completion.addsBarcodes || completion.barePrice != nil ? completion : nil

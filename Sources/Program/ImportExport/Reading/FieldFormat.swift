@@ -8,6 +8,8 @@ package struct FieldFormat: Sendable {
     var decimal = DecimalSign.point
     /// The currency of prices that have none in the file.
     var currency: String?
+    /// The ledger's currency, which applies if neither the file, the user nor the present price names one.
+    var ledgerCurrency = ""
     /// Whether an empty cell clears the existing value, instead of leaving it unchanged.
     var clearsEmpty = false
     /// The file's barcodes, if their column was recognized by a synonym.

@@ -107,6 +107,11 @@ package struct FileAnalysis<Rows: RowMapping>: Sendable {
     /// The column names of the lines, which are the file's own unless it has a layout.
     package var columnTexts: [String] { found.header.texts }
 
+    /// Makes the ledger's currency the last default of the file's prices and costs.
+    package mutating func inherit(_ settings: LedgerSettings) {
+        format.ledgerCurrency = settings.currency
+    }
+
     /// The line number of the header row.
     var headerLine: Int { found.line }
 

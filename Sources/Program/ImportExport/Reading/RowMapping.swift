@@ -1,4 +1,5 @@
 package import Ledger
+import LedgerAPI
 package import ProcessSupport
 package import Tabular
 
@@ -88,6 +89,6 @@ extension Command {
     /// The first reason for which the ledger would refuse the command as malformed.
     var firstViolation: FieldViolation? {
         Request(id: RequestID(unchecked: "-"), actor: Ledger.Actor(unchecked: "-"), command: self)
-            .validate().first
+            .validateWithTimeZones().first
     }
 }

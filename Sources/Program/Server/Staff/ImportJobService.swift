@@ -97,6 +97,7 @@ actor ImportJobService: ImportService {
     func take(
         _ name: String,
         kind: String,
+        timeZone: String? = nil,
         key: String? = nil,
         by caller: ImportCaller?
     ) async throws(ImportRefusal) -> any ImportUpload {
@@ -111,6 +112,7 @@ actor ImportJobService: ImportService {
             name: name,
             kind: kind,
             owner: caller?.name,
+            timeZone: timeZone,
             takenAt: Int64(Date().timeIntervalSince1970),
             requests: key.map { [.init(key: $0, action: .upload)] }
         )
@@ -306,6 +308,7 @@ actor ImportJobService: ImportService {
         var environment = ProcessInfo.processInfo.environment
             .filter { !$0.key.hasPrefix("ESTOQUE_") }
         environment["SWIFT_BACKTRACE"] = "enable=no"
+        if let zone = order.timeZone { environment["TZ"] = zone }
         environment[CertificateOptions.variable] = certificates
         environment[TokenOptions.variable] = caller?.token.text
         do {

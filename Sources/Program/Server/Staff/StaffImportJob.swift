@@ -56,6 +56,8 @@ struct StaffImportJob: Codable, Equatable, Sendable {
     var kind: String
     /// The user who uploaded the file, or nil if roles are off.
     var owner: String?
+    /// The uploader's time zone, in which the import runs.
+    var timeZone: String?
     var phase = Phase.checking
     var options: [String: String] = [:]
     /// The time of the upload in seconds since 1970, by the node's clock.
@@ -67,7 +69,7 @@ struct StaffImportJob: Codable, Equatable, Sendable {
     ///
     /// They must not change, because earlier releases wrote the same file.
     private enum CodingKeys: String, CodingKey {
-        case id, name, kind, owner, phase, takenAt, requests
+        case id, name, kind, owner, timeZone, phase, takenAt, requests
         case options = "wishes"
     }
 

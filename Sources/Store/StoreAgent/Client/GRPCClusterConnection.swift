@@ -60,9 +60,13 @@ package final class GRPCClusterConnection: ClusterConnection {
         try await client.storeAccess(at: location, timeout: timeout)
     }
 
-    /// Fetches the store's catalogue entry.
+    /// Fetches the store's catalogue entry, with the ledger's time zone if it has none of its own.
     package func shop() async throws(EstoqueError) -> Location {
-        try await client.location(location, timeout: timeout).value
+        var shop = try await client.location(location, timeout: timeout).value
+        if shop.timeZone.isEmpty {
+            shop.timeZone = try await client.settingsIfServed(.stale, timeout: timeout).timeZone
+        }
+        return shop
     }
 
     package func locations() async -> [LocationID]? {

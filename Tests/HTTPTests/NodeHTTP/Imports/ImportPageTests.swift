@@ -30,6 +30,7 @@ import Testing
         func take(
             _ name: String,
             kind: String,
+            timeZone: String?,
             key: String?,
             by caller: ImportCaller?
         ) -> any ImportUpload {
