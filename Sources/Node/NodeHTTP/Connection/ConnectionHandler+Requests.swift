@@ -120,6 +120,7 @@ extension ConnectionHandler {
         if let length, length > limits.bodyBytesMax, !isUpload(head, route) {
             return .bodyTooLarge(limits.bodyBytesMax)
         }
+        if let length, length > UploadLimit.bytesMax { return HTTPProblem(ImportRefusal.tooLong) }
         let isChunked = head.headers.contains(name: "transfer-encoding")
         if isChunked, let problem = Self.problem(withCodingOf: head) { return problem }
         let hasBody = (length ?? 0) > 0 || isChunked

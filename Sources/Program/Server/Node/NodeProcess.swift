@@ -62,8 +62,8 @@ package struct NodeProcess {
                 let peers = (configuration.node.peerListen, configuration.peerListenFlag)
                 try ListenAddressCheck.refuse("the node", [peers])
             }
-            let hasHalted = if case .halted = error { true } else { false }
-            throw CommandFailure("the node can't start: \(error)", hasHalted ? .halted : .failed)
+            let status: ExitStatus = error.needsOperator ? .halted : .failed
+            throw CommandFailure("the node can't start: \(error)", status)
         }
         do {
             try ListenAddressCheck.refuse(
