@@ -491,6 +491,14 @@ let testing: [Target] = [
         exclude: ["Scripts/Scenarios"]
     ),
     tests(
+        "StoredBytesTests",
+        imports: [
+            "AgentCore", "Backup", "Bytes", "Ledger", "LedgerAPI", "LedgerDatabase", "Node", "Raft",
+            "RaftLog", "Replica", "TestSupport",
+        ],
+        exclude: ["Pinned"]
+    ),
+    tests(
         "StoreAgentTests",
         imports: [
             "AgentCore", "AgentTesting", "Doubles", "GRPCWire", "Ledger", "LedgerAPI",
