@@ -19,7 +19,12 @@ struct AgentBytesTests {
     @Test func `the answers to tills keep their bytes`() throws {
         try Pins.with("till-answers") { pins in
             for (name, answer) in Sample.tillAnswers {
-                try pins.check(name, answer, write: { $0.encoded() }, read: { try AnsweredTill($0) })
+                try pins.check(
+                    name,
+                    answer,
+                    write: { $0.encoded() },
+                    read: { try AnsweredTill($0) }
+                )
             }
         }
     }

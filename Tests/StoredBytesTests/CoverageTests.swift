@@ -62,7 +62,9 @@ struct CoverageTests {
         let mirror = Mirror(reflecting: value)
         if value is any ClientIdentifier { return true }
         if let measures = value as? Measures { return !measures.isEmpty }
-        guard let style = mirror.displayStyle else { return !["", "0", "false"].contains("\(value)") }
+        guard let style = mirror.displayStyle else {
+            return !["", "0", "false"].contains("\(value)")
+        }
         var hasAny = style == .enum
         for child in mirror.children {
             let isSet = hasValue(child.value, &fields)

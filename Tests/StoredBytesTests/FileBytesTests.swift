@@ -36,7 +36,10 @@ struct FileBytesTests {
                     learnersNext: ["n3"]
                 )
             ),
-            ("joining", Configuration(voters: ["n1"], learners: ["n2"], joining: Joining(node: "n2"))),
+            (
+                "joining",
+                Configuration(voters: ["n1"], learners: ["n2"], joining: Joining(node: "n2"))
+            ),
             (
                 "replacing",
                 Configuration(
@@ -71,7 +74,9 @@ struct FileBytesTests {
         }
         try Pins.with("backups") { pins in
             for (name, id) in [("archive 1", LedgerID.legacy), ("archive 2", ledger)] {
-                let file = try #require(ArchiveSegment(of: entries, cluster: "c1", ledger: id, node: "n1"))
+                let file = try #require(
+                    ArchiveSegment(of: entries, cluster: "c1", ledger: id, node: "n1")
+                )
                 try pins.check(name, entries, write: file.encode, read: file.decode)
                 try pins.check("name of \(name)", file) {
                     Array($0.name.utf8)
@@ -111,7 +116,12 @@ struct FileBytesTests {
             checksum: 429
         )
         try Pins.with("files") { pins in
-            try pins.check("install", marker, write: { $0.encoded() }, read: InstallMarker.init(decoding:))
+            try pins.check(
+                "install",
+                marker,
+                write: { $0.encoded() },
+                read: InstallMarker.init(decoding:)
+            )
             try pins.check("progress of a snapshot", progress) { progress in
                 // Writing counts the sequence up.
                 var before = with(progress) { $0.sequence -= 1 }

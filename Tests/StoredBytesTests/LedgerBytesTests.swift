@@ -100,7 +100,9 @@ struct LedgerBytesTests {
             let digest = Sample.fact.command.payloadDigest()
             try pins.check("digest of a command", bytes: with([]) { $0.append(varint: digest) })
             for (name, key) in keys {
-                let numbers = [UInt64(key.kind.rawValue), key.place, key.sequence, UInt64(key.line)]
+                let numbers = [
+                    UInt64(key.kind.rawValue), key.place, key.sequence, UInt64(key.line),
+                ]
                 let bytes = with([UInt8]()) { for number in numbers { $0.append(varint: number) } }
                 try pins.check("key of \(name)", bytes: bytes)
             }

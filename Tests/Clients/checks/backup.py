@@ -35,7 +35,7 @@ def kill(node):
 
 
 @contextlib.contextmanager
-def founded(cluster, directory, name, make_data, rpc_port=None):
+def founded(cluster, directory, name, make_data, rpc_port=None, settings=()):
     """The node of a new cluster, whose data `make_data` makes; it ends with the block."""
     reserved = reserve_ports(3)
     node = Node(name, directory, [one.getsockname()[1] for one in reserved])
@@ -43,7 +43,7 @@ def founded(cluster, directory, name, make_data, rpc_port=None):
     node.peer = f"127.0.0.1:{node.peer_port}"
     try:
         node.id = make_data(node)["clusterId"]
-        node.start(cluster.binary, f"{name}={node.peer}", settings=("--cluster-id", node.id))
+        node.start(cluster.binary, f"{name}={node.peer}", settings=("--cluster-id", node.id, *settings))
         cluster.wait_ready(node, 30)
         yield node
     finally:

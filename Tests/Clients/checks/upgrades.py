@@ -1,7 +1,7 @@
 """What the released program has written opens whole; nodes tell which program they run.
 
-`Tests/Released/VERSION` has three nodes and the agent of `porto`, all killed, the agent with five sales untold; and the exports
-that the same program had made of them.
+`Tests/Released/VERSION` has three nodes and the agent of `porto`, all killed, the agent with sales that it has not sent; and the
+exports that the same program had made of them. From 0.2.0 on it also has a backup, with the entries that were archived after it.
 """
 import csv
 import json
@@ -20,7 +20,10 @@ from checks.runner import check, eventually
 
 RELEASES = pathlib.Path(__file__).parents[2] / "Released"
 RELEASE = os.environ.get("CLIENTS_RELEASE")
-CLUSTER_ID_OF_0_2_0 = "aced3aa9816fb9d307530c9e404fb30f"
+# The nodes of 0.2.0 and 0.3.0 had the same addresses, from which their cluster got its id.
+CLUSTER_ID = "aced3aa9816fb9d307530c9e404fb30f"
+# The ledgers have grants, but the checks have no certificates.
+OPEN = ("--access", "open")
 
 
 def holds_what(file, rows, columns=None):
@@ -39,6 +42,23 @@ def unpacked(cluster, name):
     return work
 
 
+def has_the_purchasing_costs_and_orders(cluster, work, *at):
+    """Compares what 0.3.0 added with that release's own exports."""
+    if RELEASE in ("0.1.0", "0.2.0"):
+        return
+    for what in ("suppliers", "supplier-items", "minmax", "purchase-orders", "opening-costs"):
+        holds_what(work / f"{what}.csv", exported(cluster, what, *at)[0])
+    value = subprocess.run([cluster.binary, "cost", "value", "--by", "level", "--csv", *at], capture_output=True, timeout=60, check=True)
+    holds_what(work / "value.csv", list(csv.DictReader(value.stdout.decode("utf-8-sig").splitlines(keepends=True))))
+    # The first order has a weighed line, a refund and an erased customer. The second was paid elsewhere.
+    for number in ("A-17", "702-118"):
+        wanted = json.loads((work / f"order-{number}.json").read_text())["reservation"]
+        found = run(cluster, "order", "get", number, *at)["reservation"]
+        assert {name: found.get(name) for name in wanted} == wanted, found
+    assert run(cluster, "order", "get", "W161", *at)["reservation"]["recipient"]["contact"] == "recipient1@example.com"
+    assert run(cluster, "customer", "export", "--contact", "recipient3@example.com", *at)["orders"] == []
+
+
 def the_data_that_the_release_stored_opens_whole(cluster):
     work = unpacked(cluster, "released")
     # Of a stopped node, since holds expire as soon as it runs.
@@ -51,10 +71,11 @@ def the_data_that_the_release_stored_opens_whole(cluster):
     old = Cluster(cluster.binary, work / "data")
     nodes = ("--node", ",".join(f"127.0.0.1:{node.rpc_port}" for node in old.nodes))
     try:
-        cluster_id = json.loads((work / "status.json").read_text())["clusterID"] if RELEASE == "0.1.0" else CLUSTER_ID_OF_0_2_0
-        old.start(lambda node: ("--cluster-id", cluster_id))
+        cluster_id = json.loads((work / "status.json").read_text())["clusterID"] if RELEASE == "0.1.0" else CLUSTER_ID
+        old.start(lambda node: ("--cluster-id", cluster_id, *OPEN))
         if RELEASE != "0.1.0":
             assert run(old, "access", "list", *nodes)["grants"] == json.loads((work / "access.json").read_text())["grants"]
+        has_the_purchasing_costs_and_orders(old, work, *nodes)
         with agents.agent(old, "porto", work / "data/agent") as till:
             eventually(lambda: agents.has_told_all(till), 60, "the agent has told its sales")
         holds_what(work / "stock-after-agent.csv", exported(old, "stock", *nodes)[0], ("sku", "location", "book"))
@@ -69,16 +90,17 @@ def the_data_that_the_release_stored_opens_whole(cluster):
 def the_backup_and_archive_that_the_release_stored_are_restored(cluster):
     work = unpacked(cluster, "released-backup")
     folder = work / "data/backups"
-    with founded(cluster, folder.parent, "r1", lambda new: restore(cluster, folder, "r1", peer=new.peer)) as node:
+    with founded(cluster, folder.parent, "r1", lambda new: restore(cluster, folder, "r1", peer=new.peer), settings=OPEN) as node:
         at = ("--node", f"127.0.0.1:{node.rpc_port}")
         for what in ("items", "locations", "offers", "stock", "reservations"):
             holds_what(work / f"{what}.csv", exported(cluster, what, *at)[0])
+        has_the_purchasing_costs_and_orders(cluster, work, *at)
         assert run(cluster, "cluster", "verify", *at)["isWell"]
 
 
 if RELEASE:
     check(the_data_that_the_release_stored_opens_whole)
-if RELEASE == "0.2.0":
+if RELEASE not in (None, "0.1.0"):
     check(the_backup_and_archive_that_the_release_stored_are_restored)
 
 

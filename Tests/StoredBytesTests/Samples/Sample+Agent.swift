@@ -29,7 +29,10 @@ extension Sample {
             ("receipt with totals", with(weighed) { $0.payment = nil }),
             ("receipt with a payment and totals", weighed),
             ("hand-over", with(paid) { $0.detail = .handOver(holdID, number: number) }),
-            ("hand-over without a number", with(receipt) { $0.detail = .handOver(holdID, number: nil) }),
+            (
+                "hand-over without a number",
+                with(receipt) { $0.detail = .handOver(holdID, number: nil) }
+            ),
             ("return", returned),
             ("exchange", with(weighed) { $0.detail = .exchange(for: returned) }),
         ]

@@ -75,7 +75,11 @@ extension Sample {
         all += forms(WriteOff(lines: lines, reason: reason, document: document))
         all += forms(
             SetStockPolicy(sku: tea, location: north),
-            ["values": { ($0.safetyStock, $0.backorderLimit, $0.expectedVersion) = (115, 116, 117) }]
+            [
+                "values": {
+                    ($0.safetyStock, $0.backorderLimit, $0.expectedVersion) = (115, 116, 117)
+                }
+            ]
         )
         all += forms(
             Count(lines: [counted], document: document),
@@ -268,7 +272,10 @@ extension Sample {
             ("request", plain),
             ("request with copies", with(plain) { $0.copies = copies }),
             ("request that moves unchanged lines", with(plain) { $0.movesUnchangedLines = true }),
-            ("request with both", with(plain) { ($0.copies, $0.movesUnchangedLines) = (copies, true) }),
+            (
+                "request with both",
+                with(plain) { ($0.copies, $0.movesUnchangedLines) = (copies, true) }
+            ),
             ("request that skips the recall", with(plain) { $0.skipsRecall = true }),
             ("request that handles measured items", with(plain) { $0.handlesMeasured = true }),
         ]

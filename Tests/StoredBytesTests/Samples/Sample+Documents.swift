@@ -37,7 +37,9 @@ extension Sample {
         ("order with a redacted delivery", with(order) { $0.recipient = recipient.redacted }),
         (
             "order with a redacted pickup",
-            with(order) { $0.recipient = Recipient(name: "Ana", contact: "1", address: "").redacted }
+            with(order) {
+                $0.recipient = Recipient(name: "Ana", contact: "1", address: "").redacted
+            }
         ),
         ("order with prices", pricedOrder),
         (
@@ -65,7 +67,10 @@ extension Sample {
     }
     static let sales: Named<Sale> = [
         ("sale", sale),
-        ("sale with prices", with(sale) { $0.receipt = SaleReceipt(prices: [price], payment: nil) }),
+        (
+            "sale with prices",
+            with(sale) { $0.receipt = SaleReceipt(prices: [price], payment: nil) }
+        ),
         ("sale with a payment", paidSale),
         ("sale with refunds", with(sale) { $0.refunds = refunds }),
         ("sale with costs", with(sale) { $0.costs = [lot] }),
@@ -86,7 +91,8 @@ extension Sample {
         version: 64
     )
     static let transfers: Named<Transfer> = [
-        ("transfer", transfer), ("transfer without a document", with(transfer) { $0.document = nil }),
+        ("transfer", transfer),
+        ("transfer without a document", with(transfer) { $0.document = nil }),
     ]
 
     static let supplier = with(Supplier(id: supplierID, name: "Leaf & Co", currency: "EUR")) {

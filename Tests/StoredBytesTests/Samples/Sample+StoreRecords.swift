@@ -83,7 +83,11 @@ extension Sample {
     }
 
     private static var costRecords: Named<StoreRecord> {
-        let totals = CostTotals(currency: "EUR", flows: [1, 2, -3, 4, 5, -6, 7, -8], differences: 9)
+        let totals = CostTotals(
+            currency: "EUR",
+            flows: [1, 2, -3, 4, 5, -6, 7, -8],
+            differences: 9
+        )
         let value = with(LevelValue()) {
             ($0.value.units, $0.value.amount, $0.value.inTransit) = (295, 296, 297)
         }
