@@ -20,8 +20,8 @@ from checks.runner import check, eventually
 
 RELEASES = pathlib.Path(__file__).parents[2] / "Released"
 RELEASE = os.environ.get("CLIENTS_RELEASE")
-# The nodes of 0.2.0 and 0.3.0 had the same addresses, from which their cluster got its id.
-CLUSTER_ID = "aced3aa9816fb9d307530c9e404fb30f"
+# The nodes of 0.3.0 had the same addresses, so their cluster has this id too.
+CLUSTER_ID_OF_0_2_0 = "aced3aa9816fb9d307530c9e404fb30f"
 # The ledgers have grants, but the checks have no certificates.
 OPEN = ("--access", "open")
 
@@ -71,7 +71,7 @@ def the_data_that_the_release_stored_opens_whole(cluster):
     old = Cluster(cluster.binary, work / "data")
     nodes = ("--node", ",".join(f"127.0.0.1:{node.rpc_port}" for node in old.nodes))
     try:
-        cluster_id = json.loads((work / "status.json").read_text())["clusterID"] if RELEASE == "0.1.0" else CLUSTER_ID
+        cluster_id = json.loads((work / "status.json").read_text())["clusterID"] if RELEASE == "0.1.0" else CLUSTER_ID_OF_0_2_0
         old.start(lambda node: ("--cluster-id", cluster_id, *OPEN))
         if RELEASE != "0.1.0":
             assert run(old, "access", "list", *nodes)["grants"] == json.loads((work / "access.json").read_text())["grants"]
