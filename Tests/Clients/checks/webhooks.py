@@ -136,7 +136,8 @@ def webhooks_report_stock_orders_and_prices_to_the_endpoints_that_select_them(cl
 
 @check
 def webhooks_report_each_thing_that_one_command_does_to_an_order(cluster):
-    with chain(cluster, "hooks-orders", *NO_VISITOR_LIMITS) as ledger, Receiver(ledger, "shop", 'events = ["order"]') as shop, connected(ledger, shop):
+    with (chain(cluster, "hooks-orders", *NO_VISITOR_LIMITS) as ledger, Receiver(ledger, "shop", 'events = ["order"]') as shop,
+          connected(ledger, shop)):
         ledger.run("order", "book", "M-1", "lamp@north=1:25.00", "--currency", "EUR", "--source", "market", "--payment", "p-1")
         hold = order(ledger, "Some Buyer", quantity=2)
         with StoreAgent(cluster, "south", ports=[ledger.node.rpc_port]) as till:

@@ -45,7 +45,7 @@ final class LocalCluster: Sendable {
     ///   - directory: The directory for their files, or nil for a temporary one.
     ///   - isSecure: Whether the nodes use TLS, with generated certificates.
     ///   - hasRoles: Whether the nodes admit only `admin`, which is the name in the clients' certificate.
-    ///   - hasOffice: Whether the last node serves the back office, which without roles needs a staff address.
+    ///   - hasOffice: Whether the nodes serve the pages for staff, which without roles need staff addresses.
     ///   - past: The commands that the ledger has received before the nodes start.
     ///   - executable: The path of the `estoque` program.
     /// - Returns: The cluster, which has a leader.
@@ -67,8 +67,8 @@ final class LocalCluster: Sendable {
                 isSecure ? try makeCertificates(for: &nodes, in: directory.path) : nil
             let token = hasRoles ? try shareToken(of: &nodes) : nil
             if hasOffice, !hasRoles {
-                nodes[count - 1].staff = try FreePorts.take(1).first.map {
-                    NodeAddress(host: "127.0.0.1", port: $0)
+                for (index, port) in try FreePorts.take(count).enumerated() {
+                    nodes[index].staff = NodeAddress(host: "127.0.0.1", port: port)
                 }
             }
             if !past.isEmpty {
