@@ -118,25 +118,6 @@ def an_item_without_a_price_can_be_ordered_and_is_not_shown_as_free(shop):
 
 
 @check
-def an_order_is_placed_while_the_cluster_cannot_compare_prices_yet(shop):
-    sku, _ = shop.item("Sea salt", Lisboa=9)
-    # An older node doesn't know the member, and a newer one refuses it while any node is older.
-    refusals = [{"parameter": "expectedPrices"}, {"violations": [{"field": "command"}]}]
-
-    def like_an_older_node(route):
-        if "expectedPrices" not in route.request.post_data_json:
-            return route.continue_()
-        route.fulfill(status=400, json={"reason": "INVALID_ARGUMENT", **refusals.pop()})
-
-    with shop.visitor() as visitor:
-        visitor.page.route("**/v1/holds/*:confirm?*", like_an_older_node)
-        for _ in range(2):
-            page = to_cart(visitor, sku)
-            assert check_out(page) == reservation(shop, page).order_reference
-    assert not refusals
-
-
-@check
 def an_orders_page_shows_what_is_paid_cancelled_and_refunded(shop):
     with alone(shop, has_desk=True) as node, shop.visitor_at(f"http://{node.http}", f"http://{node.staff}", viewport=PHONE) as visitor:
         def post(path, **body):

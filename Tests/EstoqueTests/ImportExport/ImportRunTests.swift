@@ -82,17 +82,6 @@ import Testing
         try await bring(StockRows.self, "sku,location,counted,book\na,s1,4,5\nb,s1,3,5\n")
     }
 
-    @Test func `an import fetches items one at a time from a node of an earlier version`()
-        async throws
-    {
-        let cluster = FakeCluster().stocked()
-        cluster.isEarlierVersion = true
-        let text = "sku,title\na,a\nb,Bee\nd,Dee\n"
-        let report = try await runImport(text, as: ItemRows.self, into: cluster)
-        #expect(report.summaries == ["2 there", "3 ok", "4 ok"])
-        #expect(cluster.stockedItemReads == 3)
-    }
-
     @Test func `lines imported with --import-id are recognized when imported again without it`()
         async throws
     {

@@ -26,7 +26,6 @@ final class FakeCluster: BatchSender, LedgerReader {
         var reads = 0
         var readsMax = 0
         var stockedItemReads = 0
-        var isEarlierVersion = false
         var hasRecovered = false
         /// The microseconds that `passDays` has added to the ledger's clock.
         var delay: UInt64 = 0
@@ -73,10 +72,6 @@ final class FakeCluster: BatchSender, LedgerReader {
     /// The number of reads that fetched an item with its levels at all locations.
     var stockedItemReads: Int { state.withLock { $0.stockedItemReads } }
     /// Whether to act like an earlier version, which can't return several items in one call.
-    var isEarlierVersion: Bool {
-        get { state.withLock { $0.isEarlierVersion } }
-        set { state.withLock { $0.isEarlierVersion = newValue } }
-    }
 
     func onHand(_ sku: String, _ location: String) -> Quantity? {
         state.withLock { state in
@@ -232,12 +227,7 @@ final class FakeCluster: BatchSender, LedgerReader {
     }
 
     func items(_ skus: [SKU], from position: Position) async throws(EstoqueError) -> [Item] {
-        guard !isEarlierVersion else {
-            throw EstoqueError(
-                Problem(code: .unimplemented, reason: .unreachable, message: "no method")
-            )
-        }
-        return await read { state in
+        await read { state in
             skus.compactMap { state.ledger.itemKey($0).flatMap(state.ledger.item) }
         }
     }

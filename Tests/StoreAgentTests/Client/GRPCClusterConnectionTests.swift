@@ -128,30 +128,6 @@ struct GRPCClusterConnectionTests {
         #expect(Set(positions.all) == [7])
     }
 
-    @Test func `edited items are fetched one at a time from a node of an earlier release`()
-        async throws
-    {
-        var router = GRPCRouter()
-        router.unary(ServicePath.getItem) { bytes, call in
-            let requested = try? ProtoGetItemRequest(serializedBytes: [UInt8](buffer: bytes))
-            var response = ProtoGetItemResponse()
-            response.item.sku = requested?.sku ?? ""
-            response.item.state = .active
-            call.respond(response.wireBytes)
-        }
-        let (server, cluster) = try await serve(router, timeout: .seconds(30))
-        let answer = await cluster.answer(
-            ClusterCall(id: 1, payload: .items(Self.skus, atLeast: Position(7)))
-        )
-        await cluster.close()
-        await server.shutdown(within: .zero)
-        guard case .items(let items, ofFirst: 1) = answer else {
-            Issue.record("\(answer)")
-            return
-        }
-        #expect(items.map(\.sku) == [Self.skus[0]])
-    }
-
     @Test func `a mirror page is accepted even if it exceeds the size limit for requests`()
         async throws
     {
@@ -169,17 +145,6 @@ struct GRPCClusterConnectionTests {
         let length =
             if case .page(let page) = answer { page.nextToken?.utf8.count } else { 0 as Int? }
         #expect(length == 5 << 20)
-    }
-
-    @Test func `a node of an earlier release has no purchase orders`() async throws {
-        let (server, cluster) = try await serve(GRPCRouter(), timeout: .seconds(30))
-        let answer = await cluster.answer(
-            ClusterCall(id: 1, payload: .page(.purchaseOrders, token: nil, atLeast: Position(4)))
-        )
-        await cluster.close()
-        await server.shutdown(within: .zero)
-        let empty = MirrorPage(position: Position(0), rows: .purchaseOrders([]), nextToken: nil)
-        #expect(answer == .page(empty))
     }
 
     /// Reporting a lost feed would make the agent register again, which is a write, and all of that node's agents would

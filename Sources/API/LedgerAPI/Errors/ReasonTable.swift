@@ -80,6 +80,7 @@ extension Reason {
 
 /// Reasons for which a read fails, other than the ledger's refusals.
 extension Reason {
+    public static let agentTooOld = Reason("AGENT_TOO_OLD", .failedPrecondition, 409, .askAdmin, "The store's agent is older than release 0.3.0, and must be upgraded")
     public static let factUnreadable = Reason("FACT_UNREADABLE", .failedPrecondition, 409, .askAdmin, "This node still can't decode the quarantined fact")
     public static let offerNotFound = Reason("OFFER_NOT_FOUND", .notFound, 404, .change, "The item has no offer at this location", pt: "O produto não tem oferta neste local")
     public static let storeFailed = Reason("STORE_FAILED", .internal, 500, .askAdmin, "This node's database could not be read", inHTTP: "UNREADABLE", pt: "Não foi possível ler o banco de dados deste nó")
@@ -144,7 +145,7 @@ extension Reason {
         .quantityOverflow, .quantityUnusual, .measuredItem, .unitFixed, .stockRemains, .idempotencyKeyReused, .storeNotRegistered, .storeTaken, .storeFrozen, .epochFenced,
         .sequenceGap, .forked, .staleEpoch, .conflictNotFound, .conflictStands, .factNotFound, .changeInProgress,
         .configurationMoved, .termNotOpen, .leadershipMoving, .nodeNotFound, .nodeAlreadySo, .nodeIDRetired, .lastVoter,
-        .quorumAtRisk, .badAddress, .tooManyMembers, .memberBehind, .notAnotherVoter, .factUnreadable, .offerNotFound, .storeFailed, .volumeMissing, .notKept, .malformed,
+        .quorumAtRisk, .badAddress, .tooManyMembers, .memberBehind, .notAnotherVoter, .agentTooOld, .factUnreadable, .offerNotFound, .storeFailed, .volumeMissing, .notKept, .malformed,
         .notLeader, .noQuorum, .notReady, .overloaded, .tooManyConnections, .outcomeUnknown, .stale, .sessionAhead, .unauthenticated, .storeScope,
         .role, .unreachable, .connectionLost, .unreadableAnswer, .cancelled, .malformedRequest, .bodyNotAllowed, .requestTimeout,
         .notFound, .methodNotAllowed, .bodyTooLarge, .targetTooLong, .unsupportedMediaType, .headersTooLarge,

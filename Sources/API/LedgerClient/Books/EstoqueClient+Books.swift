@@ -82,10 +82,7 @@ extension EstoqueClient {
         query.groupProducts = groupsProducts
         query.scaleLabels = scaleLabels
         let rows = \ProtoSearchItemsResponse.items
-        var found = try await list(ServicePath.searchItems, query, page, rows, Item.init)
-        // Nodes of releases up to 0.2.0 ignore the field, and have no variants.
-        if let product { found.value.rows.removeAll { $0.product != product } }
-        return found
+        return try await list(ServicePath.searchItems, query, page, rows, Item.init)
     }
 
     /// Returns one page of a product's variants that are not archived.

@@ -25,7 +25,7 @@ public struct JournalEntry: Equatable, Sendable {
         public var change: Buckets
         /// The quantities after the change.
         public var balance: Buckets
-        /// The level's safety stock after the change; nodes of 0.2.0 report 0.
+        /// The level's safety stock after the change.
         public var safetyStock: Quantity = 0
     }
 

@@ -68,9 +68,7 @@ extension ItemAvailability {
             currency: proto.currency,
             version: proto.version
         )
-        // Older nodes don't send these fields, and their `available` counts only guaranteed units.
-        guaranteed = proto.hasConnected ? proto.guaranteed : proto.available
-        isConnected = proto.connected || !proto.hasConnected
+        (guaranteed, isConnected) = (proto.guaranteed, proto.connected)
         if proto.knownThroughUs > 0 { knownThrough = LogTime(microseconds: proto.knownThroughUs) }
     }
 }

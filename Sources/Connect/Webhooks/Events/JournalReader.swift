@@ -120,14 +120,8 @@ struct JournalReader: Sendable {
         let edit = entries.last { $0.kind == JournalRow.Kind.setReorderPoints.word }
         let required = max(minimumsPosition ?? position, edit?.position ?? Position(0))
         minimumsPosition = required
-        do {
-            let levels = Array(Set(entries.flatMap(\.loweredLevels)))
-            return try await client.minimums(of: levels, minPosition: required)
-        } catch {
-            // While a node of an older release is in the cluster, no minimum can be set.
-            guard error.code == .unimplemented else { throw error }
-            return [:]
-        }
+        let levels = Array(Set(entries.flatMap(\.loweredLevels)))
+        return try await client.minimums(of: levels, minPosition: required)
     }
 
     private func editedItems(

@@ -17,7 +17,11 @@ extension LedgerServices {
     }
 
     func submit(_ incoming: IncomingRequest, for call: GRPCServerCall) {
-        if let problem = lockout(by: incoming, from: call) { return call.fail(GRPCStatus(problem)) }
+        if let problem = lockout(by: incoming, from: call)
+            ?? call.oldAgentProblem(of: incoming.request)
+        {
+            return call.fail(GRPCStatus(problem))
+        }
         let handle = call.handle
         submit([incoming], by: requester(of: call), deadline: deadline(of: call)) { _, result in
             handle.run { $0.end(with: result, \.messageBytes) }

@@ -15,6 +15,7 @@ extension LedgerServices {
         router.unary(CommandMethod.submitFacts.path) { bytes, call in
             do throws(Problem) {
                 let incoming = try CommandMethod.submitFacts.request(from: bytes.readableBytesSpan)
+                if let problem = call.oldAgentProblem(of: incoming.request) { throw problem }
                 if incoming.isHeartbeat, maySendHeartbeat(incoming, from: call) {
                     answerHeartbeat(incoming, for: call)
                 } else {

@@ -226,12 +226,7 @@ class Cart extends EventTarget {
   /** Places the order; the ledger refuses it if its prices are not the expected ones. */
   confirm(recipient, expectedPrices) {
     const path = `/v1/holds/${this.#kept.hold}:confirm`;
-    return this.#do(() => this.#send(path, { recipient, expectedPrices }).catch((failure) => {
-      // During an upgrade the cluster can't compare prices yet, and the page's own check has to do.
-      const isUnsupported = failure.problem?.parameter === "expectedPrices" || failure.problem?.violations?.[0].field === "command";
-      if (!isUnsupported) throw failure;
-      return this.#send(path, { recipient });
-    }));
+    return this.#do(() => this.#send(path, { recipient, expectedPrices }));
   }
 }
 

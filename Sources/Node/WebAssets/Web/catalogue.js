@@ -87,7 +87,6 @@ export function catalogue(root, wish, navigate) {
   let stop = () => {};
   let retry = null;
   let token = null;
-  let isGrouped = true;
   let isGone = false;
   /** Of the last event: an answer from before it would bring back what was sold. */
   let position = 0;
@@ -105,7 +104,7 @@ export function catalogue(root, wish, navigate) {
   root.querySelector(".shelf")?.setAttribute("aria-busy", "true");
   const controls = filters(wish, (path, key) => navigate(path, { replaces: true, state: { key } }));
 
-  const path = (size = PAGE) => `${itemsPath(wish)}${isGrouped ? "&group=product" : ""}&page_size=${size}${token ? `&page_token=${segment(token)}` : ""}`;
+  const path = (size = PAGE) => `${itemsPath(wish)}&group=product&page_size=${size}${token ? `&page_token=${segment(token)}` : ""}`;
 
   let news = null;
   /** One sentence for a rush: a screen reader must not read a whole sale out. */
@@ -182,10 +181,7 @@ export function catalogue(root, wish, navigate) {
       if (!isGone) stop = watch([...cards.keys()], { told, ask });
     } catch (failure) {
       if (isGone) return;
-      // During an upgrade a proxy may choose an older node, which knows no variants.
-      if (failure.problem?.parameter !== "group" || !isGrouped) return failed(failure);
-      isGrouped = false;
-      await load();
+      failed(failure);
     }
   }
 

@@ -44,7 +44,7 @@ struct SaleGet: AsyncParsableCommand {
             return try await client.findSale(number, consistency)
         } catch {
             guard error.code == .unimplemented else { throw error }
-            // Stores' agents and nodes of 0.2.0 find a sale only by its id.
+            // A store's agent finds a sale only by its id.
             let id = SaleID(unchecked: number.text)
             return try await client.sale(id, consistency).map(SaleOrOrder.sale)
         }

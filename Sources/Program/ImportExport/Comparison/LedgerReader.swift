@@ -71,17 +71,11 @@ extension LedgerReader {
         let size = min(callSize, APILimits.skusPerReadMax)
         let all = Array(skus)
         var found: [SKU: Item] = [:]
-        do throws(EstoqueError) {
-            for start in stride(from: 0, to: all.count, by: size) {
-                let some = Array(all[start...].prefix(size))
-                for item in try await items(some, from: position) { found[item.sku] = item }
-            }
-            return found
-        } catch {
-            // A node of an earlier version can only return one item per call.
-            guard error.code == .unimplemented else { throw error }
-            return try await read(skus) { try await $0.item($1, from: position)?.item }
+        for start in stride(from: 0, to: all.count, by: size) {
+            let some = Array(all[start...].prefix(size))
+            for item in try await items(some, from: position) { found[item.sku] = item }
         }
+        return found
     }
 
     /// Runs `query` for all keys, with a limited number in flight.

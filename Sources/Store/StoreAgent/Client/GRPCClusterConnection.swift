@@ -1,5 +1,4 @@
 package import AgentCore
-import GRPCCodes
 package import Ledger
 import LedgerAPI
 package import LedgerClient
@@ -141,10 +140,8 @@ package final class GRPCClusterConnection: ClusterConnection {
             case .order(let order): return .found(.reservation(order))
             }
         } catch {
-            if error.reason == .saleNotFound { return .found(nil) }
-            // A node of an earlier release lacks the method.
-            guard error.code == .unimplemented else { throw error }
-            return .declined
+            guard error.reason == .saleNotFound else { throw error }
+            return .found(nil)
         }
     }
 
@@ -185,28 +182,10 @@ package final class GRPCClusterConnection: ClusterConnection {
         _ position: Position
     ) async throws(EstoqueError) -> ClusterAnswer {
         let consistency = ReadConsistency.session(minPosition: position)
-        do throws(EstoqueError) {
-            return try await edits.call { rows throws(EstoqueError) in
-                let first = Array(skus.prefix(rows))
-                let items = try await client.items(first, consistency, timeout: timeout).value
-                return (.items(items, ofFirst: first.count), isFull: first.count == rows)
-            }
-        } catch {
-            // A node of an earlier release can only return one item per call.
-            guard error.code == .unimplemented, let sku = skus.first else { throw error }
-            return .items(try await item(sku, consistency).map { [$0] } ?? [], ofFirst: 1)
-        }
-    }
-
-    private func item(
-        _ sku: SKU,
-        _ consistency: ReadConsistency
-    ) async throws(EstoqueError) -> Item? {
-        do throws(EstoqueError) {
-            return try await client.item(sku, consistency, timeout: timeout).value.item
-        } catch {
-            guard error.reason == .itemNotFound else { throw error }
-            return nil
+        return try await edits.call { rows throws(EstoqueError) in
+            let first = Array(skus.prefix(rows))
+            let items = try await client.items(first, consistency, timeout: timeout).value
+            return (.items(items, ofFirst: first.count), isFull: first.count == rows)
         }
     }
 
@@ -262,17 +241,8 @@ package final class GRPCClusterConnection: ClusterConnection {
         query.locationID = location.text
         query.page.size = UInt32(clamping: page.size ?? 0)
         query.page.token = page.token ?? ""
-        var answer = ProtoListPurchaseOrdersResponse()
-        do throws(EstoqueError) {
-            answer = try await client.ask(
-                ServicePath.listPurchaseOrders,
-                query,
-                timeout: page.timeout
-            )
-        } catch {
-            // A node of an earlier release lacks the method, and its cluster has no orders.
-            guard error.code == .unimplemented else { throw error }
-        }
+        let answer: ProtoListPurchaseOrdersResponse =
+            try await client.ask(ServicePath.listPurchaseOrders, query, timeout: page.timeout)
         return MirrorPage(
             position: Position(answer.stamp.position),
             rows: .purchaseOrders(answer.orders.compactMap { PurchaseOrder($0) }),

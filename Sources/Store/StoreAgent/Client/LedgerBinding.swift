@@ -29,7 +29,7 @@ package final class LedgerBinding: Sendable {
 
     /// Binds the agent if it is not bound yet.
     ///
-    /// An empty identity, as nodes of earlier releases report, is accepted.
+    /// An empty identity, as a node reports for a ledger that has none, is accepted.
     ///
     /// - Throws: ``Mismatch`` if the agent is bound to another ledger.
     package func check(_ ledger: String) throws(Mismatch) {
