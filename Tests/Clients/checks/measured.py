@@ -11,6 +11,7 @@ from checks.backup import run
 from checks.customers import at
 from checks.runner import check, eventually
 from checks.store_agent import StoreAgent
+from checks.stores import tell
 
 # Programs that were written for release 0.3.0 send this, and it has no effect.
 OPT_IN = [("estoque-measured", "true")]
@@ -218,3 +219,16 @@ def a_till_gets_weighed_lines_from_its_agent(cluster):
             assert [one.get("unit") for one in do(f"store allotments shop {since}")["allotments"] if one["sku"] == "cheese"] == ["kg"]
             listed = node.stores.ListAllotments(stores_pb2.ListAllotmentsRequest(location_id="shop"), timeout=15)
             assert [one.sku for one in listed.allotments if one.unit == "kg"] == ["cheese"]
+
+
+@check
+def a_stores_allotted_total_counts_whole_units(cluster):
+    with cluster.alone("allotted") as node:
+        do = deli(cluster, node)
+        open_deli(do)
+        tell(node, "RegisterStore", location_id="shop", instance="till")
+        tell(node, "GrantAllotment", location_id="shop", epoch=1, lines=[{"sku": "tea", "quantity": 8}, {"sku": "cheese", "quantity": 7250}])
+        assert do("store takeover shop --instance other")["store"]["allottedUnits"] == 16
+        assert do("store list")["stores"][0]["allottedUnits"] == 16
+        revoked = do("store revoke shop --all --reason test --yes")
+        assert (revoked["allottedUnits"], revoked["exposedUnits"]) == (16, 16), revoked

@@ -30,6 +30,11 @@ public struct Measure: Hashable, Sendable {
     public func steps(wholeUnits: Quantity) -> Quantity {
         Quantity(clamping: Int128(wholeUnits) * Int128(one))
     }
+
+    /// Returns the whole units that a quantity has begun, for totals over different items: 1.250 kg counts as 2.
+    package func unitsBegun(by quantity: Quantity) -> Quantity {
+        quantity / one + (quantity % one > 0 ? 1 : 0)
+    }
 }
 
 // MARK: - Names of units

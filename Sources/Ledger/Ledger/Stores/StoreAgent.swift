@@ -27,6 +27,8 @@ public struct StoreAgent: Equatable, Sendable {
     /// The time of the last count at the store that found a difference and did not come from the agent.
     package var lastCountTime = LogTime(microseconds: 0)
     /// The total number of units allotted to the store, including the frozen units of earlier epochs.
+    ///
+    /// The ledger stores the sum of all steps, to check the allotments. Lists of stores give whole units instead.
     public var allottedUnits: Quantity = 0
     /// The number of accepted facts.
     public var factCount: UInt64 = 0

@@ -82,13 +82,14 @@ package struct StoreLister {
         _ limit: Int
     ) throws(DatabaseError) -> (rows: StoreRows, next: StoreRecordKey?) {
         var reports: [StoreReport] = []
+        let measures = try reader.measuresByKey()
         let next = try records([.agent], location, from: first) {
             (key, record) throws(DatabaseError) in
             guard reports.count < limit else { return false }
             guard case .agent(let agent) = record else { return true }
             reports.append(
                 StoreReport(
-                    agent: agent,
+                    agent: try inWholeUnits(agent, at: key.location, measures),
                     openConflicts: try count(StoreRecordKey.Kind.conflicts, key.location),
                     quarantined: try count([.quarantined], key.location)
                 )
@@ -191,14 +192,31 @@ package struct StoreLister {
         return nil
     }
 
-    /// Returns the first `limit` agents in key order.
+    /// Returns the first `limit` agents in key order, with their allotted totals in whole units.
     func agents(limit: Int) throws(DatabaseError) -> [StoreAgent] {
         var agents: [StoreAgent] = []
-        _ = try records([.agent], nil, from: nil) { (_, record) throws(DatabaseError) in
-            if case .agent(let agent) = record { agents.append(agent) }
+        let measures = try reader.measuresByKey()
+        _ = try records([.agent], nil, from: nil) { (key, record) throws(DatabaseError) in
+            guard case .agent(let agent) = record else { return true }
+            agents.append(try inWholeUnits(agent, at: key.location, measures))
             return agents.count < limit
         }
         return agents
+    }
+
+    /// Converts an agent's allotted total, which the ledger stores as a sum of steps, to whole units.
+    private func inWholeUnits(
+        _ agent: StoreAgent,
+        at location: LocationKey,
+        _ measures: [ItemKey: Measure]
+    ) throws(DatabaseError) -> StoreAgent {
+        var agent = agent
+        for (item, measure) in measures where measure.decimals > 0 && agent.allottedUnits != 0 {
+            let key = StoreRecordKey.allotment(LevelKey(location: location, item: item))
+            guard case .allotment(let allotment)? = try reader.rows.storeRecord(key) else { continue }
+            agent.allottedUnits -= allotment.allotted - measure.unitsBegun(by: allotment.allotted)
+        }
+        return agent
     }
 
     /// Counts the records of the given kinds for one store or all, stopping at `limit`.

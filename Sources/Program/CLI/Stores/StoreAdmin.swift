@@ -55,7 +55,7 @@ struct StoreSettingsEdit: AsyncParsableCommand {
             instance: agent.instance,
             settings: settings
         )
-        try await write.run(payload.command)
+        try await write.run(payload, at: target)
     }
 }
 
@@ -81,7 +81,7 @@ struct StoreTakeover: AsyncParsableCommand {
 
     func run() async throws {
         let payload = RegisterStore(location: target.location, instance: instance, takeover: true)
-        try await write.run(payload.command)
+        try await write.run(payload, at: target)
     }
 }
 
@@ -206,4 +206,20 @@ struct QuarantineDrop: AsyncParsableCommand {
     @OptionGroup var write: WriteOptions
 
     func run() async throws { try await fact.settle(drop: true, write) }
+}
+
+extension WriteOptions {
+    /// Sends a registration, and prints the agent's record with its allotted total in whole units, as lists give it.
+    fileprivate func run(_ registration: RegisterStore, at target: StoreTarget) async throws {
+        let request = try request { _ in registration.command }
+        let answer = try await connection.withClient(actor: request.actor) { client in
+            var answer = try await send(request, to: client)
+            if case .store(var agent) = answer.outcome, agent.allottedUnits != 0 {
+                agent.allottedUnits = try await target.report(client).report.agent.allottedUnits
+                answer.outcome = .store(agent)
+            }
+            return answer
+        }
+        Report(answer, to: request).print(as: connection.output)
+    }
 }

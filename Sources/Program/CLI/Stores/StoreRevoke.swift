@@ -122,8 +122,8 @@ struct Exposure {
             return view.exposed(isCurrentToo: isCurrentToo, agent.epoch) > 0
         }
         units = lines.reduce(0) { sum, view in
-            let one = measures[view.sku].one
-            return sum + (view.exposed(isCurrentToo: isCurrentToo, agent.epoch) + one - 1) / one
+            let exposed = view.exposed(isCurrentToo: isCurrentToo, agent.epoch)
+            return sum + measures[view.sku].unitsBegun(by: exposed)
         }
     }
 

@@ -83,9 +83,3 @@ extension AgentCore {
     }
 }
 
-extension Measure {
-    /// Returns the whole units that a quantity has begun, for counters that add up all kinds of items.
-    func unitsBegun(by quantity: Quantity) -> Quantity {
-        quantity / one + (quantity % one > 0 ? 1 : 0)
-    }
-}

@@ -1,4 +1,5 @@
 import Ledger
+import LedgerQueries
 import LedgerVerify
 import SQLiteSupport
 import TestSupport
@@ -62,6 +63,26 @@ import Testing
             "SELECT item FROM item_field UNION ALL SELECT location FROM location_text"
         )
         #expect(try !rows.step())
+    }
+
+    @Test func `a store's allotted total counts a weighed item in whole units`() throws {
+        var shop = try OrderShop()
+        shop.handlesMeasured = true
+        let ham = SKU(unchecked: "ham")
+        var edit = UpsertItem(sku: ham, title: "Ham")
+        edit.measure = Measure(unit: "kg", decimals: 3)
+        try shop.send(edit.command)
+        let stock = StockLine(sku: ham, location: OrderShop.place, quantity: 50_000)
+        try shop.send(.receive(Receive(lines: [stock])))
+        let lines = [ItemLine(sku: OrderShop.lamp, quantity: 8), ItemLine(sku: ham, quantity: 7_250)]
+        try shop.send(GrantAllotment(location: OrderShop.place, epoch: 1, lines: lines).command)
+        try shop.twin.settle()
+        let lister = StoreLister(shop.reader)
+        #expect(try lister.storeSummary().summary.allottedUnits == 16)
+        let rows = try lister.list(.stores(nil), pageSize: 9, pageToken: nil).list.rows
+        let totals = if case .stores(let all) = rows { all.map(\.agent.allottedUnits) } else { [Quantity]() }
+        #expect(totals == [16])
+        try shop.verify()
     }
 
     private func edit(_ sku: SKU, _ random: inout SplitMix) -> Command {
