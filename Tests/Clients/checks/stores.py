@@ -96,6 +96,22 @@ def listed(cluster, method, request, rows, since):
 
 
 @check
+def an_agent_of_an_old_release_is_told_to_upgrade(cluster):
+    node = cluster.nodes[0]
+    sku, location = stocked(node, 5)
+    instance = hashlib.md5(location.encode()).hexdigest()
+    registration = dict(request_id=f"{instance}~00000001", location_id=location, instance=instance)
+    failure = refused(node, "RegisterStore", "AGENT_TOO_OLD", Code.FAILED_PRECONDITION, **registration)
+    assert "upgrade the agent" in failure.message, failure
+    # Since release 0.3.0, an agent sends this metadata with every call.
+    answer = node.stores.RegisterStore(make_store("RegisterStore", **registration), timeout=TIMEOUT,
+                                       metadata=[("estoque-measured", "true")])
+    assert answer.store.epoch == 1, answer
+    refused(node, "SubmitFacts", "AGENT_TOO_OLD", Code.FAILED_PRECONDITION, request_id=f"{instance}~00000002",
+            **Outbox(location).write(sale(sku, location, 1)))
+
+
+@check
 def facts_are_taken_in_once_with_the_links_made_here(cluster):
     n1, n2, n3 = cluster.nodes
     sku, location = registered(n1, 10)
