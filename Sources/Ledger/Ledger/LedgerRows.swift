@@ -72,6 +72,8 @@ public protocol LedgerRows {
     mutating func transfer(_ id: TransferID) throws(Failure) -> Transfer?
     /// Stores a transfer that is new or was read before; the next journal row must contain it.
     mutating func setTransfer(_ transfer: Transfer)
+    /// Returns the documents that may be open; the first call may be slow, so only rare commands use it.
+    mutating func openDocuments() throws(Failure) -> OpenDocuments
 
     mutating func storeRecord(_ key: StoreRecordKey) throws(Failure) -> StoreRecord?
     /// Stores a record that is new or was read before, or deletes it if `record` is nil.

@@ -57,6 +57,7 @@ import Testing
     }
 
     @Test mutating func `the unit and the decimals are fixed once an item has had stock`() {
+        scene.report(&chain)
         scene.run(.sell(.line(2_000, .ham)))
         #expect(refusal(.ham(.decimals) { $0.decimals = 2 }) == .unitFixed(.ham))
         #expect(refusal(.ham(.unit) { $0.unit = "l" }) == .unitFixed(.ham))
@@ -68,6 +69,53 @@ import Testing
         #expect(refusal(.ham(.unit, as: .late) { $0.unit = "" })?.reason == .malformed)
         scene.run(.ham([.unit, .decimals], as: .late) { $0.measure = .piece })
         #expect(scene.state.measure(of: .late) == .piece)
+    }
+
+    private static let supplier = SupplierID(unchecked: "acme")
+
+    /// Commands that state a quantity of an item without touching its stock, each with the command that undoes it.
+    private static let uses: [(use: Command, undo: Command?)] = [
+        (.create(.of(2, .late)), .cancel()),
+        (
+            CreatePurchaseOrder(supplier: supplier, location: .north, lines: [PurchaseLine(sku: .late, quantity: 2)]).command,
+            UpdatePurchaseOrder(order: PurchaseOrderID(number: 1), action: .cancel).command
+        ),
+        (
+            SetSupplier(supplier: supplier, items: [SupplierItem(sku: .late, packSize: 6)]).command,
+            SetSupplier(supplier: supplier, removing: [.late]).command
+        ),
+        (minimum(2), minimum(0)),
+        (SetOpeningCost(lines: [.init(sku: .late, location: .south, cost: .euros(cents: 300))]).command, nil),
+    ]
+
+    private static func minimum(_ quantity: Quantity) -> Command {
+        let point = ReorderPoint(sku: .late, location: .south, minimum: quantity, maximum: 2 * quantity)
+        return SetReorderPoints(points: [point]).command
+    }
+
+    @Test(arguments: uses.indices)
+    mutating func `a draft, a pack, a minimum or a cost fixes the unit, except in old entries`(index: Int) {
+        let (use, undo) = Self.uses[index]
+        let edit = Command.ham(as: .late)
+        scene.report(&chain)
+        scene.run(.item(.late), SetSupplier(supplier: Self.supplier, name: "Acme", currency: "EUR").command)
+        #expect(refusal(.batch(use, edit)) == .batchRefused(index: 1, .unitFixed(.late)))
+        scene.run(use)
+        #expect(refusal(edit) == .unitFixed(.late))
+        var old = scene
+        old.featureVersion = .thirdRelease
+        old.run(edit)
+        if let undo { scene.run(undo, edit) }
+    }
+
+    @Test mutating func `a unit can't change while a store is offline`() throws {
+        scene.report(&chain)
+        scene.run(.ham(as: .late))
+        try scene.disconnectStore()
+        let edit = Command.ham(as: .late) { $0.measure = Measure(unit: "g", decimals: 0) }
+        #expect(refusal(edit) == .unitFixed(.late))
+        scene.report(&chain)
+        scene.run(edit)
     }
 
     @Test func `each new field is validated`() {

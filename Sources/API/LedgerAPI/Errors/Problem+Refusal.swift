@@ -120,7 +120,7 @@ extension Problem {
             )
         case .unitFixed(let sku):
             describe(
-                "item \(sku) has had stock, so its unit and decimal places can't change; create a new item instead",
+                "the unit and decimal places of item \(sku) can't change: it has had stock, has a cost, a minimum or a supplier's pack, or is in an open purchase order or transfer, or a store is offline and may have moved it; create a new item instead",
                 [Name.sku: sku]
             )
         case .supplierNotFound(let id):

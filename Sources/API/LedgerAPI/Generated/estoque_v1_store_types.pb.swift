@@ -80,7 +80,8 @@ package nonisolated struct ProtoStoreAgent: Sendable {
   /// The ledger has every fact that happened at the store up to this time.
   package var knownThroughUs: UInt64 = 0
 
-  /// The units allotted to the agent, including those of earlier epochs.
+  /// The units allotted to the agent, including those of earlier epochs. Read it from ListStores, which counts a measured
+  /// item in whole units. A command's answer has the ledger's own check sum, which counts steps.
   package var allottedUnits: Int64 = 0
 
   package var factCount: UInt64 = 0

@@ -242,7 +242,7 @@ extension LedgerRules {
         case .setOrderPolicy(let command): try setOrderPolicy(command, &state)
         case .eraseRecipients(let command): try erase(command, &state, &changes)
         case .bookPaidOrder(let command): try book(command, origin, &state, &pending, &changes)
-        case .upsertItem(let command): try upsert(command, &state, &changes)
+        case .upsertItem(let command): try upsert(command, origin, &state, &changes)
         case .upsertLocation(let command): try upsert(command, &state, &changes)
         case .receive(let command): try receive(command, &state, &pending)
         case .adjust(let command): try adjust(command, &state, &pending)

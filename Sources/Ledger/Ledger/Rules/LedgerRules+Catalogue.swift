@@ -4,6 +4,7 @@
 extension LedgerRules {
     static func upsert<State: LedgerRows>(
         _ command: UpsertItem,
+        _ origin: CommandOrigin,
         _ state: inout State,
         _ changes: inout LedgerChanges
     ) throws(State.Failure) -> Outcome {
@@ -25,7 +26,7 @@ extension LedgerRules {
                 return .refused(.malformed(FieldViolation(field: "barcodes", description: text)))
             }
         }
-        if let refusal = try checkMeasure(of: item, replacing: current, key: known, &state) {
+        if let refusal = try checkMeasure(of: item, replacing: current, key: known, origin, &state) {
             return .refused(refusal)
         }
         // The same code can't be both the barcode of a single unit and that of a case.

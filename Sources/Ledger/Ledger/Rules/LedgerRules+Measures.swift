@@ -5,14 +5,49 @@ extension LedgerRules {
         of item: Item,
         replacing current: Item?,
         key: ItemKey?,
+        _ origin: CommandOrigin,
         _ state: inout State
     ) throws(State.Failure) -> Refusal? {
-        if let key, let current, item.measure != current.measure, try state.hasLevels(item: key) {
-            return .unitFixed(item.sku)
+        if let key, let current, item.measure != current.measure {
+            if try state.hasLevels(item: key) { return .unitFixed(item.sku) }
+            if origin.featureVersion >= .fourthRelease, try hasQuantities(item.sku, key, &state) {
+                return .unitFixed(item.sku)
+            }
         }
         guard item.unit.isEmpty, item.decimals != 0 else { return nil }
         let text = "must be 0 for an item that is sold by the piece"
         return .malformed(FieldViolation(field: "decimals", description: text))
+    }
+
+    /// Whether anything but a stock level counts the item in its present unit, and would be misread in another.
+    ///
+    /// A disconnected store counts too, because its unsent facts have the old unit and don't say so.
+    private static func hasQuantities<State: LedgerRows>(
+        _ sku: SKU,
+        _ item: ItemKey,
+        _ state: inout State
+    ) throws(State.Failure) -> Bool {
+        for number in stride(from: 1, through: state.header.lastLocationKey, by: 1) {
+            let level = LevelKey(location: LocationKey(number), item: item)
+            if try state.levelValue(level) != nil { return true }
+            if try state.reorderPoint(level) != nil { return true }
+            guard try agent(level.location, &state)?.link.isConnected == false else { continue }
+            if try state.locationState(level.location) != .closed { return true }
+        }
+        for supplier in try 1..<state.nextNumber(of: .supplier) {
+            guard try state.supplierItems(supplier, item).isEmpty else { return true }
+        }
+        let documents = try state.openDocuments()
+        for id in documents.transfers.sorted() {
+            guard let transfer = try state.transfer(id), transfer.isOpen else { continue }
+            if transfer.lines.contains(where: { $0.sku == sku }) { return true }
+        }
+        for number in documents.purchaseOrders.sorted() {
+            guard let order = try state.purchaseOrder(PurchaseOrderID(number: number)), order.isOpen
+            else { continue }
+            if order.lines.contains(where: { $0.sku == sku }) { return true }
+        }
+        return false
     }
 
     /// Returns a measured item that a command would move or change, for an old entry or a fact without the flag.

@@ -74,6 +74,13 @@ public struct InMemoryLedgerState: LedgerState, Sendable {
 
     public func hasLevels(item: ItemKey) -> Bool { levels.contains { $0.key.item == item } }
 
+    public func openDocuments() -> OpenDocuments {
+        var documents = OpenDocuments()
+        for stored in transfers.values { documents.note(stored.transfer) }
+        for record in storeRecords.values { documents.note(record) }
+        return documents
+    }
+
     public func locationKey(_ id: LocationID) -> LocationKey? { locationKeys[id] }
 
     public func location(_ key: LocationKey) -> Location? {

@@ -260,6 +260,13 @@ extension StagedState {
         writes.append(.transfer(transfer))
     }
 
+    mutating func openDocuments() throws(Failure) -> OpenDocuments {
+        var documents = try base.openDocuments()
+        for transfer in transfers.values { documents.note(transfer) }
+        for record in storeRecords.values { documents.note(record) }
+        return documents
+    }
+
     mutating func storeRecord(_ key: StoreRecordKey) throws(Failure) -> StoreRecord? {
         if let record = storeRecords[key] { return record }
         return try base.storeRecord(key)

@@ -32,6 +32,7 @@ extension SQLiteLedgerState {
     }
 
     package mutating func setTransfer(_ transfer: Transfer) {
+        knownDocuments.note(transfer)
         // A new transfer is stored only in the next journal row, and is found through the identity index.
         guard transfer.version > 1 else {
             documentsInUse[.transfer(transfer.id)] = nil

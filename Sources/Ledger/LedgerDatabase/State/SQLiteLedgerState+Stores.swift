@@ -13,6 +13,7 @@ extension SQLiteLedgerState {
     }
 
     package mutating func setStoreRecord(_ record: StoreRecord?, key: StoreRecordKey) {
+        knownDocuments.note(record)
         open.storeRecordBytes += record?.payloadBytes ?? 0
         let batch = open.number
         if case .first = withCache(of: key, { $0.write(record, for: key, batch: batch) }) {

@@ -49,6 +49,9 @@ package struct SQLiteLedgerState: LedgerState {
     var documents: RowCache<UInt64, CachedDocument>
     /// The keys of the sales and transfers that were read or changed since the last seal.
     var documentsInUse: [Document.Name: UInt64] = [:]
+    /// The open documents that were written since the start, and with `hasStoredDocuments` also the older ones.
+    var knownDocuments = OpenDocuments()
+    var hasStoredDocuments = false
     /// The cache of offers, in which nil records that an offer doesn't exist.
     var offers: RowCache<LevelKey, Offer?>
     /// The cache of store records, in which nil records that one doesn't exist or was deleted.

@@ -108,8 +108,8 @@ addWords({
     "There is still stock, so nothing was changed. Sell the remaining units or write them off first.",
     "Ainda há estoque, então nada foi alterado. Venda as unidades restantes ou dê baixa nelas antes."],
   officeFailure_UNIT_FIXED: [
-    "The unit and the decimal places can’t change once a product has had stock. Add a new product, and archive this one.",
-    "A unidade e as casas decimais não podem mudar depois que o produto teve estoque. Cadastre um novo produto e arquive este."],
+    "The unit and the decimal places can’t change once a product has had stock, a cost, a minimum or a supplier, while it is in an open order or transfer, or while a store is offline. Add a new product, and archive this one.",
+    "A unidade e as casas decimais não podem mudar depois que o produto teve estoque, custo, mínimo ou fornecedor, enquanto ele está em um pedido ou uma transferência em aberto, ou enquanto há uma loja sem conexão. Cadastre um novo produto e arquive este."],
   officeFailure_UNREACHABLE: ["The server isn’t answering. Check your connection.", "O servidor não responde. Confira sua conexão."],
   officeFailure_VERSION_MISMATCH: [
     "Someone else changed this in the meantime, so nothing was saved. Review the current values, and try again.",

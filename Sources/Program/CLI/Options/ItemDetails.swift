@@ -37,7 +37,7 @@ struct ItemDetails: ParsableArguments {
             "The unit of an item that is sold by weight, length or volume; the price is for one unit.",
             discussion: """
                 One of \(Measure.units.joined(separator: ", ")), or piece in an edit. The unit and the decimals can't \
-                change once the item has had stock.
+                change once the item is in use.
                 """
         ),
         transform: Self.parsedUnit

@@ -85,6 +85,49 @@ import Testing
         try shop.verify()
     }
 
+    @Test(arguments: [false, true], [false, true])
+    func `a draft fixes its item's unit, whether it is stored or still in memory`(
+        isOrder: Bool,
+        restarts: Bool
+    ) throws {
+        let directory = try TemporaryDirectory()
+        var twin = try Twin(directory.database())
+        func send(_ command: Command) throws -> Refusal? {
+            let id = RequestID(unchecked: "r\(twin.log.count)")
+            var request = Request(id: id, actor: Actor(unchecked: "t"), command: command)
+            request.handlesMeasured = true
+            var entry = LedgerEntry.request(request, stamp: LogTime(microseconds: 1))
+            entry.featureVersion = .newest
+            try twin.apply(entry)
+            if case .refused(let refusal) = twin.log.last?.applied.answer?.outcome { return refusal }
+            return nil
+        }
+        let (ham, depot) = (SKU(unchecked: "ham"), LocationID(unchecked: "depot"))
+        let (supplier, transfer) = (SupplierID(unchecked: "acme"), TransferID(unchecked: "t"))
+        var edit = UpsertItem(sku: ham, title: "Ham")
+        let commands = [
+            edit.command, UpsertLocation(id: store, name: "").command,
+            UpsertLocation(id: depot, name: "").command,
+            SetSupplier(supplier: supplier, name: "Acme", currency: "EUR").command,
+            isOrder
+                ? CreatePurchaseOrder(supplier: supplier, location: store, lines: [PurchaseLine(sku: ham, quantity: 2)]).command
+                : CreateTransfer(transfer: transfer, from: depot, to: store, lines: [ItemLine(sku: ham, quantity: 2)]).command,
+        ]
+        for command in commands { #expect(try send(command) == nil) }
+        if restarts {
+            try twin.settle()
+            try twin.crash()
+        }
+        edit.measure = Measure(unit: "kg", decimals: 3)
+        #expect(try send(edit.command) == .unitFixed(ham))
+        let cancel =
+            isOrder
+            ? UpdatePurchaseOrder(order: PurchaseOrderID(number: 1), action: .cancel).command
+            : CancelTransfer(transfer: transfer, reason: Reference(unchecked: "typo")).command
+        #expect(try send(cancel) == nil)
+        #expect(try send(edit.command) == nil)
+    }
+
     private func edit(_ sku: SKU, _ random: inout SplitMix) -> Command {
         var edit = UpsertItem(sku: sku, title: "", price: 2_490, currency: "EUR")
         edit.measure = random.pick([

@@ -123,6 +123,8 @@ extension SimulatedLedgerState {
 
     func hasLevels(item: ItemKey) -> Bool { rows.hasLevels(item: item) }
 
+    func openDocuments() -> OpenDocuments { rows.openDocuments() }
+
     func holdsStock(item: ItemKey, besides ignored: Set<LevelKey>) -> Bool {
         rows.holdsStock(item: item, besides: ignored)
     }
