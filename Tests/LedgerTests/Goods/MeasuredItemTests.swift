@@ -77,7 +77,11 @@ import Testing
     private static let uses: [(use: Command, undo: Command?)] = [
         (.create(.of(2, .late)), .cancel()),
         (
-            CreatePurchaseOrder(supplier: supplier, location: .north, lines: [PurchaseLine(sku: .late, quantity: 2)]).command,
+            CreatePurchaseOrder(
+                supplier: supplier,
+                location: .north,
+                lines: [PurchaseLine(sku: .late, quantity: 2)]
+            ).command,
             UpdatePurchaseOrder(order: PurchaseOrderID(number: 1), action: .cancel).command
         ),
         (
@@ -85,20 +89,33 @@ import Testing
             SetSupplier(supplier: supplier, removing: [.late]).command
         ),
         (minimum(2), minimum(0)),
-        (SetOpeningCost(lines: [.init(sku: .late, location: .south, cost: .euros(cents: 300))]).command, nil),
+        (
+            SetOpeningCost(lines: [.init(sku: .late, location: .south, cost: .euros(cents: 300))])
+                .command, nil
+        ),
     ]
 
     private static func minimum(_ quantity: Quantity) -> Command {
-        let point = ReorderPoint(sku: .late, location: .south, minimum: quantity, maximum: 2 * quantity)
+        let point = ReorderPoint(
+            sku: .late,
+            location: .south,
+            minimum: quantity,
+            maximum: 2 * quantity
+        )
         return SetReorderPoints(points: [point]).command
     }
 
     @Test(arguments: uses.indices)
-    mutating func `a draft, a pack, a minimum or a cost fixes the unit, except in old entries`(index: Int) {
+    mutating func `a draft, a pack, a minimum or a cost fixes the unit, except in old entries`(
+        index: Int
+    ) {
         let (use, undo) = Self.uses[index]
         let edit = Command.ham(as: .late)
         scene.report(&chain)
-        scene.run(.item(.late), SetSupplier(supplier: Self.supplier, name: "Acme", currency: "EUR").command)
+        scene.run(
+            .item(.late),
+            SetSupplier(supplier: Self.supplier, name: "Acme", currency: "EUR").command
+        )
         #expect(refusal(.batch(use, edit)) == .batchRefused(index: 1, .unitFixed(.late)))
         scene.run(use)
         #expect(refusal(edit) == .unitFixed(.late))

@@ -26,7 +26,8 @@ extension LedgerRules {
                 return .refused(.malformed(FieldViolation(field: "barcodes", description: text)))
             }
         }
-        if let refusal = try checkMeasure(of: item, replacing: current, key: known, origin, &state) {
+        if let refusal = try checkMeasure(of: item, replacing: current, key: known, origin, &state)
+        {
             return .refused(refusal)
         }
         // The same code can't be both the barcode of a single unit and that of a case.

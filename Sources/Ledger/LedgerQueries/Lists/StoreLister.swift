@@ -213,7 +213,9 @@ package struct StoreLister {
         var agent = agent
         for (item, measure) in measures where measure.decimals > 0 && agent.allottedUnits != 0 {
             let key = StoreRecordKey.allotment(LevelKey(location: location, item: item))
-            guard case .allotment(let allotment)? = try reader.rows.storeRecord(key) else { continue }
+            guard case .allotment(let allotment)? = try reader.rows.storeRecord(key) else {
+                continue
+            }
             agent.allottedUnits -= allotment.allotted - measure.unitsBegun(by: allotment.allotted)
         }
         return agent

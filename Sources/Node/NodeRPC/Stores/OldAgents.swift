@@ -13,7 +13,9 @@ extension GRPCServerCall {
         case .registerStore, .submitFacts: break
         default: return nil
         }
-        guard header(APILimits.measuredMetadataName) == nil, request.id.isOfAgent else { return nil }
+        guard header(APILimits.measuredMetadataName) == nil, request.id.isOfAgent else {
+            return nil
+        }
         return Problem(
             reason: .agentTooOld,
             message: """

@@ -853,12 +853,7 @@ class Cart extends EventTarget {
   /** Places the order; the ledger refuses it if its prices are not the expected ones. */
   confirm(recipient, expectedPrices) {
     const path = `/v1/holds/${this.#kept.hold}:confirm`;
-    return this.#do(() => this.#send(path, { recipient, expectedPrices }).catch((failure) => {
-      // During an upgrade the cluster can't compare prices yet, and the page's own check has to do.
-      const isUnsupported = failure.problem?.parameter === "expectedPrices" || failure.problem?.violations?.[0].field === "command";
-      if (!isUnsupported) throw failure;
-      return this.#send(path, { recipient });
-    }));
+    return this.#do(() => this.#send(path, { recipient, expectedPrices }));
   }
 }
 
@@ -958,7 +953,6 @@ export function catalogue(root, wish, navigate) {
   let stop = () => {};
   let retry = null;
   let token = null;
-  let isGrouped = true;
   let isGone = false;
   /** Of the last event: an answer from before it would bring back what was sold. */
   let position = 0;
@@ -976,7 +970,7 @@ export function catalogue(root, wish, navigate) {
   root.querySelector(".shelf")?.setAttribute("aria-busy", "true");
   const controls = filters(wish, (path, key) => navigate(path, { replaces: true, state: { key } }));
 
-  const path = (size = PAGE) => `${itemsPath(wish)}${isGrouped ? "&group=product" : ""}&page_size=${size}${token ? `&page_token=${segment(token)}` : ""}`;
+  const path = (size = PAGE) => `${itemsPath(wish)}&group=product&page_size=${size}${token ? `&page_token=${segment(token)}` : ""}`;
 
   let news = null;
   /** One sentence for a rush: a screen reader must not read a whole sale out. */
@@ -1053,10 +1047,7 @@ export function catalogue(root, wish, navigate) {
       if (!isGone) stop = watch([...cards.keys()], { told, ask });
     } catch (failure) {
       if (isGone) return;
-      // During an upgrade a proxy may choose an older node, which knows no variants.
-      if (failure.problem?.parameter !== "group" || !isGrouped) return failed(failure);
-      isGrouped = false;
-      await load();
+      failed(failure);
     }
   }
 
@@ -12144,8 +12135,8 @@ addWords({
     "There is still stock, so nothing was changed. Sell the remaining units or write them off first.",
     "Ainda há estoque, então nada foi alterado. Venda as unidades restantes ou dê baixa nelas antes."],
   officeFailure_UNIT_FIXED: [
-    "The unit and the decimal places can’t change once a product has had stock. Add a new product, and archive this one.",
-    "A unidade e as casas decimais não podem mudar depois que o produto teve estoque. Cadastre um novo produto e arquive este."],
+    "The unit and the decimal places can’t change once a product has had stock, a cost, a minimum or a supplier, while it is in an open order or transfer, or while a store is offline. Add a new product, and archive this one.",
+    "A unidade e as casas decimais não podem mudar depois que o produto teve estoque, custo, mínimo ou fornecedor, enquanto ele está em um pedido ou uma transferência em aberto, ou enquanto há uma loja sem conexão. Cadastre um novo produto e arquive este."],
   officeFailure_UNREACHABLE: ["The server isn’t answering. Check your connection.", "O servidor não responde. Confira sua conexão."],
   officeFailure_VERSION_MISMATCH: [
     "Someone else changed this in the meantime, so nothing was saved. Review the current values, and try again.",
@@ -14021,7 +14012,7 @@ Object.assign(words.en, {
   reason_QUANTITY_OVERFLOW: "Quantity too large",
   reason_QUANTITY_UNUSUAL: "Quantity above the location’s limit",
   reason_MEASURED_ITEM: "Refused by release 0.3.0: goods sold by measure",
-  reason_UNIT_FIXED: "The unit can’t change once there has been stock",
+  reason_UNIT_FIXED: "The unit can’t change once the product is in use",
   reason_REASON_REQUIRED: "A reason is required",
   reason_RESERVATION_CLOSED: "Reservation already confirmed or closed",
   reason_RESERVATION_EXISTS: "Reservation already exists",
@@ -14080,7 +14071,7 @@ Object.assign(words["pt-BR"], {
   reason_QUANTITY_OVERFLOW: "Quantidade grande demais",
   reason_QUANTITY_UNUSUAL: "Quantidade acima do limite do local",
   reason_MEASURED_ITEM: "Recusado pela versão 0.3.0: produtos vendidos por medida",
-  reason_UNIT_FIXED: "A unidade não pode mudar depois de ter havido estoque",
+  reason_UNIT_FIXED: "A unidade não pode mudar depois que o produto está em uso",
   reason_REASON_REQUIRED: "É preciso informar o motivo",
   reason_RESERVATION_CLOSED: "Reserva já confirmada ou encerrada",
   reason_RESERVATION_EXISTS: "A reserva já existe",

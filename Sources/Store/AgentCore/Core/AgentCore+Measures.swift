@@ -82,4 +82,3 @@ extension AgentCore {
         return try item(line.sku)?.allowance(for: line.requested - line.released) ?? 0
     }
 }
-

@@ -74,13 +74,16 @@ import Testing
         try shop.send(edit.command)
         let stock = StockLine(sku: ham, location: OrderShop.place, quantity: 50_000)
         try shop.send(.receive(Receive(lines: [stock])))
-        let lines = [ItemLine(sku: OrderShop.lamp, quantity: 8), ItemLine(sku: ham, quantity: 7_250)]
+        let lines = [
+            ItemLine(sku: OrderShop.lamp, quantity: 8), ItemLine(sku: ham, quantity: 7_250),
+        ]
         try shop.send(GrantAllotment(location: OrderShop.place, epoch: 1, lines: lines).command)
         try shop.twin.settle()
         let lister = StoreLister(shop.reader)
         #expect(try lister.storeSummary().summary.allottedUnits == 16)
         let rows = try lister.list(.stores(nil), pageSize: 9, pageToken: nil).list.rows
-        let totals = if case .stores(let all) = rows { all.map(\.agent.allottedUnits) } else { [Quantity]() }
+        let totals =
+            if case .stores(let all) = rows { all.map(\.agent.allottedUnits) } else { [Quantity]() }
         #expect(totals == [16])
         try shop.verify()
     }
@@ -99,7 +102,9 @@ import Testing
             var entry = LedgerEntry.request(request, stamp: LogTime(microseconds: 1))
             entry.featureVersion = .newest
             try twin.apply(entry)
-            if case .refused(let refusal) = twin.log.last?.applied.answer?.outcome { return refusal }
+            if case .refused(let refusal) = twin.log.last?.applied.answer?.outcome {
+                return refusal
+            }
             return nil
         }
         let (ham, depot) = (SKU(unchecked: "ham"), LocationID(unchecked: "depot"))
@@ -110,8 +115,17 @@ import Testing
             UpsertLocation(id: depot, name: "").command,
             SetSupplier(supplier: supplier, name: "Acme", currency: "EUR").command,
             isOrder
-                ? CreatePurchaseOrder(supplier: supplier, location: store, lines: [PurchaseLine(sku: ham, quantity: 2)]).command
-                : CreateTransfer(transfer: transfer, from: depot, to: store, lines: [ItemLine(sku: ham, quantity: 2)]).command,
+                ? CreatePurchaseOrder(
+                    supplier: supplier,
+                    location: store,
+                    lines: [PurchaseLine(sku: ham, quantity: 2)]
+                ).command
+                : CreateTransfer(
+                    transfer: transfer,
+                    from: depot,
+                    to: store,
+                    lines: [ItemLine(sku: ham, quantity: 2)]
+                ).command,
         ]
         for command in commands { #expect(try send(command) == nil) }
         if restarts {
