@@ -9,6 +9,7 @@ package struct TimeArgument: Equatable, Sendable {
     package let time: LogTime
     /// A note that says how the time was interpreted, if the text named no time zone.
     package let note: String?
+    private let text: String
 
     private static let form =
         "a time such as 2026-11-25T18:00:00Z, 2026-11-25 18:00 or 2026-11-25"
@@ -19,7 +20,8 @@ package struct TimeArgument: Equatable, Sendable {
     ///
     /// Without an offset, the time is in `zone`. A date alone means the first moment of that day. If a time occurs
     /// twice because the clocks go back, the earlier one is used. A time that the clocks skip is refused.
-    init(_ text: String, zone: TimeZone) throws {
+    init(_ text: String, zone: TimeZone, of owner: String = "this machine") throws {
+        self.text = text
         let pattern =
             #/
             (\d{4}) - (\d{2}) - (\d{2})
@@ -44,7 +46,7 @@ package struct TimeArgument: Equatable, Sendable {
         let moments = hour == nil ? [clock.startOfDay].compactMap(\.self) : clock.moments
         guard let first = moments.first else {
             throw ValidationError(
-                missing + " in this machine's time zone (\(zone.identifier)), because the clocks "
+                missing + " in \(owner)'s time zone (\(zone.identifier)), because the clocks "
                     + "skip it; choose another time, or add an offset such as Z or +01:00"
             )
         }
@@ -59,8 +61,14 @@ package struct TimeArgument: Equatable, Sendable {
         }
         note =
             offset == nil
-            ? "\(text) was read as \(time.text), using this machine's time zone (\(zone.identifier))."
+            ? "\(text) was read as \(time.text), using \(owner)'s time zone (\(zone.identifier))."
                 + repeated.joined() : nil
+    }
+
+    /// Reads the text again in the time zone of `owner`, such as a store.
+    package func inZone(named name: String, of owner: String) throws -> TimeArgument {
+        guard let zone = TimeZone(identifier: name) else { return self }
+        return try TimeArgument(text, zone: zone, of: owner)
     }
 
     /// Parses a time in the zone that the text names, or else in this machine's zone.

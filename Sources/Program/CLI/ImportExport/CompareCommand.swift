@@ -69,12 +69,13 @@ struct CompareCommand: AsyncParsableCommand {
 
     func validate() throws {
         for text in map { _ = try ColumnMap.parsed(text) }
+    }
+
+    mutating func run() async throws {
+        asOf = try await connection.localTime(asOf) ?? asOf
         guard asOf.time <= .now else {
             throw ValidationError("--as-of \(asOf.time.text) is in the future: check its time zone")
         }
-    }
-
-    func run() async throws {
         if let note = asOf.note { Terminal.err(note) }
         try await ImportJob.reportingFailures(as: connection.output) {
             let table = try await ImportJob.onThread { [file, sheet] in

@@ -302,6 +302,8 @@ struct ExportJournal: AsyncParsableCommand {
     @OptionGroup var options: ExportOptions
 
     func run() async throws {
+        let from = try await options.connection.localTime(from)
+        let until = try await options.connection.localTime(until)
         for note in [from, until].compactMap({ $0?.note }) { Terminal.err(note) }
         var end: Position?
         try await options.run(ExportRows.journal, hasQuantities: true) { client, page in

@@ -117,6 +117,8 @@ struct HistoryCommand: AsyncParsableCommand {
 
     func run() async throws {
         let subject = try subject()
+        let from = try await page.connection.localTime(from, at: location)
+        let until = try await page.connection.localTime(until, at: location)
         try await page.run { client, request in
             try await client.history(
                 HistoryQuestion(

@@ -84,10 +84,11 @@ struct OrderBook: AsyncParsableCommand {
     var lines: [String]
 
     @Option(
-        help: "The ISO 4217 code of the prices' currency, such as EUR.",
+        help:
+            "The ISO 4217 code of the prices' currency, such as EUR. The default is the ledger's.",
         transform: Arguments.currency
     )
-    var currency: String
+    var currency: String?
 
     @Option(help: "The system that took the order, such as a marketplace.")
     var source: Reference
@@ -98,14 +99,14 @@ struct OrderBook: AsyncParsableCommand {
     @OptionGroup var recipient: RecipientOptions
     @OptionGroup var write: WriteOptions
 
-    func validate() throws { _ = try orderLines() }
+    func validate() throws { _ = try currency.map(orderLines) }
 
-    private func orderLines() throws -> [TypedLine<OrderLine>] {
+    private func orderLines(in currency: String) throws -> [TypedLine<OrderLine>] {
         try lines.map { try Arguments.orderLine($0, currency: currency) }
     }
 
     func run() async throws {
-        let lines = try orderLines()
+        let lines = try orderLines(in: await write.currency(currency))
         try await write.run(naming: lines.skus) { measures, _ in
             BookPaidOrder(
                 source: source,

@@ -225,6 +225,7 @@ struct StockAsOf: AsyncParsableCommand {
     }
 
     func run() async throws {
+        let time = try await connection.localTime(time, at: location)
         let moment: PastMoment =
             position.map(PastMoment.position) ?? .time(time?.time ?? LogTime(microseconds: 0))
         let result = try await connection.withClient { client in

@@ -117,7 +117,12 @@ package struct NodeProcess {
             path: data.reports,
             readers: node.reportReaders,
             isEager: configuration.staff != nil
-        )
+        ) { [logger] damage in
+            logger.warning(
+                "the reports' file is damaged, and is being rebuilt",
+                metadata: ["error": "\(damage)"]
+            )
+        }
         http.staff.reports = reports
         http.carts = carts
         http.requestLog = requestLog
