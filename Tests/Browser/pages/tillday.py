@@ -1,4 +1,5 @@
 """A shop's day at the till, played with a scanner's timing."""
+import datetime
 import json
 import os
 import pathlib
@@ -7,6 +8,7 @@ import re
 import signal
 import subprocess
 import time
+import zoneinfo
 
 from playwright.sync_api import expect
 
@@ -15,7 +17,7 @@ from checks.asking import line
 from checks.runner import check, eventually
 from pages.accessible import assert_accessible
 from pages.shop import intercept
-from pages.till import NOTICED_MS, Scanner, _picture, till
+from pages.till import NOTICED_MS, Scanner, _picture, till, till_at
 
 DONE, REFUSED = '.told[data-kind="done"]', '.told[data-kind="refused"]'
 
@@ -264,3 +266,17 @@ def each_scan_finds_its_line_among_many_products_at_the_till(shop):
         times = sorted(page.evaluate("times"))
         print(f"{len(times)} scans among {len(codes)} products: median {times[len(times) // 2]:.0f} ms, "
               f"95 % {times[len(times) * 95 // 100]:.0f} ms, slowest {times[-1]:.0f} ms")
+
+
+@check
+def a_till_in_another_time_zone_uses_its_stores_day(shop):
+    # These two zones never have the same date.
+    store_zone, browser_zone = zoneinfo.ZoneInfo("Pacific/Kiritimati"), "Pacific/Pago_Pago"
+    sku = asking.new_item(shop.node, title="Green tea", price=350)
+    place = asking.new_location(shop.node, name="Porto", time_zone=store_zone.key)
+    asking.ask(shop.node, "Receive", lines=[line(sku, place, 5)])
+    before = datetime.datetime.now(store_zone).date()
+    with till_at(shop, place, sku, timezone_id=browser_zone) as page:
+        expect(page.locator("#store-name")).to_have_text("Porto", timeout=NOTICED_MS)
+        page.get_by_role("radio", name="Daily totals").click()
+        assert page.locator("input[type=date]").input_value() in {str(before), str(datetime.datetime.now(store_zone).date())}

@@ -1,4 +1,4 @@
-"""The ledger's time zone and currency, through the command line of real nodes."""
+"""The ledger's time zone and currency, at real nodes and a store's agent."""
 import datetime
 import os
 import unittest.mock
@@ -6,7 +6,9 @@ import zoneinfo
 
 from checks.apart import apart
 from checks.backup import run
-from checks.runner import check
+from checks.http_reads import http_ask
+from checks.runner import check, eventually
+from checks.store_agent import StoreAgent
 
 # At any moment, the date in at least one of these zones differs from that in UTC.
 EAST, WEST = "Pacific/Kiritimati", "Pacific/Pago_Pago"
@@ -78,4 +80,7 @@ def locations_and_imports_inherit_the_ledgers_zone_and_currency(cluster):
             order = estoque("purchase", "create", "tea=1", "--from", "leaf", "--to", location, "--place")["purchaseOrder"]
             assert order["currency"] == "BRL", order
             assert order["expected"] in {str(day + datetime.timedelta(days=5)) for day in (before, today(name))}, order
+        estoque("location", "edit", "shop", "--time-zone", "")
+        with StoreAgent(own, "shop") as till:
+            eventually(lambda: http_ask(till, "/v1/status").json.get("timeZone") == "America/Sao_Paulo", 45, "the agent has the ledger's zone")
         estoque("cluster", "verify")

@@ -38,6 +38,7 @@ import Testing
         roles: readers
     )
     static let policy = Call(target: "/v1/order-policy", schema: "OrderPolicy", roles: readers)
+    static let settings = Call(target: "/v1/settings", schema: "Settings", roles: readers)
     static let export = Call(
         target: "/v1/customers:export",
         body: #"{"order":"W7"}"#,
@@ -50,7 +51,7 @@ import Testing
         schema: "Erasure",
         roles: [.admin]
     )
-    static let calls = [order, foundOrder, foundSale, policy, export, erase]
+    static let calls = [order, foundOrder, foundSale, policy, settings, export, erase]
 
     private let staff = Staff()
 

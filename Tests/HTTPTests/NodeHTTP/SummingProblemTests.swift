@@ -1,0 +1,17 @@
+import HTTPCommon
+import NIOCore
+import NodeInterface
+import Testing
+
+@testable import NodeHTTP
+
+@Suite struct SummingProblemTests {
+    @Test func `a report that is still being summed is a 503 with its progress`() {
+        var body = ByteBuffer()
+        HTTPProblem(QueryFailure.summing(percent: 77)).encode(into: &body)
+        let text = String(buffer: body)
+        #expect(
+            text.contains(#""status":503,"reason":"NOT_READY""#) && text.contains(#""progress":77"#)
+        )
+    }
+}
