@@ -220,6 +220,10 @@ struct OutboxTests {
         shop.restart()
         shop.settle()
         #expect(shop.core.head.frozen == nil)
+        // The answer is gone with its fact, but the request is still not booked again.
+        let sequence = shop.core.head.sequence
+        #expect(shop.sell(1, id: ids[0]) == .refused(.idempotencyKeyReused(ids[0])))
+        #expect(shop.core.head.sequence == sequence)
         shop.expectAgreement()
     }
 

@@ -118,6 +118,12 @@ extension RefusalCase {
             metadata: ["remaining": "2560", "currency": "EUR"]
         ),
         .init(
+            refusal: .orderNumberTaken(Samples.document),
+            code: 6,
+            reason: "ORDER_NUMBER_TAKEN",
+            metadata: ["order_reference": "note-12"]
+        ),
+        .init(
             refusal: .returnExists(Samples.document),
             code: 6,
             reason: "RETURN_EXISTS",

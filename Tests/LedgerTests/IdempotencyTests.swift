@@ -75,17 +75,49 @@ import Testing
         }
     }
 
-    // MARK: Expiry of answers
+    // MARK: Old answers
 
-    private let day = LedgerLimits.answerRetention.rawValue
+    private let day = LedgerLimits.answerRetentionMin.rawValue
 
-    @Test func `an answer is remembered for a day of log time, after which the request runs again`()
-    {
+    @Test func `invariant 8: a request is booked once, however late it is repeated`() {
         var scene = Scene.stocked()
-        // Add more answers than one entry drops, so that the rules must ignore an expired answer that is still stored.
-        for _ in 0..<(2 * LedgerLimits.answersForgottenPerEntryMax + 10) {
-            scene.run(.adjust(.line(1)), .adjust(.line(-1)))
+        scene.featureVersion = .newest
+        let delivery = Command.receive(.line(4))
+        let batch = Command.batch(.receive(.line(1)), .receive(.line(2)))
+        let first = scene.send(delivery, id: "delivery")
+        scene.send(batch, id: "batch")
+        for days: UInt64 in [1, 400] {
+            scene.pass(milliseconds: days * day + 3_600_000)
+            let again = scene.send(delivery, id: "delivery")
+            #expect(again.replayed && again.position == first.position)
+            #expect(scene.send(batch, id: "batch").replayed)
+            let other = scene.send(.receive(.line(5)), id: "delivery")
+            #expect(other.outcome.refusal?.reason == .idempotencyKeyReused)
+            let request = Request(
+                id: RequestID(unchecked: "delivery"),
+                actor: Actor(unchecked: "till"),
+                command: delivery
+            )
+            #expect(
+                LedgerRules.validate(request, featureVersion: .newest, on: &scene.state).replayed
+            )
         }
+        #expect(scene.level().onHand == 17)
+    }
+
+    @Test func `invariant 12: the rules remember an answer until the horizon passes it`() {
+        var scene = Scene.stocked()
+        scene.featureVersion = .newest
+        scene.run(.setRetention(SetRetention(days: 8)))
+        scene.send(.receive(.line(4)), id: "again")
+        for _ in 1...8 { scene.pass(milliseconds: day) }
+        #expect(scene.send(.receive(.line(4)), id: "again").replayed)
+        scene.pass(milliseconds: day)
+        #expect(!scene.send(.receive(.line(4)), id: "again").replayed)
+    }
+
+    @Test func `an entry of an older feature version runs a request again after a day`() {
+        var scene = Scene.stocked()
         let first = scene.send(.receive(.line(4)), id: "again")
         // The next entry comes one microsecond before the answer is a day old.
         scene.clock = first.logTime.microseconds + day * 1_000 - 1
@@ -99,7 +131,8 @@ import Testing
         #expect(LedgerAudit.check(scene.state) == [])
     }
 
-    @Test func `a request id can be reused for a different command after its answer has expired`() {
+    @Test
+    func `an entry of an older feature version can reuse an id for another command after a day`() {
         var scene = Scene.stocked()
         scene.send(.receive(.line(4)), id: "again")
         scene.pass(milliseconds: day + 1)
@@ -109,41 +142,14 @@ import Testing
     }
 
     @Test
-    func `a sale that is repeated after its answer has expired is refused as an existing sale`() {
+    func
+        `a sale that is repeated after the rules forgot its answer is refused as an existing sale`()
+    {
         var scene = Scene.stocked()
         scene.send(.sell(.line(4)), id: "sale-9")
         scene.pass(milliseconds: day + 1)
         let answer = scene.send(.sell(.line(4)), id: "sale-9")
         #expect(answer.outcome == .refused(.saleExists(SaleID(unchecked: "sale-9"))))
         #expect(scene.level().onHand == 6)
-    }
-
-    @Test func `expired answers are dropped in limited batches while newer answers are kept`() {
-        var scene = Scene.stocked()
-        let atOnce = LedgerLimits.answersForgottenPerEntryMax
-        let opening = scene.state.rememberedAnswerCount
-        for _ in 0..<(2 * atOnce) { scene.run(.receive(.line(1))) }
-        let count = scene.state.rememberedAnswerCount
-        #expect(count == opening + 2 * atOnce)
-        scene.pass(milliseconds: day + 1_000)
-        #expect(scene.state.rememberedAnswerCount == count - atOnce)
-        scene.send(.receive(.line(1)), id: "young")
-        scene.pass(milliseconds: 1)
-        #expect(scene.state.rememberedAnswerCount == 1)
-        #expect(scene.send(.receive(.line(1)), id: "young").replayed)
-    }
-
-    @Test func `dropping the expired answer of a reused request id keeps its newer answer`() {
-        var scene = Scene.stocked()
-        let atOnce = LedgerLimits.answersForgottenPerEntryMax
-        for _ in 0..<atOnce { scene.run(.receive(.line(1))) }
-        scene.send(.receive(.line(1)), id: "again")
-        // The first answer has expired, but the limit per entry delays dropping it until the following entry.
-        scene.clock = scene.state.header.logTime.microseconds + day * 1_000 + 1
-        #expect(!scene.send(.receive(.line(1)), id: "again").replayed)
-        scene.pass(milliseconds: 1)
-        #expect(scene.state.rememberedAnswerCount == 1)
-        #expect(scene.send(.receive(.line(1)), id: "again").replayed)
-        #expect(LedgerAudit.check(scene.state) == [])
     }
 }

@@ -30,6 +30,23 @@ extension JournalRow {
         return nil
     }
 
+    /// The order with a number that the row confirmed or reopened, or nil if there is none.
+    package var numberedOrder: (number: Reference, id: ReservationID)? {
+        guard kind == .confirm || kind == .reopen, let order = reservation,
+            let number = order.orderReference
+        else { return nil }
+        return (number, order.id)
+    }
+
+    /// The answer that the row records for the request with this id, or nil if another event caused the row.
+    package func answer(to id: RequestID) -> RememberedAnswer? {
+        guard case .request(id, let digest, _, let outcome) = cause else { return nil }
+        return RememberedAnswer(
+            digest: digest,
+            answer: Answer(position: position, logTime: logTime, outcome: outcome)
+        )
+    }
+
     /// The id of the sale that the row created or reopened, or nil if there is none.
     public var saleID: SaleID? {
         if kind == .reopen { return changedSale?.id }

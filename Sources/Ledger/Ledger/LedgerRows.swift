@@ -48,6 +48,10 @@ public protocol LedgerRows {
     /// `previous` is the version that was read before, or nil for a new reservation. The next journal row must contain
     /// the reservation, unless it is a hold that another hold replaces.
     mutating func setReservation(_ reservation: Reservation, previous: Reservation?)
+    /// Returns the ids of the orders that were confirmed with this number, in any order.
+    ///
+    /// The result may include retired orders, whose ids other reservations may have taken since.
+    mutating func orders(numbered number: Reference) throws(Failure) -> [ReservationID]
     /// Returns the number of HELD or CONFIRMED reservations that the owner has.
     mutating func openHolds(of owner: Owner) throws(Failure) -> Int
 

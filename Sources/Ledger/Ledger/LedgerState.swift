@@ -59,22 +59,14 @@ public protocol LedgerState: LedgerRows {
 
     /// Returns the answer from the last time that a request with this id was executed.
     ///
-    /// An answer at or before the horizon of `forgetAnswers` may or may not be returned, because the rules ignore it.
+    /// An answer from before the retention horizon may or may not be returned, because the rules ignore it.
     mutating func rememberedAnswer(_ id: RequestID) throws(Failure) -> RememberedAnswer?
-    /// Allows the state to drop the answers that were given at or before `horizon`.
-    ///
-    /// Dropping them has no visible effect, so the state may do it at any time. The rules call this for every entry,
-    /// and `horizon` never decreases.
-    mutating func forgetAnswers(through horizon: LogTime)
 
     /// Announces that the rules of ``FeatureVersion/thirdRelease`` apply, before the first row of each such entry.
     mutating func adoptStoreLinks()
 }
 
 extension LedgerState {
-    /// By default, a state never drops an answer.
-    public mutating func forgetAnswers(through horizon: LogTime) {}
-
     /// By default, a state stores its rows in the same way at every feature version.
     public mutating func adoptStoreLinks() {}
 }

@@ -70,6 +70,8 @@ public enum Refusal: Equatable, Sendable {
     case exceedsPayment(remaining: Money)
     /// A return with this id has already been booked.
     case returnExists(Reference)
+    /// Another order of the shop already has this number.
+    case orderNumberTaken(Reference)
     case supplierNotFound(SupplierID)
     /// This other supplier already has the tax id.
     case supplierExists(SupplierID)
@@ -147,6 +149,7 @@ extension Refusal {
         case invoiceExists
         case measuredItem
         case unitFixed
+        case orderNumberTaken
     }
 
     /// The kind of the refusal, without its details.
@@ -199,6 +202,7 @@ extension Refusal {
         case .notOverdue: .notOverdue
         case .exceedsPayment: .exceedsPayment
         case .returnExists: .returnExists
+        case .orderNumberTaken: .orderNumberTaken
         case .supplierNotFound: .supplierNotFound
         case .supplierExists: .supplierExists
         case .purchaseOrderNotFound: .purchaseOrderNotFound

@@ -39,7 +39,7 @@ extension Movement {
 
 extension JournalRow {
 
-    /// Returns the hashes under which the identity index must list this row, omitting expired request ids.
+    /// Returns the hashes under which the identity index must list this row, omitting forgotten request ids.
     func identities(_ hasher: IdentityHasher, forgotten: UInt64) -> [UInt64] {
         var hashes: [UInt64] = []
         if case .request(let id, digest: _, actor: _, outcome: _) = cause, sequence > forgotten {

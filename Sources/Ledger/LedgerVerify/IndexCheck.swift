@@ -109,9 +109,11 @@ struct IndexCheck {
         else { return }
         // The id of a retired document may be reused.
         guard first.logTime >= horizon else { return }
-        if left.hash & IdentityHasher.permanent == 0 {
+        if left.isRequest {
+            // A row doesn't record its feature version, and older versions forgot an id after a day.
             if case .request(let id, _, _, _) = first.cause,
-                case .request(id, _, _, _) = second.cause
+                case .request(id, _, _, _) = second.cause,
+                first.logTime > second.logTime.earlier(by: LedgerLimits.answerRetentionMin)
             {
                 check.fault(
                     8,

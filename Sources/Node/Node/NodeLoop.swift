@@ -42,6 +42,7 @@ final class NodeLoop {
     private(set) var isStopped = false
 
     private(set) lazy var writes = PendingWrites(self)
+    private(set) lazy var oldRequests = OldRequests(self)
     private(set) lazy var admin = PendingAdminRequests(self)
     private(set) lazy var view = ViewUpdater(self)
     private(set) lazy var connections = PeerConnections(self)

@@ -105,23 +105,37 @@ package final class ReplicaNode: LedgerNode {
             completion(index, .answered(measures.labelling(answer)))
         }
         // Keep the order, so that a session's next message can't overtake a long one that was encoded off the loop.
-        onLoop(inOrder: true) { loop in
-            // The zones of the ledger and its locations can be read only on the loop.
-            let call =
-                requests.contains(where: \.command.usesLocalTime)
-                ? EncodedCall(requests.map(loop.addingLocalTime), options) : call
-            loop.writes.submit(call, deadline: deadline) { index, result in
-                if case .answered(let answer) = result, !answer.levelsToRecall.isEmpty {
-                    loop.recalls.recall(
-                        for: loop.addingLocalTime(to: requests[index]),
-                        after: answer,
-                        deadline: deadline
-                    ) {
-                        finish(index, $0)
-                    }
-                } else {
-                    finish(index, SubmitResult(result))
+        onLoop(inOrder: true) { [self] loop in
+            guard loop.oldRequests.areAbsent(from: requests) else {
+                return commitUnlessOld(requests, options, deadline: deadline, finish)
+            }
+            propose(call, of: requests, on: loop, deadline: deadline, finish)
+        }
+    }
+
+    /// Hands the encoded requests to the core, and recalls allotments for those that need them.
+    func propose(
+        _ call: EncodedCall,
+        of requests: [Request],
+        on loop: NodeLoop,
+        deadline: NIODeadline,
+        _ finish: @escaping @Sendable (Int, SubmitResult) -> Void
+    ) {
+        // The zones of the ledger and its locations can be read only on the loop.
+        let call =
+            requests.contains(where: \.command.usesLocalTime)
+            ? EncodedCall(requests.map(loop.addingLocalTime), call.options) : call
+        loop.writes.submit(call, deadline: deadline) { index, result in
+            if case .answered(let answer) = result, !answer.levelsToRecall.isEmpty {
+                loop.recalls.recall(
+                    for: loop.addingLocalTime(to: requests[index]),
+                    after: answer,
+                    deadline: deadline
+                ) {
+                    finish(index, $0)
                 }
+            } else {
+                finish(index, SubmitResult(result))
             }
         }
     }
@@ -152,18 +166,33 @@ package final class ReplicaNode: LedgerNode {
         onLoop { loop in
             loop.reads.whenReadable(.linearizable, deadline: deadline) { failure in
                 if let failure { return completion(.failure(failure)) }
-                let level = loop.core.featureVersion
-                self.attachDocuments(to: [request], at: level, deadline: deadline) { loop, result in
-                    switch result {
-                    case .success(let whole):
-                        loop.reads.validate(
-                            loop.addingLocalTime(to: whole[0]),
-                            deadline: deadline,
-                            completion
-                        )
-                    case .failure(let failure): completion(.failure(failure))
-                    }
+                self.repeatOldAnswers(to: [request], deadline: deadline) { _, result in
+                    completion(
+                        result.map { answer in
+                            var answer = answer
+                            answer.validated = true
+                            return answer
+                        }
+                    )
+                } new: { _ in
+                    self.dryRunNew(request, deadline: deadline, completion: completion)
                 }
+            }
+        }
+    }
+
+    private func dryRunNew(
+        _ request: Request,
+        deadline: NIODeadline,
+        completion: @escaping @Sendable (Result<Answer, ReadFailure>) -> Void
+    ) {
+        let level = loop.value.withCore { $0.featureVersion }
+        attachDocuments(to: [request], at: level, deadline: deadline) { loop, result in
+            switch result {
+            case .success(let whole):
+                let request = loop.addingLocalTime(to: whole[0])
+                loop.reads.validate(request, deadline: deadline, completion)
+            case .failure(let failure): completion(.failure(failure))
             }
         }
     }

@@ -11,6 +11,8 @@ extension TillResponder {
     func purchase(numbered number: Reference) async throws -> FoundPurchase {
         switch try await agent.purchase(numbered: number) {
         case .found(let found): return found
+        case .ambiguous(let violation):
+            throw HTTPProblem.invalid(violation.field, violation.description)
         case .unknown(let isChecked):
             var problem = HTTPProblem(
                 .saleNotFound,

@@ -106,6 +106,12 @@ def old_rows_move_into_volumes_that_history_exports_returns_and_new_nodes_use(cl
         assert shop("sale", "get", "old-sale")["sale"]["lines"][0]["sold"] == 2
         assert "NOT_KEPT" in shop("watch", "--after", "1", code=1)
 
+        # The first sale is in a volume, where a node finds the answer to its repetition.
+        for flags in ((), ("--validate-only",)):
+            again = shop("stock", "sell", "tea@shop=2", "--request-id", "old-sale", *flags, at=second)
+            assert (again["position"], again["replayed"]) == (sold["position"], True), again
+        assert "IDEMPOTENCY_KEY_REUSED" in shop("stock", "receive", "tea@shop=2", "--request-id", "old-sale", code=1)
+
         # The first delivery is in a volume, so only the node that has dropped it can't recognize it.
         delivery = shop.directory / "delivery.csv"
         delivery.write_text("sku,location,receive\ntea,shop,100\n")

@@ -79,7 +79,9 @@ struct Store {
         let roll = Int.random(in: 0..<100, using: &random)
         if roll < 15, let reservation = held.randomElement(using: &random) {
             return roll < 8
-                ? .confirm(Confirm(reservation: reservation, order: Reference(unchecked: "o-1")))
+                ? .confirm(
+                    Confirm(reservation: reservation, order: Reference(unchecked: reservation.text))
+                )
                 : .extend(Extend(reservation: reservation, ttl: Milliseconds(2_000)))
         }
         if roll < 45, let index = held.indices.randomElement(using: &random) {

@@ -54,8 +54,6 @@ final class FakeCluster: BatchSender, LedgerReader {
     func recover() { state.withLock { $0.hasRecovered = true } }
 
     /// Advances the ledger's clock.
-    ///
-    /// After one day, the ledger has forgotten its request ids.
     func passDays(_ days: UInt64) {
         state.withLock { $0.delay += days * 86_400_000_000 }
         apply(.upsertItem(UpsertItem(sku: SKU(unchecked: "later"), title: "Later")))

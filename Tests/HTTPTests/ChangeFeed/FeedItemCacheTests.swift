@@ -138,3 +138,7 @@ import Testing
         }
     }
 }
+
+extension FeedItemCache {
+    fileprivate func contains(_ sku: SKU) -> Bool { isUsable(sku, at: Position(0)) }
+}

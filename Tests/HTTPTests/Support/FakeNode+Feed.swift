@@ -83,10 +83,11 @@ extension FakeNode.State {
     ) -> HistoryEntry {
         let key = LevelKey(location: LocationKey(1), item: ItemKey(1))
         var located = items[sku]?.level(at: location) ?? level(location.text, onHand: 0)
+        let change = onHand - located.level.onHand
         located.level.onHand = onHand
         located.level.version += 1
         items[sku]?.set(located)
-        let movement = Movement(key: key, onHand: 1, after: located.level)
+        let movement = Movement(key: key, onHand: change, after: located.level)
         var entry = row(.receive, "document", position, sequence)
         entry.row.movements = [movement]
         entry.movements = [NamedMovement(sku: sku, location: location, movement: movement)]

@@ -118,17 +118,18 @@ extension FakeNode: LedgerQueryService {
                 state.books.feed.entries.count <= Int(sequence)
             else { return false }
             let waiter = FakeFeed.Waiter(sequence: sequence, deadline: deadline) { [self] in
-                tell(cursor, completion)
+                tell(cursor, limit: limit, completion)
             }
             state.books.feed.waiters.append(waiter)
             return true
         }
-        guard waits else { return tell(cursor, completion) }
+        guard waits else { return tell(cursor, limit: limit, completion) }
         eventLoop.scheduleTask(deadline: deadline) { [self] in wakeFollowers(now: deadline) }
     }
 
     private func tell(
         _ cursor: ChangeCursor,
+        limit: Int,
         _ completion: @escaping @Sendable (Result<ChangeBatch, QueryFailure>) -> Void
     ) {
         let result = with { state -> Result<ChangeBatch, QueryFailure> in
@@ -141,11 +142,15 @@ extension FakeNode: LedgerQueryService {
                 case .position(let position):
                     UInt64(entries.count { $0.row.position <= position })
                 }
+            // A batch ends with a whole position.
+            let rest = entries.dropFirst(Int(sequence))
+            let end = rest.dropFirst(limit - 1).first?.row.position ?? applied
+            let changes = rest.prefix { $0.row.position <= end }
             return .success(
                 ChangeBatch(
-                    changes: entries.dropFirst(Int(sequence)).map(SharedChange.init),
-                    next: UInt64(entries.count),
-                    position: applied,
+                    changes: changes.map(SharedChange.init),
+                    next: UInt64(changes.endIndex),
+                    position: changes.endIndex == entries.count ? applied : end,
                     applied: applied
                 )
             )

@@ -28,7 +28,8 @@ struct OrderShop {
         featureVersion: FeatureVersion = .newest,
         pageBytes: Int = 4_096,
         archive: VolumeArchive? = nil,
-        volumeDays: UInt32? = nil
+        volumeDays: UInt32? = nil,
+        changingLimits change: (inout DatabaseLimits) -> Void = { _ in }
     ) throws {
         var limits = DatabaseLimits()
         limits.pageBytes = pageBytes
@@ -38,6 +39,8 @@ struct OrderShop {
         limits.volumeRoundMilliseconds = 5
         limits.checkpointMilliseconds = 5
         limits.checkpointPauseMilliseconds = 5
+        limits.completedRows = 8
+        change(&limits)
         directory = try TemporaryDirectory()
         var archive = archive ?? VolumeArchive(beside: directory.path("ledger.db"))
         archive.days = volumeDays
@@ -124,9 +127,9 @@ struct OrderShop {
         )
     }
 
-    /// Reports a sale at the store's till; its id is `sale-` and the receipt number.
-    mutating func sell(receipt: String) throws {
-        let sell = Sell(lines: Self.lines, sale: SaleID(unchecked: "sale-\(receipt)"))
+    /// Reports a sale at the store's till; by default, its id is `sale-` and the receipt number.
+    mutating func sell(receipt: String, id: String? = nil) throws {
+        let sell = Sell(lines: Self.lines, sale: SaleID(unchecked: id ?? "sale-\(receipt)"))
         let fact = Fact(command: .sell(sell), prices: [Self.price], payment: Self.payment(receipt))
         facts += 1
         let submitted = SubmittedFact(

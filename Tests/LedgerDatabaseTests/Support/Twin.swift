@@ -144,10 +144,12 @@ struct Twin {
         try state.rememberedAnswer(id).flatMap(ifNew)
     }
 
-    /// Filters out expired answers, which the two ledgers may drop at different times.
+    /// Filters out the answers from before the horizon, whose rows may have left the database.
     private func ifNew(_ remembered: RememberedAnswer) -> RememberedAnswer? {
-        let horizon = memory.header.logTime.earlier(by: LedgerLimits.answerRetention)
-        return remembered.answer.logTime > horizon ? remembered : nil
+        guard case .retention(let retention)? = memory.storeRecord(.retention) else {
+            return remembered
+        }
+        return remembered.answer.logTime >= retention.horizon ? remembered : nil
     }
 
     private mutating func compareLevels(of item: ItemKey) throws {

@@ -179,7 +179,7 @@ import Testing
     {
         var scene = Scene.stocked()
         scene.send(.receive(.line(1)), id: "again")
-        scene.pass(milliseconds: LedgerLimits.answerRetention.rawValue)
+        scene.pass(milliseconds: LedgerLimits.answerRetentionMin.rawValue)
         scene.send(.receive(.line(1)), id: "again")
         #expect(LedgerAudit.check(scene.state) == [])
         var books = Books()

@@ -116,7 +116,8 @@ extension Command {
     }
 
     static func confirm(_ id: ReservationID) -> Command {
-        .confirm(Confirm(reservation: id, order: .order))
+        let number = id == .first ? .order : Reference(unchecked: "order-\(id)")
+        return .confirm(Confirm(reservation: id, order: number))
     }
 
     static func fulfill(_ id: ReservationID, _ lines: StockLine...) -> Command {

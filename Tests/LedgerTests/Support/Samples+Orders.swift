@@ -134,7 +134,7 @@ extension Samples {
     }
 
     mutating func orderRefusal() -> Refusal {
-        switch Int.random(in: 0..<8, using: &random) {
+        switch Int.random(in: 0..<9, using: &random) {
         case 0: .priceChanged(identifier(), linePrices())
         case 1: .notOverdue(identifier())
         case 2: .exceedsPayment(remaining: amount())
@@ -142,6 +142,7 @@ extension Samples {
         case 4: .alreadyPaid(identifier(), identifier())
         case 5: .measuredItem(identifier())
         case 6: .unitFixed(identifier())
+        case 7: .orderNumberTaken(identifier())
         default: .reservationNotConfirmed(identifier())
         }
     }

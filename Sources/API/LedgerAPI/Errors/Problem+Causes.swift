@@ -161,6 +161,7 @@ package enum MetadataName {
     package static let remaining = "remaining"
     package static let currency = "currency"
     package static let returnID = "return_id"
+    package static let orderReference = "order_reference"
     package static let latestExpireTime = "latest_expire_time_us"
     package static let ownerKind = "owner_kind"
     package static let ownerReference = "owner_reference"

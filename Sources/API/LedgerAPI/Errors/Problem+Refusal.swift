@@ -111,6 +111,11 @@ extension Problem {
                 "the refund exceeds what remains of the payment: \(rest.amount) minor units of \(rest.currency)",
                 [Name.remaining: rest.amount, Name.currency: rest.currency]
             )
+        case .orderNumberTaken(let number):
+            describe(
+                "another order already has the number \(number); confirm this hold with a different number",
+                [Name.orderReference: number]
+            )
         case .returnExists(let id):
             describe("return \(id) is already booked", [Name.returnID: id])
         case .measuredItem(let sku):
@@ -296,6 +301,8 @@ extension Refusal {
                 metadata.reservation.map { .priceChanged($0, problem.currentPrices) }
             case .notOverdue: metadata.reservation.map(Self.notOverdue)
             case .exceedsPayment: metadata.remaining.map(Self.exceedsPayment)
+            case .orderNumberTaken:
+                metadata.identifier(MetadataName.orderReference).map(Self.orderNumberTaken)
             case .returnExists: metadata.identifier(MetadataName.returnID).map(Self.returnExists)
             case .measuredItem: metadata.sku.map(Self.measuredItem)
             case .unitFixed: metadata.sku.map(Self.unitFixed)

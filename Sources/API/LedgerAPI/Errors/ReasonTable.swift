@@ -29,6 +29,7 @@ extension Reason {
     public static let exceedsSoldQuantity = refusal("EXCEEDS_SOLD_QUANTITY", .failedPrecondition, 409, .change, "The quantity exceeds what was sold and not yet returned", of: [.returnGoods], pt: "A quantidade excede o que foi vendido e ainda não devolvido")
     public static let exceedsPayment = refusal("EXCEEDS_PAYMENT", .failedPrecondition, 409, .change, "The refund exceeds what was paid and not yet refunded", of: [.returnGoods], pt: "O reembolso excede o que foi pago e ainda não reembolsado")
     public static let returnExists = refusal("RETURN_EXISTS", .alreadyExists, 409, .change, "A return with this id is already booked", of: [.returnGoods], pt: "Já existe uma devolução com este id")
+    public static let orderNumberTaken = refusal("ORDER_NUMBER_TAKEN", .alreadyExists, 409, .change, "Another order already has this number", of: [.confirm], pt: "Outro pedido já tem este número")
     public static let countOutdated = refusal("COUNT_OUTDATED", .aborted, 409, .reread, "The stock of every line has changed since it was counted", of: [])
     public static let transferNotFound = refusal("TRANSFER_NOT_FOUND", .notFound, 404, .change, "The transfer does not exist", of: [.shipTransfer, .receiveTransfer], pt: "A transferência não existe")
     public static let transferExists = refusal("TRANSFER_EXISTS", .alreadyExists, 409, .change, "A transfer with this id already exists", of: [.createTransfer], pt: "Já existe uma transferência com este id")
@@ -139,7 +140,7 @@ extension Reason {
     package static let all: [Reason] = [
         .insufficientStock, .itemNotFound, .itemArchived, .barcodeTaken, .locationNotFound, .locationClosed, .reservationNotFound,
         .reservationExists, .reservationExpired, .reservationClosed, .reservationNotConfirmed, .alreadyPaid, .maxTTLReached, .holdQuotaExceeded, .exceedsOpenQuantity,
-        .priceChanged, .notOverdue, .exceedsPayment, .returnExists, .versionMismatch, .exceedsUnavailable, .saleNotFound, .saleExists, .exceedsSoldQuantity, .countOutdated,
+        .priceChanged, .notOverdue, .exceedsPayment, .returnExists, .orderNumberTaken, .versionMismatch, .exceedsUnavailable, .saleNotFound, .saleExists, .exceedsSoldQuantity, .countOutdated,
         .transferNotFound, .transferExists, .transferClosed, .exceedsRequested, .exceedsInTransit, .batchRefused, .reasonRequired,
         .supplierNotFound, .supplierExists, .purchaseOrderNotFound, .purchaseOrderState, .exceedsOrdered, .invoiceExists,
         .quantityOverflow, .quantityUnusual, .measuredItem, .unitFixed, .stockRemains, .idempotencyKeyReused, .storeNotRegistered, .storeTaken, .storeFrozen, .epochFenced,

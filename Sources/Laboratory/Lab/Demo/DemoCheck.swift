@@ -18,9 +18,6 @@ struct DemoCheck: Sendable {
     }
 
     private static let requestsPerCall = 250
-    /// The age up to which requests are retried, which is well below the ledger's 24 hours because the audit takes
-    /// time.
-    private static let memory = Milliseconds(72_000_000)
     private static let expiryTimeout = Duration.seconds(20)
 
     /// Runs all checks, with the digests last because the other checks still write to the log.
@@ -36,7 +33,7 @@ struct DemoCheck: Sendable {
 
     /// Retries the recorded requests across all nodes, and expects each original answer, marked as a replay.
     private func checkAnswers() async -> Finding {
-        let entries = rememberedEntries()
+        let entries = records.entries
         var problems = records.unanswered
         for (index, chunk) in entries.chunks(of: Self.requestsPerCall).enumerated() {
             let client = cluster.client(of: [cluster.nodes[index % cluster.nodes.count].rpc])
@@ -55,13 +52,6 @@ struct DemoCheck: Sendable {
                 """,
             problems: problems
         )
-    }
-
-    /// Returns the recorded requests that are recent enough for the ledger to remember, which it does for 24 hours.
-    private func rememberedEntries() -> [DemoRecords.Entry] {
-        let entries = records.entries
-        let newest = entries.map(\.answer.logTime).max() ?? LogTime(microseconds: 0)
-        return entries.filter { $0.answer.logTime.advanced(by: Self.memory) > newest }
     }
 
     private func resend(

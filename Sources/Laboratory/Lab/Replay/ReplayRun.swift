@@ -112,8 +112,10 @@ struct ReplayRun: Sendable {
             lines: order.lines,
             ttl: Self.holdTTL
         )
+        // An invoice may need several reservations, and each of them needs a number of its own.
+        let number = Reference(unchecked: order.id.text)
         guard await done(.reserve(reserve), &tally),
-            await done(.confirm(Confirm(reservation: order.id, order: order.number)), &tally),
+            await done(.confirm(Confirm(reservation: order.id, order: number)), &tally),
             await done(.fulfill(Fulfill(reservation: order.id)), &tally)
         else { return }
         tally.orders += 1

@@ -51,6 +51,7 @@ private enum RefusalTag: UInt8 {
     case notOverdue = 46
     case exceedsPayment = 47
     case returnExists = 48
+    case orderNumberTaken = 53
     case supplierNotFound = 54
     case supplierExists = 55
     case purchaseOrderNotFound = 56
@@ -90,6 +91,7 @@ extension [UInt8] {
             append(.exceedsPayment)
             append(money: remaining)
         case .returnExists(let id): append(.returnExists, id)
+        case .orderNumberTaken(let number): append(.orderNumberTaken, number)
         case .supplierNotFound(let id): append(.supplierNotFound, id)
         case .supplierExists(let id): append(.supplierExists, id)
         case .purchaseOrderNotFound(let id):
@@ -238,6 +240,7 @@ extension ByteCursor {
         case .notOverdue: return .notOverdue(try identifier(bytes))
         case .exceedsPayment: return .exceedsPayment(remaining: try money(bytes))
         case .returnExists: return .returnExists(try identifier(bytes))
+        case .orderNumberTaken: return .orderNumberTaken(try identifier(bytes))
         case .supplierNotFound: return .supplierNotFound(try identifier(bytes))
         case .supplierExists: return .supplierExists(try identifier(bytes))
         case .purchaseOrderNotFound: return .purchaseOrderNotFound(try orderID(bytes))

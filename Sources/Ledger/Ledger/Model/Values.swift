@@ -98,9 +98,10 @@ public enum LedgerLimits {
     /// The highest epoch that a store's agent can reach.
     public static let epochMax: UInt32 = 1_000_000_000
     public static let batchCommandsMax = 100
-    /// The period of log time for which a repeated request gets its original answer: a day.
-    public static let answerRetention = Milliseconds(86_400_000)
-    public static let answersForgottenPerEntryMax = 64
+    /// The period of log time for which the rules of every feature version remember an answer: a day.
+    ///
+    /// From ``FeatureVersion/fourthRelease`` on, they remember it until the retention horizon passes it.
+    public static let answerRetentionMin = Milliseconds(86_400_000)
     /// The latest timestamp that an entry can have: the end of the year 9999.
     public static let stampMax = LogTime(microseconds: 253_402_300_799_999_999)
 }

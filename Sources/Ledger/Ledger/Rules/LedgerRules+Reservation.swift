@@ -48,8 +48,10 @@ extension LedgerRules {
         confirmed.state = .confirmed
         confirmed.orderReference = command.order
         confirmed.recipient = command.recipient
-        if command.recipient != nil, command.order == nil {
-            confirmed.orderReference = orderNumber(state.header, origin)
+        if let number = command.order {
+            if try isTaken(number, origin, &state) { return .refused(.orderNumberTaken(number)) }
+        } else if command.recipient != nil {
+            confirmed.orderReference = try freeOrderNumber(origin, &state)
         }
         if origin.featureVersion >= .thirdRelease,
             let refusal = try agreeOnPrices(

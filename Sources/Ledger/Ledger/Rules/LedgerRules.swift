@@ -22,7 +22,6 @@ public enum LedgerRules {
         state.header = header
         if entry.featureVersion >= .thirdRelease { state.adoptStoreLinks() }
         if header.logTime.midnight > previous { try moveHorizon(after: previous, &state) }
-        state.forgetAnswers(through: header.answerHorizon)
         try expireDue(with: entry, after: previous, &state, &changes)
         switch entry.content {
         case .request(let request, let digest):
@@ -46,7 +45,7 @@ public enum LedgerRules {
     ) throws(State.Failure) -> Answer {
         let digest = request.command.payloadDigest()
         var answer: Answer
-        if let remembered = try remembered(request.id, &state) {
+        if let remembered = try remembered(request.id, featureVersion, &state) {
             answer = replay(remembered, of: request, digest, featureVersion, header: state.header)
         } else {
             let header = state.header
@@ -100,7 +99,7 @@ public enum LedgerRules {
         _ state: inout State,
         _ changes: inout LedgerChanges
     ) throws(State.Failure) -> Answer {
-        if let remembered = try remembered(request.id, &state) {
+        if let remembered = try remembered(request.id, featureVersion, &state) {
             return replay(remembered, of: request, digest, featureVersion, header: state.header)
         }
         let stored = featureVersion >= .thirdRelease ? request.command.storedDigest(digest) : digest
@@ -137,15 +136,31 @@ public enum LedgerRules {
         return Answer(position: position, logTime: logTime, outcome: outcome)
     }
 
-    /// Returns the stored answer to a request, ignoring one that has expired even if the state still has it.
+    /// Returns the stored answer to a request, ignoring one that another node may have dropped already.
+    ///
+    /// Every node has the journal rows since the retention horizon. The node that receives a request looks for an
+    /// older answer itself, before the request enters the log.
     private static func remembered<State: LedgerState>(
         _ id: RequestID,
+        _ featureVersion: FeatureVersion,
         _ state: inout State
     ) throws(State.Failure) -> RememberedAnswer? {
-        guard let remembered = try state.rememberedAnswer(id),
-            remembered.answer.logTime > state.header.answerHorizon
-        else { return nil }
-        return remembered
+        guard let remembered = try state.rememberedAnswer(id) else { return nil }
+        let time = remembered.answer.logTime
+        let isRemembered =
+            featureVersion >= .fourthRelease
+            ? time >= (try state.retention()).horizon
+            : time > state.header.logTime.earlier(by: LedgerLimits.answerRetentionMin)
+        return isRemembered ? remembered : nil
+    }
+
+    /// Returns the answer to a request that repeats the id of an earlier one, without a log entry.
+    package static func replay(
+        _ remembered: RememberedAnswer,
+        of request: Request,
+        header: LedgerHeader
+    ) -> Answer {
+        replay(remembered, of: request, request.command.payloadDigest(), .newest, header: header)
     }
 
     static func replay(
@@ -230,11 +245,6 @@ public enum LedgerRules {
             &state
         )
     }
-}
-
-extension LedgerHeader {
-    /// The time at or before which remembered answers have expired.
-    var answerHorizon: LogTime { logTime.earlier(by: LedgerLimits.answerRetention) }
 }
 
 extension LogTime {

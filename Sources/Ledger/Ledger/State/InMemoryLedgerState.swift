@@ -29,8 +29,7 @@ public struct InMemoryLedgerState: LedgerState, Sendable {
     public private(set) var journal: [JournalRow] = []
     /// The index in `journal` of each request's answer.
     private var answeredAt: [RequestID: Int] = [:]
-    /// The number of rows at the start of the journal whose answers have been dropped.
-    private var forgottenRows = 0
+    private var numberedOrders: [Reference: [ReservationID]] = [:]
     private var offers: [LevelKey: Offer] = [:]
     private var transfers: [TransferID: (transfer: Transfer, time: LogTime)] = [:]
     /// The index in `journal` of the row that created each sale.
@@ -203,14 +202,7 @@ public struct InMemoryLedgerState: LedgerState, Sendable {
     public func openHolds(of owner: Owner) -> Int { openHoldCounts[owner] ?? 0 }
 
     public func rememberedAnswer(_ id: RequestID) -> RememberedAnswer? {
-        guard let index = answeredAt[id],
-            case .request(_, let digest, _, let outcome) = journal[index].cause
-        else { return nil }
-        let row = journal[index]
-        return RememberedAnswer(
-            digest: digest,
-            answer: Answer(position: row.position, logTime: row.logTime, outcome: outcome)
-        )
+        answeredAt[id].flatMap { journal[$0].answer(to: id) }
     }
 
     public mutating func append(_ row: JournalRow) {
@@ -218,23 +210,12 @@ public struct InMemoryLedgerState: LedgerState, Sendable {
         if case .request(let id, _, _, _) = row.cause { answeredAt[id] = journal.count }
         if let id = row.saleID { soldAt[id] = journal.count }
         if let carried = row.reservation { reservations[carried.id]?.carriedAt = row.logTime }
+        if let (number, id) = row.numberedOrder { numberedOrders[number, default: []].append(id) }
         journal.append(row)
     }
 
-    /// The number of answers that have not been dropped yet.
-    public var rememberedAnswerCount: Int { answeredAt.count }
-
-    /// Drops expired answers, oldest first, examining a bounded number of journal rows per call.
-    public mutating func forgetAnswers(through horizon: LogTime) {
-        let end = min(journal.count, forgottenRows + LedgerLimits.answersForgottenPerEntryMax)
-        while forgottenRows < end, journal[forgottenRows].logTime <= horizon {
-            if case .request(let id, _, _, _) = journal[forgottenRows].cause,
-                answeredAt[id] == forgottenRows
-            {
-                answeredAt[id] = nil
-            }
-            forgottenRows += 1
-        }
+    public func orders(numbered number: Reference) -> [ReservationID] {
+        numberedOrders[number] ?? []
     }
 }
 

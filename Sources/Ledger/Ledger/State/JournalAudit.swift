@@ -56,7 +56,8 @@ struct JournalAudit {
             report(9, row, "a hold expired before its time")
         }
         if case .request(let id, digest: _, actor: _, outcome: _) = row.cause {
-            let horizon = row.logTime.earlier(by: LedgerLimits.answerRetention)
+            // A row doesn't record its feature version, and older versions forgot an id after a day.
+            let horizon = row.logTime.earlier(by: LedgerLimits.answerRetentionMin)
             if let before = answered.updateValue(row.logTime, forKey: id), before > horizon {
                 report(8, row, "\(id) was answered twice")
             }

@@ -291,6 +291,11 @@ extension StagedState {
         }
     }
 
+    mutating func orders(numbered number: Reference) throws(Failure) -> [ReservationID] {
+        let staged = reservations.values.filter { $0.orderReference == number }.map(\.id).sorted()
+        return try base.orders(numbered: number) + staged
+    }
+
     mutating func append(_ row: JournalRow) {
         if let id = expectedSale {
             precondition(row.saleID == id, "the journal row after createSale must create that sale")

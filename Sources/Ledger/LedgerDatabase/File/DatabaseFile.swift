@@ -38,6 +38,7 @@ package struct DatabaseFile: Sendable {
         let connection = try openForWriting(user: "preparation")
         try check(connection)
         if verifying { try quickCheck(connection) }
+        try IndexCompletion.run(on: connection, of: self)
         return try DatabaseHeader.read(connection)
     }
 

@@ -193,6 +193,8 @@ package enum Schema {
         \(LaterFields.schema)
         \(LocationFields.schema)
         \(SettingsTable.schema)
+        \(IndexedRequests.schema)
+        \(OrderNumbers.schema)
         \(VolumeTables.schema)
         \(OrderWriter.schema)
         \(OldRows.schema)

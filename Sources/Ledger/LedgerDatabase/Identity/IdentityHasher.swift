@@ -8,9 +8,9 @@ package struct IdentityHasher: Sendable {
     /// The mask of the hash bits in use; it excludes the top bit, so a hash is never negative as a signed integer.
     private let mask: UInt64
 
-    /// The lowest bit of a hash, which is set if its index entry must never expire.
+    /// The lowest bit of a hash, which is set for a document, whose entry lasts while its row is in the database.
     ///
-    /// It is clear for request ids, whose entries are dropped when their answers expire.
+    /// It is clear for request ids, whose entries last until their volume is dropped.
     package static let permanent: UInt64 = 1
 
     /// Creates a hasher that uses the top `bits` of the 63 bits; tests use fewer to force collisions.
@@ -84,10 +84,12 @@ package struct IdentityEntry: IndexEntry, Comparable {
 
     package var key: UInt64 { hash }
 
-    /// Whether the entry belongs to a request whose answer has expired, as have all in rows up to `forgotten`.
+    package var isRequest: Bool { hash & IdentityHasher.permanent == 0 }
+
+    /// Whether the entry belongs to a request in a row up to `forgotten`.
     @inline(__always)
     package func isForgotten(through forgotten: UInt64) -> Bool {
-        hash & IdentityHasher.permanent == 0 && sequence <= forgotten
+        isRequest && sequence <= forgotten
     }
 
     package static func < (left: Self, right: Self) -> Bool {

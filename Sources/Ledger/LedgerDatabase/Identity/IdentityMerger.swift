@@ -43,15 +43,21 @@ final class IdentityMerger {
         var entries: [IdentityEntry] = []
         entries.reserveCapacity(slice.count)
         for bin in slice.bins { entries += bin }
+        try merge(entries, forgotten: forgotten)
+        if let row = slice.supersedes {
+            dropPending.bind(1, row)
+            try dropPending.run()
+        }
+    }
+
+    /// Adds entries to their leaves, from which it drops the requests of rows up to `forgotten`.
+    func merge(_ unsorted: consuming [IdentityEntry], forgotten: UInt64) throws(DatabaseError) {
+        var entries = unsorted
         IndexSort.sort(&entries)
         let cut = try rows.cut().sequence
         var next = 0
         while next < entries.count {
             next = try mergeLeaf(entries, from: next, forgotten, cut)
-        }
-        if let row = slice.supersedes {
-            dropPending.bind(1, row)
-            try dropPending.run()
         }
     }
 
@@ -75,9 +81,10 @@ final class IdentityMerger {
             try IdentityLeaf.merge(bytes, entries[start..<end], forgotten: forgotten)
         }
         leaf.reset()
-        // The leaf is being rewritten anyway, so drop the entries of rows that have left the database.
+        // The leaf is being rewritten anyway, so drop the entries of documents that have left the database.
         var retained = 0
-        for entry in merged where try rows.has(entry.sequence, cut: cut) {
+        for entry in merged {
+            if !entry.isRequest, try !rows.has(entry.sequence, cut: cut) { continue }
             merged[retained] = entry
             retained += 1
         }

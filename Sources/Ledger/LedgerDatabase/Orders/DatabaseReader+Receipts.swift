@@ -38,15 +38,19 @@ extension DatabaseReader {
     ) throws(DatabaseError) -> [JournalRow] {
         let range = IndexTermRange(IndexTerm(hash: hasher.hash(receipt)))
         var found: [JournalRow] = []
-        while found.count < limit,
-            let row = try newestRow(
-                range,
-                before: found.last?.sequence ?? last + 1,
-                behind: floor,
-                where: { $0.receipt == receipt }
-            )
-        {
-            found.append(row)
+        do throws(DatabaseError) {
+            while found.count < limit,
+                let row = try newestRow(
+                    range,
+                    before: found.last?.sequence ?? last + 1,
+                    behind: floor,
+                    where: { $0.receipt == receipt }
+                )
+            {
+                found.append(row)
+            }
+        } catch {
+            guard error.code == .volumeMissing, !found.isEmpty else { throw error }
         }
         return found
     }

@@ -6,6 +6,8 @@ struct LoadedState {
     let header: DatabaseHeader
     let reader: RowReader
     let identityIndex: IdentityIndex
+    let indexedRequests: IndexedRequests
+    let orderNumbers: OrderNumbers
     let filter: IdentityFilter
     let pending: PendingIdentities
     let cutRows: UInt64
@@ -22,18 +24,20 @@ struct LoadedState {
         reader = try RowReader(connection)
         let index = try IdentityIndex(connection)
         let rows = reader
+        let indexed = try IndexedRequests(connection)
         identityIndex = index
+        indexedRequests = indexed
+        orderNumbers = try OrderNumbers(connection)
         let loaded = try connection.transaction("BEGIN") { () throws(DatabaseError) in
             let header = try DatabaseHeader.read(connection)
             // A journal row adds at most two identity entries: one for its request and one for its document.
             let cut = try rows.cut().sequence
+            // An archived row keeps only the entry for its request.
+            let forgotten = try indexed.forgottenRows()
             let identities = try index.load(
-                expected: 2 * Int(header.ledger.journalSequence - cut),
+                expected: 2 * Int(header.ledger.journalSequence - cut)
+                    + Int(cut - min(cut, forgotten)),
                 filterBytesMax: limits.filterBytesMax
-            )
-            let forgotten = try rows.rows(
-                through: header.ledger.logTime.earlier(by: LedgerLimits.answerRetention),
-                of: header.ledger.journalSequence
             )
             let catalogue = (
                 try Self.online(connection), forgotten,

@@ -18,6 +18,7 @@ struct OpenWriteBatch {
     /// The total payload size of the batch's quarantined facts, the only store records that can be large.
     var storeRecordBytes = 0
     var orders: [OrderChange] = []
+    var orderNumbers: [Reference: [OrderNumbers.Entry]] = [:]
     /// The last journal row from before feature version 9, if this batch has the first entry of that version.
     var lastOldRow: UInt64?
     var identities: [IdentityEntry] = []
@@ -34,7 +35,7 @@ struct OpenWriteBatch {
         size.rows =
             items.count + locations.count + levels.count + newLevels.count
             + reservations.count + documents.count + offers.count + storeRecords.count
-            + orders.count
+            + orders.count + orderNumbers.count
         size.bytes =
             journal.bytes.count + size.rows * 96 + storeRecordBytes
             + identities.count * (IdentityLeaf.entryBytes + JournalIndexBlock.entryBytes)

@@ -1,4 +1,5 @@
 package import Ledger
+package import SQLiteSupport
 
 /// Collects the changes of recipients and unpaid orders, which need no cache because the rules never read them.
 extension SQLiteLedgerState {
@@ -35,6 +36,21 @@ extension SQLiteLedgerState {
 
     private mutating func change(_ order: ReservationID, _ kind: OrderChange.Kind) {
         open.orders.append(OrderChange(kind: kind, order: order, row: header.journalSequence + 1))
+    }
+}
+
+/// Finds orders by their numbers, in the write batches that are not committed yet and in SQLite.
+extension SQLiteLedgerState {
+    package func orders(numbered number: Reference) throws(DatabaseError) -> [ReservationID] {
+        var waiting = open.orderNumbers[number] ?? []
+        for sealed in sealed { waiting += sealed.batch.orderNumbers[number] ?? [] }
+        return try orderNumbers.orders(numbered: number) + waiting.map(\.order)
+    }
+
+    mutating func noteOrderNumber(in row: JournalRow) {
+        guard let (number, id) = row.numberedOrder else { return }
+        let entry = OrderNumbers.Entry(order: id, sequence: row.sequence)
+        open.orderNumbers[number, default: []].append(entry)
     }
 }
 

@@ -18,7 +18,7 @@ extension SQLiteLedgerState {
     package mutating func seal(term: UInt64, membership: [UInt8]) -> WriteBatch {
         settleCreated()
         // Ignore a failed read, because the next write batch tries again.
-        try? advanceForgottenRows()
+        try? readArchivedRows()
         let size = open.size
         let firstLevelNumber = lastLevelNumber + 1
         lastLevelNumber += UInt64(open.levels.count)
@@ -62,6 +62,7 @@ extension SQLiteLedgerState {
             },
             holds: holds.takeChanges(),
             orders: open.orders,
+            orderNumbers: open.orderNumbers,
             lastOldRow: open.lastOldRow,
             identities: open.identities,
             indexEntries: open.indexEntries,
@@ -73,8 +74,7 @@ extension SQLiteLedgerState {
                 ),
                 limit: max(limits.identitiesMergedMin, 2 * open.identities.count),
                 pendingRow: pendingRow
-            ),
-            forgottenRows: answers.forgottenRows
+            )
         )
         sealed.append(
             SealedWriteBatch(

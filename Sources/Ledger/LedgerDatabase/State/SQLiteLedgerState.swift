@@ -28,6 +28,8 @@ package struct SQLiteLedgerState: LedgerState {
     let limits: DatabaseLimits
     let reader: RowReader
     let identityIndex: IdentityIndex
+    let indexedRequests: IndexedRequests
+    let orderNumbers: OrderNumbers
     let hasher: IdentityHasher
 
     var itemKeys: RowCache<SKU, ItemKey>
@@ -61,7 +63,8 @@ package struct SQLiteLedgerState: LedgerState {
     /// The ACTIVE locations that sell online, in the order in which they are tried for an order.
     var online: [OnlineLocation]
     var stockOuts: RowCache<ItemKey, StockOuts>
-    var answers: AnswerRetention
+    /// The last journal row whose request the identity index no longer had at the last seal.
+    var forgottenRows: UInt64
     var holds: OpenHolds
     var filter: IdentityFilter
     var pending: PendingIdentities
@@ -108,6 +111,8 @@ package struct SQLiteLedgerState: LedgerState {
         self.limits = limits
         reader = loaded.reader
         identityIndex = loaded.identityIndex
+        indexedRequests = loaded.indexedRequests
+        orderNumbers = loaded.orderNumbers
         hasher = IdentityHasher(bits: limits.identityHashBits)
         holders = RowCache(countMax: limits.itemsMax)
         itemKeys = RowCache(countMax: limits.itemKeysMax)
@@ -123,7 +128,7 @@ package struct SQLiteLedgerState: LedgerState {
         online = loaded.online
         measures = loaded.measures
         stockOuts = RowCache(countMax: limits.itemsMax)
-        answers = AnswerRetention(forgottenRows: loaded.forgottenRows)
+        forgottenRows = loaded.forgottenRows
         holds = loaded.holds
         filter = loaded.filter
         pending = loaded.pending
@@ -172,34 +177,8 @@ package struct SQLiteLedgerState: LedgerState {
         } else if let reservation = row.reservation {
             carry(reservation, row.sequence, row.logTime)
             note(reservation, in: row.sequence)
+            noteOrderNumber(in: row)
         }
-    }
-
-    package mutating func rememberedAnswer(
-        _ id: RequestID
-    ) throws(DatabaseError) -> RememberedAnswer? {
-        let hash = hasher.hash(id)
-        guard filter.mayContain(hash) else { return nil }
-        for sequence in waitingSequences(hash) {
-            if let answer = try answer(to: id, at: sequence) { return answer }
-        }
-        for sequence in try storedSequences(hash) {
-            if let answer = try answer(to: id, at: sequence) { return answer }
-        }
-        return nil
-    }
-
-    private func answer(
-        to id: RequestID,
-        at sequence: UInt64
-    ) throws(DatabaseError) -> RememberedAnswer? {
-        guard let row = try journalRow(sequence),
-            case .request(id, let digest, _, let outcome) = row.cause
-        else { return nil }
-        return RememberedAnswer(
-            digest: digest,
-            answer: Answer(position: row.position, logTime: row.logTime, outcome: outcome)
-        )
     }
 
     /// Returns a journal row from an uncommitted write batch or from SQLite.

@@ -25,6 +25,7 @@ package struct WriteBatch: Sendable {
     let storeRecords: [StoreRecordRow]
     let holds: [HoldRow]
     let orders: [OrderChange]
+    let orderNumbers: [Reference: [OrderNumbers.Entry]]
     /// The last journal row from before feature version 9, if this batch has the first entry of that version.
     let lastOldRow: UInt64?
     let identities: [IdentityEntry]
@@ -33,8 +34,6 @@ package struct WriteBatch: Sendable {
     /// The number of the `identity_pending` row that stores `identities`.
     let pendingRow: UInt64
     let merge: PendingIdentities.Slice?
-    /// The last journal row whose answer has expired.
-    let forgottenRows: UInt64
 
     struct ItemRow: Sendable {
         var key: ItemKey

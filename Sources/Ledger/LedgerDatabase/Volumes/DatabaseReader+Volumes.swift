@@ -73,6 +73,21 @@ extension DatabaseReader {
         }
     }
 
+    /// Returns the answer to a request from the first of these rows that has it, or nil if those were dropped.
+    package func answer(
+        to id: RequestID,
+        among sequences: [UInt64]
+    ) throws(DatabaseError) -> RememberedAnswer? {
+        for sequence in sequences {
+            do {
+                if let answer = try anyRow(sequence).answer(to: id) { return answer }
+            } catch {
+                guard error.code == .notKept else { throw error }
+            }
+        }
+        return nil
+    }
+
     /// Returns the newest journal row between `floor` and `end`, both exclusive, that matches `range` and `isSo`.
     package func newestRow(
         _ range: IndexTermRange,

@@ -78,6 +78,7 @@ struct JournalCutter {
             try connection.prepare("DELETE FROM reservation WHERE key = ?1"),
             try connection.prepare("DELETE FROM document WHERE key = ?1"),
         ]
+        let numbers = try OrderNumbers(connection)
         var fates = try DocumentFates(reader.rows)
         for row in rows {
             switch try fates.follow(row) {
@@ -90,6 +91,9 @@ struct JournalCutter {
             // Most rows are sales without a return, which have no other rows to delete.
             case .ends(.sale, key: row.sequence): break
             case .ends(let document, let key):
+                if case .reservation(let order) = document {
+                    try numbers.remove(order, lastRow: row.sequence)
+                }
                 for statement in byName {
                     statement.bind(1, document.name.text)
                     try statement.run()

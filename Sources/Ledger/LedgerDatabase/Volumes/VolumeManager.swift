@@ -120,6 +120,7 @@ package final class VolumeManager: Sendable {
             let sealed = try reader.rows.volumes?.all() ?? []
             try drop(sealed.prefix { !file.archive.wants($0.end.logTime, horizon: horizon) })
             try dropRecipients(reader)
+            try forgetRequests(reader)
             let status = try reader.retentionReport().report
             let missing = status.missing
             if !missing.isEmpty { report(status, nil) }
@@ -167,6 +168,12 @@ package final class VolumeManager: Sendable {
                 try perform(.dropRecipients(orders))
                 try pause()
             }
+        }
+
+        private func forgetRequests(_ reader: DatabaseReader) throws(DatabaseError) {
+            let dropped = min(try file.archive.dropped(), try reader.rows.cut().sequence)
+            guard dropped > (try IndexedRequests(reader.connection).forgottenRows()) else { return }
+            try perform(.forgetRequests(through: dropped))
         }
 
         /// Fetches the redacted version of an old volume, which is all that other nodes have after their upgrade.

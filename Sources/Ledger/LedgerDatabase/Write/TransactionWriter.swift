@@ -10,6 +10,8 @@ package final class TransactionWriter {
     private let rows: RowWriter
     private let itemEdits: ItemEdits
     private let identities: IdentityMerger
+    private let indexedRequests: IndexedRequests
+    private let orderNumbers: OrderNumbers
     private let journalIndex: JournalIndexWriter
     private let cutter: JournalCutter
     private let orders: OrderWriter
@@ -32,6 +34,8 @@ package final class TransactionWriter {
         case cut
         /// Removes the recipients of orders whose rows were dropped.
         case dropRecipients([ReservationID])
+        /// Lets the identity index drop the requests up to a row, because their volumes were dropped.
+        case forgetRequests(through: UInt64)
 
         // The steps of the ``OldRowUpgrade``.
         case redactOldRows
@@ -53,6 +57,8 @@ package final class TransactionWriter {
         self.connection = connection
         rows = try RowWriter(connection)
         identities = try IdentityMerger(reader.rows, pageBytes: limits.pageBytes)
+        indexedRequests = try IndexedRequests(connection)
+        orderNumbers = try OrderNumbers(connection)
         journalIndex = try JournalIndexWriter(connection, limits)
         setHeader = try connection.prepare(DatabaseHeader.update)
         begin = try connection.prepare("BEGIN IMMEDIATE")
@@ -121,6 +127,8 @@ package final class TransactionWriter {
             try oldRows.note(sealed)
         case .cut: try cutter.cut()
         case .dropRecipients(let dropped): try orders.drop(dropped)
+        case .forgetRequests(let row):
+            try indexedRequests.set(forgottenRows: row, at: header.ledger.position)
         case .redactOldRows: try oldRows.redactNextRows()
         case .adoptOldRows(let rows): try oldRows.adopt(rows)
         case .markOldVolumeRead(let volume): try oldRows.markRead(volume)
@@ -138,6 +146,9 @@ package final class TransactionWriter {
             for row in batch.locations { try rows.write(row) }
             if let last = batch.lastOldRow { try oldRows.begin(through: last) }
             for change in batch.orders { try orders.write(change) }
+            for (number, entries) in batch.orderNumbers.sorted(by: { $0.key < $1.key }) {
+                for entry in entries { try orderNumbers.add(entry, numbered: number) }
+            }
         }
         try writeLevels(batches)
         for row in Self.newest(batches.map(\.reservations), by: \.key) {
@@ -154,7 +165,7 @@ package final class TransactionWriter {
                 try identities.note(batch.identities, row: batch.pendingRow)
             }
             if let slice = batch.merge {
-                try identities.merge(slice, forgotten: batch.forgottenRows)
+                try identities.merge(slice, forgotten: try indexedRequests.forgottenRows())
             }
         }
         if let last = batches.last {
@@ -205,5 +216,6 @@ package final class TransactionWriter {
     private func write(_ header: DatabaseHeader) throws(DatabaseError) {
         header.bind(to: setHeader, cluster: cluster)
         try setHeader.run()
+        try indexedRequests.advance(from: self.header.ledger.position, to: header.ledger.position)
     }
 }

@@ -61,15 +61,20 @@ package struct CustomerFinder {
     /// Returns the orders with a number, which must all be one customer's, so that nobody else is erased or exported.
     private func orders(named text: String) throws -> [Reservation] {
         let number = try Reference(number: text, field: "order")
-        let found = try reader.orders(named: number, limit: .max).map(reader.withRecipient)
-        let known = found.filter { $0.recipient?.isRedacted == false }
-        let contacts = Set(known.compactMap(\.recipient?.contact).map(Self.comparable))
+        let found = try reader.orders(named: number).map(reader.withRecipient)
+        // An order whose recipient is unknown or erased may be anybody's.
+        let contacts = Set(
+            found.map { order in
+                order.recipient.flatMap {
+                    $0.isRedacted ? nil : Self.comparable(contact: $0.contact)
+                }
+            }
+        )
         guard contacts.count <= 1 else {
-            let ids = known.prefix(10).map(\.id.text).joined(separator: ", ")
-            throw LedgerQueryError.malformed(
+            throw LedgerQueryError.ambiguous(
                 field: "order",
-                reason:
-                    "is the number of orders of different customers; use a contact, or one of these ids: \(ids)"
+                "orders of different customers",
+                ids: found.map(\.id.text)
             )
         }
         return found

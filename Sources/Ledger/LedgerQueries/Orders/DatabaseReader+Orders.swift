@@ -24,50 +24,43 @@ extension DatabaseReader {
         ) { $0.carried?.name == name }?.carried
     }
 
-    /// Returns the order with this reservation id, or else the orders with this number, newest first.
-    func orders(named number: Reference, limit: Int) throws -> [Reservation] {
-        let cut = try rows.cut().sequence
+    /// Returns the order with this reservation id, or else all orders with this number.
+    func orders(named number: Reference) throws -> [Reservation] {
         let id = ReservationID(unchecked: number.text)
         var search = VolumeSearch<[Reservation]>()
-        for floor in cut > 0 ? [cut, 0] : [0] {
-            try search.attempt {
-                guard
-                    case .reservation(let order)? = try newestDocument(
-                        .reservation(id),
-                        after: floor
-                    )
-                else { return nil }
-                return order.isOrder ? [order] : nil
-            }
-            // A caller who wants all orders with the number needs the volumes in any case.
-            guard limit == 1 || floor == 0 else { continue }
-            try search.attempt { try orders(numbered: number, after: floor, limit: limit).ifAny }
+        try search.attempt {
+            guard case .reservation(let order)? = try newestDocument(.reservation(id))
+            else { return nil }
+            return order.isOrder ? [order] : nil
         }
-        if cut > 0 { try search.attempt { try openOrders(named: number).reversed().ifAny } }
+        try search.attempt { try openOrders { $0.id == id }.ifAny }
+        try search.attempt { try orders(numbered: number).ifAny }
         return try search.result() ?? []
     }
 
-    /// Returns the orders that got this number in a journal row after `floor`, newest first.
-    ///
-    /// There can be several, because a shop may confirm several holds for one of its own orders. Once an order is
-    /// found, a missing volume ends the search without an error.
-    func orders(
-        numbered number: Reference,
+    /// Returns the newest journal row between `floor` and `end` that gave an order this number.
+    func row(
+        numbering number: Reference,
         after floor: UInt64,
-        limit: Int
-    ) throws(DatabaseError) -> [Reservation] {
+        before end: UInt64
+    ) throws(DatabaseError) -> JournalRow? {
         let range = IndexTermRange(IndexTerm(hash: hasher.hash(number)))
+        return try newestRow(range, before: end, behind: floor) {
+            $0.reservation?.orderReference == number
+        }
+    }
+
+    /// Returns all orders with this number, in the database and in volumes.
+    ///
+    /// There can be several: from different sources, from before numbers had to be unique, or because the first one had
+    /// retired. Once an order is found, a missing volume ends the search without an error.
+    func orders(numbered number: Reference) throws(DatabaseError) -> [Reservation] {
         var end = try header().ledger.journalSequence + 1
-        var found: [Reservation] = []
-        var seen = Set<ReservationID>()
+        var found = try openOrders { $0.orderReference == number }
+        var seen = Set(found.map(\.id))
         do throws(DatabaseError) {
-            while found.count < limit,
-                let row = try newestRow(
-                    range,
-                    before: end,
-                    behind: floor,
-                    where: { $0.reservation?.orderReference == number }
-                ), let numbered = row.reservation
+            while let row = try row(numbering: number, after: 0, before: end),
+                let numbered = row.reservation
             {
                 end = row.sequence
                 guard seen.insert(numbered.id).inserted,
@@ -82,13 +75,9 @@ extension DatabaseReader {
         return found
     }
 
-    /// Returns the open orders with this reservation id or order number that were created before the cut, oldest first.
+    /// Returns the matching open orders that were created before the cut, and a few later ones, oldest first.
     ///
     /// The journal index can't find these if their volume was dropped, but the database keeps them while they are open.
-    func openOrders(named number: Reference) throws(DatabaseError) -> [Reservation] {
-        try openOrders { $0.orderReference == number || $0.id.text == number.text }
-    }
-
     func openOrders(where matches: (Reservation) -> Bool) throws(DatabaseError) -> [Reservation] {
         let statement = try prepare(
             "SELECT chunk, entries FROM hold WHERE chunk <= ?1 ORDER BY chunk"
@@ -116,6 +105,17 @@ extension Reservation {
     var isOrder: Bool {
         state == .confirmed || orderReference != nil || terms != nil
             || lines.contains { $0.fulfilled > 0 }
+    }
+}
+
+extension LedgerQueryError {
+    /// The error for a number in `field` that names several of `what`, which lists the ids that tell them apart.
+    static func ambiguous(field: String, _ what: String, ids: [String]) -> Self {
+        let listed = ids.sorted().prefix(10).joined(separator: ", ")
+        return .malformed(
+            field: field,
+            reason: "is the number of \(ids.count) \(what); use one of these ids: \(listed)"
+        )
     }
 }
 

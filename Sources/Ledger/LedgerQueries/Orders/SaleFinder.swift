@@ -16,6 +16,9 @@ package enum FoundSale: Equatable, Sendable {
 
 /// Finds a sale or an order by any number that a customer may bring, also in volumes.
 package struct SaleFinder {
+    /// The maximum number of journal rows with one receipt number that are compared.
+    private static let receiptRowsMax = 16
+
     private let reader: DatabaseReader
 
     package init(_ reader: DatabaseReader) { self.reader = reader }
@@ -23,7 +26,7 @@ package struct SaleFinder {
     /// Returns what a sale id, reservation id, order number or receipt number names, and the position of the read.
     ///
     /// Clients choose most of these numbers, so one text may be several of them. They are tried in that order, but the
-    /// database is searched before the volumes.
+    /// database is searched before the volumes. An order or receipt number that names several is refused.
     package func find(_ text: String) throws(LedgerQueryError) -> (FoundSale?, Position) {
         let number = try Reference(number: text, field: "number")
         return try reader.runQuery {
@@ -33,7 +36,7 @@ package struct SaleFinder {
             try search.attempt { try withReceipt(number) }
             if cut > 0 {
                 try search.attempt { try named(number, after: 0) }
-                try search.attempt { try reader.openOrders(named: number).last.map { .order($0) } }
+                try search.attempt { try only(reader.orders(named: number)).map { .order($0) } }
             }
             return (try search.result().map(completed), try reader.header().ledger.position)
         }
@@ -43,7 +46,7 @@ package struct SaleFinder {
     package func findOrder(_ text: String) throws(LedgerQueryError) -> (Reservation?, Position) {
         let number = try Reference(number: text, field: "number")
         return try reader.runQuery {
-            let order = try reader.orders(named: number, limit: 1).first
+            let order = try only(reader.orders(named: number))
             return (try order.map(reader.withRecipient), try reader.header().ledger.position)
         }
     }
@@ -55,19 +58,34 @@ package struct SaleFinder {
             try current(.reservation(ReservationID(unchecked: number.text)), after: floor)
         }
         try search.attempt {
-            try reader.orders(numbered: number, after: floor, limit: 1).first.map { .order($0) }
+            // Look at every volume only if the number is an order's, so that a recent receipt needs none.
+            let end = try reader.header().ledger.journalSequence + 1
+            guard try reader.row(numbering: number, after: floor, before: end) != nil else {
+                return nil
+            }
+            return try only(reader.orders(numbered: number)).map { .order($0) }
         }
         return try search.result()
     }
 
+    /// Returns the one order that a number names, and throws if it names several.
+    private func only(_ orders: [Reservation]) throws(LedgerQueryError) -> Reservation? {
+        guard orders.count <= 1 else {
+            throw .ambiguous(field: "number", "orders", ids: orders.map(\.id.text))
+        }
+        return orders.first
+    }
+
     /// Returns the sale or order that a receipt paid for, or else the one that it refunded.
     private func withReceipt(_ number: Reference) throws -> FoundSale? {
-        guard var row = try reader.rows(withReceipt: number, limit: 1).first else { return nil }
+        let rows = try reader.rows(withReceipt: number, limit: Self.receiptRowsMax)
         // The two halves of an exchange share their number, and the customer still has the goods of the sale.
-        if row.kind == .returnGoods {
-            row = try reader.rows(withReceipt: number, limit: 2).first { $0.kind == .sell } ?? row
+        let paid = rows.filter { $0.kind != .returnGoods }
+        let names = Set((paid.isEmpty ? rows : paid).compactMap { $0.carried?.name })
+        guard names.count <= 1 else {
+            throw LedgerQueryError.ambiguous(field: "number", "receipts", ids: names.map(\.id))
         }
-        return try row.carried.flatMap { try current($0.name, after: 0) }
+        return try names.first.flatMap { try current($0, after: 0) }
     }
 
     private func current(_ name: Document.Name, after floor: UInt64) throws -> FoundSale? {
@@ -91,6 +109,16 @@ package struct SaleFinder {
             ) { $0.kind == .sell && $0.saleID == sale.id }
             sale.receipt = created?.madeSale?.receipt
             return .sale(sale)
+        }
+    }
+}
+
+extension Document.Name {
+    fileprivate var id: String {
+        switch self {
+        case .reservation(let id): id.text
+        case .sale(let id): id.text
+        case .transfer(let id): id.text
         }
     }
 }

@@ -57,6 +57,9 @@ final class FeedRecord: Sendable {
         }
     }
 
+    /// Whether the record has the stock of a later position, because that of its own can't be known.
+    var hasLaterStock: Bool { if case .stock(let stock) = content { stock.isLater } else { false } }
+
     /// The item that the record concerns, if any.
     var sku: SKU? {
         switch content {
@@ -111,6 +114,8 @@ struct StockChange: Equatable, Sendable {
     var overall: Availability?
     /// The availability at the location that changed.
     var atLocation: AtLocation?
+    /// Whether this is the stock at a later position than the record's, which `mode=log` must not send.
+    var isLater = false
 
     /// Computes an item's availability over all locations if `overall` is set, and at `location` if one is given.
     init(

@@ -24,7 +24,7 @@ extension FeedRing {
         countMax: Int
     ) -> Search {
         content.withLock { content in
-            let progress = Self.progress(for: filter, content)
+            let progress = Self.progress(for: filter, mode, after: cursor, content)
             guard cursor >= progress.floor else { return .compacted(progress) }
             guard cursor <= progress.position else { return .ahead(progress) }
             let cached = (0..<content.slots.count).partitionPoint { offset in

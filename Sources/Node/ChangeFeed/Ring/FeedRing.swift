@@ -48,6 +48,8 @@ final class FeedRing: Sendable {
         var locationRows = LocationRows()
         /// The gaps after the floor, in order.
         var gaps: [FeedGap] = []
+        /// The numbers of the records with later stock, in order.
+        var withLaterStock = CircularBuffer<UInt64>()
         var progress = Progress(position: Position(0), floor: Position(0), next: 1)
 
         subscript(number: UInt64) -> Slot {
@@ -68,15 +70,32 @@ final class FeedRing: Sendable {
     var progress: Progress { content.withLock { $0.progress } }
     var count: Int { content.withLock { $0.slots.count } }
 
-    /// Returns the progress for one filter, whose floor is raised past any gap that affects the filter.
-    func progress(for filter: FeedFilter) -> Progress {
-        content.withLock { Self.progress(for: filter, $0) }
+    /// Returns the progress for one watcher, whose floor is raised past anything that it would miss.
+    func progress(for filter: FeedFilter, _ mode: FeedMode) -> Progress {
+        content.withLock { Self.progress(for: filter, mode, after: Position(0), $0) }
     }
 
-    static func progress(for filter: FeedFilter, _ content: Content) -> Progress {
+    /// Like `progress(for:_:)`, but the floor is exact only if it is above `cursor`.
+    static func progress(
+        for filter: FeedFilter,
+        _ mode: FeedMode,
+        after cursor: Position,
+        _ content: Content
+    ) -> Progress {
         var progress = content.progress
         if let gap = content.gaps.last(where: { $0.concerns(filter) }) {
             progress.floor = max(progress.floor, gap.position)
+        }
+        guard mode == .log, !content.withLaterStock.isEmpty else { return progress }
+        let keys = filter.keys.map(Set.init)
+        for number in content.withLaterStock.reversed() {
+            let record = content[number].record
+            guard record.position > cursor else { break }
+            guard let key = filter.scope(of: record).flatMap(record.key),
+                keys?.contains(key) ?? true
+            else { continue }
+            progress.floor = max(progress.floor, record.position)
+            break
         }
         return progress
     }
@@ -109,6 +128,7 @@ final class FeedRing: Sendable {
             content.last.removeAll()
             content.locationRows = LocationRows()
             content.gaps.removeAll()
+            content.withLaterStock.removeAll()
             // Skipping a number tells the hubs that they have missed records.
             content.progress.next += 1
             content.first = content.progress.next
@@ -133,6 +153,7 @@ final class FeedRing: Sendable {
             }
         }
         if let location = record.location { content.locationRows.add(number, at: location) }
+        if record.hasLaterStock { content.withLaterStock.append(number) }
         content.slots.append(slot)
         if content.slots.count > recordsMax { dropFirst(&content) }
     }
@@ -143,6 +164,7 @@ final class FeedRing: Sendable {
         where content.last[key] == content.first {
             content.last[key] = nil
         }
+        if record.hasLaterStock { content.withLaterStock.removeFirst() }
         content.locationRows.drop(through: content.first)
         content.first += 1
         content.progress.floor = record.position

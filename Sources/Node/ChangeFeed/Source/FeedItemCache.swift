@@ -9,8 +9,12 @@ struct FeedItemCache {
     struct Entry {
         /// The item, or nil if it doesn't exist.
         var view: ItemView?
-        /// The position at which `view` was read; later movements are applied to it one by one.
+        /// The position whose stock `view` had when it was cached; later movements are applied to it one by one.
         var asOf: Position
+        /// The item as it was read, if it was edited after `asOf`.
+        var laterItem: Item?
+        /// The first position to which the item can be taken back, if it couldn't be when it was read.
+        var unknownUntil: Position?
 
         fileprivate var bytes: Int { view?.memoryBytes ?? 0 }
     }
@@ -28,8 +32,13 @@ struct FeedItemCache {
         youngBytes = 0
     }
 
-    /// Returns whether the item is cached, without counting as a use of it.
-    func contains(_ sku: SKU) -> Bool { young.keys.contains(sku) || old.keys.contains(sku) }
+    /// Returns whether the item is cached, and reading it again wouldn't bring it closer to `position`.
+    ///
+    /// This doesn't count as a use of the item.
+    func isUsable(_ sku: SKU, at position: Position) -> Bool {
+        guard let cached = young[sku] ?? old[sku] else { return false }
+        return cached.unknownUntil.map { position < $0 } ?? true
+    }
 
     subscript(sku: SKU) -> Entry? {
         mutating get { promote(sku).map { young.values[$0] } }
@@ -72,6 +81,20 @@ struct FeedItemCache {
         located.level = movement.after
         // Mutates in place, to avoid copying the levels for each change.
         young.values[index].view?.set(located)
+        return true
+    }
+
+    /// Applies an edit that the item already had when it was read, or returns false if it must be read again.
+    mutating func applyEdit(of sku: SKU, _ position: Position) -> Bool {
+        guard var cached = self[sku] else { return false }
+        if cached.asOf >= position { return true }
+        guard let later = cached.laterItem else { return false }
+        cached.view?.item.version += 1
+        if cached.view?.item.version == later.version {
+            cached.view?.item = later
+            cached.laterItem = nil
+        }
+        set(cached, for: sku)
         return true
     }
 

@@ -28,7 +28,9 @@ extension FeedSource {
             return .waits
         }
         let part = skus.prefix(Self.itemsPerFetch)
-        let outdated = part.filter { sku in (items[sku]?.asOf ?? Position(0)) < position }
+        let outdated = part.filter { sku in
+            (items[sku]?.asOf ?? Position(0)) < position || !items.isUsable(sku, at: position)
+        }
         guard outdated.isEmpty else { return fetch(outdated) }
         for sku in part { append(stockOf: sku, overall: true, at: id, position) }
         guard part.endIndex < skus.endIndex else {

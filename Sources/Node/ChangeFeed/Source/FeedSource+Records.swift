@@ -24,10 +24,12 @@ extension FeedSource {
     }
 
     /// Returns the uncached items of the next rows, so that one query can fetch many of them.
-    private func unknownAhead() -> [SKU] {
+    private func unknownAhead(at position: Position) -> [SKU] {
         var unknown = Set<SKU>()
         for change in rows {
-            unknown.formUnion(change.entry.skus.lazy.filter { !self.items.contains($0) })
+            unknown.formUnion(
+                change.entry.skus.lazy.filter { !self.items.isUsable($0, at: position) }
+            )
             if unknown.count >= Self.itemsPerFetch { break }
         }
         return Array(unknown)
@@ -35,7 +37,9 @@ extension FeedSource {
 
     /// Runs one step of ``continueBatch()``, and returns true if no further step can run now.
     private func convertNextRow() -> Bool {
-        guard !isStopped, case .again = fetchWanted() else { return true }
+        guard !isStopped, case .again = fetchWanted(), case .again = cacheReadItems() else {
+            return true
+        }
         guard let change = rows.first else {
             finishBatch()
             return true
@@ -67,7 +71,9 @@ extension FeedSource {
             return convert(edited: id, isLinkOnly: true, at: position)
         }
         guard !entry.isRefusal else { return .done }
-        guard entry.skus.allSatisfy(items.contains) else { return fetch(unknownAhead()) }
+        guard entry.skus.allSatisfy({ items.isUsable($0, at: position) }) else {
+            return fetch(unknownAhead(at: position))
+        }
         if let sku = entry.editedItem { return convert(edited: sku, at: position) }
         if let id = entry.editedLocation { return convert(edited: id, at: position) }
         if let offer = entry.row.offer { return convert(offer, at: position) }
@@ -100,26 +106,27 @@ extension FeedSource {
         at location: LocationID?,
         _ position: Position
     ) {
-        let stock = StockChange(
+        let cached = items[sku]
+        var stock = StockChange(
             sku,
-            items[sku]?.view,
+            cached?.view,
             overall: overall,
             at: location,
             watermark: watermark(at: position)
         )
+        stock.isLater = (cached?.asOf ?? position) > position
         records.append(FeedRecord(.stock(stock), at: position))
     }
 
     private func convert(edited sku: SKU, at position: Position) -> Conversion {
-        let cached = items[sku]
-        guard let cached, cached.asOf >= position else {
-            priceBefore = cached.map { (sku, $0.view?.item.money) }
+        guard items.applyEdit(of: sku, position), let cached = items[sku] else {
+            priceBefore = items[sku].map { (sku, $0.view?.item.money) }
             return fetch([sku])
         }
         let before = priceBefore
         priceBefore = nil
         guard let view = cached.view else { return .done }
-        let item = view.item
+        let item = cached.laterItem ?? view.item
         records.append(FeedRecord(.item(item), at: position))
         // Skips the price event only if the old price is known and unchanged; a redundant event is harmless.
         if before?.sku != sku || before?.price != item.money {
@@ -152,7 +159,7 @@ extension FeedSource {
 
     static let itemsPerFetch = 64
 
-    /// Loads the `wanted` items into the cache, from a state that includes every published row.
+    /// Reads the `wanted` items into `read`, from a state that includes every published row.
     private func fetchWanted() -> Conversion {
         let part = missing()
         guard !part.isEmpty else { return .again }
@@ -171,12 +178,12 @@ extension FeedSource {
         return .waits
     }
 
-    /// Caches the wanted items that are in the readers' view, and returns a chunk of those that the node must fetch.
+    /// Takes the wanted items that are in the readers' view, and returns a chunk of those that the node must fetch.
     private func missing() -> [SKU] {
         var missing: [SKU] = []
         while let sku = wanted.popLast() {
             if let found = node.itemsInView([sku]) {
-                cache(found, [sku])
+                note(found, [sku])
             } else {
                 missing.append(sku)
                 if missing.count == Self.itemsPerFetch { break }
@@ -186,20 +193,20 @@ extension FeedSource {
     }
 
     private func take(_ found: Stamped<[ItemView?]>, _ skus: [SKU]) {
-        cache(found, skus)
+        note(found, skus)
         continueBatch()
     }
 
-    private func cache(_ found: Stamped<[ItemView?]>, _ skus: [SKU]) {
+    private func note(_ found: Stamped<[ItemView?]>, _ skus: [SKU]) {
         for (sku, view) in zip(skus, found.value) {
-            items.set(FeedItemCache.Entry(view: view, asOf: found.stamp.position), for: sku)
+            read.append((sku, view, found.stamp.position))
         }
     }
 }
 
 extension HistoryEntry {
     /// Whether the row records a refusal, which changed no stock.
-    fileprivate var isRefusal: Bool { row.outcome?.isRefusal == true }
+    var isRefusal: Bool { row.outcome?.isRefusal == true }
 
     /// The items whose state is needed to convert this row.
     fileprivate var skus: [SKU] {
@@ -208,12 +215,12 @@ extension HistoryEntry {
     }
 
     /// The item that the row created or edited, if any.
-    fileprivate var editedItem: SKU? {
+    var editedItem: SKU? {
         row.kind == .upsertItem ? row.document.map { SKU(unchecked: $0.text) } : nil
     }
 
     /// The location that the row created or edited, if any.
-    fileprivate var editedLocation: LocationID? {
+    var editedLocation: LocationID? {
         row.kind == .upsertLocation ? row.document.map { LocationID(unchecked: $0.text) } : nil
     }
 }

@@ -15,7 +15,7 @@ import NodeInterface
 ///                  ├───────▶ retrying ────────────────▶ querying      the query failed
 ///                  ╰───────▶ suspended                                no watchers remain
 /// ```
-/// A record shows the state at its own position, or a later state if the feed had to read the item from the node.
+/// A record shows the stock at its own position. If that can't be known, it shows a later state and is marked so.
 final class FeedSource {
     let eventLoop: any EventLoop
     let node: any LedgerNode
@@ -45,7 +45,13 @@ final class FeedSource {
     var rows: ArraySlice<SharedChange> = []
     var records: [FeedRecord] = []
     var gaps: [FeedGap] = []
-    private var batchEnd = Position(0)
+    /// The position and the sequence number at which the batch ends.
+    private(set) var batchEnd = Position(0)
+    private(set) var batchNext: UInt64 = 0
+    /// The items that were read from the node, and still have to be taken back to the current row.
+    var read: [(sku: SKU, view: ItemView?, readAt: Position)] = []
+    /// The rows up to the node's state, or nil until an item has to be taken back.
+    var later: LaterChanges?
     /// The location that was fetched for the row being converted.
     var fetched: Location?
     /// The previous price of an item that is being read again, for detecting a price change.
@@ -137,7 +143,13 @@ final class FeedSource {
                 return
             }
             cursor = .sequence(batch.next)
-            batchEnd = batch.position
+            (batchEnd, batchNext) = (batch.position, batch.next)
+            // The second condition bounds the memory of a feed that never catches up.
+            if let kept = later,
+                kept.through <= batchEnd || kept.start.rawValue + limits.lagMax < published.rawValue
+            {
+                later = nil
+            }
             rows = batch.changes[...]
             guard !rows.isEmpty else {
                 publish(through: batchEnd)
@@ -202,6 +214,8 @@ final class FeedSource {
         fetched = nil
         remainingSKUs = nil
         wanted = []
+        read = []
+        later = nil
         priceBefore = nil
         pendingProof = nil
         notify()

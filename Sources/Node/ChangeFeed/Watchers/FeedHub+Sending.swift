@@ -101,7 +101,7 @@ extension FeedHub {
         let client = watcher.client
         guard !watcher.isPoll else {
             remove(watcher)
-            let progress = ring.progress(for: watcher.request.filter)
+            let progress = ring.progress(for: watcher.request.filter, watcher.request.mode)
             client?.answer(HTTPProblem.feedCompacted(progress, watcher.request).reply)
             return
         }

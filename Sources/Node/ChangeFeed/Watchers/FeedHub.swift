@@ -92,11 +92,19 @@ package final class FeedHub {
 
     private func deliver(_ item: FeedRing.Update) {
         let record = item.record
+        var unserved: [Watcher] = []
+        // Resetting a watcher changes the index, so it waits until the loop has ended.
+        defer {
+            for watcher in unserved where watcher.state == .live { reset(watcher, .compacted) }
+        }
         index.forEach(concernedBy: record) { watcher in
             // The watcher may already have this change, from its own search of the ring or from its snapshot.
             guard watcher.next <= item.number, record.position > watcher.cursor,
                 let scope = watcher.request.filter.scope(of: record)
             else { return }
+            if record.hasLaterStock, watcher.request.mode == .log {
+                return unserved.append(watcher)
+            }
             let isLast = scope == .overall ? item.overallIsLast : item.atLocationIsLast
             guard isLast || watcher.request.mode == .log else {
                 counts.conflated += 1

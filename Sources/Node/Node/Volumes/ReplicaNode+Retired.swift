@@ -142,7 +142,7 @@ extension Document {
 }
 
 extension QueryFailure {
-    fileprivate var ofRead: ReadFailure {
+    var ofRead: ReadFailure {
         if case .read(let failure) = self { failure } else { .notReady }
     }
 }

@@ -94,7 +94,7 @@ final class PendingWrites {
     }
 
     /// The immediate refusal for every new write, or nil if this node can accept writes.
-    private var refusal: WriteRefusal? {
+    var refusal: WriteRefusal? {
         if node.isStopped || node.reporter.isOutside { return .noLeader }
         return node.health.mustRefuseWrites ? .overloaded : nil
     }

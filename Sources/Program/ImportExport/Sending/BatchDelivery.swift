@@ -32,13 +32,13 @@ struct BatchDelivery {
         for (index, entry) in zip(outdated, compared) {
             entries[index].content = entry.content
             if case .settled(let outcome) = entry.content { outcomesSoFar[index] = outcome }
+            attempts[index] += 1
             renew(index)
         }
         outdated = []
     }
 
     private mutating func renew(_ index: Int) {
-        attempts[index] += 1
         guard case .command(let command, var identity) = entries[index].content else { return }
         identity.tryAgain()
         entries[index].content = .command(command, identity)
@@ -76,10 +76,9 @@ struct BatchDelivery {
                 outcomesSoFar[index] = isEarlier ? .alreadyThere : .imported
                 progress = true
             case .failure(let error):
-                if let refused = error.refused, refused.replayed, refused.position <= start,
-                    attempts[index] + 1 < attemptsMax
-                {
+                if let refused = error.refused, refused.replayed, refused.position <= start {
                     // This is an earlier run's refusal, replayed. Its cause may be fixed, so retry with a new id.
+                    // The ledger remembers every earlier run, so these don't count as attempts.
                     renew(index)
                     progress = true
                 } else if error.refusal?.isStateMismatch == true, attempts[index] + 1 < attemptsMax

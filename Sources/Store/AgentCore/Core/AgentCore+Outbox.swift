@@ -124,7 +124,8 @@ extension AgentCore {
         // Delete a bounded number at a time. Later acknowledgements delete the rest.
         var end = min(through, head.firstRetained + UInt64(LedgerLimits.factsMax) * 2)
         for sequence in head.firstRetained...end {
-            guard let receipt = try staged.fact(sequence)?.till?.receipt else { continue }
+            guard let till = try staged.fact(sequence)?.till, let receipt = till.receipt
+            else { continue }
             if let payment = receipt.payment {
                 // A receipt that a wrong clock has dated in the future must not block the deletion of later facts.
                 if (head.lastSeenTime.earlier(by: settings.receiptRetention)...head.lastSeenTime)
@@ -139,6 +140,7 @@ extension AgentCore {
                 staged.set(nil, AgentKey(.receipt, payment.receipt.text))
             }
             forgetPurchase(receipt)
+            keepRefusing(till)
         }
         staged.forgetFacts(through: end)
         head.firstRetained = end + 1

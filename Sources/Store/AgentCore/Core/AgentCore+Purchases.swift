@@ -6,12 +6,28 @@ extension AgentCore {
     package mutating func purchase(numbered name: Reference) throws(Rows.Failure) -> FoundPurchase?
     {
         var receipt = try self.receipt(named: SaleID(unchecked: name.text))
-        if receipt == nil { receipt = try handOvers(of: name.text).last }
+        if receipt == nil, try ambiguity(of: name) == nil {
+            let handed = try handOvers(of: name.text)
+            receipt = handed.last { $0.origin?.id == name } ?? handed.last
+        }
         guard let receipt, let origin = receipt.origin, var found = try ownPurchase(origin) else {
             return nil
         }
         (found.receipt, found.payment) = (receipt, receipt.payment)
         return found
+    }
+
+    /// Returns why `name` can't be used if it is the number of several orders that this store has handed over.
+    package mutating func ambiguity(of name: Reference) throws(Rows.Failure) -> FieldViolation? {
+        let ids = Set(try handOvers(of: name.text).compactMap(\.origin?.id))
+        guard ids.count > 1, !ids.contains(name),
+            try receipt(named: SaleID(unchecked: name.text)) == nil
+        else { return nil }
+        let listed = ids.map(\.text).sorted().joined(separator: ", ")
+        return FieldViolation(
+            field: "number",
+            description: "is the number of \(ids.count) orders; use one of these ids: \(listed)"
+        )
     }
 
     mutating func ownPurchase(_ origin: ReturnGoods.Origin) throws(Rows.Failure) -> FoundPurchase? {
@@ -61,6 +77,9 @@ extension AgentCore {
     mutating func plan(_ command: ReturnGoods, refund: Payment?) throws(Rows.Failure) -> Planned {
         guard Set(command.lines.map(\.sku)).count == command.lines.count else {
             return .refuse(.malformed("lines", "must not contain the same item twice"))
+        }
+        if case .sale = command.origin, let violation = try ambiguity(of: command.origin.id) {
+            return .refuse(.malformed(violation))
         }
         var goods = command
         for index in goods.lines.indices { goods.lines[index].location = head.location }

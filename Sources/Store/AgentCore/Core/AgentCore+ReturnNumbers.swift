@@ -42,7 +42,7 @@ extension AgentCore {
         switch answer {
         case .found(let document):
             unresolved[index].origin = document.flatMap { FoundPurchase($0)?.origin }
-        case .declined: break
+        case .declined, .ambiguous: break
         default:
             unresolved[index].failures += 1
             if unresolved[index].failures < Self.findAttemptsMax { return try fail() }

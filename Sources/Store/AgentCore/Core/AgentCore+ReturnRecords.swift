@@ -121,6 +121,7 @@ extension AgentCore {
             staged.set(.number(oldest), Self.lastForgotten)
             staged.set(nil, .checkedReturn(oldest))
             index(old, as: nil)
+            if let till = old.till { keepRefusing(till) }
         }
     }
 

@@ -136,6 +136,8 @@ extension AgentCore {
         switch answer {
         case .found(let document?): try identify(index, as: document)
         case .found(nil): try finish(returns.all.remove(at: index), .notFound)
+        case .ambiguous(let violation):
+            try drop(returns.all.remove(at: index), .refused(.malformed(violation)))
         case .applied(let answer, credit: _):
             head.lastSeenTime = laterOfLastSeen(answer.logTime)
             returns.all[index].unanswered -= 1

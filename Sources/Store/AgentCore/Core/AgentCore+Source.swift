@@ -33,7 +33,7 @@ extension AgentCore {
         switch entry.kind {
         case .sale(let number):
             var lines = entry.lines
-            if let number, let order = orders.first(where: { $0.isNamed(number) }) {
+            if let number, let order = orders.only(named: number) {
                 try handOver(&lines, of: order)
             }
             let sell = Sell(
@@ -184,5 +184,13 @@ extension Reservation {
     /// Whether `name` is the order's number or the reservation's id.
     package func isNamed(_ name: Reference) -> Bool {
         orderReference == name || id.text == name.text
+    }
+}
+
+extension [Reservation] {
+    /// Returns the order with this id, or else the order with this number unless several have it.
+    fileprivate func only(named name: Reference) -> Reservation? {
+        let named = filter { $0.isNamed(name) }
+        return named.count == 1 ? named.first : named.first { $0.id.text == name.text }
     }
 }

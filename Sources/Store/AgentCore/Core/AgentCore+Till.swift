@@ -151,8 +151,23 @@ extension AgentCore {
         guard head.lastAnswer > settings.answersMax else { return }
         let oldest = AgentKey(.answerOrder, number: head.lastAnswer - settings.answersMax)
         guard case .name(let name)? = try staged.record(oldest) else { return }
-        staged.set(nil, AgentKey(.answer, name))
+        if case .answer(let old)? = try staged.record(AgentKey(.answer, name)), old.receipt != nil {
+            keepRefusing(old)
+        } else {
+            staged.set(nil, AgentKey(.answer, name))
+        }
         staged.set(nil, oldest)
+    }
+
+    /// Replaces the answer to an accepted request by a refusal that stays for ever, when the answer itself is deleted.
+    ///
+    /// The ledger doesn't know the ids of tills' requests, so only the agent can keep a late retry from being booked.
+    mutating func keepRefusing(_ till: AnsweredTill) {
+        let refusal = TillAnswer.refused(.idempotencyKeyReused(till.request))
+        staged.set(
+            .answer(AnsweredTill(request: till.request, digest: 0, answer: refusal)),
+            AgentKey(.answer, till.request.text)
+        )
     }
 
     /// Decides the sales that have waited too long for a grant as if the agent were offline.

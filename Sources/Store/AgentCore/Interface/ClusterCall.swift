@@ -84,6 +84,8 @@ package enum ClusterAnswer: Equatable, Sendable {
     case items([Item], ofFirst: Int)
     /// The sale or order that was requested, or nil if the ledger has none with that number.
     indirect case found(Document?)
+    /// The requested number is that of several orders or receipts, whose ids the violation lists.
+    indirect case ambiguous(FieldViolation)
     /// The cluster can't find sales yet, or has certainly not applied a return.
     case declined
     /// The call failed, and may or may not have been applied.

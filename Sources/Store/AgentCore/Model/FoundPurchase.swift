@@ -51,9 +51,15 @@ package enum PurchaseLookup: Equatable, Sendable {
     indirect case found(FoundPurchase)
     /// The store has no such receipt; `isChecked` says whether the ledger has confirmed that nobody has.
     case unknown(isChecked: Bool)
+    /// The number is that of several orders or receipts, whose ids the violation lists.
+    case ambiguous(FieldViolation)
 
     /// Combines the store's own receipt with the ledger's answer, which is nil if the ledger wasn't asked.
     package init(own: FoundPurchase?, ledger answer: ClusterAnswer?) {
+        if case .ambiguous(let violation)? = answer {
+            self = .ambiguous(violation)
+            return
+        }
         guard case .found(let document?)? = answer, var found = FoundPurchase(document) else {
             self = own.map { .found($0) } ?? .unknown(isChecked: answer == .found(nil))
             return

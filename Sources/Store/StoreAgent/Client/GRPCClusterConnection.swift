@@ -140,6 +140,8 @@ package final class GRPCClusterConnection: ClusterConnection {
             case .order(let order): return .found(.reservation(order))
             }
         } catch {
+            // The number is well-formed, so the ledger's only objection can be that it names several.
+            if let violation = error.problem.violations.first { return .ambiguous(violation) }
             guard error.reason == .saleNotFound else { throw error }
             return .found(nil)
         }

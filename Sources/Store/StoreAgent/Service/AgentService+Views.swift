@@ -88,10 +88,13 @@ extension AgentService {
     }
 
     package func purchase(numbered number: Reference) async throws(AgentStopped) -> PurchaseLookup {
-        let own = try await query { core throws(DatabaseError) in
-            try core.purchase(numbered: number)
+        let (own, ambiguity) = try await query { core throws(DatabaseError) in
+            (try core.purchase(numbered: number), try core.ambiguity(of: number))
         }
-        let call = ClusterCall(id: 0, payload: .find(own?.id ?? number))
+        if let ambiguity { return .ambiguous(ambiguity) }
+        // Only the ledger knows whether an order at another store has the same number.
+        let name = own?.orderNumber == number ? number : own?.id ?? number
+        let call = ClusterCall(id: 0, payload: .find(name))
         return PurchaseLookup(own: own, ledger: try await ask { await $0.answer(call) })
     }
 

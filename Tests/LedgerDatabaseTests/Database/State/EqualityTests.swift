@@ -16,7 +16,6 @@ struct EqualityTests {
         limits.identitiesPendingMin = 16
         limits.identitiesPendingFraction = 1_000_000
         limits.identitiesMergedMin = 8
-        limits.forgottenStrideRows = 16
         limits.levelSweepChanges = 60...60
         return limits
     }

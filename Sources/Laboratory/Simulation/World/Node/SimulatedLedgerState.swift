@@ -173,9 +173,7 @@ extension SimulatedLedgerState {
         rows.promises(at: level, reserved: reserved, limit: limit)
     }
 
-    mutating func forgetAnswers(through horizon: LogTime) {
-        rows.forgetAnswers(through: horizon)
-    }
+    func orders(numbered number: Reference) -> [ReservationID] { rows.orders(numbered: number) }
 
     func reservation(_ id: ReservationID) -> Reservation? { rows.reservation(id) }
 

@@ -1,0 +1,62 @@
+package import Ledger
+package import SQLiteSupport
+
+/// The row of `indexed_requests`, which says for which journal rows the identity index has the request.
+///
+/// Every transaction copies the header's position into the row. Releases up to 0.3.0 don't, and they drop a request's
+/// entry after a day. So a different position shows that the index must be completed; see ``IndexCompletion``.
+package final class IndexedRequests {
+    static let schema = """
+        CREATE TABLE IF NOT EXISTS indexed_requests (
+            id INTEGER PRIMARY KEY CHECK (id = 1),
+            position INTEGER NOT NULL,
+            forgotten INTEGER NOT NULL
+        ) STRICT;
+        """
+
+    private let connection: Connection
+    private let read: Statement
+    private let move: Statement
+
+    init(_ connection: Connection) throws(DatabaseError) {
+        self.connection = connection
+        read = try connection.prepare("SELECT position, forgotten FROM indexed_requests")
+        move = try connection.prepare(
+            "UPDATE indexed_requests SET position = ?2 WHERE position = ?1"
+        )
+    }
+
+    /// Returns the last row whose request the index may lack, or nil if an older release wrote the file last.
+    package static func forgottenRows(
+        in connection: Connection,
+        at position: Position
+    ) throws(DatabaseError) -> UInt64? {
+        guard try connection.hasTable("indexed_requests"),
+            let row = try IndexedRequests(connection).row(), row.position == position
+        else { return nil }
+        return row.forgotten
+    }
+
+    /// Returns the last journal row whose request the index may lack, because its volume is dropped or missing.
+    func forgottenRows() throws(DatabaseError) -> UInt64 { try row()?.forgotten ?? 0 }
+
+    func advance(from previous: Position, to position: Position) throws(DatabaseError) {
+        move.bind(1, previous.rawValue)
+        move.bind(2, position.rawValue)
+        try move.run()
+    }
+
+    func set(forgottenRows: UInt64, at position: Position) throws(DatabaseError) {
+        let replace = try connection.prepare(
+            "INSERT OR REPLACE INTO indexed_requests VALUES (1, ?1, ?2)"
+        )
+        replace.bind(1, position.rawValue)
+        replace.bind(2, forgottenRows)
+        try replace.run()
+    }
+
+    private func row() throws(DatabaseError) -> (position: Position, forgotten: UInt64)? {
+        defer { read.reset() }
+        return try read.step() ? (Position(read.unsigned(0)), read.unsigned(1)) : nil
+    }
+}
