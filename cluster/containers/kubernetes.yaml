@@ -1,4 +1,5 @@
-# Three nodes, each on a machine of its own: kubectl apply --filename cluster/containers/kubernetes.yaml
+# Three nodes, each on a machine of its own, with TLS, roles and backups. Create the secret estoque-certificates as
+# README.md shows, and then: kubectl apply --filename cluster/containers/kubernetes.yaml
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -58,6 +59,7 @@ spec:
   template:
     metadata:
       labels: {app: estoque}
+      annotations: {kubectl.kubernetes.io/default-container: estoque}
     spec:
       # If two nodes shared a machine, its failure would cost the majority.
       affinity:
@@ -81,7 +83,7 @@ spec:
           # A name without a registry would be pulled from Docker Hub. README.md explains how to use your own registry.
           image: localhost/estoque:latest
           imagePullPolicy: IfNotPresent
-          args: ["node", "start", "--config", "/etc/estoque/$(POD_NAME).json"]
+          args: ["node", "start", "--config", "/etc/estoque/pods/$(POD_NAME).json"]
           env:
             - name: POD_NAME
               valueFrom: {fieldRef: {fieldPath: metadata.name}}
@@ -95,15 +97,15 @@ spec:
             - {name: http, containerPort: 7003}
           # A node doesn't listen until it has read its log.
           startupProbe:
-            httpGet: {path: /livez, port: http}
+            httpGet: {path: /livez, port: http, scheme: HTTPS}
             periodSeconds: 5
             failureThreshold: 120
           # Updates and drains move on when this passes. It keeps passing in an outage, so that stale reads go on.
           readinessProbe:
-            httpGet: {path: /readyz/caught-up, port: http}
+            httpGet: {path: /readyz/caught-up, port: http, scheme: HTTPS}
             periodSeconds: 5
           livenessProbe:
-            httpGet: {path: /livez, port: http}
+            httpGet: {path: /livez, port: http, scheme: HTTPS}
             timeoutSeconds: 5
             failureThreshold: 6
           # The node keeps serving while its address is being removed from the service.
@@ -114,13 +116,38 @@ spec:
           resources:
             requests: {cpu: "1", memory: 2Gi}
             limits: {memory: 2Gi}
-          securityContext:
+          securityContext: &unprivileged
             allowPrivilegeEscalation: false
             capabilities: {drop: [ALL]}
           volumeMounts:
             - {name: data, mountPath: /var/lib/estoque}
-            - {name: settings, mountPath: /etc/estoque}
+            - {name: backups, mountPath: /var/backups/estoque}
+            - {name: certificates, mountPath: /etc/estoque/certificates}
+            - {name: settings, mountPath: /etc/estoque/pods}
+        # Takes a backup at its start and then daily. The node archives every write in between.
+        - name: backup
+          image: localhost/estoque:latest
+          imagePullPolicy: IfNotPresent
+          command:
+            - sh
+            - -c
+            - |
+              trap exit TERM
+              while true; do
+                if estoque backup create /var/backups/estoque --keep 14 --timeout 1m --token-file /var/lib/estoque/admin.token
+                then sleep 86400 & else sleep 60 & fi
+                wait
+              done
+          resources:
+            requests: {cpu: 100m, memory: 256Mi}
+          securityContext: *unprivileged
+          volumeMounts:
+            - {name: data, mountPath: /var/lib/estoque, readOnly: true}
+            - {name: backups, mountPath: /var/backups/estoque}
+            - {name: certificates, mountPath: /etc/estoque/certificates}
       volumes:
+        - name: certificates
+          secret: {secretName: estoque-certificates, defaultMode: 0440}
         - name: settings
           configMap: {name: estoque}
   volumeClaimTemplates:
@@ -130,3 +157,10 @@ spec:
         accessModes: [ReadWriteOnce]
         resources:
           requests: {storage: 20Gi}
+    # Set a storageClassName whose volumes survive the loss of the data's storage.
+    - metadata:
+        name: backups
+      spec:
+        accessModes: [ReadWriteOnce]
+        resources:
+          requests: {storage: 100Gi}

@@ -208,7 +208,7 @@ def office_people_get_and_lose_access_and_the_audit_trail_shows_it(shop):
         row(page, "rui").get_by_role("button", name="New token").click()
         dialog.get_by_role("button", name="Create token").click()
         second = take_token(page)
-        assert second != token and caller(second) == ("store", ["porto"])
+        assert caller(token) == 401 and caller(second) == ("store", ["porto"])
         row(page, "rui").get_by_role("button", name="Change").click()
         dialog.get_by_label("Role").select_option("manager")
         submit(page, "Save")
@@ -232,6 +232,35 @@ def office_people_get_and_lose_access_and_the_audit_trail_shows_it(shop):
         with o.visit("/people", token=o.node.grant("olga", "operator")) as other:
             expect(row(other, "ada")).to_be_visible()
             expect(other.locator("main").get_by_role("button")).to_have_count(0)
+
+
+@check
+def office_admins_stay_signed_in_through_the_first_grant_and_their_own_new_token(shop):
+    with office(shop, is_stocked=False) as o, o.visit("/people") as page:
+        def status(token=None):
+            return o.request("/v1/caller", token=token)[0]
+
+        def renew(is_rotation):
+            row(page, "ada (you)").get_by_role("button", name="New token").click()
+            page.get_by_role("checkbox").set_checked(is_rotation)
+            page.get_by_role("button", name="Create token").click()
+            with page.expect_event("load"):
+                return take_token(page)
+
+        fill_in_access(page, "ada", "admin", [])
+        expect(page.get_by_label("Role").locator("option")).to_have_count(1)
+        intercept(page, "**/v1/access:grant*", lambda route: (route.fetch(), route.abort()), times=1)
+        page.get_by_role("dialog").get_by_role("button", name="Give access").click()
+        with page.expect_event("load"):
+            first = take_token(page)
+        assert (status(), status(first)) == (401, 200)
+
+        page.get_by_role("button", name="Let shoppers in").click()
+        submit(page, "Save")
+        expect(row(page, "Visitors who haven’t signed in")).to_be_visible()
+        second = renew(is_rotation=False)
+        third = renew(is_rotation=True)
+        assert [status(token) for token in (first, second, third)] == [401, 200, 200]
 
 
 @check

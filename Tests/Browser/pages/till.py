@@ -12,13 +12,14 @@ import urllib.request
 from playwright.sync_api import expect
 
 from checks import asking
+from checks.apart import apart
 from checks.asking import line
 from checks.cluster import reserve_ports
 from checks.runner import check, eventually
 from estoque.v1 import commands_pb2
 from pages.accessible import assert_accessible
 from pages.ages import WATCH_AGE
-from pages.shop import WATCH_POLICY, Visitor, intercept
+from pages.shop import WATCH_POLICY, Shop, Visitor, intercept
 
 #: An agent gives up a call to its cluster after some seconds.
 NOTICED_MS = 45_000
@@ -341,7 +342,9 @@ def a_till_that_is_cut_off_says_so_and_what_it_may_still_sell(shop):
 
 @check
 def a_till_that_wants_to_know_who_sells_asks_once(shop):
-    with till(shop, seller="ana") as (page, sku, place):
+    # A grant would turn roles on in the cluster that all checks share.
+    with (apart(shop.cluster, lambda _: ("--access", "open")) as own,
+          till(Shop(own, shop.browser, shop.shots), seller="ana") as (page, sku, place)):
         page.reload()
         scan(page, sku)
         page.locator(".do").click()

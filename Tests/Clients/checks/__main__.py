@@ -13,7 +13,7 @@ from checks import (  # noqa: F401
     proxies, calls, sessions, upgrades, membership, backup, archive, restores, rewinding, rot, halts, processes, privacy, customers, old_orders, disks, volumes, rooms, costs, barcodes, scans, counters,
     cost_movements, cost_access,
     measured, building,
-    runbooks, logs, causes, mixed, security, certificates, production, access, parity, office_api, visitors, staff, lists, reports, days, tills, recalls, payments, returns, order_commands, last_unit,
+    runbooks, logs, causes, mixed, security, certificates, production, access, parity, closed_by_default, office_api, visitors, staff, lists, reports, days, tills, recalls, payments, returns, order_commands, last_unit,
     purchasing, purchasing_files, old_recipients, invoices, webhooks, reordering, feeds, lengths, stalled, hostile, http_hostile, faults, ending)
 
 

@@ -46,14 +46,15 @@ def nodes_and_commands_find_a_name_whose_lookup_takes_longer_than_a_connection_m
             refused = run(own, "item", "list", "--node", f"{host}:{leader}", "--timeout", "2s")
             assert f"{words} {host}" in refused.stderr, refused
         start = run(own, "node", "start", "--id", "a", "--data", names / "a", "--members", f"a=silent.test:{port}",
-                    "--peer-address", f"silent.test:{port}", "--rpc-address", "127.0.0.1:2", "--http-address", "127.0.0.1:3")
+                    "--peer-address", f"silent.test:{port}", "--rpc-address", "127.0.0.1:2", "--http-address", "127.0.0.1:3",
+                    "--access", "open")
         assert "the host name can't be resolved; use --peer-listen 0.0.0.0" in start.stderr, start
 
 
 @check
 def a_member_that_listens_everywhere_advertises_its_address_among_the_members(cluster):
     told = run(cluster, "node", "check-config", "--id", "a", "--data", "a", "--members", "a=alpha:7001",
-               "--peer-address", "0.0.0.0:7001", "--rpc-address", "0.0.0.0:7002", "--http-address", "0.0.0.0:7002")
+               "--peer-address", "0.0.0.0:7001", "--rpc-address", "0.0.0.0:7002", "--http-address", "0.0.0.0:7002", "--access", "open")
     assert "peer address  alpha:7001\npeer listen   0.0.0.0:7001" in told.stdout, told
 
 
@@ -76,7 +77,7 @@ def one_port_speaks_grpc_and_http(cluster):
         # Its first letter is that of HTTP/2's preface.
         slow.sendall(b"P")
         time.sleep(0.1)
-        slow.sendall(b"UT /livez HTTP/1.1\r\nHost: a\r\nContent-Length: 0\r\n\r\n")
+        slow.sendall(b"UT /livez HTTP/1.1\r\nHost: localhost\r\nContent-Length: 0\r\n\r\n")
         assert slow.recv(100).startswith(b"HTTP/1.1 405")
         idle.sendall(b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n" + bytes([0, 0, 0, 4, 0, 0, 0, 0, 0]))
         assert idle.recv(100)[3] == 4, "SETTINGS come first"

@@ -52,7 +52,7 @@ def visit(node, context, session=None):
     with context.wrap_socket(socket.create_connection(address, timeout=10), session=session) as one:
         is_resumed = one.session_reused
         try:
-            one.sendall(b"GET /livez HTTP/1.1\r\nHost: shop\r\n\r\n")
+            one.sendall(b"GET /livez HTTP/1.1\r\nHost: localhost\r\n\r\n")
             response = http.client.HTTPResponse(one)
             response.begin()
             response.read()

@@ -19,8 +19,10 @@ def the_feeds_list_uncapped_stock_and_own_prices_for_callers_with_a_role(cluster
         ledger.run("access", "grant", "anonymous", "--role", "channel")
         reader = ledger.run("access", "grant", "google", "--role", "reader", "--token")["token"]
         ledger.file("own.token", ledger.run("access", "grant", "connect", "--role", "operator", "--token")["token"])
-        with Connector(ledger, "connector", top="feeds = true", cluster='tokenFile = "own.token"') as connector:
+        top = 'feeds = true\nhostNames = ["feeds.example"]'
+        with Connector(ledger, "connector", top=top, cluster='tokenFile = "own.token"') as connector:
             assert connector.get("/feeds/stock.jsonl")[0] == 401
+            assert [connector.get("/metrics", {"Host": host})[0] for host in ("other.example", "feeds.example")] == [403, 200]
             assert connector.get("/feeds/stock.jsonl", {"Authorization": "Bearer " + "0" * 32})[0] == 401
             _, text = connector.get("/feeds/stock.jsonl", {"Authorization": f"Bearer {reader}"})
             stock = {(row["sku"], row["location"]): row["available"] for row in map(json.loads, text.splitlines())}

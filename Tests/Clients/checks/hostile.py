@@ -15,7 +15,7 @@ PREFACE = b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"
 DATA, HEADERS, RST, SETTINGS, PING, WINDOW, CONTINUATION = 0, 1, 3, 4, 6, 8, 9
 END_STREAM, END_HEADERS = 1, 4
 GARBAGE = [
-    b"\0" * 5000, b"\xff" * 5000, b"\r\n" * 3000, b"GET / HTTP/1.1\r\nHost: h\r\n\r\n",
+    b"\0" * 5000, b"\xff" * 5000, b"\r\n" * 3000, b"GET / HTTP/1.1\r\nHost: localhost\r\n\r\n",
     b"\x16\x03\x01\x02\x00\x01\x00\x01\xfc\x03\x03" + bytes(range(256)), b"SSH-2.0-OpenSSH_9.2\r\n",
     b"\x00\x00\x00\x01", b"{\"json\": true}\n", PREFACE, PREFACE + b"\xff" * 2000,
 ]
@@ -253,7 +253,7 @@ def floods_on_the_grpc_port_harm_nobody(cluster):
 
 @check
 def hostile_http_harms_nobody(cluster):
-    host = b"Host: h\r\n"
+    host = b"Host: localhost\r\n"
     node = cluster.nodes[2]
     answered = {
         b"GET /livez HTTP/1.1\r\n" + host + b"X: " + b"x" * 40_000 + b"\r\n\r\n": b"431",

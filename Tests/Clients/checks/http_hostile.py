@@ -15,12 +15,12 @@ from checks.hostile import others_unharmed, throw
 from checks.http_reads import http_ask, is_problem
 from checks.runner import check, eventually
 
-HOST = b"Host: h\r\n"
+HOST = b"Host: localhost\r\n"
 POST = b"POST /v1/availability:batchGet HTTP/1.1\r\n" + HOST
 GET = b"GET /livez HTTP/1.1\r\n" + HOST
 CHUNKED = b"Transfer-Encoding: chunked\r\n\r\n"
 # Would be answered, were it taken for a request of its own.
-SMUGGLED = b"GET /livez HTTP/1.1\r\nHost: h\r\n\r\n"
+SMUGGLED = b"GET /livez HTTP/1.1\r\nHost: localhost\r\n\r\n"
 
 
 def served(files):
@@ -57,7 +57,7 @@ def no_request_hides_in_another_ones_body(cluster):
         POST + CHUNKED + b"0\r\n" + b"T: x\r\n" * 3000 + b"\r\n",
         b"POST /v1/availability:batchGet HTTP/1.0\r\n" + HOST + CHUNKED + b"0\r\n\r\n",
         GET + b"Content-Length: 5\r\n\r\nhello", GET + b"X: a\r\n b\r\n\r\n", GET + b"X: a\0b\r\n\r\n",
-        GET + b": a\r\n\r\n", b"GET /livez HTTP/1.1\nHost: h\n\n", b"GET /livez HTTP/1.1\rHost: h\r\r",
+        GET + b": a\r\n\r\n", b"GET /livez HTTP/1.1\nHost: localhost\n\n", b"GET /livez HTTP/1.1\rHost: localhost\r\r",
         b"GET /livez HTTP/2.0\r\n" + HOST + b"\r\n", b"GET /livez\r\n\r\n",
         b"get /livez HTTP/1.1\r\n" + HOST + b"\r\n", b"GET\t/livez\tHTTP/1.1\r\n" + HOST + b"\r\n",
         b"A" * 5000 + b" /livez HTTP/1.1\r\n" + HOST + b"\r\n",
@@ -272,7 +272,7 @@ def pipelines_are_answered_in_order(cluster):
 
     def pipeline(turn):
         asked = b"".join(
-            f"GET {path} HTTP/1.1\r\nHost: h\r\nAccept-Encoding: gzip\r\n\r\n".encode()
+            f"GET {path} HTTP/1.1\r\nHost: localhost\r\nAccept-Encoding: gzip\r\n\r\n".encode()
             for path in paths) * 40
         received = throw(node.http_port, asked, patience=15)
         assert statuses(received) == codes * 40, (turn, len(statuses(received)))

@@ -52,7 +52,7 @@ def head_is_answered_wherever_get_is_described(cluster):
         if "get" not in methods:
             continue
         path = path.replace("{", "").replace("}", "")
-        status, head, body = until_closed(node.http_port, f"HEAD {path} HTTP/1.1", "Host: a", "Connection: close")
+        status, head, body = until_closed(node.http_port, f"HEAD {path} HTTP/1.1", "Host: localhost", "Connection: close")
         assert body == b"", (path, body)
         if path == "/v1/changes":
             assert status == 200 and "text/event-stream" in head, head

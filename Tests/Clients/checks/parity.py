@@ -124,7 +124,10 @@ def grpc_and_http_refuse_the_same_callers(cluster):
             request = cluster_pb2.GetStatusRequest(of_leader=of_leader)
             public = node.cluster.GetStatus(request, timeout=5)
             assert public.leader_id and not public.members and not public.cluster_id, public
-            assert node.cluster.GetStatus(request, timeout=5, metadata=tuple(bearer(tokens["reader"]).items())).members
+            for caller, token in tokens.items():
+                status = node.cluster.GetStatus(request, timeout=5, metadata=tuple(bearer(token).items()))
+                is_shown = http_ask(node, "/v1/cluster", headers=bearer(token)).status == 200
+                assert status.leader_id and status.cluster_id and bool(status.members) == bool(status.versions) == is_shown, caller
 
 
 def by_http(node, kind, fields, secret, headers):
@@ -343,7 +346,7 @@ def requests_are_logged_with_their_address_and_trace_ids_and_without_secrets(clu
 
 @check
 def a_ledger_with_grants_warns_when_it_is_served_open(cluster):
-    with cluster.alone("open") as node:
+    with cluster.alone("open", "--access", "open") as node:
         def unenforced(count):
             return f"\nestoque_access_grants_unenforced {count}\n".encode() in http_ask(node, "/metrics").body
 
@@ -354,5 +357,5 @@ def a_ledger_with_grants_warns_when_it_is_served_open(cluster):
         node.process.terminate()
         node.process.wait()
         node.channel.close()
-        node.start(cluster.binary, f"open=127.0.0.1:{node.peer_port}")
+        node.start(cluster.binary, f"open=127.0.0.1:{node.peer_port}", settings=("--access", "open"))
         eventually(lambda: node.log.count("NODE IS OPEN") == 2, 30, "the warning comes at the start, too")

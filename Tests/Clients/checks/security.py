@@ -61,11 +61,11 @@ def a_cluster_changes_over_to_tls_and_roles_while_it_sells(cluster):
     folders.nodes()
     with apart(cluster) as own:
         with selling(own) as location:
-            restart(own, lambda node: folders.settings(node, "--allow-plaintext"))
+            restart(own, lambda node: folders.settings(node, "--allow-plaintext", "--access", "open"))
             for node in own.nodes:
                 node.credentials = folders.credentials()
                 node.call()
-            restart(own, folders.settings)
+            restart(own, lambda node: folders.settings(node, "--access", "open"))
             granted = subprocess.run(
                 [cluster.binary, "access", "grant", "till", "--role", "store", "--location", location,
                  "--node", f"127.0.0.1:{own.nodes[0].rpc_port}", "--certificates", str(folders.directory / "till")],

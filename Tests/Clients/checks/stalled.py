@@ -37,7 +37,7 @@ def grpc_calls():
 
 
 def http_get(path):
-    return f"GET {path} HTTP/1.1\r\nHost: h\r\n\r\n".encode()
+    return f"GET {path} HTTP/1.1\r\nHost: localhost\r\n\r\n".encode()
 
 
 def http_body(path):

@@ -9,10 +9,12 @@ extension ByteBuffer {
     package mutating func writeAnswer(
         _ answer: Answer,
         to command: Command,
-        measures: MeasureDirectory
+        measures: MeasureDirectory,
+        note: String? = nil
     ) {
         writeStaticString("{")
         writeCommitFields(of: answer)
+        if let note { writeText(",\"note\":", note) }
         switch answer.outcome {
         case .levels(let levels):
             if case .sell(let sell) = command { writeText(",\"sale\":", sell.sale?.text) }

@@ -152,9 +152,11 @@ extension OpenAPI {
                 "supplier": ref("Supplier"),
                 "purchaseOrder": ref("PurchaseOrder"),
                 "version": ref("Version"),
+                "note": typed("string", "For the ledger's first grant: what to do next."),
             ],
             optional: [
-                "sale", "lines", "returnedOf", "reservation", "transfer", "offer", "supplier",
+                "note", "sale", "lines", "returnedOf", "reservation", "transfer", "offer",
+                "supplier",
                 "purchaseOrder", "version",
             ]
         ),

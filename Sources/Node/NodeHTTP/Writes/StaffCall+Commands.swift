@@ -23,6 +23,7 @@ extension StaffCall {
         } else {
             try checkIsStillOpen(to: command)
         }
+        let note = note(about: command)
         let result = await node.submit(ledgerRequest, deadline)
         if case .setAccess(let change) = command { audit(change, result) }
         if case .answered(let answer) = result,
@@ -32,10 +33,20 @@ extension StaffCall {
         }
         let answer = try result.acceptedAnswer()
         var body = ByteBuffer()
-        body.writeAnswer(answer, to: command, measures: measures)
+        body.writeAnswer(answer, to: command, measures: measures, note: note)
         var reply = Reply(status: 200, contentType: "application/json", body: body)
         reply.fields.append(("estoque-position", "\(answer.position.rawValue)"))
         return reply.response(isShared: false)
+    }
+
+    /// Returns the advice that comes with the ledger's first grant.
+    private func note(about command: Command) -> String? {
+        guard case .setAccess(let change) = command, change.role != nil, services.grants.count == 0
+        else { return nil }
+        return """
+            Roles are now enforced, except by nodes and agents that run with --access open. Send your token as \
+            Authorization: Bearer. Shoppers need a grant of the role channel to the name anonymous.
+            """
     }
 
     /// Checks a command that was admitted while roles weren't enforced.

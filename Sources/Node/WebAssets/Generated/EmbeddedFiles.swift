@@ -2292,6 +2292,7 @@ export const portuguese = {
   "The locations to which the caller is limited. Null means all.":
     "Os locais a que quem chama está limitado. Nulo significa todos.",
   "Writes need a leader.": "As escritas precisam de um líder.",
+  "For the ledger's first grant: what to do next.": "Na primeira concessão de acesso: o que fazer em seguida.",
   "Whether this node enforces roles now.": "Se este nó verifica perfis agora.",
   "For admins. The ledger's first grant turns roles on, so it must be `admin` with a `token`. Shoppers then need the role `channel` for the name `anonymous`.":
     "Para administradores. A primeira concessão ativa os perfis, então deve ser `admin` com um `token`. Os clientes da loja passam a precisar do perfil `channel` para o nome `anonymous`.",
@@ -7786,9 +7787,10 @@ addWords({
     "Este é o seu próprio acesso. Se abrir mão dele, só outro administrador poderá restaurá-lo."],
   peopleRenew: ["New token", "Novo token"],
   peopleRenewTitle: ["New token for {name}", "Novo token para {name}"],
-  peopleRenewLead: [
-    "The latest token stays valid beside the new one. If a token was stolen, revoke the access and give it again instead.",
-    "O token mais recente continua válido junto com o novo. Se um token foi roubado, revogue o acesso e conceda-o de novo."],
+  peopleRenewLead: ["The present token stops working at once.", "O token atual deixa de funcionar imediatamente."],
+  peopleRotate: [
+    "Keep the present token valid until the next one, for a program that must not stop",
+    "Manter o token atual válido até o próximo, para um programa que não pode parar"],
   peopleRenewSubmit: ["Create token", "Criar token"],
   peopleRevoke: ["Revoke", "Revogar"],
   peopleRevokeTitle: ["Revoke access: {name}", "Revogar acesso: {name}"],
@@ -7808,6 +7810,18 @@ addWords({
   peopleNotEnforced: [
     "This server doesn’t check roles, so anyone who reaches it can do everything. These roles apply once your administrator turns the check on.",
     "Este servidor não verifica perfis, então qualquer pessoa que o acesse pode fazer tudo. Os perfis passam a valer quando o administrador ativar a verificação."],
+  peopleNotEnforcedYet: [
+    "Anyone who reaches this server can do everything. Give yourself access first, and from then on everybody must sign in.",
+    "Qualquer pessoa que acesse este servidor pode fazer tudo. Conceda acesso a si mesmo primeiro; a partir daí, todos precisarão entrar."],
+  peopleFirstLead: [
+    "The first access is your own, as an administrator, and you stay signed in with it. Staff, tills and shoppers then need access too.",
+    "O primeiro acesso é o seu, como administrador, e você continua conectado com ele. Depois, a equipe, os caixas e os clientes também precisam de acesso."],
+  peopleShoppersRefused: [
+    "Shoppers can’t use the storefront without signing in.", "Os clientes não conseguem usar a loja virtual sem entrar."],
+  peopleShoppersAdmit: ["Let shoppers in", "Liberar para clientes"],
+  peopleShoppersLead: [
+    "Anyone can then see products and availability, and fill a cart.",
+    "Qualquer pessoa poderá ver os produtos e a disponibilidade, e montar um carrinho."],
   peopleEmpty: ["Nobody has a role yet", "Ninguém tem perfil ainda"],
   peopleEmptyHint: [
     "Give each employee their own access, so that the history shows who did what.",
@@ -7835,12 +7849,14 @@ name: "office-people.js",
 text: ##"""
 // The back office's screen "People": who has which role, and the audit trail.
 import "./office-people-words.js";
+import { post, uuid } from "./api.js";
 import { h } from "./dom.js";
 import { allLocations, locationName, may, read, session } from "./office-data.js";
 import { checkbox, dialog, field, input, Invalid, select } from "./office-forms.js";
 import { button, card, emptyState, notice, table, tabs } from "./office-parts.js";
 import { auditTrail } from "./office-people-audit.js";
 import { write } from "./office-write.js";
+import { signInWith } from "./signin.js";
 import { named, t } from "./text.js";
 
 /** @typedef {{ name: string, role: string, locations: string[], tokens: number }} Grant */
@@ -7850,6 +7866,7 @@ const ROLES = ["store", "manager", "admin", "operator", "channel", "reader"];
 const VISITORS = "anonymous";
 const VISITOR_ROLES = ["channel", "reader"];
 const LOCATIONS_NAMED = 4;
+const TIMEOUT = 12_000;
 
 /** The page makes the token, so that repeating a request of unknown outcome grants the same one. */
 const newToken = () => `estoque-${Array.from(crypto.getRandomValues(new Uint8Array(32)), (byte) => byte.toString(16).padStart(2, "0")).join("")}`;
@@ -7872,7 +7889,7 @@ function showToken(name, token) {
     // Over plain HTTP a browser offers no clipboard, but the token is now selected.
     status.textContent = t(await navigator.clipboard?.writeText(token).then(() => "peopleCopied", () => null) ?? "peopleCopyByHand");
   };
-  dialog({
+  return dialog({
     title: t("peopleTokenTitle", { name }), lead: t("peopleTokenLead"),
     body: [field(t("token"), control, t("peopleTokenHint", { address: `${location.origin}/office` })), status],
     actions: button(t("peopleCopy"), copy, { kind: "primary" }),
@@ -7880,11 +7897,30 @@ function showToken(name, token) {
 }
 
 /**
+ * Grants access with a new token, closes the form and shows the token.
+ * @param {HTMLDialogElement} form
+ * @param {{ name: string, token: string, role: string, locations?: string[], rotate?: boolean }} request
+ * @param {boolean} isOwn Whether the grant ends the page's present access, so that it must sign in with the token.
+ */
+async function grantToken(form, request, isOwn) {
+  if (isOwn) {
+    const failure = await post("/v1/access:grant", request, TIMEOUT, { "idempotency-key": uuid() }).then(() => null, (error) => error);
+    // If the answer was lost, a retry is refused. Only the new token can show that the grant was applied.
+    if (!await signInWith(request.token) && failure) throw failure;
+  } else {
+    await write("/v1/access:grant", request);
+  }
+  form.close();
+  const shown = showToken(request.name, request.token);
+  if (isOwn) shown.addEventListener("close", () => location.reload());
+}
+
+/**
  * Returns the fields for a role and its stores, and a function that reads them.
  * @param {Grant} [grant]
+ * @param {string[]} [roles]
  */
-function roleFields(grant) {
-  const roles = grant?.name === VISITORS ? VISITOR_ROLES : ROLES;
+function roleFields(grant, roles = grant?.name === VISITORS ? VISITOR_ROLES : ROLES) {
   const role = select("role", roles.map((one) => [one, t(`officeRole_${one}`)]), { value: grant?.role });
   const roleField = field(t("peopleRole"), role, t(`peopleRole_${role.value}`));
   // A grant may name a location that doesn't exist yet, and saving must not drop it.
@@ -7906,24 +7942,24 @@ function roleFields(grant) {
   return { nodes: [roleField, stores], values };
 }
 
-/** @param {() => Grant[]} grants */
-function add(grants) {
+/** @param {() => { enforced: boolean, grants: Grant[] }} access */
+function add(access) {
+  const isFirst = !access().enforced && !access().grants.length;
   const token = newToken();
   const name = input("name", { required: true, maxlength: 64, autocapitalize: "none", spellcheck: "false" });
-  const role = roleFields();
+  const role = roleFields(undefined, isFirst ? ["admin"] : ROLES);
   let sent = "";
   const node = dialog({
-    title: t("peopleAdd"), submit: t("peopleAdd"), body: [field(t("peopleName"), name, t("peopleNameHint")), role.nodes],
+    title: t("peopleAdd"), lead: isFirst ? t("peopleFirstLead") : "", submit: t("peopleAdd"),
+    body: [field(t("peopleName"), name, t("peopleNameHint")), role.nodes],
     action: async (values) => {
       if (!/^[!-~]+$/.test(values.name)) throw new Invalid(t("peopleNameInvalid"), name);
       // Granting a name again would change that person's role. After an unknown outcome, the name may be our own grant.
-      const isTaken = values.name === VISITORS || grants().some((grant) => grant.name === values.name);
+      const isTaken = values.name === VISITORS || access().grants.some((grant) => grant.name === values.name);
       if (isTaken && values.name !== sent) throw new Invalid(t("peopleNameTaken", values), name);
       const request = { name: values.name, ...role.values(), token };
       sent = values.name;
-      await write("/v1/access:grant", request);
-      node.close();
-      showToken(values.name, token);
+      await grantToken(node, request, isFirst);
     },
   });
 }
@@ -7946,11 +7982,9 @@ function renewToken({ name, role, locations }) {
   const token = newToken();
   const node = dialog({
     title: t("peopleRenewTitle", { name }), lead: t("peopleRenewLead"), submit: t("peopleRenewSubmit"),
-    action: async () => {
-      await write("/v1/access:grant", { name, role, ...(role === "store" && { locations }), token });
-      node.close();
-      showToken(name, token);
-    },
+    body: checkbox(t("peopleRotate"), { name: "rotate" }),
+    action: (values) => grantToken(
+      node, { name, role, ...(role === "store" && { locations }), token, rotate: "rotate" in values }, name === session.caller.name),
   });
 }
 
@@ -7961,6 +7995,14 @@ const revoke = ({ name }) => dialog({
   action: async () => {
     await write("/v1/access:revoke", { name });
     return t("peopleRevoked", { name: displayName(name) });
+  },
+});
+
+const admitShoppers = () => dialog({
+  title: t("peopleShoppersAdmit"), lead: t("peopleShoppersLead"), submit: t("officeSave"),
+  action: async () => {
+    await write("/v1/access:grant", { name: VISITORS, role: "channel" });
+    return t("officeSaved");
   },
 });
 
@@ -7992,8 +8034,8 @@ const grantsTable = (grants) => table({
 /** @param {import("./office-view.js").View} view */
 export function show(view) {
   const isAudit = view.path[0] === "audit";
-  /** @type {Grant[]} */
-  let latest = [];
+  /** @type {{ enforced: boolean, grants: Grant[] }} */
+  let latest = { enforced: session.caller.name !== null, grants: [] };
   view.title(t("officeScreen_people"), {
     lead: t(isAudit ? "peopleAuditLead" : "peopleLead"),
     actions: !isAudit && may("changeAccess") && button(t("peopleAdd"), () => add(() => latest), { kind: "primary" }),
@@ -8002,9 +8044,11 @@ export function show(view) {
     { href: "/office/people", label: t("peopleAccess"), isCurrent: !isAudit },
     { href: "/office/people/audit", label: t("peopleAudit"), isCurrent: isAudit }]));
   view.add(isAudit ? auditTrail(view) : view.live(() => read("/v1/access"), ({ enforced, grants }) => {
-    latest = grants;
+    latest = { enforced, grants };
     return [
-      !enforced && notice("warn", t("peopleNotEnforced")),
+      !enforced && notice("warn", t(grants.length ? "peopleNotEnforced" : "peopleNotEnforcedYet")),
+      enforced && !latest.grants.some(({ name }) => name === VISITORS)
+        && notice("info", t("peopleShoppersRefused"), may("changeAccess") && button(t("peopleShoppersAdmit"), admitShoppers)),
       card(null, grants.length ? grantsTable(grants) : emptyState(t("peopleEmpty"), t("peopleEmptyHint"))),
     ];
   }));
@@ -14207,6 +14251,18 @@ export function signIn({ isWanted = false } = {}) {
         h("button", { type: "button", class: "button quiet", onclick: () => dialog.close() }, t("notNow")))));
   document.body.append(dialog);
   dialog.showModal();
+}
+
+/**
+ * Signs in with a token that the page has made, and returns whether the node knows it.
+ * @param {string} token
+ */
+export async function signInWith(token) {
+  if (await send(token) !== 200) return false;
+  mark(true);
+  // A request that was refused in the meantime may have asked for a token.
+  dialog?.close();
+  return true;
 }
 
 async function signOut(event) {

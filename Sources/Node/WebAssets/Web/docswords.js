@@ -668,6 +668,7 @@ export const portuguese = {
   "The locations to which the caller is limited. Null means all.":
     "Os locais a que quem chama está limitado. Nulo significa todos.",
   "Writes need a leader.": "As escritas precisam de um líder.",
+  "For the ledger's first grant: what to do next.": "Na primeira concessão de acesso: o que fazer em seguida.",
   "Whether this node enforces roles now.": "Se este nó verifica perfis agora.",
   "For admins. The ledger's first grant turns roles on, so it must be `admin` with a `token`. Shoppers then need the role `channel` for the name `anonymous`.":
     "Para administradores. A primeira concessão ativa os perfis, então deve ser `admin` com um `token`. Os clientes da loja passam a precisar do perfil `channel` para o nome `anonymous`.",

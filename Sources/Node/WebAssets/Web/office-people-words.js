@@ -42,9 +42,10 @@ addWords({
     "Este é o seu próprio acesso. Se abrir mão dele, só outro administrador poderá restaurá-lo."],
   peopleRenew: ["New token", "Novo token"],
   peopleRenewTitle: ["New token for {name}", "Novo token para {name}"],
-  peopleRenewLead: [
-    "The latest token stays valid beside the new one. If a token was stolen, revoke the access and give it again instead.",
-    "O token mais recente continua válido junto com o novo. Se um token foi roubado, revogue o acesso e conceda-o de novo."],
+  peopleRenewLead: ["The present token stops working at once.", "O token atual deixa de funcionar imediatamente."],
+  peopleRotate: [
+    "Keep the present token valid until the next one, for a program that must not stop",
+    "Manter o token atual válido até o próximo, para um programa que não pode parar"],
   peopleRenewSubmit: ["Create token", "Criar token"],
   peopleRevoke: ["Revoke", "Revogar"],
   peopleRevokeTitle: ["Revoke access: {name}", "Revogar acesso: {name}"],
@@ -64,6 +65,18 @@ addWords({
   peopleNotEnforced: [
     "This server doesn’t check roles, so anyone who reaches it can do everything. These roles apply once your administrator turns the check on.",
     "Este servidor não verifica perfis, então qualquer pessoa que o acesse pode fazer tudo. Os perfis passam a valer quando o administrador ativar a verificação."],
+  peopleNotEnforcedYet: [
+    "Anyone who reaches this server can do everything. Give yourself access first, and from then on everybody must sign in.",
+    "Qualquer pessoa que acesse este servidor pode fazer tudo. Conceda acesso a si mesmo primeiro; a partir daí, todos precisarão entrar."],
+  peopleFirstLead: [
+    "The first access is your own, as an administrator, and you stay signed in with it. Staff, tills and shoppers then need access too.",
+    "O primeiro acesso é o seu, como administrador, e você continua conectado com ele. Depois, a equipe, os caixas e os clientes também precisam de acesso."],
+  peopleShoppersRefused: [
+    "Shoppers can’t use the storefront without signing in.", "Os clientes não conseguem usar a loja virtual sem entrar."],
+  peopleShoppersAdmit: ["Let shoppers in", "Liberar para clientes"],
+  peopleShoppersLead: [
+    "Anyone can then see products and availability, and fill a cart.",
+    "Qualquer pessoa poderá ver os produtos e a disponibilidade, e montar um carrinho."],
   peopleEmpty: ["Nobody has a role yet", "Ninguém tem perfil ainda"],
   peopleEmptyHint: [
     "Give each employee their own access, so that the history shows who did what.",

@@ -69,6 +69,18 @@ export function signIn({ isWanted = false } = {}) {
   dialog.showModal();
 }
 
+/**
+ * Signs in with a token that the page has made, and returns whether the node knows it.
+ * @param {string} token
+ */
+export async function signInWith(token) {
+  if (await send(token) !== 200) return false;
+  mark(true);
+  // A request that was refused in the meantime may have asked for a token.
+  dialog?.close();
+  return true;
+}
+
 async function signOut(event) {
   if (await send("") !== 200) {
     say(event.target, t("tryAgain"));
