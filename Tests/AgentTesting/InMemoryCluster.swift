@@ -56,7 +56,12 @@ package struct InMemoryCluster: Sendable {
             return .items(items, ofFirst: skus.count)
         // A node of an earlier release can't find sales.
         case .find(let number):
-            return featureVersion >= .thirdRelease ? .found(find(number)) : .declined
+            guard featureVersion >= .thirdRelease else { return .declined }
+            let orders = state.journal.compactMap(\.reservation).filter {
+                $0.orderReference == number
+            }
+            guard Set(orders.map(\.id)).count > 1 else { return .found(find(number)) }
+            return .ambiguous(FieldViolation(field: "number", description: "names several orders"))
         }
     }
 

@@ -18,7 +18,7 @@ actor NodeCluster {
     let ids: [NodeID]
     private let directory: TemporaryDirectory
     private let group = MultiThreadedEventLoopGroup(numberOfThreads: 2)
-    private let members: [(id: NodeID, address: PeerAddress)]
+    let members: [(id: NodeID, address: PeerAddress)]
     private let change: @Sendable (inout NodeSettings) -> Void
     private var nodes: [NodeID: ReplicaNode] = [:]
     private var requestCount = 0
@@ -89,7 +89,7 @@ actor NodeCluster {
 
     func node(_ id: NodeID) throws -> ReplicaNode { try #require(nodes[id]) }
 
-    private func shutdown() async {
+    func shutdown() async {
         for id in ids { await stop(id) }
         try? await group.shutdownGracefully()
     }

@@ -36,6 +36,7 @@ extension AgentCore {
         guard let goods = plan.returned else { preconditionFailure("the plan must have a return") }
         let request = sale.request
         let refund = request.exchanged?.refund ?? request.payment
+        let own = try ownPurchase(goods.origin)
         var open = OpenReturn(
             request: request.id,
             digest: sale.digest,
@@ -45,8 +46,11 @@ extension AgentCore {
             callers: sale.tickets.map { TillCall(ticket: $0, request: request) },
             deadline: clock.steady + settings.returnWait,
             afterSequence: head.sequence,
-            purchase: try ownPurchase(goods.origin)?.purchase
+            purchase: own?.purchase
         )
+        if let number = own?.orderNumber, request.returnedGoods?.origin.id == number {
+            open.orderNumber = number
+        }
         if case .sell(var sell) = plan.command {
             // A generated sale id contains the next fact's sequence, which another sale may take first.
             if case .sell(let requested) = request.command, requested.sale == nil {
@@ -111,7 +115,8 @@ extension AgentCore {
                 !link.has({ $0 == .returnGoods(open.request) })
             else { continue }
             switch open.stage {
-            case .finding: call(.returnGoods(open.request), .find(open.goods.origin.id))
+            case .finding:
+                call(.returnGoods(open.request), .find(open.orderNumber ?? open.goods.origin.id))
             case .deciding(let lines):
                 var goods = open.goods
                 goods.lines = lines
@@ -221,5 +226,12 @@ extension AgentCore {
             try remember(AnsweredTill(request: open.request, digest: open.digest, answer: result))
         }
         answer(open.callers.map(\.ticket), result)
+    }
+}
+
+extension TillRequest {
+    /// The goods of a return or an exchange, with their origin as the till named it.
+    fileprivate var returnedGoods: ReturnGoods? {
+        if case .returnGoods(let goods) = command { goods } else { exchanged?.goods }
     }
 }

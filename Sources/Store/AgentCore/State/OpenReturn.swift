@@ -28,6 +28,8 @@ struct OpenReturn: Sendable {
     var stage = Stage.finding
     /// The sale or order, once it is known.
     var purchase: Purchase?
+    /// The order number that the till sent, which an order at another store may have too.
+    var orderNumber: Reference?
     /// The number of commands that were sent without a definite answer, each of which may have booked the return.
     var unanswered = 0
 
