@@ -208,6 +208,7 @@ def a_webhook_is_asked_to_resynchronize_after_a_restore(cluster):
         peer = f"127.0.0.1:{node.peer_port}"
         printed = subprocess.check_output([cluster.binary, "restore", ledger.directory / "night.backup", "--data",
                                            node.directory / node.name, "--id", node.name, "--peer-address", peer], text=True).split()
+        assert "erasures of customers after the backup are undone" in " ".join(printed), printed
         ledger.start("--cluster-id", printed[printed.index("--cluster-id") + 1])
         ledger.run("stock", "sell", "lamp@north=3")
         _, resync, sale = shop.events(3)

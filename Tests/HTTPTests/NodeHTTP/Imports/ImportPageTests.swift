@@ -104,6 +104,24 @@ import Testing
         }
     }
 
+    @Test(arguments: ["", "Expect: 100-continue\r\n"])
+    func `an upload that announces too much is refused before its body`(expect: String) async throws
+    {
+        let lines =
+            ["POST \(Self.file) HTTP/1.1", "Host: localhost", "Content-Length: \(2 << 30)"]
+            + staff.headers(.admin)
+        var services = StaffServices()
+        services.imports = FakeImportService()
+        try await withBothAddresses(FakeNode(), authorizer: staff.authorizer, services: services) {
+            for server in [$0, $1] {
+                try await server.connect { connection in
+                    try await connection.send(lines.joined(separator: "\r\n") + "\r\n\(expect)\r\n")
+                    #expect(try await connection.response().status == 413)
+                }
+            }
+        }
+    }
+
     @Test
     func `the back office is served at the staff address, and at the HTTP address only with roles`()
         async throws
