@@ -26,6 +26,8 @@ import TillHTTP
         Malformed(body: "[]", contains: "the body must be a JSON object"),
         Malformed(body: "{\"lines\":", contains: "the body must be a JSON object"),
         Malformed(body: "{}", contains: "lines is required"),
+        Malformed(body: "{\"lines\":[{\(line)}],\"validateOnly\":true}", contains: "validateOnly"),
+        Malformed(body: good, contains: "no query parameter", path: "/v1/sales?validate_only=true"),
         Malformed(body: "{\"lines\":null}", contains: "lines is required"),
         Malformed(body: "{\"lines\":[]}", contains: "lines must be 1 to 200"),
         Malformed(body: "{\"lines\":7}", contains: "lines must be a list"),
