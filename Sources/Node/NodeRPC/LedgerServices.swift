@@ -162,6 +162,8 @@ extension LedgerServices {
             )
         case .sessionAhead(let applied):
             .sessionAhead(applied: applied, retryDelay: limits.retryDelay)
+        case .noQuorum where node.isStoreAgent:
+            .notAtAgent(retryDelay: limits.retryDelay)
         case .noQuorum:
             .noQuorum(retryDelay: limits.retryDelay)
         case .notReady:

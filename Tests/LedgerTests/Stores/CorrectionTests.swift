@@ -157,8 +157,17 @@ import Testing
         #expect(scene.level(.late).onHand == 6)
     }
 
-    @Test mutating func `a count doesn't put the damaged goods of an unknown item on sale`() {
-        scene.run(chain.submit(.told(Self.arrivals(of: .late)[1])), .item(.late), Self.count(5))
+    @Test(arguments: [false, true], [false, true])
+    mutating func `the damaged goods of an unknown item are unavailable once after a count`(
+        isCreatedFirst: Bool,
+        countsDamage: Bool
+    ) {
+        scene.run(chain.submit(.told(Self.arrivals(of: .late)[1])))
+        if isCreatedFirst { scene.run(.item(.late)) }
+        scene.run(chain.submit(.told(Self.count(5))))
+        let marks = MarkUnavailable(lines: [.line(2, .late)], reason: .countedDamage)
+        if countsDamage { scene.run(chain.submit(.told(marks.command))) }
+        if !isCreatedFirst { scene.run(.item(.late)) }
         applyAll()
         #expect(scene.level(.late).onHand == 5 && scene.level(.late).unavailable == 2)
     }

@@ -47,6 +47,16 @@ extension Problem {
         )
     }
 
+    /// A store's agent got a read that only the cluster can answer, so a client with several addresses may try another.
+    package static func notAtAgent(retryDelay: Milliseconds) -> Problem {
+        Problem(
+            reason: .noQuorum,
+            message:
+                "a store's agent has only its own copy, and supports no dry runs or linearizable reads; send this to a node",
+            retryDelay: retryDelay
+        )
+    }
+
     /// The node has not loaded its own state yet, or is stopping.
     package static func notReady(retryDelay: Milliseconds) -> Problem {
         Problem(

@@ -124,7 +124,7 @@ extension AgentCore {
     mutating func correctUnavailable(by changes: [StockLine]) throws(Rows.Failure) {
         guard !changes.isEmpty,
             case .accept(let plan) = try plan(
-                MarkUnavailable(lines: changes, reason: Reference(unchecked: "COUNT"))
+                MarkUnavailable(lines: changes, reason: .countedDamage)
             )
         else { return }
         try recordFact(plan, for: nil)

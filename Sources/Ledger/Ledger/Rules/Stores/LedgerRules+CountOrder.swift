@@ -15,7 +15,7 @@ extension LedgerRules {
         _ state: inout State
     ) throws(State.Failure) {
         guard var agent = try agent(key.location, &state) else { return }
-        try noteCounted(line.sku, at: key.location, agent, origin, &state)
+        try noteCounted(.onHand, of: line.sku, at: key.location, agent, origin, &state)
         try closeCountConflict(at: key, &state)
         guard line.counted != line.book else { return }
         agent.lastCountTime = state.header.logTime

@@ -62,13 +62,7 @@ extension LedgerRules {
             fate.insert(.unknownItem)
             suspend(lines[index], index, of: fact, submitted, mark, key, origin, &state)
         }
-        if case .count(let count) = fact.command {
-            // A book quantity of an unknown item consists of units that wait in conflicts, and are still to be booked.
-            for (index, line) in count.lines.enumerated()
-            where line.book == 0 || !unknown.contains(index) {
-                try noteCounted(line.sku, at: key, agent, origin, &state)
-            }
-        }
+        try noteCounts(in: fact, unknown: unknown, at: key, agent, origin, &state)
         guard let booked else {
             try setAside(submitted, mark, fate, origin, key, &state)
             return fate

@@ -1,8 +1,14 @@
 /// The rules for a fact's lines whose items are not in the catalogue, which wait in conflicts until a person decides.
 ///
 /// Every count of such an item at the store came after the fact, and so includes its units. Applying the conflict then
-/// leaves the stock on hand as it was counted.
+/// leaves the stock as it was counted.
 extension LedgerRules {
+    /// The units that a count has found; raw values are stored, so a number must never be reused.
+    enum CountedUnits: UInt16 {
+        case onHand = 0
+        case damaged = 1
+    }
+
     /// Opens a conflict that holds the line at `index` of a fact, with everything that booking it later needs.
     static func suspend<State: LedgerRows>(
         _ line: PhysicalLine,
@@ -47,16 +53,41 @@ extension LedgerRules {
         )
     }
 
+    /// Records the items that a fact has counted, where `unknown` has the indices of its lines with unknown items.
+    static func noteCounts<State: LedgerRows>(
+        in fact: Fact,
+        unknown: [Int],
+        at location: LocationKey,
+        _ agent: StoreAgent,
+        _ origin: CommandOrigin,
+        _ state: inout State
+    ) throws(State.Failure) {
+        switch fact.command {
+        case .count(let count):
+            // A book quantity of an unknown item consists of units that wait in conflicts, and are still to be booked.
+            for (index, line) in count.lines.enumerated()
+            where line.book == 0 || !unknown.contains(index) {
+                try noteCounted(.onHand, of: line.sku, at: location, agent, origin, &state)
+            }
+        case .markUnavailable(let marks) where marks.reason == .countedDamage:
+            for line in marks.lines {
+                try noteCounted(.damaged, of: line.sku, at: location, agent, origin, &state)
+            }
+        default: break
+        }
+    }
+
     /// Records that an item was counted at a store, unless the store has never had a conflict.
     static func noteCounted<State: LedgerRows>(
-        _ sku: SKU,
+        _ units: CountedUnits,
+        of sku: SKU,
         at location: LocationKey,
         _ agent: StoreAgent,
         _ origin: CommandOrigin,
         _ state: inout State
     ) throws(State.Failure) {
         guard origin.featureVersion >= .fourthRelease, agent.conflictCount > 0 else { return }
-        let key = StoreRecordKey.lastCount(of: sku, at: location)
+        let key = StoreRecordKey.lastCount(units, of: sku, at: location)
         _ = try state.storeRecord(key)
         state.setStoreRecord(.lastCount(state.header.logTime), key: key)
     }
@@ -70,14 +101,13 @@ extension LedgerRules {
         _ pending: inout PendingLevels,
         _ changes: inout LedgerChanges
     ) throws(State.Failure) -> Refusal? {
-        var (onHand, damaged) = (conflict.quantity, conflict.damaged)
-        if case .lastCount(let time)? = try state.storeRecord(
-            .lastCount(of: line.sku, at: line.key.location)
-        ), time > conflict.openedTime {
-            // A count need not report damage, so the damaged units that it didn't set aside still become unavailable.
-            let level = try state.level(line.key)
-            (onHand, damaged) = (0, max(0, min(damaged, level.onHand) - level.unavailable))
+        func isCounted(_ units: CountedUnits) throws(State.Failure) -> Bool {
+            let key = StoreRecordKey.lastCount(units, of: line.sku, at: line.key.location)
+            guard case .lastCount(let time)? = try state.storeRecord(key) else { return false }
+            return time > conflict.openedTime
         }
+        var onHand = try isCounted(.onHand) ? 0 : conflict.quantity
+        let damaged = try isCounted(.damaged) ? 0 : conflict.damaged
         if let sale = conflict.sale {
             if let refusal = try bookLateSale(sale, line, origin, &state, &changes) {
                 return refusal
@@ -121,11 +151,20 @@ extension StoreRecordKey {
     /// Returns the key of the record of when an item was last counted at a store, even if the catalogue lacks it.
     ///
     /// It can't collide with a level's key of this kind, whose sequence is 0.
-    fileprivate static func lastCount(of sku: SKU, at location: LocationKey) -> Self {
+    fileprivate static func lastCount(
+        _ units: LedgerRules.CountedUnits,
+        of sku: SKU,
+        at location: LocationKey
+    ) -> Self {
         var hash = MixHash()
         for byte in sku.text.utf8 { hash.add(UInt64(byte)) }
         let place = UInt64(location.rawValue) << 32
-        return Self(kind: .lastCount, place: place, sequence: hash.value >> 1 | 1, line: 0)
+        return Self(
+            kind: .lastCount,
+            place: place,
+            sequence: hash.value >> 1 | 1,
+            line: units.rawValue
+        )
     }
 }
 
