@@ -227,7 +227,8 @@ def a_stores_allotted_total_counts_whole_units(cluster):
         do = deli(cluster, node)
         open_deli(do)
         tell(node, "RegisterStore", location_id="shop", instance="till")
-        tell(node, "GrantAllotment", location_id="shop", epoch=1, lines=[{"sku": "tea", "quantity": 8}, {"sku": "cheese", "quantity": 7250}])
+        tell(node, "GrantAllotment", location_id="shop", epoch=1,
+             lines=[{"sku": "tea", "quantity": 8}, {"sku": "cheese", "quantity": 7250}])
         assert do("store takeover shop --instance other")["store"]["allottedUnits"] == 16
         assert do("store list")["stores"][0]["allottedUnits"] == 16
         revoked = do("store revoke shop --all --reason test --yes")
