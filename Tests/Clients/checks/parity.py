@@ -346,9 +346,9 @@ def requests_are_logged_with_their_address_and_trace_ids_and_without_secrets(clu
 
 @check
 def a_ledger_with_grants_warns_when_it_is_served_open(cluster):
-    with cluster.alone("open", "--access", "open") as node:
+    with cluster.alone("open", "--access", "open", has_staff=True) as node:
         def unenforced(count):
-            return f"\nestoque_access_grants_unenforced {count}\n".encode() in http_ask(node, "/metrics").body
+            return f"\nestoque_access_grants_unenforced {count}\n".encode() in http_ask(node.staff, "/metrics").body
 
         assert unenforced(0) and "NODE IS OPEN" not in node.log
         grant(node, "ana", 1)

@@ -30,6 +30,13 @@ import Testing
         }
     }
 
+    @Test func `cluster status says why a caller with another role sees no members`() {
+        var report = NodeReport.leading(["n1": .voter], by: "n1", configuration: 7)
+        report.members = []
+        let view = ClusterView(ClusterReports(queried: [queried(report, at: "n1")], leader: report))
+        #expect(view.notes.first == "n1 is ready. Only admins and operators can see the members.")
+    }
+
     @Test
     func `cluster status combines each node's own report with the leader's view of the others`() {
         let leader = NodeReport.leading(

@@ -8,6 +8,8 @@ extension ClusterView {
             notes.append(
                 "Cluster \(best.cluster), members as of position \(best.configuration)."
             )
+        } else if let best, best.isReady {
+            notes.append("\(best.node) is ready. Only admins and operators can see the members.")
         }
         // A node that was removed or has not been added yet can't know whether there is a leader.
         if leader == nil, reports.contains(where: \.isInside) {
