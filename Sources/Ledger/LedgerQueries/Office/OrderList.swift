@@ -37,7 +37,8 @@ package struct OrderList: ListQuery {
         case .open: return try open(context)
         case .closed: return try closed(context)
         case .numbered(let number):
-            let orders = try context.reader.orders(named: number, limit: context.request.size)
+            let orders = try context.reader.orders(named: number)
+                .sorted { $0.takenAt > $1.takenAt }.prefix(context.request.size)
             return context.page(
                 try orders.compactMap {
                     try row($0, try context.times(of: .reservation($0.id)), context)
