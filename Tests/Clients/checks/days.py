@@ -82,5 +82,5 @@ def locations_and_imports_inherit_the_ledgers_zone_and_currency(cluster):
             assert order["expected"] in {str(day + datetime.timedelta(days=5)) for day in (before, today(name))}, order
         estoque("location", "edit", "shop", "--time-zone", "")
         with StoreAgent(own, "shop") as till:
-            eventually(lambda: http_ask(till, "/v1/status").json.get("timeZone") == "America/Sao_Paulo", 45, "the agent has the ledger's zone")
+            eventually(lambda: http_ask(till, "/v1/status").json.get("timeZone") == "America/Sao_Paulo", 45, "it has the ledger's zone")
         estoque("cluster", "verify")
