@@ -74,11 +74,12 @@ def stopped_while_starting(command, settings):
 
 @check
 def sigterm_during_a_start_exits_with_0(cluster):
+    directory = cluster.nodes[0].directory
     commands = {"node": [cluster.binary, "node", "start", "--config"],
-                "agent": [cluster.binary, "store", "run", "--location", "shop", "--data", cluster.nodes[0].directory / "unborn", "--token-file"],
+                "agent": [cluster.binary, "store", "run", "--location", "shop", "--data", directory / "unborn", "--token-file"],
                 "connector": [f"{cluster.binary}-connect", "run", "--config"]}
     for name, command in commands.items():
-        assert stopped_while_starting(command, cluster.nodes[0].directory / f"{name}.pipe") == 0, name
+        assert stopped_while_starting(command, directory / f"{name}.pipe") == 0, name
 
 
 @check
