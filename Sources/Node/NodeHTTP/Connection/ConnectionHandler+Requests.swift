@@ -74,8 +74,10 @@ extension ConnectionHandler {
         let route = target.route
         if route.isWrite || route.declaration != nil { origin.stamp(&head) }
         guard let authorizer = service.configuration.authorizer?.ifEnforced else {
-            let caller = service.configuration.callerWithoutRoles
-            return target.isOpen(to: caller) || head.method == .OPTIONS ? nil : .staffOnly
+            if target.isOpen(to: service.configuration.callerWithoutRoles) { return nil }
+            // A route that is only read answers other methods with its `Allow` header, and no data.
+            return route.supportsGet && head.method != .GET && head.method != .HEAD
+                ? nil : .staffOnly
         }
         guard let channel = context?.channel else { return nil }
         return HTTPCaller.objection(

@@ -32,7 +32,7 @@ struct StaffAddressResponder: HTTPResponder {
                 return await session.respond(to: request).response(isShared: false)
             }
             if target.route.isRead {
-                return try await read(request, target).response(isShared: false)
+                return response(to: request, with: try await read(request, target))
             }
             if target.route.isMonitoring {
                 if target.need != .nothing {
@@ -44,14 +44,36 @@ struct StaffAddressResponder: HTTPResponder {
                 }
                 return await monitor.reply(to: request, target.route).response(isShared: false)
             }
-            let response = try page(request, target)
+            let page = try page(request, target)
             guard request.method == .GET || request.method == .HEAD else {
                 throw .methodNotAllowed(allow: "GET, HEAD")
             }
-            return response
+            return page
         } catch {
             return error.reply.response(isShared: false)
         }
+    }
+
+    /// Sends a reply as the HTTP address does: as 304 if the client's ETag matches, or compressed if it accepts gzip.
+    private func response(to request: HTTPRequest, with reply: Reply) -> HTTPResponse {
+        var reply = reply
+        if reply.isCompressible {
+            reply.fields.append(("vary", "accept-encoding"))
+            if reply.body.readableBytes >= reads.configuration.limits.compressedBytesMin,
+                Gzip.isAccepted(request[header: "accept-encoding"] ?? "")
+            {
+                reply = reply.compressed(Gzip.compress(reply.body))
+            }
+        }
+        if let tag = reply.tag {
+            reply.fields.append(("etag", tag.text(isCompressed: reply.isCompressed)))
+            if request[header: "if-none-match"].flatMap(tag.match) != nil {
+                (reply.status, reply.contentType, reply.body) = (304, nil, ByteBuffer())
+                return reply.response(isShared: false)
+            }
+        }
+        if reply.isCompressed { reply.fields.append(("content-encoding", "gzip")) }
+        return reply.response(isShared: false)
     }
 
     private func page(
@@ -59,7 +81,7 @@ struct StaffAddressResponder: HTTPResponder {
         _ target: RequestTarget
     ) throws(HTTPProblem) -> HTTPResponse {
         if let reply = StaticPages.reply(to: target.route) {
-            return reply.response(isShared: false)
+            return response(to: request, with: reply)
         }
         if let file = Self.file(at: target, request.head.uri) {
             return pages.respond(to: request, file: file)

@@ -1,4 +1,5 @@
 import Ledger
+import NIOCore
 import Testing
 
 @testable import NodeHTTP
@@ -25,6 +26,9 @@ import Testing
                 let answer = try await shop.get(path)
                 #expect(answer.status == 403 && answer.body.contains("--staff-address"), "\(path)")
             }
+            for path in Self.forStaff {
+                #expect(try await shop.get(path, method: "POST").status == 405, "\(path)")
+            }
         }
     }
 
@@ -42,6 +46,21 @@ import Testing
                 #expect(answer.headers["access-control-allow-origin"] == nil, "\(path)")
             }
             #expect(try await staff.get("/v1/changes").body.contains("--http-address"))
+        }
+    }
+
+    @Test(arguments: ["/v1/movements", "/openapi.json"])
+    func `the staff address compresses long replies, and answers a matching ETag with 304`(
+        path: String
+    ) async throws {
+        try await withBothAddresses(.stocked()) { _, staff in
+            let plain = try await staff.get(path)
+            let packed = try await staff.get(path, headers: ["Accept-Encoding: gzip"])
+            #expect(packed.headers["content-encoding"] == "gzip")
+            #expect(packed.bytes.readableBytes < plain.bytes.readableBytes)
+            let tag = try #require(plain.headers["etag"])
+            let again = try await staff.get(path, headers: ["If-None-Match: \(tag)"])
+            #expect(again.status == 304 && again.body.isEmpty)
         }
     }
 
