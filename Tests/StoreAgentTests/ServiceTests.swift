@@ -149,7 +149,8 @@ struct ServiceTests {
             #expect(isDone(try await service.setPrice(tea, price, id: id("6"))))
             #expect(try await service.stock(tea)?.price == price)
             #expect(
-                try await service.items(matching: "green", limit: 50, filter: .init()).count == 1
+                try await service.items(matching: "green", limit: 50, groupsVariants: false).count
+                    == 1
             )
             #expect(try await service.pickUps(after: nil, limit: 100).isEmpty)
             #expect(try await service.transfers(after: nil, limit: 100).isEmpty)
