@@ -41,7 +41,7 @@ def locations_and_imports_inherit_the_ledgers_zone_and_currency(cluster):
 
         def price(sku):
             item = estoque("item", "get", sku)["item"]
-            return item["price"], item["currency"]
+            return item["price"]["amount"], item["price"]["currency"]
 
         assert estoque("settings", "get")["settings"] == {"timeZone": "", "currency": ""}
         with in_zone(EAST):
@@ -56,7 +56,7 @@ def locations_and_imports_inherit_the_ledgers_zone_and_currency(cluster):
 
         estoque("location", "upsert", "typo", "--name", "Typo", "--time-zone", "America/Sao_Paolo", code=1)
         estoque("settings", "set", "--time-zone", "America/Sao_Paolo", code=1)
-        assert bring("locations", "id,name,time_zone\ntypo,Typo,America/Sao_Paolo\n", code=1)["lines"]["refused"] == 1
+        assert "check the spelling" in bring("locations", "id,name,time_zone\ntypo,Typo,America/Sao_Paolo\n", code=1)
 
         estoque("item", "upsert", "tea", "--title", "Tea", "--price", "1.50", code=2)
         estoque("settings", "set", "--time-zone", "America/Sao_Paulo")
