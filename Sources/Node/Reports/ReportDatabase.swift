@@ -58,6 +58,7 @@ final class ReportDatabase {
         """
 
     let connection: Connection
+    private let path: String
 
     /// Opens or creates the file, and throws `.corrupt` if it has another version or its pages can't be verified.
     init(path: String, _ checksums: ChecksumVFS) throws(DatabaseError) {
@@ -80,11 +81,12 @@ final class ReportDatabase {
             checksumVFS: checksums
         )
         self.connection = connection
+        self.path = path
         // A crash may lose the last transactions, which are then read from the journal again.
         try connection.execute(
             """
             PRAGMA page_size = \(Self.pageBytes); PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL;
-            PRAGMA cache_size = -32768; PRAGMA journal_size_limit = 8388608
+            PRAGMA cache_size = -32768; PRAGMA wal_autocheckpoint = 0
             """
         )
         if try connection.integer("SELECT count(*) FROM sqlite_schema") == 0 {
@@ -95,6 +97,18 @@ final class ReportDatabase {
         guard try connection.integer("PRAGMA user_version") == Self.version else {
             throw DatabaseError(.corrupt, "the reports' file has another version")
         }
+        try emptyLog(ifLongerThan: 0)
+    }
+
+    /// Moves the write-ahead log's pages into the file, and truncates the log.
+    ///
+    /// SQLite's own checkpoints leave the log in place. If it were then damaged, the next start would lay its intact
+    /// beginning over newer pages, and no checksum would object.
+    func emptyLog(ifLongerThan bytes: Int = 4 << 20) throws(DatabaseError) {
+        guard try FileOperations.read(path + "-wal", at: bytes, count: 1)?.count == 1 else {
+            return
+        }
+        try connection.execute("PRAGMA wal_checkpoint(TRUNCATE)")
     }
 
     /// Deletes the file, which must be closed.

@@ -75,6 +75,7 @@ struct ReportWriter {
                 if point.sequence == header.journalSequence || deadline <= .now { return header }
             }
         }
+        try database.emptyLog()
         let isCurrent = point.sequence == header.journalSequence
         return ReportProgress(
             position: isCurrent ? header.position : point.position,

@@ -70,7 +70,7 @@ def locations_and_imports_inherit_the_ledgers_zone_and_currency(cluster):
         bring("items", "sku,title,price\npot,Pot,20.00\nmug,Mug,7.00\n")
         assert [price(sku) for sku in ("tea", "pot", "mug")] == [(150, "BRL"), (2000, "BRL"), (700, "GBP")]
 
-        for place, midnight in ((("--location", "east"), "2026-11-24T10:00"), ((), "2026-11-25T03:00")):
+        for place, midnight in ((("--at", "east"), "2026-11-24T10:00"), ((), "2026-11-25T03:00")):
             note, = estoque("history", "--from", "2026-11-25", *place)["notes"]
             assert midnight in note, note
 
