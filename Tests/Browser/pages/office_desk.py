@@ -52,7 +52,7 @@ def fill_in_access(page, name, role, stores):
 
 
 def take_token(page):
-    token = page.get_by_label("Access token").input_value()
+    token = page.get_by_role("dialog", name="Token for").get_by_label("Access token").input_value()
     submit(page, "Close")
     return token
 
@@ -241,7 +241,7 @@ def office_admins_stay_signed_in_through_the_first_grant_and_their_own_new_token
             return o.request("/v1/caller", token=token)[0]
 
         def renew(is_rotation):
-            row(page, "ada (you)").get_by_role("button", name="New token").click()
+            row(page, "ada").get_by_role("button", name="New token").click()
             page.get_by_role("checkbox").set_checked(is_rotation)
             page.get_by_role("button", name="Create token").click()
             with page.expect_event("load"):
@@ -257,10 +257,11 @@ def office_admins_stay_signed_in_through_the_first_grant_and_their_own_new_token
 
         page.get_by_role("button", name="Let shoppers in").click()
         submit(page, "Save")
-        expect(row(page, "Visitors who haven’t signed in")).to_be_visible()
+        expect(row(page, "anonymous")).to_be_visible()
         second = renew(is_rotation=False)
         third = renew(is_rotation=True)
-        assert [status(token) for token in (first, second, third)] == [401, 200, 200]
+        statuses = [status(token) for token in (first, second, third)]
+        assert statuses == [401, 200, 200], statuses
 
 
 @check

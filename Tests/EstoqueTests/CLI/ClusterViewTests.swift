@@ -34,7 +34,7 @@ import Testing
         var report = NodeReport.leading(["n1": .voter], by: "n1", configuration: 7)
         report.members = []
         let view = ClusterView(ClusterReports(queried: [queried(report, at: "n1")], leader: report))
-        #expect(view.notes.first == "n1 is ready. Only admins and operators can see the members.")
+        #expect(view.notes == ["n1 is ready. Only admins and operators can see the members."])
     }
 
     @Test

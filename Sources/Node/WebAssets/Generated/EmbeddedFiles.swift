@@ -14260,7 +14260,8 @@ export function signIn({ isWanted = false } = {}) {
 export async function signInWith(token) {
   if (await send(token) !== 200) return false;
   mark(true);
-  // A request that was refused in the meantime may have asked for a token.
+  // A request that was sent with the old token may ask for a new one, before or after this point.
+  isDeclined = true;
   dialog?.close();
   return true;
 }

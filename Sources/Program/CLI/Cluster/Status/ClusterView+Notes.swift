@@ -8,7 +8,7 @@ extension ClusterView {
             notes.append(
                 "Cluster \(best.cluster), members as of position \(best.configuration)."
             )
-        } else if let best, best.isReady {
+        } else if let best, best.hidesMembers {
             notes.append("\(best.node) is ready. Only admins and operators can see the members.")
         }
         // A node that was removed or has not been added yet can't know whether there is a leader.
@@ -99,7 +99,7 @@ extension ClusterView {
                     (\(ledger)). One of them was started on an empty data directory.
                     """
                 )
-            } else if let best, best.part(of: report.node) == nil {
+            } else if let best, !best.hidesMembers, best.part(of: report.node) == nil {
                 notes.append(
                     """
                     \(report.node) at \(node.address), of cluster \(report.cluster), is waiting to be added. Run \
@@ -115,6 +115,9 @@ extension ClusterView {
 extension NodeReport {
     /// Whether the node is a current member: it has not been removed, and it isn't waiting to be added.
     fileprivate var isInside: Bool { !isRemoved && !members.isEmpty }
+
+    /// Whether the node left the members out because of the caller's role; a ready node always knows some.
+    fileprivate var hidesMembers: Bool { isReady && members.isEmpty }
 }
 
 extension NodeReport.GivenUp {
