@@ -145,7 +145,7 @@ struct StaffListTests {
                 var total = StockTotal()
                 for row in ledger.levels(ledger.pastLevels { $0.logTime <= point.time }, view)
                 where row.item.sku == sku {
-                    total.add(row.level)
+                    try total.add(row.level)
                 }
                 #expect(point.total == total)
             }
