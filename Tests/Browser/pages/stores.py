@@ -74,7 +74,8 @@ def the_pages_show_all_stores_of_a_large_chain(shop):
     places = [f"shopping-centre-north-{number:03}" for number in range(501)]
     files = {"locations": ["id,name", *(f"{place},{place}" for place in places)], "items": ["sku,title", "tea,Tea"],
              "stock": ["sku,location,receive,document", *(f"tea,{place},9,opening" for place in places)]}
-    with alone(shop, has_desk=True) as node, shop.visitor_at(f"http://{node.staff}") as visitor, grpc.insecure_channel(node.rpc) as channel:
+    with (alone(shop, has_desk=True) as node, shop.visitor_at(f"http://{node.http}", f"http://{node.staff}") as visitor,
+          grpc.insecure_channel(node.rpc) as channel):
         for kind, rows in files.items():
             (file := node.directory / f"{kind}.csv").write_text("\n".join(rows))
             node.run("import", kind, str(file))
