@@ -235,7 +235,11 @@ import Testing
         let calls = OrderEndpointTests.calls
         #expect(
             Set(calls.map { RequestTarget($0.target).route })
-                == Set(APIOperation.all.filter { $0.group == .orders }.map(\.route))
+                == Set(
+                    APIOperation.all.filter { $0.group == .orders || $0.id == "getSettings" }.map(
+                        \.route
+                    )
+                )
         )
         try await withServer(FakeNode.withOrders(), authorizer: staff.authorizer) { server in
             for call in calls {

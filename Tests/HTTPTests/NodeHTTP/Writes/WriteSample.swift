@@ -96,7 +96,7 @@ struct WriteSample: Sendable {
                 path: "/v1/locations:upsert",
                 body: """
                     {"location":"s1","name":"Lisbon","address":"Rua 1","coordinates":"38.7107,-9.1406",\
-                    "timeZone":"Europe/Lisbon","openingHours":"Mo-Fr 09:00-19:00"}
+                    "timeZone":"Europe/Lisbon","defaultTimeZone":"Asia/Tokyo","openingHours":"Mo-Fr 09:00-19:00"}
                     """,
                 command: addressed.command,
                 outcome: .version(3)
@@ -171,6 +171,7 @@ struct WriteSample: Sendable {
         edit.address = "Rua 1"
         edit.coordinates = "38.7107,-9.1406"
         edit.timeZone = "Europe/Lisbon"
+        edit.defaultTimeZone = "Asia/Tokyo"
         edit.openingHours = "Mo-Fr 09:00-19:00"
         return edit
     }
