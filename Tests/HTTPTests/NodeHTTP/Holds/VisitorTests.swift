@@ -148,11 +148,11 @@ import Testing
             #expect(try await take(2, "203.0.113.1").status == 201)
             // An address that the client prepends to the header is ignored.
             let disguised = try await take(3, "203.0.113.2, 203.0.113.1")
-            #expect(disguised.body.contains("this address has 2 holds open"))
+            #expect(disguised.body.contains("this address has 2 holds or unpaid orders"))
             #expect(try await take(3, "203.0.113.2").status == 201)
             let refused = try await take(4, "203.0.113.2")
             #expect(refused.status == 429)
-            #expect(refused.body.contains("3 holds are open at this node"))
+            #expect(refused.body.contains("3 holds and unpaid orders are open at this node"))
         }
     }
 

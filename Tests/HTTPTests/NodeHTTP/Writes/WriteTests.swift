@@ -234,7 +234,7 @@ import Testing
                 let answer = try await post(server, sample.path, sample.body, by: nil)
                 #expect(answer.status == 403)
                 #expect(answer.body.contains("\"reason\":\"STAFF_ONLY\""))
-                #expect(answer.body.contains("--access roles"))
+                #expect(answer.body.contains("--staff-address"))
             }
             #expect(node.with { $0.submitted.isEmpty })
         }
