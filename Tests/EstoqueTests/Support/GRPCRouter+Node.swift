@@ -9,6 +9,7 @@ extension GRPCRouter {
     func startAsNode() async throws -> (server: GRPCServer, address: String) {
         var router = self
         router.unary(ServicePath.getAvailability) { _, call in call.respond([UInt8]()) }
+        router.unary(ServicePath.getMeasures) { _, call in call.respond([UInt8]()) }
         let server = try await GRPCServer.start(
             on: MultiThreadedEventLoopGroup.singleton,
             host: "127.0.0.1",

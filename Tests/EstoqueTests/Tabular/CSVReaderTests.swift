@@ -217,8 +217,10 @@ import Testing
     ) throws {
         var random = SplitMix(seed: seed)
         let alphabet = Array("ab,,\"\"\n\n\r\u{E9}".utf8) + [0xFF, 0x00]
-        let bytes = (0..<Int.random(in: 0...400, using: &random)).map { _ in
-            alphabet[Int.random(in: 0..<alphabet.count, using: &random)]
+        // No line may pass the limit of a record, because that ends the reading.
+        let bytes = (0..<Int.random(in: 0...400, using: &random)).map { index -> UInt8 in
+            if index % 50 == 49 { return UInt8(ascii: "\n") }
+            return alphabet[Int.random(in: 0..<alphabet.count, using: &random)]
         }
         let whole = try rows(of: ChunkedSource(bytes, sizes: [1_000]), limits: Self.small)
         let chunked = try rows(of: ChunkedSource(bytes, sizes: [1, 5, 2]), limits: Self.small)
