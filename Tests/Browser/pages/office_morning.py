@@ -201,7 +201,7 @@ def play_the_morning(shop, has_roles):
         for till in tills:
             if has_roles:
                 till.data.with_suffix(".token").write_text(chain.token)
-                till.command += ["--token-file", till.data.with_suffix(".token")]
+                till.command += ["--token-file", till.data.with_suffix(".token"), "--access", "open"]
             stack.enter_context(till).wait_for_allotment(cluster.nodes[0], "bread")
         page = stack.enter_context(chain.visit(token=give_access(chain, "eva", "manager") if has_roles else None, timezone_id="UTC"))
 
