@@ -68,9 +68,9 @@ import Testing
         try await NodeCluster.run(1) { cluster in
             try await cluster.fill(10, at: try await cluster.leader())
             try await cluster.order("a", for: .maria, number: "1001", at: "n1")
-            try await cluster.order("b", for: .joao, number: "1001", at: "n1")
+            try await cluster.commit(.marketOrder("1001", for: .joao), at: "n1")
             try await cluster.order("c", for: .maria, number: "1002", at: "n1")
-            try await cluster.order("d", for: .maria, number: "1002", at: "n1")
+            try await cluster.commit(.marketOrder("1002", for: .maria), at: "n1")
             let node = try await cluster.node("n1")
             func export(_ key: CustomerKey) async throws -> [String] {
                 try await node.exportCustomer(key, .now() + .seconds(60)).get().value
@@ -78,7 +78,7 @@ import Testing
             }
             #expect(
                 try await export(.contact("351912345678"))
-                    == ["a Maria Quillon", "c Maria Quillon", "d Maria Quillon"]
+                    == ["a Maria Quillon", "c Maria Quillon", "market:1002 Maria Quillon"]
             )
 
             for key in [CustomerKey.order("1001"), .order(""), .contact(" ")] {
@@ -87,12 +87,15 @@ import Testing
                 }
             }
             #expect(
-                try await cluster.erase(.order("1002"), at: "n1").orders.map(\.text) == ["d", "c"]
+                try await cluster.erase(.order("1002"), at: "n1").orders.map(\.text).sorted()
+                    == ["c", "market:1002"]
             )
             #expect(try await cluster.erase(.order("1002"), at: "n1").orders == [])
             #expect(try await cluster.erase(.contact("351912345678"), at: "n1").orders.count == 1)
             #expect(try await export(.contact("351912345678")) == [])
-            #expect(try await export(.order("1001")) == ["a ", "b Joao Xerxes"])
+            await #expect(throws: QueryFailure.self) { try await export(.order("1001")) }
+            #expect(try await export(.order("a")) == ["a "])
+            #expect(try await export(.order("market:1001")) == ["market:1001 Joao Xerxes"])
         }
     }
 

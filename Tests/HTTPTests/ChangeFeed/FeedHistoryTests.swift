@@ -27,7 +27,8 @@ import Testing
         node.apply(.stock("a", "y", onHand: 2))
         try await withServer(node, limits: changed { $0.feed.rowsPerRead = rowsPerRead }) {
             server in
-            try await server.feedReaches(50)
+            // A poll returns at its first event, so let the feed read everything first.
+            #expect(try await available("mode=log&sku=a&after=49", at: server) == [7])
             let total = try await available("mode=log&sku=a&after=42", at: server)
             #expect(total == [4, 3, 2, 1, 0, 5, 5, 7])
             #expect(
@@ -46,7 +47,7 @@ import Testing
         node.apply(.stock("a", "x", onHand: 3))
         node.apply(.stock("a", "x", onHand: 2))
         try await withServer(node) { server in
-            try await server.feedReaches(47)
+            #expect(try await available("mode=log&sku=a&after=46", at: server) == [2])
             let refused = try await server.get("/v1/changes:poll?mode=log&sku=a&after=42")
             #expect(refused.status == 410 && refused.body.contains("\"oldest\":43"))
             #expect(try await available("mode=log&sku=a&after=45", at: server) == [3, 2])

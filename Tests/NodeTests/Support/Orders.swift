@@ -18,6 +18,25 @@ extension Recipient {
 }
 
 extension Command {
+    /// Books one unit of tea that was paid at a marketplace, whose numbers may equal the shop's own.
+    static func marketOrder(_ number: String, for recipient: Recipient) -> Command {
+        let line = OrderLine(
+            sku: SKU(unchecked: "tea"),
+            location: LocationID(unchecked: "s1"),
+            quantity: 1,
+            price: Money(amount: 250, currency: "EUR")
+        )
+        return .bookPaidOrder(
+            BookPaidOrder(
+                source: Reference(unchecked: "market"),
+                number: Reference(unchecked: number),
+                lines: [line],
+                payment: Reference(unchecked: "payment-\(number)"),
+                recipient: recipient
+            )
+        )
+    }
+
     static func confirm(_ id: String, for recipient: Recipient, order: String? = nil) -> Command {
         .confirm(
             Confirm(
