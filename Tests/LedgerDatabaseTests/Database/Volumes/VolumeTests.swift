@@ -114,7 +114,7 @@ struct VolumeTests {
 
     @Test
     func
-        `over ten years the database keeps its size, and totals, returns and history stay correct`()
+        `over ten years only the index of requests grows, and totals, returns and history stay correct`()
         throws
     {
         var shop = try Shop(keeping: 60)
@@ -166,8 +166,10 @@ struct VolumeTests {
         print(
             "pages of the database after 2, 4, 6, 8 and 10 years: \(pages); \(report.rowsLive) of \(shop.twin.memory.journal.count) rows are in it"
         )
-        // Only the list of volumes grows, by about 30 bytes per volume.
-        #expect(pages[4] * 100 <= pages[0] * 115)
+        // The list of volumes grows by about 30 bytes per volume, and the identity index by about 20 per request.
+        let requestsOfEightYears = shop.twin.memory.journal.count * 4 / 5
+        let indexPages = Int64(20 * requestsOfEightYears / shop.twin.file.limits.pageBytes)
+        #expect((pages[4] - indexPages) * 100 <= pages[0] * 115)
         #expect(report.rowsLive < 7 * 30)
         let moved = try shop.reader.wholeHistory(
             HistoryQuery(.level(Shop.tea, Shop.place), pageSize: 4_000)
