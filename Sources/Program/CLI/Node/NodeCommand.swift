@@ -21,9 +21,9 @@ struct NodeStart: AsyncParsableCommand {
             …) or from a JSON file given with --config. A flag overrides the environment, which overrides the file. \
             The file is one object with the keys id, data, peerAddress, peerListen, rpcAddress, httpAddress, members, \
             cluster, clusterID, join, watchersMax, connectionsMax, changesKept, readMemory, bufferMemory, factsShare, \
-            staffAddress, certificates, allowPlaintext, access, visitorHolds, visitorShare, visitorHoldsAll, \
-            trustedProxies, storefront, archive, archiveCommand, archiveSeconds, volumes, volumesDays, accessLog, \
-            logLevel, logFormat.
+            staffAddress, certificates, allowPlaintext, access, hostNames, visitorHolds, visitorShare, \
+            visitorHoldsAll, trustedProxies, storefront, archive, archiveCommand, archiveSeconds, volumes, \
+            volumesDays, accessLog, logLevel, logFormat.
 
             Start all nodes of a new cluster with the same --members and --cluster. After the first start, each data \
             directory records which cluster it belongs to.

@@ -142,6 +142,14 @@ import Testing
             measures: MeasureDirectory()
         )
         check.check(try parse(String(buffer: detailed)), by: "MovementList")
+        detailed.clear()
+        detailed.writeAnswer(
+            Answer(position: Position(1), logTime: LogTime(microseconds: 1), outcome: .done),
+            to: .setAccess(SetAccess(name: Actor(unchecked: "ana"), role: .admin)),
+            measures: MeasureDirectory(),
+            note: "Roles are now enforced."
+        )
+        check.check(try parse(String(buffer: detailed)), by: "WriteAnswer")
         #expect(check.faults == [])
         // A documented property that no response ever has would be a mistake. The back office's responses need a real
         // ledger, so the client checks validate them.
