@@ -51,6 +51,7 @@ struct VisitorHolds: Sendable {
     private struct Item {
         var units: Quantity = 0
         var seenUnits: Quantity = 0
+        var unitsByClient: [String: Quantity] = [:]
         var holds = HoldRotation()
     }
 
@@ -235,12 +236,18 @@ struct VisitorHolds: Sendable {
         if let max = limits.holdsMax, all.count >= max { return .node(open: all.count) }
         for (sku, units) in request.units.sorted(by: { $0.key < $1.key }) {
             let ordered = orders[request.client]?.units[sku] ?? 0
-            let seen = (items[sku]?.seenUnits ?? 0) + ordered
-            guard let promisable = promisable[sku],
-                let most = share(of: promisable + seen, request.measures[sku])
-            else { continue }
             let held = (items[sku]?.units ?? 0) + ordered
-            if held + units > most { return .item(sku, left: max(0, most - held)) }
+            guard let promisable = promisable[sku] else { continue }
+            let whole = promisable + (items[sku]?.seenUnits ?? 0) + ordered
+            guard let most = share(of: whole, request.measures[sku]), held + units > most else {
+                continue
+            }
+            // One address could otherwise fill the whole share again and again, and so keep everybody else out.
+            let others = items[sku]?.unitsByClient.lazy.filter { $0.key != request.client }
+            let largest = others?.map(\.value).max() ?? 0
+            let besides = share(of: max(0, whole - largest), request.measures[sku]) ?? 0
+            let left = max(0, largest + besides - held)
+            if units > left { return .item(sku, left: left) }
         }
         return nil
     }
@@ -277,6 +284,7 @@ struct VisitorHolds: Sendable {
         for (sku, units) in request.units {
             change(sku) {
                 $0.units += units
+                $0.unitsByClient[request.client, default: 0] += units
                 $0.holds.insert(request.id)
             }
         }
@@ -290,6 +298,8 @@ struct VisitorHolds: Sendable {
         for (sku, units) in request.units {
             change(sku) {
                 $0.units -= units
+                let rest = $0.unitsByClient[request.client, default: 0] - units
+                $0.unitsByClient[request.client] = rest == 0 ? nil : rest
                 $0.holds.remove(request.id)
             }
         }

@@ -4,8 +4,8 @@ package struct VisitorLimits: Equatable, Sendable {
     package var holdsPerClientMax: Int?
     /// The maximum percentage of an item's stock that visitors may hold together.
     ///
-    /// An unpaid order counts only against the address that placed it. Otherwise one visitor's order could keep all
-    /// others from buying the item for days.
+    /// No single address can keep the others from buying the item: its unpaid orders count only against itself, and so
+    /// do its holds if it has the most.
     package var sharePercentMax: Int?
     /// The maximum number of visitors' open holds and unpaid orders taken through one node.
     package var holdsMax: Int?

@@ -43,11 +43,11 @@ def visitors_hold_no_more_than_they_may(cluster):
         told = is_problem(take(node, sku, 1, "203.0.113.1"), 429, "too-many-holds")
         assert "this address has 2 holds or unpaid orders" in told["detail"], told
 
-        # Half of ten, whoever holds them.
-        told = is_problem(take(node, sku, 4, "2001:db8::1"), 429, "too-many-holds")
-        assert told["sku"] == sku and "3 more may be held" in told["detail"], told
-        assert take(node, sku, 3, "2001:db8::1").status == 201
-        is_problem(take(node, sku, 1, "203.0.113.2"), 429, "too-many-holds")
+        # Half of what the address with the most has left.
+        told = is_problem(take(node, sku, 5, "2001:db8::1"), 429, "too-many-holds")
+        assert told["sku"] == sku and "4 more may be held" in told["detail"], told
+        assert take(node, sku, 4, "2001:db8::1").status == 201
+        is_problem(take(node, sku, 2, "203.0.113.2"), 429, "too-many-holds")
 
         # Given back through another node, it makes room here as well.
         hold = first.json["hold"]["reservation"]

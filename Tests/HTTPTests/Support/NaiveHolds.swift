@@ -64,7 +64,11 @@ struct NaiveHolds {
             guard let available = promisable[sku], let units = request.units[sku] else { continue }
             let held = open.reduce(0) { $0 + ($1.request.units[sku] ?? 0) }
             let seen = holds.reduce(0) { $0 + ($1.isSeen ? $1.request.units[sku] ?? 0 : 0) }
-            let most = max(1, (available + seen) * Quantity(share) / 100)
+            let others = open.filter { $0.request.client != request.client }
+            let largest =
+                Dictionary(grouping: others, by: \.request.client).values
+                .map { $0.reduce(0) { $0 + ($1.request.units[sku] ?? 0) } }.max() ?? 0
+            let most = largest + max(1, (available + seen - largest) * Quantity(share) / 100)
             if held + units > most { return .item(sku, left: max(0, most - held)) }
         }
         return nil

@@ -1,3 +1,4 @@
+import Foundation
 import Ledger
 import SwiftProtobuf
 
@@ -67,8 +68,13 @@ extension ProtoEraseRecipientsRequest: CommandMessage {
 }
 
 extension Reservation {
-    /// Whether the order came from ``BookPaidOrder``, which derives its id from a number that can be guessed.
+    /// Whether the order came from ``BookPaidOrder``.
     package var isBookedElsewhere: Bool {
         owner.kind == .order && owner.reference.text == id.text && isPaid
+    }
+
+    /// Whether the order has payments or refunds, and an id that can be guessed; a cart's ids are random.
+    package var isHiddenFromVisitors: Bool {
+        (isPaid || !tillPayments.isEmpty || !refunds.isEmpty) && UUID(uuidString: id.text) == nil
     }
 }

@@ -5,8 +5,6 @@ import NIOCore
 package import NodeInterface
 
 /// Writes reservations and sales, with their prices, payments and refunds, as JSON objects without a final newline.
-///
-/// Lines that the caller's ``MeasureDirectory`` hides are left out. Totals and payments always cover the whole document.
 extension ByteBuffer {
     /// Writes a reservation; set `namesRecipient` only for a caller who may see personal data.
     package mutating func writeReservation(

@@ -25,7 +25,8 @@ extension ReadService {
             node.find(.reservation(id), consistency: consistency, deadline: deadline) { result in
                 done(
                     result.map { read in
-                        let isHidden = request.isAnonymous && read.value?.isBookedElsewhere == true
+                        let isHidden =
+                            request.isAnonymous && read.value?.isHiddenFromVisitors == true
                         return Stamped(value: isHidden ? nil : read.value, stamp: read.stamp)
                     }
                 )

@@ -51,8 +51,7 @@ extension LedgerServices {
                 .anyReservation(id),
                 request.consistency,
                 for: call,
-                // A cart's ids are random, but the id of an order that was paid elsewhere can be guessed.
-                where: { !isVisitor || !$0.isBookedElsewhere },
+                where: { !isVisitor || !$0.isHiddenFromVisitors },
                 missing: Problem(.reservationNotFound(id))
             ) { reservation, stamp in
                 ProtoGetReservationResponse.with {

@@ -111,6 +111,7 @@ import Testing
         check.check(try parse(String(buffer: detailed)), by: "Location")
         var paid = FakeNode.trace
         paid.totals = [5]
+        (paid.reason, paid.document) = ("BROKEN", "note-1")
         let parts = [Payment.Part(label: "CASH", amount: 5)]
         paid.payment = Payment(
             receipt: "s1-261225-1",
@@ -121,6 +122,11 @@ import Testing
         detailed.clear()
         detailed.writeTrace(paid)
         check.check(try parse(String(buffer: detailed)), by: "Fact")
+        let done = Answer(position: Position(1), logTime: LogTime(microseconds: 1), outcome: .done)
+        let grant = SetAccess(name: "ana", role: .admin).command
+        detailed.clear()
+        detailed.writeAnswer(done, to: grant, measures: MeasureDirectory(), note: "Roles apply.")
+        check.check(try parse(String(buffer: detailed)), by: "WriteAnswer")
         let refused = JournalRow(
             sequence: 1,
             position: Position(1),

@@ -43,6 +43,25 @@ import Testing
         #expect(Self.take(&holds, second, promisable: ["tea": 1_200]) == .item("tea", left: 200))
     }
 
+    @Test func `an address that holds its whole share leaves a share of the rest to the others`() {
+        var holds = VisitorHolds(.standard)
+        func take(
+            _ id: String,
+            of client: String,
+            _ units: Quantity
+        ) -> VisitorHolds.LimitViolation? {
+            Self.take(
+                &holds,
+                Self.request(id, of: client, ["tea": units]),
+                promisable: ["tea": 100]
+            )
+        }
+        #expect(take("a", of: "greedy", 50) == nil)
+        #expect(take("b", of: "greedy", 1) == .item("tea", left: 0))
+        #expect(take("c", of: "second", 20) == nil)
+        #expect(take("d", of: "third", 6) == .item("tea", left: 5))
+    }
+
     @Test func `an unpaid order counts against its own address until it is due`() {
         var holds = VisitorHolds(.standard)
         let order = Self.request("a", ["tea": 5])

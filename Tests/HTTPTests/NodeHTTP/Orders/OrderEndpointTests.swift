@@ -201,9 +201,14 @@ import Testing
         booked.owner = Owner(kind: .order, reference: "market:17")
         booked.payment = OrderPayment(reference: "pi_1", time: LogTime(microseconds: 1))
         try await withServer(node, authorizer: staff.authorizer) { server in
-            node.with { $0.books.reservation = FakeNode.order }
-            let own = try await server.get("/v1/reservations/r%2F7")
+            var random = FakeNode.order
+            random.id = "0b9f6c1e-5d0a-4c43-9a57-3f2f8f1f6e21"
+            node.with { [random] in $0.books.reservation = random }
+            let own = try await server.get("/v1/reservations/\(random.id)")
             #expect(own.status == 200 && !own.body.contains("Ana"))
+            // This order was paid at a till.
+            node.with { $0.books.reservation = FakeNode.order }
+            #expect(try await server.get("/v1/reservations/r%2F7").status == 404)
             node.with { [booked] in $0.books.reservation = booked }
             #expect(try await server.get("/v1/reservations/market:17").status == 404)
             #expect(
