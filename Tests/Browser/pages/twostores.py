@@ -28,7 +28,7 @@ def order_on_the_web(shop, sku, place, units):
 
 
 def node_list(shop, name):
-    url = f"http://127.0.0.1:{shop.node.http_port}/v1/{name}?page_size=500&consistency=linearizable"
+    url = f"http://127.0.0.1:{shop.node.staff_port}/v1/{name}?page_size=500&consistency=linearizable"
     with urllib.request.urlopen(url, timeout=15) as reply:
         return json.load(reply)[name]
 
