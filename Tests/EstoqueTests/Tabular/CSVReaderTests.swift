@@ -217,10 +217,12 @@ import Testing
     ) throws {
         var random = SplitMix(seed: seed)
         let alphabet = Array("ab,,\"\"\n\n\r\u{E9}".utf8) + [0xFF, 0x00]
-        // No line may pass the limit of a record, because that ends the reading.
+        // No line may pass the limit of a record, because that ends the reading. A zero at the start would turn the
+        // whole input into one line of UTF-16.
         let bytes = (0..<Int.random(in: 0...400, using: &random)).map { index -> UInt8 in
             if index % 50 == 49 { return UInt8(ascii: "\n") }
-            return alphabet[Int.random(in: 0..<alphabet.count, using: &random)]
+            let byte = alphabet[Int.random(in: 0..<alphabet.count, using: &random)]
+            return index < 2 && byte == 0 ? UInt8(ascii: "a") : byte
         }
         let whole = try rows(of: ChunkedSource(bytes, sizes: [1_000]), limits: Self.small)
         let chunked = try rows(of: ChunkedSource(bytes, sizes: [1, 5, 2]), limits: Self.small)
