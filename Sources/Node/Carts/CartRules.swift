@@ -29,6 +29,7 @@ package enum CartRules {
     static func restrict(
         _ request: Request,
         to owner: Owner,
+        isVisitor: Bool,
         _ measures: MeasureDirectory
     ) throws(CartRefusal) -> (request: Request, changes: ReservationID?) {
         try checkUUID(request.id.text, field: "request_id")
@@ -43,11 +44,11 @@ package enum CartRules {
             try checkTTL(extend.ttl)
             changed = extend.reservation
         case .confirm(let confirm):
-            // Otherwise a visitor could place an order under an order number that somebody else has paid for.
-            guard confirm.recipient == nil || confirm.order == nil else {
+            // Otherwise a visitor could take a number that the shop needs next, or that somebody else has paid for.
+            guard confirm.order == nil || (confirm.recipient == nil && !isVisitor) else {
                 throw .invalid(
                     field: "order_reference",
-                    "must be omitted if there is a recipient, because the ledger assigns the order number"
+                    "must be omitted by a visitor, and with a recipient, because the ledger assigns the order number"
                 )
             }
             changed = confirm.reservation

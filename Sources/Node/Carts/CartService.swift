@@ -46,7 +46,12 @@ package final class CartService: Sendable {
         validateOnly: Bool = false,
         deadline: NIODeadline
     ) async throws(CartRefusal) -> SubmitResult {
-        let (restricted, changed) = try CartRules.restrict(original, to: cart.owner, node.measures)
+        let (restricted, changed) = try CartRules.restrict(
+            original,
+            to: cart.owner,
+            isVisitor: cart.isVisitor,
+            node.measures
+        )
         let request = cart.isVisitor ? restricted.askedByVisitor : restricted
         let count = inFlight.add(1, ordering: .relaxed).newValue
         defer { inFlight.subtract(1, ordering: .relaxed) }

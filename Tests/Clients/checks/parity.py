@@ -192,6 +192,7 @@ def shop_with_a_cart(node, admin, send, address):
     maria = {"name": "Maria", "contact": "maria@example.org"}
     expect("", "Reserve", order)
     expect("MALFORMED", "Confirm", order, recipient=maria, order_reference="paid-by-another")
+    expect("MALFORMED", "Confirm", order, order_reference="the-shops-next-number")
     expect("MALFORMED", "Extend", order, ttl_ms=1_800_001)
     expect("", "Extend", order, ttl_ms=1_800_000)
     expect("RESERVATION_NOT_FOUND", "Reserve", new_id(), SECRET + "-not", replaces_id=order)
