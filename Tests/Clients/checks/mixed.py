@@ -62,7 +62,7 @@ def both_programs_give_each_other_copies_and_step_back_until_all_are_upgraded(cl
             restart(old, released)
             assert old.process.wait(timeout=30) != 0
             (old.directory / "v2.pid").unlink()
-            assert "a later version has written it" in old.log or "feature version 10" in old.log, old.log
+            assert "later version" in old.log, old.log
             assert not any("is damaged;" in node.log for node in (first, old, new))
 
 

@@ -10,7 +10,7 @@ from checks.backup import founded, kill, killed_later, run
 from checks.cluster import Cluster
 from checks.http_reads import http_ask
 from checks.runner import check, eventually
-from checks.upgrades import CLUSTER_ID_OF_0_2_0, RELEASES
+from checks.upgrades import CLUSTER_ID_OF_0_2_0, OPEN, RELEASES
 from checks.volumes import days_ago
 
 
@@ -75,7 +75,7 @@ def recipients_that_an_older_release_stored_are_erased_from_every_node_and_by_a_
     work = cluster.nodes[0].directory / "old-recipients"
     work.mkdir()
     subprocess.run(["tar", "-xf", RELEASES / "0.2.0/data.tar.xz", "-C", work], check=True)
-    old = Cluster(cluster.binary, work / "data")
+    old = Cluster(cluster.binary, work / "data", has_staff=True)
     nodes = ("--node", ",".join(f"127.0.0.1:{node.rpc_port}" for node in old.nodes))
     erased = (b"Test Recipient 2", b"recipient2@example.com", b"Example Street 2")
 
@@ -84,7 +84,7 @@ def recipients_that_an_older_release_stored_are_erased_from_every_node_and_by_a_
 
     folder = work / "data/backups"
     try:
-        old.start(lambda node: ("--cluster-id", CLUSTER_ID_OF_0_2_0, "--archive", folder, "--archive-seconds", "1"))
+        old.start(lambda node: ("--cluster-id", CLUSTER_ID_OF_0_2_0, "--archive", folder, "--archive-seconds", "1", *OPEN))
         assert traces()
         erasure = run(old, "customer", "erase", "--contact", "recipient2@example.com", *nodes)
         assert run(old, "cluster", "verify", *nodes)["isWell"]
@@ -102,7 +102,10 @@ def recipients_that_an_older_release_stored_are_erased_from_every_node_and_by_a_
             one.close()
 
     # The old release's archive ends at this position, with the recipient's order among its entries.
-    with founded(cluster, folder.parent, "r1", lambda new: restore(cluster, folder, "r1", "--to-position", 152, peer=new.peer)) as new:
+    def restored(new):
+        return restore(cluster, folder, "r1", "--to-position", 152, peer=new.peer)
+
+    with founded(cluster, folder.parent, "r1", restored, settings=OPEN) as new:
         eventually(lambda: not any(files_with(text, folder.parent / "r1") for text in erased), 90, "the restored node lacks the recipient")
         assert files_with(b"Test Recipient 1", folder.parent / "r1")
         assert run(cluster, "cluster", "verify", "--node", f"127.0.0.1:{new.rpc_port}")["isWell"]

@@ -183,11 +183,25 @@ extension CostGrouping {
     }
 }
 
-extension ValueMoment {
-    static func parsed(_ text: String) throws -> ValueMoment {
-        if let position = UInt64(text) { return .position(Position(position)) }
-        return try CalendarDate(text).map(ValueMoment.endOf)
-            ?? .time(TimeArgument.parsed(text).time)
+/// The value of `--as-of`: a position, a day, or a time whose zone may be the store's.
+enum TypedMoment {
+    case exact(ValueMoment)
+    case time(TimeArgument)
+
+    init(_ text: String) throws {
+        let exact =
+            UInt64(text).map { .position(Position($0)) }
+            ?? CalendarDate(text).map(ValueMoment.endOf)
+        self = try exact.map(Self.exact) ?? .time(TimeArgument.parsed(text))
+    }
+
+    func resolved(_ options: CostReportOptions) async throws -> ValueMoment {
+        switch self {
+        case .exact(let moment): return moment
+        case .time(let typed):
+            let local = try await options.reading.connection.localTime(typed, at: options.location)
+            return .time((local ?? typed).time)
+        }
     }
 }
 

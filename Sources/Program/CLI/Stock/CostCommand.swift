@@ -155,14 +155,15 @@ struct CostValue: AsyncParsableCommand {
             "A log position, a time, or a day, which means its end at each location.",
             valueName: "moment"
         ),
-        transform: ValueMoment.parsed
+        transform: TypedMoment.init
     )
-    var asOf: ValueMoment?
+    var asOf: TypedMoment?
 
     @OptionGroup var options: CostReportOptions
 
     func run() async throws {
         guard by != .day else { throw ValidationError("--by must be store, product or level") }
+        let asOf = try await asOf?.resolved(options)
         let report = try await options.read(by: by) { try await $0.stockValue($1, asOf: asOf, $2) }
         options.print(report, by: by)
     }
