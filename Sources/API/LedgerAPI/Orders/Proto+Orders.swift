@@ -73,8 +73,6 @@ extension Reservation {
         owner.kind == .order && owner.reference.text == id.text && isPaid
     }
 
-    /// Whether the order has payments or refunds, and an id that can be guessed; a cart's ids are random.
-    package var isHiddenFromVisitors: Bool {
-        (isPaid || !tillPayments.isEmpty || !refunds.isEmpty) && UUID(uuidString: id.text) == nil
-    }
+    /// Whether the id, unlike a cart's, can be guessed, which would show the owner and the payments to anyone.
+    package var isHiddenFromVisitors: Bool { UUID(uuidString: id.text) == nil }
 }

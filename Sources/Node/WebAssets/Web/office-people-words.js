@@ -69,8 +69,8 @@ addWords({
     "Anyone who reaches this server can do everything. Give yourself access first, and from then on everybody must sign in.",
     "Qualquer pessoa que acesse este servidor pode fazer tudo. Conceda acesso a si mesmo primeiro; a partir daí, todos precisarão entrar."],
   peopleFirstLead: [
-    "The first access is your own, as an administrator, and you stay signed in with it. Staff, tills and shoppers then need access too.",
-    "O primeiro acesso é o seu, como administrador, e você continua conectado com ele. Depois, a equipe, os caixas e os clientes também precisam de acesso."],
+    "The first access is your own, as an administrator, and you stay signed in with it. Staff, tills and shoppers then need access too. Each store's agent must be restarted with its own token, and its tills stop until then.",
+    "O primeiro acesso é o seu, como administrador, e você continua conectado com ele. Depois, a equipe, os caixas e os clientes também precisam de acesso. O agente de cada loja precisa ser reiniciado com o seu próprio token, e os caixas param até lá."],
   peopleShoppersRefused: [
     "Shoppers can’t use the storefront without signing in.", "Os clientes não conseguem usar a loja virtual sem entrar."],
   peopleShoppersAdmit: ["Let shoppers in", "Liberar para clientes"],

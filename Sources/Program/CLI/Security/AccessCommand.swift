@@ -118,6 +118,7 @@ struct AccessGrantCommand: AsyncParsableCommand {
           You:       put your token into $ESTOQUE_TOKEN or --token-file, or use your certificate
           Shoppers:  estoque access grant anonymous --role channel
           Stores:    estoque access grant NAME --role store --location ID --token
+                     Then restart each store's agent with --token-file. Until then it refuses its tills.
         """
 }
 

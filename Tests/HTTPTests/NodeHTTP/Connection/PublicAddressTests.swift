@@ -9,7 +9,7 @@ import Testing
     private static let forShoppers = [
         "/", "/cart", "/assets/base.css", "/docs", "/openapi.json", "/livez", "/readyz",
         "/v1/availability?sku=tea", "/v1/items/tea", "/v1/items/tea/locations", "/v1/locations/s1",
-        "/v1/stock/s1/tea", "/v1/offers/s1/tea", "/v1/reservations/r%2F1",
+        "/v1/stock/s1/tea", "/v1/offers/s1/tea",
     ]
     private static let forStaff = [
         "/v1/movements", "/v1/sales/till-1", "/v1/transfers/t1", "/v1/stores", "/v1/stores/s1",
@@ -81,21 +81,20 @@ import Testing
         }
     }
 
-    @Test func `without roles only the staff address shows an order that was paid elsewhere`()
+    @Test func `without roles only the staff address shows an order whose id can be guessed`()
         async throws
     {
         var order = HoldTests.held()
-        order.owner = Owner(kind: .order, reference: Reference(unchecked: order.id.text))
-        order.payment = OrderPayment(
-            reference: Reference(unchecked: "pay-1"),
-            time: order.expireTime
-        )
+        order.owner = Owner(kind: .customer, reference: "ana@example.com")
         let node = FakeNode()
         node.with { [order] in $0.books.reservation = order }
-        let path = "/v1/reservations/\(order.id.text)"
         try await withBothAddresses(node) { shop, staff in
+            #expect(try await shop.get("/v1/reservations/\(order.id.text)").status == 200)
+            order.id = "cart-17"
+            node.with { [order] in $0.books.reservation = order }
+            let path = "/v1/reservations/cart-17"
             let (hidden, shown) = (try await shop.get(path), try await staff.get(path))
-            #expect(hidden.status == 404 && shown.body.contains("pay-1"))
+            #expect(hidden.status == 404 && shown.body.contains("ana@example.com"))
         }
     }
 }

@@ -206,9 +206,10 @@ import Testing
             node.with { [random] in $0.books.reservation = random }
             let own = try await server.get("/v1/reservations/\(random.id)")
             #expect(own.status == 200 && !own.body.contains("Ana"))
-            // This order was paid at a till.
-            node.with { $0.books.reservation = FakeNode.order }
-            #expect(try await server.get("/v1/reservations/r%2F7").status == 404)
+            var unpaid = HoldTests.held()
+            unpaid.id = "cart-17"
+            node.with { [unpaid] in $0.books.reservation = unpaid }
+            #expect(try await server.get("/v1/reservations/cart-17").status == 404)
             node.with { [booked] in $0.books.reservation = booked }
             #expect(try await server.get("/v1/reservations/market:17").status == 404)
             #expect(
