@@ -78,22 +78,13 @@ extension FeedSource {
         if let id = entry.editedLocation { return convert(edited: id, at: position) }
         if let offer = entry.row.offer { return convert(offer, at: position) }
         // Applies all movements before adding any record, so that an interrupted row can be converted again.
-        for named in entry.movements {
-            let movesHold = entry.row.reservation != nil
-            guard
-                items.apply(
-                    named.movement,
-                    movesHold: movesHold,
-                    of: named.sku,
-                    at: named.location,
-                    position
-                )
-            else {
-                // The item is new at this location, or the row doesn't fully describe the change, so read the item
-                // again.
-                return fetch([named.sku])
-            }
+        let movesHold = entry.row.reservation != nil
+        let outdated = entry.movements.filter {
+            !items.apply($0.movement, movesHold: movesHold, of: $0.sku, at: $0.location, position)
         }
+        // These items are new at the location, or the row doesn't fully describe their change. They are read together,
+        // because each read starts the row again.
+        guard outdated.isEmpty else { return fetch(outdated.map(\.sku)) }
         for named in entry.movements {
             append(stockOf: named.sku, overall: true, at: named.location, position)
         }
