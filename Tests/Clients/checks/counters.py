@@ -3,7 +3,6 @@ import json
 import os
 import pty
 import subprocess
-import time
 
 from checks import agents
 from checks.access import closed, places
@@ -73,7 +72,7 @@ def the_ledger_keeps_a_shops_bound_and_its_payments(cluster):
 
 
 @check
-def the_first_payment_is_kept_at_the_till_until_each_member_is_known_to_read_it(cluster):
+def a_new_ledger_takes_its_first_payment_while_a_member_is_down(cluster):
     with killed_later(cluster, ("cp1", "cp2", "cp3")) as own:
         def start(*nodes):
             for node in nodes:
@@ -81,9 +80,9 @@ def the_first_payment_is_kept_at_the_till_until_each_member_is_known_to_read_it(
             for node in nodes:
                 own.wait_ready(node, 30)
 
-        first, second, third = own.nodes
+        first, second, _ = own.nodes
         sku, place = stocked(first, 10)
-        # Before the agent starts, because its first report raises the entry level if every member is known.
+        # After a restart, the leader doesn't know which release the missing member runs.
         for node in own.nodes:
             kill(node)
         start(first, second)
@@ -92,10 +91,7 @@ def the_first_payment_is_kept_at_the_till_until_each_member_is_known_to_read_it(
             payment = {"day": "2026-03-01", "currency": "EUR", "tenders": [{"label": "CARD", "amount": 350}]}
             lines = [{"sku": sku, "quantity": 1, "price": {"amount": 350, "currency": "EUR"}}]
             assert "payment" in post(till, "/v1/sales", {"lines": lines, "payment": payment, "inHand": True})
-            time.sleep(8)
-            assert not agents.has_told_all(till)
-            start(third)
-            eventually(lambda: agents.has_told_all(till), 90, "the sale is told")
+            eventually(lambda: agents.has_told_all(till), 30, "the sale is told")
             assert level(first, sku, place).on_hand == 9
 
 

@@ -228,7 +228,7 @@ def shop_with_a_cart(node, admin, send, address):
 
 @check
 def a_cart_has_the_same_rules_over_http_and_grpc(cluster):
-    with with_roles(cluster, "carts", "--visitor-holds", "1", "--trusted-proxies", "127.0.0.1") as (node, admin):
+    with with_roles(cluster, "carts", "--visitor-holds", "2", "--trusted-proxies", "127.0.0.1") as (node, admin):
         grant(admin, "anonymous", CHANNEL)
         grant(admin, "web", CHANNEL, token="the-channels-token")
         grant(admin, "till", 3, [stocked(admin, 0)[1]], "the-stores-token")
@@ -239,7 +239,7 @@ def a_cart_has_the_same_rules_over_http_and_grpc(cluster):
         def new_hold(**fields):
             return {"request_id": new_id(), "reservation_id": new_id(), "ttl_ms": 60_000, "lines": lines, **fields}
 
-        # The protocols count together: this address took its one hold over HTTP.
+        # The protocols count together: this address has its hold and its unpaid order from HTTP.
         assert alone(node, "Reserve", new_hold(), SECRET, {"x-forwarded-for": "203.0.113.0"}) == "TOO_MANY_HOLDS"
         assert alone(node, "Reserve", new_hold(owner={"kind": 2, "reference": "porto"}), SECRET, {}) == "MALFORMED"
         release = {"reservation_id": order}
