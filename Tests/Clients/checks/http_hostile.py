@@ -89,7 +89,7 @@ def paths_are_taken_as_they_are(cluster):
         "/v1\\items\\a": "not-found", "/v1/items/a/": "not-found", "/livez/": "not-found",
         "/livez%00": "not-found", "/LIVEZ": "not-found", "/docs/../metrics": "not-found",
         "/docs/%2e%2e/metrics": "not-found", "/docs/..%2fmetrics": "not-found", "*": "not-found",
-        "http://evil.example/v1/items/a": "item-not-found", "http://evil.example/x": "not-found",
+        "http://localhost/v1/items/a": "item-not-found", "http://localhost/x": "not-found",
         "/v1/items/%00": "invalid-argument", "/v1/items/a%00": "invalid-argument",
         "/v1/items/a%0d%0aX:y": "invalid-argument", "/v1/items/%c0%af": "invalid-argument",
         "/v1/items/%ff": "invalid-argument", "/v1/items/%ed%a0%80": "invalid-argument",
@@ -99,6 +99,7 @@ def paths_are_taken_as_they_are(cluster):
     }
     for path, kind in expected.items():
         is_problem(http_ask(node, path), 404 if kind.endswith("not-found") else 400, kind)
+    is_problem(http_ask(node, "http://evil.example/v1/items/a"), 403, "host-unknown")
     is_problem(http_ask(node.staff, "/v1/movements?document=%e2%80%ae"), 400, "invalid-argument")
 
 
