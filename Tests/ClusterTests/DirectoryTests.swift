@@ -103,8 +103,9 @@ private struct StoppedNode {
     let cluster: Cluster
     let node: Cluster.Node
 
-    /// Damages a copy of the node's files, and expects the node to exit with 1 and print every text that `spoil`
-    /// returns.
+    /// Damages a copy of the node's files or gives it wrong flags, and expects every text that `spoil` returns.
+    ///
+    /// The node must exit with 70 after damage, and with 1 after wrong flags.
     func expectRefusal(
         flags: [String: String] = [:],
         sourceLocation: SourceLocation = #_sourceLocation,
@@ -123,7 +124,8 @@ private struct StoppedNode {
             }
         }
         let (ending, output) = try await Estoque.run(arguments, in: cluster.directory)
-        #expect(ending == .exited(1), "\(output)", sourceLocation: sourceLocation)
+        let expectedCode: Int32 = flags.isEmpty ? 70 : 1
+        #expect(ending == .exited(expectedCode), "\(output)", sourceLocation: sourceLocation)
         for word in words {
             #expect(output.contains(word), "\(output)", sourceLocation: sourceLocation)
         }
