@@ -24,6 +24,8 @@ struct FrameBufferTests {
             )
             try file.reopenChecksums()
             try file.prepare()
+            // The log must grow with each commit, and not reuse the space from the creation of the tables.
+            try file.settle()
             connection = try file.openForWriting()
             try connection.execute("CREATE TABLE test (value, filling)")
         }
@@ -82,7 +84,8 @@ struct FrameBufferTests {
         try #require(pages > 100)
         #expect(committing < pages / 8)
         let checkpoint = try Checkpoint(file)
-        #expect(try writeCalls { _ = try checkpoint.copy(holding: .writer) } < pages + 10)
+        // Each run of neighbouring pages takes one more call, for its checksums.
+        #expect(try writeCalls { _ = try checkpoint.copy(holding: .writer) } < pages + pages / 4)
     }
 
     /// With a small cache, SQLite spills pages before the commit, overwrites them, and then rewrites the frame headers.
