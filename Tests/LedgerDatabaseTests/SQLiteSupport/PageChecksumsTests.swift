@@ -151,8 +151,9 @@ import Threads
 
     @Test func `a checkpoint refuses to copy a damaged page from the write-ahead log`() throws {
         try file.prepare()
-        // In a new log, the last bytes belong to a frame that is in use.
+        // Starts a new log, so that its last bytes belong to a frame that is in use.
         try file.settle()
+        try file.openForWriting().execute("CREATE TABLE earlier (value)")
         let checkpoint = try Checkpoint(file)
         try fill(file)
         try flip(file.logPath, at: try bytes(file.logPath).count - 9)
