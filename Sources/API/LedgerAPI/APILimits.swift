@@ -12,7 +12,8 @@ package enum APILimits {
     package static let hurryMetadataName = "estoque-hurry"
     /// The gRPC metadata key that every client since release 0.3.0 sends, with the value `true`.
     ///
-    /// Nodes of 0.3.0 leave measured items out of their answers without it.
+    /// A node refuses an agent that lacks it, because that agent would take grams for pieces. And during an upgrade,
+    /// a node that still runs 0.3.0 would leave measured items out of its answers without it.
     package static let measuredMetadataName = "estoque-measured"
     /// The maximum number of SKUs in one query for measures.
     package static let skusPerMeasuresQueryMax = 10_000

@@ -1,8 +1,11 @@
 """The ledger's time zone and currency, at real nodes and a store's agent."""
+import concurrent.futures
 import datetime
 import os
 import unittest.mock
 import zoneinfo
+
+import grpc
 
 from checks.apart import apart
 from checks.backup import run
@@ -84,3 +87,19 @@ def locations_and_imports_inherit_the_ledgers_zone_and_currency(cluster):
         with StoreAgent(own, "shop") as till:
             eventually(lambda: http_ask(till, "/v1/status").json.get("timeZone") == "America/Sao_Paulo", 45, "it has the ledger's zone")
         estoque("cluster", "verify")
+
+
+@check
+def a_time_is_not_read_in_another_zone_when_its_location_cannot_be_read(cluster):
+    def fail(_, context):
+        context.abort(grpc.StatusCode.FAILED_PRECONDITION, "the location is unreadable")
+
+    stock = grpc.method_handlers_generic_handler("estoque.v1.StockService", {"GetLocation": grpc.unary_unary_rpc_method_handler(fail)})
+    server = grpc.server(concurrent.futures.ThreadPoolExecutor(1), [stock])
+    port = server.add_insecure_port("127.0.0.1:0")
+    server.start()
+    try:
+        said = run(cluster, "history", "--from", "2026-11-25", "--at", "shop", "--node", f"127.0.0.1:{port}", code=1)
+    finally:
+        server.stop(0)
+    assert "the location is unreadable" in said, said

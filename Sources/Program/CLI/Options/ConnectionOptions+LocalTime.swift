@@ -8,9 +8,14 @@ extension ConnectionOptions {
     func localTime(_ typed: TimeArgument?, at id: LocationID? = nil) async throws -> TimeArgument? {
         guard let typed, typed.note != nil else { return typed }
         let (zone, owner) = try await withClient { client in
-            // The command's own request reports an unknown location.
-            if let id, let zone = try? await client.location(id).value.timeZone, !zone.isEmpty {
-                return (zone, id.text)
+            if let id {
+                do throws(EstoqueError) {
+                    let zone = try await client.location(id).value.timeZone
+                    if !zone.isEmpty { return (zone, id.text) }
+                } catch {
+                    // The command's own request reports an unknown location.
+                    guard error.code == .notFound else { throw error }
+                }
             }
             do throws(EstoqueError) {
                 return (try await client.settingsIfServed(.stale).timeZone, "the ledger")
