@@ -95,26 +95,6 @@ extension SetAccess: LedgerCommand {
     }
 
     mutating func read(_ fields: NumberedFields) { rotates = fields.has(1) }
-
-    func write(to bytes: inout [UInt8]) {
-        bytes.append(identifier: name)
-        bytes.append(namedRole?.rawValue ?? 0)
-        bytes.append(count: locations.count)
-        for location in locations { bytes.append(identifier: location) }
-        bytes.append(bool: token != nil)
-        if let token { bytes.append(hash: token) }
-    }
-
-    init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
-        name = try cursor.identifier(bytes)
-        let number = try cursor.byte(bytes)
-        let named = NamedRole(rawValue: number)
-        role = named?.base
-        isManager = named == .manager
-        guard number == 0 || role != nil else { throw .unknownKind(number) }
-        locations = try cursor.identifiers(bytes)
-        token = try cursor.bool(bytes) ? try cursor.hash(bytes) : nil
-    }
 }
 
 extension SetAccess {

@@ -1,5 +1,3 @@
-import Bytes
-
 /// Overrides an item's price or attributes at one location.
 public struct SetOffer: Equatable, Sendable {
     /// The fields of an offer that can be replaced individually.
@@ -85,7 +83,6 @@ extension SetOffer: LedgerCommand {
     var reach: Set<CommandReach>? { [.location(location)] }
     var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote() }
-    var hasOptions: Bool { basePrice != nil }
 
     func validate(_ validation: inout Validation) {
         validation.check(attributes: attributes)
@@ -98,21 +95,6 @@ extension SetOffer: LedgerCommand {
             validation.check(amount: base.amount, "base_price.amount")
         }
         if let price { validation.check(price: price, "price") }
-    }
-
-    func write(to bytes: inout [UInt8]) {
-        values.writeValues(to: &bytes)
-        bytes.append(fields.rawValue)
-        bytes.append(versionIfAny: expectedVersion)
-        if let basePrice { bytes.append(priceIfAny: basePrice.money) }
-    }
-
-    init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
-        values = try Offer(values: &cursor, bytes)
-        fields = Fields(rawValue: try cursor.byte(bytes))
-        guard fields.isSubset(of: .all) else { throw .outOfRange }
-        expectedVersion = try cursor.versionIfAny(bytes)
-        if options { basePrice = try cursor.priceIfAny(bytes).map(BasePrice.price) ?? .nothing }
     }
 }
 

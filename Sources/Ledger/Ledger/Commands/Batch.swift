@@ -1,5 +1,3 @@
-import Bytes
-
 /// Runs several commands atomically.
 ///
 /// Each command sees the effects of those before it, and one refusal undoes them all. A batch is one log entry with one
@@ -29,17 +27,5 @@ extension Batch: LedgerCommand {
     /// Rejects the batch, because only a nested batch gets here; ``Validation`` checks a top-level batch itself.
     func validate(_ validation: inout Validation) {
         validation.require(false, "batch", "must not be in a batch")
-    }
-
-    func write(to bytes: inout [UInt8]) {
-        bytes.append(count: commands.count)
-        for command in commands { command.write(to: &bytes) }
-    }
-
-    init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
-        let count = try cursor.count(ofAtLeast: 2, bytes)
-        commands = []
-        commands.reserveCapacity(min(count, LedgerLimits.batchCommandsMax))
-        for _ in 0..<count { commands.append(try Command.read(&cursor, bytes, isNested: true)) }
     }
 }

@@ -10,7 +10,8 @@ package protocol CommandPayload {
 /// Each payload of ``Command`` conforms in its own file. A requirement has a default only if forgetting to override it
 /// is harmless, or makes the command's first test fail.
 ///
-/// A field that is added to a command is one of its ``HasNumberedFields/numberedFields``, which precede its tag.
+/// The layouts that releases have stored are in `Codec/Frozen/Commands`, and never change. A field that is added to a
+/// command is one of its ``HasNumberedFields/numberedFields``, which precede its tag.
 protocol LedgerCommand: CommandPayload, HasNumberedFields {
     /// The kind of the command's journal rows, which is also the command's tag in the log.
     static var journalKind: JournalRow.Kind { get }

@@ -1,5 +1,3 @@
-import Bytes
-
 /// Gives a cost to the uncosted units of stock levels, or corrects the cost of all their units.
 ///
 /// A level whose units all have a cost is left as it is, so repeating the command is harmless.
@@ -59,31 +57,6 @@ extension SetOpeningCost: LedgerCommand {
                 "must not repeat the item and location of an earlier line"
             )
         }
-    }
-
-    func write(to bytes: inout [UInt8]) {
-        bytes.append(count: lines.count)
-        for line in lines {
-            bytes.append(identifier: line.sku)
-            bytes.append(identifier: line.location)
-            bytes.append(money: line.cost)
-            bytes.append(signed: line.per)
-        }
-        bytes.append(bool: revalues)
-        bytes.append(identifierIfAny: document)
-    }
-
-    init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
-        lines = try cursor.list(ofAtLeast: 7, bytes) { cursor throws(LedgerCodecError) in
-            Line(
-                sku: try cursor.identifier(bytes),
-                location: try cursor.identifier(bytes),
-                cost: try cursor.money(bytes),
-                per: try cursor.signed(bytes)
-            )
-        }
-        revalues = try cursor.bool(bytes)
-        document = try cursor.identifierIfAny(bytes)
     }
 }
 

@@ -1,5 +1,3 @@
-import Bytes
-
 /// Creates a confirmed and paid order for which a marketplace or another shop has already taken the money.
 ///
 /// A lack of stock, an archived item or a closed location never refuses it. Missing units open a conflict.
@@ -86,35 +84,5 @@ extension BookPaidOrder: LedgerCommand {
             )
         }
         if let recipient { validation.check(recipient) }
-    }
-
-    func write(to bytes: inout [UInt8]) {
-        bytes.append(identifier: source)
-        bytes.append(identifier: number)
-        bytes.append(count: lines.count)
-        for line in lines {
-            bytes.append(identifier: line.sku)
-            bytes.append(identifier: line.location)
-            bytes.append(signed: line.quantity)
-            bytes.append(money: line.price)
-        }
-        bytes.append(identifier: payment)
-        bytes.append(bool: recipient != nil)
-        if let recipient { bytes.append(recipient: recipient) }
-    }
-
-    init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
-        source = try cursor.identifier(bytes)
-        number = try cursor.identifier(bytes)
-        lines = try cursor.list(ofAtLeast: 7, bytes) { cursor throws(LedgerCodecError) in
-            OrderLine(
-                sku: try cursor.identifier(bytes),
-                location: try cursor.identifier(bytes),
-                quantity: try cursor.signed(bytes),
-                price: try cursor.money(bytes)
-            )
-        }
-        payment = try cursor.identifier(bytes)
-        recipient = try cursor.bool(bytes) ? try cursor.recipient(bytes) : nil
     }
 }

@@ -1,5 +1,3 @@
-import Bytes
-
 /// Erases the recipients of orders, and leaves the orders and their stock history unchanged.
 ///
 /// The command names no person, because the log and the journal retain it. It is never refused for an unknown order,
@@ -31,16 +29,6 @@ extension EraseRecipients: LedgerCommand {
             "orders",
             "must be 1 to \(LedgerLimits.linesMax)"
         )
-    }
-
-    func write(to bytes: inout [UInt8]) {
-        bytes.append(identifiers: orders)
-        bytes.append(identifierIfAny: reason)
-    }
-
-    init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
-        orders = try cursor.identifiers(bytes)
-        reason = try cursor.identifierIfAny(bytes)
     }
 }
 

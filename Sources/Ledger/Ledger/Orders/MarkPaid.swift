@@ -1,5 +1,3 @@
-import Bytes
-
 /// Records that an order has been paid, which moves no stock.
 ///
 /// An order can be marked once, while it is confirmed or after its goods were handed over.
@@ -23,16 +21,6 @@ extension MarkPaid: LedgerCommand {
     var journalNote: JournalNote { JournalNote(document: payment) }
 
     func validate(_ validation: inout Validation) {}
-
-    func write(to bytes: inout [UInt8]) {
-        bytes.append(identifier: reservation)
-        bytes.append(identifier: payment)
-    }
-
-    init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
-        reservation = try cursor.identifier(bytes)
-        payment = try cursor.identifier(bytes)
-    }
 }
 
 extension LedgerRules {

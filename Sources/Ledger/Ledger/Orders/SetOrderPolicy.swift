@@ -1,5 +1,3 @@
-import Bytes
-
 /// The settings that limit how long unpaid orders and recipients are retained.
 public struct OrderPolicy: Equatable, Sendable {
     /// The minutes after its confirmation at which an unpaid order is cancelled.
@@ -58,16 +56,6 @@ extension SetOrderPolicy: LedgerCommand {
             "recipient_days",
             "must be 1 to \(OrderPolicy.recipientDaysMax), or 0 to keep recipients"
         )
-    }
-
-    func write(to bytes: inout [UInt8]) {
-        bytes.append(varint: UInt64(unpaidMinutes))
-        bytes.append(varint: UInt64(recipientDays))
-    }
-
-    init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
-        unpaidMinutes = try cursor.narrow(bytes)
-        recipientDays = try cursor.narrow(bytes)
     }
 }
 

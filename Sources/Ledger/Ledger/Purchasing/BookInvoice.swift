@@ -111,47 +111,4 @@ extension BookInvoice: LedgerCommand, PlacesOrder {
     var numberedFields: NumberedFields { offsetFields }
 
     mutating func read(_ fields: NumberedFields) throws(LedgerCodecError) { try readOffset(fields) }
-
-    func write(to bytes: inout [UInt8]) {
-        bytes.append(identifier: key)
-        bytes.append(identifier: supplier)
-        bytes.append(identifier: location)
-        bytes.append(numberIfAny: order?.number)
-        bytes.append(text: number)
-        bytes.append(dateIfAny: issued)
-        bytes.append(dateIfAny: expected)
-        bytes.append(text: currency)
-        bytes.append(count: lines.count)
-        for line in lines {
-            bytes.append(identifier: line.sku)
-            bytes.append(signed: line.quantity)
-            bytes.append(signed: line.cost)
-            bytes.append(text: line.code)
-            bytes.append(signed: line.packSize)
-            bytes.append(text: line.packUnit)
-        }
-        bytes.append(bool: isFinal)
-    }
-
-    init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
-        key = try cursor.identifier(bytes)
-        supplier = try cursor.identifier(bytes)
-        location = try cursor.identifier(bytes)
-        order = try cursor.numberIfAny(bytes).map(PurchaseOrderID.init(number:))
-        number = try cursor.text(bytes)
-        issued = try cursor.dateIfAny(bytes)
-        expected = try cursor.dateIfAny(bytes)
-        currency = try cursor.text(bytes)
-        lines = try cursor.list(ofAtLeast: 6, bytes) { cursor throws(LedgerCodecError) in
-            InvoiceLine(
-                sku: try cursor.identifier(bytes),
-                quantity: try cursor.signed(bytes),
-                cost: try cursor.signed(bytes),
-                code: try cursor.text(bytes),
-                packSize: try cursor.signed(bytes),
-                packUnit: try cursor.text(bytes)
-            )
-        }
-        isFinal = try cursor.bool(bytes)
-    }
 }

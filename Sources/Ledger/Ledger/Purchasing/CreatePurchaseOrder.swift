@@ -65,24 +65,6 @@ extension CreatePurchaseOrder: LedgerCommand, PlacesOrder {
     var numberedFields: NumberedFields { offsetFields }
 
     mutating func read(_ fields: NumberedFields) throws(LedgerCodecError) { try readOffset(fields) }
-
-    func write(to bytes: inout [UInt8]) {
-        bytes.append(identifier: supplier)
-        bytes.append(identifier: location)
-        bytes.append(purchaseLines: lines)
-        bytes.append(dateIfAny: expected)
-        bytes.append(text: note)
-        bytes.append(bool: isPlaced)
-    }
-
-    init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
-        supplier = try cursor.identifier(bytes)
-        location = try cursor.identifier(bytes)
-        lines = try cursor.purchaseLines(bytes)
-        expected = try cursor.dateIfAny(bytes)
-        note = try cursor.text(bytes)
-        isPlaced = try cursor.bool(bytes)
-    }
 }
 
 extension Movement {

@@ -1,5 +1,3 @@
-import Bytes
-
 /// Records a delivery against a purchase order.
 ///
 /// The effect is `on_hand += ok + rejected` and `unavailable += rejected`, and `incoming` falls by the units that were
@@ -81,30 +79,5 @@ extension ReceivePurchase: FactCommand {
             "lines",
             "must not name an item twice"
         )
-    }
-
-    func write(to bytes: inout [UInt8]) {
-        bytes.append(orderID: order)
-        bytes.append(identifier: location)
-        bytes.append(count: lines.count)
-        for line in lines {
-            bytes.append(identifier: line.sku)
-            bytes.append(signed: line.ok)
-            bytes.append(signed: line.rejected)
-        }
-        bytes.append(bool: closes)
-    }
-
-    init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
-        order = try cursor.orderID(bytes)
-        location = try cursor.identifier(bytes)
-        lines = try cursor.list(ofAtLeast: 4, bytes) { cursor throws(LedgerCodecError) in
-            DeliveryLine(
-                sku: try cursor.identifier(bytes),
-                ok: try cursor.signed(bytes),
-                rejected: try cursor.signed(bytes)
-            )
-        }
-        closes = try cursor.bool(bytes)
     }
 }

@@ -1,5 +1,3 @@
-import Bytes
-
 /// Sets the minimum and the maximum of stock levels, from which refills are suggested.
 public struct SetReorderPoints: Equatable, Sendable {
     public var points: [ReorderPoint]
@@ -49,27 +47,6 @@ extension SetReorderPoints: LedgerCommand {
                 named.insert(LineName(sku: point.sku, location: point.location)).inserted,
                 "points[\(index)]",
                 "must not repeat an item and location"
-            )
-        }
-    }
-
-    func write(to bytes: inout [UInt8]) {
-        bytes.append(count: points.count)
-        for point in points {
-            bytes.append(identifier: point.sku)
-            bytes.append(identifier: point.location)
-            bytes.append(signed: point.minimum)
-            bytes.append(signed: point.maximum)
-        }
-    }
-
-    init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
-        points = try cursor.list(ofAtLeast: 6, bytes) { cursor throws(LedgerCodecError) in
-            ReorderPoint(
-                sku: try cursor.identifier(bytes),
-                location: try cursor.identifier(bytes),
-                minimum: try cursor.signed(bytes),
-                maximum: try cursor.signed(bytes)
             )
         }
     }

@@ -1,5 +1,3 @@
-import Bytes
-
 /// Creates or edits a supplier and its items; a field that is nil keeps its value.
 ///
 /// A new supplier needs a name and a currency. See ``Supplier`` for the fields.
@@ -99,28 +97,5 @@ extension SetSupplier: LedgerCommand {
             "removing",
             "must not name an item that is also in items"
         )
-    }
-
-    func write(to bytes: inout [UInt8]) {
-        bytes.append(identifier: supplier)
-        for text in [name, taxID, contact, currency] { bytes.append(givenText: text) }
-        bytes.append(numberIfAny: leadDays)
-        bytes.append(numberIfAny: tolerance)
-        bytes.append(supplierItems: items)
-        bytes.append(identifiers: removing)
-        bytes.append(versionIfAny: expectedVersion)
-    }
-
-    init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
-        supplier = try cursor.identifier(bytes)
-        name = try cursor.givenText(bytes)
-        taxID = try cursor.givenText(bytes)
-        contact = try cursor.givenText(bytes)
-        currency = try cursor.givenText(bytes)
-        leadDays = try cursor.numberIfAny(bytes)
-        tolerance = try cursor.numberIfAny(bytes)
-        items = try cursor.supplierItems(bytes)
-        removing = try cursor.identifiers(bytes)
-        expectedVersion = try cursor.versionIfAny(bytes)
     }
 }

@@ -64,26 +64,6 @@ extension UpdatePurchaseOrder: LedgerCommand, PlacesOrder {
     var numberedFields: NumberedFields { offsetFields }
 
     mutating func read(_ fields: NumberedFields) throws(LedgerCodecError) { try readOffset(fields) }
-
-    func write(to bytes: inout [UInt8]) {
-        bytes.append(orderID: order)
-        bytes.append(bool: lines != nil)
-        if let lines { bytes.append(purchaseLines: lines) }
-        bytes.append(dateIfAny: expected)
-        bytes.append(givenText: note)
-        bytes.append(bool: action != nil)
-        if let action { bytes.append(action.rawValue) }
-        bytes.append(versionIfAny: expectedVersion)
-    }
-
-    init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
-        order = try cursor.orderID(bytes)
-        if try cursor.bool(bytes) { lines = try cursor.purchaseLines(bytes) }
-        expected = try cursor.dateIfAny(bytes)
-        note = try cursor.givenText(bytes)
-        if try cursor.bool(bytes) { action = try cursor.enumeration(bytes) as Action }
-        expectedVersion = try cursor.versionIfAny(bytes)
-    }
 }
 
 extension Reference {

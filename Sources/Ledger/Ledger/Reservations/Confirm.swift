@@ -1,5 +1,3 @@
-import Bytes
-
 /// Turns a hold into a confirmed reservation, at the current prices.
 public struct Confirm: Equatable, Sendable {
     public var reservation: ReservationID
@@ -47,7 +45,6 @@ extension Confirm: LedgerCommand {
     var reach: Set<CommandReach>? { [.reservation(reservation)] }
     var namedDocuments: [Document.Name] { [.reservation(reservation)] }
     var journalNote: JournalNote { JournalNote(document: order) }
-    var hasOptions: Bool { recipient != nil }
 
     static func allows(_ move: Movement) -> Bool {
         move.isOfPromises && move.onHand == 0 && move.promised > 0
@@ -63,24 +60,5 @@ extension Confirm: LedgerCommand {
                 validation.check(price: price, "expected_prices[\(index)].price")
             }
         }
-    }
-
-    func write(to bytes: inout [UInt8]) {
-        if !expectedPrices.isEmpty {
-            bytes.appendExtensionMark()
-            bytes.append(linePrices: expectedPrices)
-        }
-        bytes.append(identifier: reservation)
-        bytes.append(identifierIfAny: order)
-        if let recipient { bytes.append(recipient: recipient) }
-    }
-
-    init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
-        let isExtended = try cursor.skipExtensionMark(bytes)
-        expectedPrices = isExtended ? try cursor.linePrices(bytes) : []
-        guard isExtended != expectedPrices.isEmpty else { throw .notCanonical }
-        reservation = try cursor.identifier(bytes)
-        order = try cursor.identifierIfAny(bytes)
-        recipient = options ? try cursor.recipient(bytes) : nil
     }
 }

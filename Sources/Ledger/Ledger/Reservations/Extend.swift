@@ -1,5 +1,3 @@
-import Bytes
-
 /// Changes a hold so that it expires `ttl` after the current log time.
 public struct Extend: Equatable, Sendable {
     public var reservation: ReservationID
@@ -21,14 +19,4 @@ extension Extend: LedgerCommand {
     var journalNote: JournalNote { JournalNote() }
 
     func validate(_ validation: inout Validation) { validation.check(ttl: ttl) }
-
-    func write(to bytes: inout [UInt8]) {
-        bytes.append(identifier: reservation)
-        bytes.append(varint: ttl.rawValue)
-    }
-
-    init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
-        reservation = try cursor.identifier(bytes)
-        ttl = Milliseconds(try cursor.varint(bytes))
-    }
 }

@@ -1,5 +1,3 @@
-import Bytes
-
 /// Hands over reserved goods: `reserved −= k, on_hand −= k`.
 public struct Fulfill: Equatable, Sendable {
     public var reservation: ReservationID
@@ -22,7 +20,6 @@ extension Fulfill: FactCommand {
     var reach: Set<CommandReach>? { [.reservation(reservation)] }
     var namedDocuments: [Document.Name] { [.reservation(reservation)] }
     var journalNote: JournalNote { JournalNote() }
-    var hasOptions: Bool { releasesRest }
     var physicalLines: [PhysicalLine] { lines.map { $0.moving(-1) } }
 
     static func allows(_ move: Movement) -> Bool {
@@ -31,15 +28,4 @@ extension Fulfill: FactCommand {
     }
 
     func validate(_ validation: inout Validation) { validation.check(any: lines) }
-
-    func write(to bytes: inout [UInt8]) {
-        bytes.append(identifier: reservation)
-        bytes.append(stockLines: lines)
-    }
-
-    init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
-        reservation = try cursor.identifier(bytes)
-        lines = try cursor.stockLines(bytes)
-        releasesRest = options
-    }
 }

@@ -1,5 +1,3 @@
-import Bytes
-
 /// Makes reserved stock available again: `reserved −= k`.
 public struct Release: Equatable, Sendable {
     public var reservation: ReservationID
@@ -30,7 +28,6 @@ extension Release: LedgerCommand {
     var reach: Set<CommandReach>? { [.reservation(reservation)] }
     var namedDocuments: [Document.Name] { [.reservation(reservation)] }
     var journalNote: JournalNote { JournalNote(reason: reason ?? (ifOverdue ? .unpaid : nil)) }
-    var hasOptions: Bool { ifOverdue }
 
     static func allows(_ move: Movement) -> Bool {
         move.isOfPromises && move.onHand == 0 && move.promised < 0
@@ -43,18 +40,5 @@ extension Release: LedgerCommand {
             "lines",
             "must be empty, because an overdue order is cancelled as a whole"
         )
-    }
-
-    func write(to bytes: inout [UInt8]) {
-        bytes.append(identifier: reservation)
-        bytes.append(stockLines: lines)
-        bytes.append(identifierIfAny: reason)
-    }
-
-    init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
-        reservation = try cursor.identifier(bytes)
-        lines = try cursor.stockLines(bytes)
-        reason = try cursor.identifierIfAny(bytes)
-        ifOverdue = options
     }
 }

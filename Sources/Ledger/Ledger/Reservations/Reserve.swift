@@ -1,5 +1,3 @@
-import Bytes
-
 /// Takes a hold atomically: either every line is reserved, or none is.
 public struct Reserve: Equatable, Sendable {
     public var reservation: ReservationID
@@ -59,7 +57,6 @@ extension Reserve: LedgerCommand {
     }
     var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote(document: replaces.map(Reference.init(to:))) }
-    var hasOptions: Bool { online || placement != .whole || !unplaced.isEmpty }
 
     static func allows(_ move: Movement) -> Bool {
         // The change may be negative, because a replaced hold can release more than the new hold takes.
@@ -78,36 +75,5 @@ extension Reserve: LedgerCommand {
             )
         )
         validation.check(ttl: ttl)
-    }
-
-    func write(to bytes: inout [UInt8]) {
-        // Capture only the fields that are used, or the closures would copy the whole command.
-        bytes.append(addingCapacity: FieldBytes.identifier + FieldBytes.owner) {
-            [reservation, owner] in
-            $0.append(identifier: reservation)
-            $0.append(owner: owner)
-        }
-        bytes.append(stockLines: lines)
-        bytes.append(addingCapacity: FieldBytes.varint + FieldBytes.identifier) {
-            [ttl, replaces] in
-            $0.append(varint: ttl.rawValue)
-            $0.append(identifierIfAny: replaces)
-        }
-        guard hasOptions else { return }
-        bytes.append(bool: online)
-        bytes.append(placement.rawValue)
-        bytes.append(itemLines: unplaced)
-    }
-
-    init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
-        reservation = try cursor.identifier(bytes)
-        owner = try cursor.owner(bytes)
-        lines = try cursor.stockLines(bytes)
-        ttl = Milliseconds(try cursor.varint(bytes))
-        replaces = try cursor.identifierIfAny(bytes)
-        online = options ? try cursor.bool(bytes) : false
-        placement = options ? try cursor.enumeration(bytes) : .whole
-        unplaced = options ? try cursor.itemLines(bytes) : []
-        guard hasOptions == options else { throw .notCanonical }
     }
 }

@@ -1,5 +1,3 @@
-import Bytes
-
 /// Sets how many days of history the database retains, starting from the next midnight UTC.
 public struct SetRetention: Equatable, Sendable {
     /// The number of days, within ``Retention/days-swift.type.property``, or 0 to retire nothing further.
@@ -24,11 +22,5 @@ extension SetRetention: LedgerCommand {
             "days",
             "must be \(range.lowerBound) to \(range.upperBound), or 0 to keep everything"
         )
-    }
-
-    func write(to bytes: inout [UInt8]) { bytes.append(varint: UInt64(days)) }
-
-    init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
-        days = try cursor.narrow(bytes)
     }
 }

@@ -1,5 +1,3 @@
-import Bytes
-
 /// Records a customer's return: `on_hand += q`, and also `unavailable += q` if the goods are damaged.
 ///
 /// Each line is matched against the original sale or reservation, so that no unit is restocked twice.
@@ -82,7 +80,6 @@ extension ReturnGoods: FactCommand {
         }
     }
     var journalNote: JournalNote { JournalNote(reason: reason, document: document) }
-    var hasOptions: Bool { returnID != nil || refund != nil }
     var physicalLines: [PhysicalLine] {
         lines.map {
             PhysicalLine(
@@ -105,55 +102,5 @@ extension ReturnGoods: FactCommand {
         for (index, line) in lines.enumerated() {
             validation.check(quantity: line.quantity, "lines", index)
         }
-    }
-
-    private enum OriginTag: UInt8 {
-        case sale = 1
-        case reservation = 2
-    }
-
-    func write(to bytes: inout [UInt8]) {
-        switch origin {
-        case .sale(let id):
-            bytes.append(OriginTag.sale.rawValue)
-            bytes.append(identifier: id)
-        case .reservation(let id):
-            bytes.append(OriginTag.reservation.rawValue)
-            bytes.append(identifier: id)
-        }
-        bytes.append(count: lines.count)
-        for line in lines {
-            bytes.append(identifier: line.sku)
-            bytes.append(identifier: line.soldAt)
-            bytes.append(signed: line.quantity)
-            bytes.append(identifierIfAny: line.location)
-        }
-        bytes.append(disposition.rawValue)
-        bytes.append(identifierIfAny: reason)
-        bytes.append(identifierIfAny: document)
-        guard hasOptions else { return }
-        bytes.append(identifierIfAny: returnID)
-        bytes.append(paymentIfAny: refund)
-    }
-
-    init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
-        origin =
-            switch try cursor.enumeration(bytes) as OriginTag {
-            case .sale: .sale(try cursor.identifier(bytes))
-            case .reservation: .reservation(try cursor.identifier(bytes))
-            }
-        lines = try cursor.list(ofAtLeast: 6, bytes) { cursor throws(LedgerCodecError) in
-            ReturnLine(
-                sku: try cursor.identifier(bytes),
-                soldAt: try cursor.identifier(bytes),
-                quantity: try cursor.signed(bytes),
-                location: try cursor.identifierIfAny(bytes)
-            )
-        }
-        disposition = try cursor.enumeration(bytes)
-        reason = try cursor.identifierIfAny(bytes)
-        document = try cursor.identifierIfAny(bytes)
-        returnID = options ? try cursor.identifierIfAny(bytes) : nil
-        refund = options ? try cursor.paymentIfAny(bytes) : nil
     }
 }

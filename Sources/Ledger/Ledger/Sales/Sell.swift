@@ -1,5 +1,3 @@
-import Bytes
-
 /// Records a sale by a till that is online: either every line is sold, or none is.
 public struct Sell: Equatable, Sendable {
     public var lines: [StockLine]
@@ -24,7 +22,6 @@ extension Sell: FactCommand {
     var reach: Set<CommandReach>? { lines.locations }
     var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote(document: document, sale: sale) }
-    var hasOptions: Bool { sale != nil }
     var physicalLines: [PhysicalLine] { lines.map { $0.moving(-1) } }
 
     static func allows(_ move: Movement) -> Bool {
@@ -32,16 +29,4 @@ extension Sell: FactCommand {
     }
 
     func validate(_ validation: inout Validation) { validation.check(some: lines) }
-
-    func write(to bytes: inout [UInt8]) {
-        bytes.append(stockLines: lines)
-        bytes.append(identifierIfAny: document)
-        if let sale { bytes.append(identifier: sale) }
-    }
-
-    init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
-        lines = try cursor.stockLines(bytes)
-        document = try cursor.identifierIfAny(bytes)
-        sale = options ? try cursor.identifier(bytes) : nil
-    }
 }

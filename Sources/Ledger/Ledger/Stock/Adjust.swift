@@ -1,5 +1,3 @@
-import Bytes
-
 /// Corrects on-hand stock, with a reason: `on_hand += Δ`, where Δ is positive or negative.
 public struct Adjust: Equatable, Sendable {
     public var lines: [StockLine]
@@ -30,7 +28,6 @@ extension Adjust: FactCommand {
     var reach: Set<CommandReach>? { lines.locations }
     var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote(reason: reason, document: document) }
-    var hasOptions: Bool { really }
     var obeysQuantityBound: Bool { !really }
     var physicalLines: [PhysicalLine] { lines.map { $0.moving(1) } }
 
@@ -39,17 +36,4 @@ extension Adjust: FactCommand {
     }
 
     func validate(_ validation: inout Validation) { validation.check(adjustments: lines) }
-
-    func write(to bytes: inout [UInt8]) {
-        bytes.append(stockLines: lines)
-        bytes.append(identifierIfAny: reason)
-        bytes.append(identifierIfAny: document)
-    }
-
-    init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
-        lines = try cursor.stockLines(bytes)
-        reason = try cursor.identifierIfAny(bytes)
-        document = try cursor.identifierIfAny(bytes)
-        really = options
-    }
 }

@@ -1,5 +1,3 @@
-import Bytes
-
 /// Records a stock-take: `on_hand += counted − book`, which preserves the sales made since counting began.
 public struct Count: Equatable, Sendable {
     /// The counted quantities, with at most one line per SKU and location.
@@ -48,7 +46,6 @@ extension Count: FactCommand {
     var reach: Set<CommandReach>? { Set(lines.map { .location($0.location) }) }
     var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote(document: document) }
-    var hasOptions: Bool { really }
     var obeysQuantityBound: Bool { !really }
     var physicalLines: [PhysicalLine] {
         lines.map { PhysicalLine(sku: $0.sku, location: $0.location, change: $0.counted - $0.book) }
@@ -77,31 +74,5 @@ extension Count: FactCommand {
             let isNew = names.insert(LineName(sku: line.sku, location: line.location)).inserted
             validation.require(isNew, "lines[\(index)]", "must not be repeated")
         }
-    }
-
-    func write(to bytes: inout [UInt8]) {
-        bytes.append(count: lines.count)
-        for line in lines {
-            bytes.append(identifier: line.sku)
-            bytes.append(identifier: line.location)
-            bytes.append(signed: line.counted)
-            bytes.append(signed: line.book)
-            bytes.append(versionIfAny: line.bookVersion)
-        }
-        bytes.append(identifierIfAny: document)
-    }
-
-    init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
-        lines = try cursor.list(ofAtLeast: 7, bytes) { cursor throws(LedgerCodecError) in
-            CountLine(
-                sku: try cursor.identifier(bytes),
-                location: try cursor.identifier(bytes),
-                counted: try cursor.signed(bytes),
-                book: try cursor.signed(bytes),
-                bookVersion: try cursor.versionIfAny(bytes)
-            )
-        }
-        document = try cursor.identifierIfAny(bytes)
-        really = options
     }
 }

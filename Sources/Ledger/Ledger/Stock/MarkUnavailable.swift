@@ -1,5 +1,3 @@
-import Bytes
-
 /// Marks on-hand units as unsellable, for example when damaged, or reverses that: `unavailable += Δ`.
 public struct MarkUnavailable: Equatable, Sendable {
     public var lines: [StockLine]
@@ -29,16 +27,4 @@ extension MarkUnavailable: FactCommand {
     }
 
     func validate(_ validation: inout Validation) { validation.check(adjustments: lines) }
-
-    func write(to bytes: inout [UInt8]) {
-        bytes.append(stockLines: lines)
-        bytes.append(identifierIfAny: reason)
-        bytes.append(identifierIfAny: document)
-    }
-
-    init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
-        lines = try cursor.stockLines(bytes)
-        reason = try cursor.identifierIfAny(bytes)
-        document = try cursor.identifierIfAny(bytes)
-    }
 }

@@ -1,5 +1,3 @@
-import Bytes
-
 /// Records a delivery of goods: `on_hand += q` for each line.
 public struct Receive: Equatable, Sendable {
     public var lines: [StockLine]
@@ -37,7 +35,6 @@ extension Receive: FactCommand {
     var reach: Set<CommandReach>? { lines.locations }
     var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote(document: document) }
-    var hasOptions: Bool { really }
     var obeysQuantityBound: Bool { !really }
     var physicalLines: [PhysicalLine] { lines.map { $0.moving(1) } }
 
@@ -64,27 +61,5 @@ extension Receive: FactCommand {
             "must be given for each line, or for none"
         )
         validation.check(costs: costs)
-    }
-
-    func write(to bytes: inout [UInt8]) {
-        bytes.append(stockLines: lines)
-        if !costs.isEmpty {
-            bytes.appendExtensionMark()
-            bytes.append(count: costs.count)
-            for cost in costs { bytes.append(priceIfAny: cost) }
-        }
-        bytes.append(identifierIfAny: document)
-    }
-
-    init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
-        lines = try cursor.stockLines(bytes)
-        if try cursor.skipExtensionMark(bytes) {
-            costs = try cursor.list(ofAtLeast: 1, bytes) { cursor throws(LedgerCodecError) in
-                try cursor.priceIfAny(bytes)
-            }
-            guard !costs.isEmpty else { throw .notCanonical }
-        }
-        document = try cursor.identifierIfAny(bytes)
-        really = options
     }
 }

@@ -1,5 +1,3 @@
-import Bytes
-
 /// Sets a level's safety stock and backorder limit, which control how many units may be promised.
 public struct SetStockPolicy: Equatable, Sendable {
     public var sku: SKU
@@ -46,21 +44,5 @@ extension SetStockPolicy: LedgerCommand {
         )
         validation.check(count: safetyStock ?? 0, "safety_stock")
         validation.check(count: backorderLimit ?? 0, "backorder_limit")
-    }
-
-    func write(to bytes: inout [UInt8]) {
-        bytes.append(identifier: sku)
-        bytes.append(identifier: location)
-        bytes.append(signedIfAny: safetyStock)
-        bytes.append(signedIfAny: backorderLimit)
-        bytes.append(versionIfAny: expectedVersion)
-    }
-
-    init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
-        sku = try cursor.identifier(bytes)
-        location = try cursor.identifier(bytes)
-        safetyStock = try cursor.signedIfAny(bytes)
-        backorderLimit = try cursor.signedIfAny(bytes)
-        expectedVersion = try cursor.versionIfAny(bytes)
     }
 }

@@ -1,5 +1,3 @@
-import Bytes
-
 /// Records that a store's agent has stopped answering.
 ///
 /// The agent counts as connected again as soon as it reports that it has sent all its facts.
@@ -31,16 +29,4 @@ extension DisconnectStore: LedgerCommand {
     var journalNote: JournalNote { JournalNote(document: Reference(to: location)) }
 
     func validate(_ validation: inout Validation) {}
-
-    func write(to bytes: inout [UInt8]) {
-        bytes.append(identifier: location)
-        bytes.append(varint: expectedVersion)
-        bytes.append(varint: knownThrough.microseconds)
-    }
-
-    init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
-        location = try cursor.identifier(bytes)
-        expectedVersion = try cursor.varint(bytes)
-        knownThrough = try cursor.logTime(bytes)
-    }
 }

@@ -1,5 +1,3 @@
-import Bytes
-
 /// Requests units that a store's agent may sell without contacting the cluster; the ledger may grant fewer.
 public struct GrantAllotment: Equatable, Sendable {
     public var location: LocationID
@@ -26,16 +24,4 @@ extension GrantAllotment: LedgerCommand {
     static func allows(_ move: Movement) -> Bool { move.isOfAllotments && move.allotted > 0 }
 
     func validate(_ validation: inout Validation) { validation.check(unique: lines) }
-
-    func write(to bytes: inout [UInt8]) {
-        bytes.append(identifier: location)
-        bytes.append(varint: UInt64(epoch))
-        bytes.append(itemLines: lines)
-    }
-
-    init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
-        location = try cursor.identifier(bytes)
-        epoch = try cursor.narrow(bytes)
-        lines = try cursor.itemLines(bytes)
-    }
 }

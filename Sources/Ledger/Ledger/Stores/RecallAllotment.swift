@@ -1,5 +1,3 @@
-import Bytes
-
 /// Asks a store's agent to return allotted units the next time that it is in contact with the cluster.
 public struct RecallAllotment: Equatable, Sendable {
     public var location: LocationID
@@ -21,14 +19,4 @@ extension RecallAllotment: LedgerCommand {
     var journalNote: JournalNote { JournalNote(document: Reference(to: location)) }
 
     func validate(_ validation: inout Validation) { validation.check(unique: lines) }
-
-    func write(to bytes: inout [UInt8]) {
-        bytes.append(identifier: location)
-        bytes.append(itemLines: lines)
-    }
-
-    init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
-        location = try cursor.identifier(bytes)
-        lines = try cursor.itemLines(bytes)
-    }
 }

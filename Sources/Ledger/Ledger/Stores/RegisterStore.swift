@@ -1,5 +1,3 @@
-import Bytes
-
 /// Registers a store's agent, renews its registration, or lets a new agent take over the store.
 public struct RegisterStore: Equatable, Sendable {
     public var location: LocationID
@@ -37,20 +35,5 @@ extension RegisterStore: LedgerCommand {
     func validate(_ validation: inout Validation) {
         guard let settings else { return }
         validation.require(settings.onlineShare <= 100, "online_share", "must be 0 to 100 percent")
-    }
-
-    func write(to bytes: inout [UInt8]) {
-        bytes.append(identifier: location)
-        bytes.append(identifier: instance)
-        bytes.append(bool: takeover)
-        bytes.append(bool: settings != nil)
-        if let settings { bytes.append(settings: settings) }
-    }
-
-    init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
-        location = try cursor.identifier(bytes)
-        instance = try cursor.identifier(bytes)
-        takeover = try cursor.bool(bytes)
-        settings = try cursor.bool(bytes) ? try cursor.settings(bytes) : nil
     }
 }

@@ -1,5 +1,3 @@
-import Bytes
-
 /// Books a quarantined fact that has become readable, or discards it.
 public struct ReplayFact: Equatable, Sendable {
     public var mark: FactMark
@@ -32,20 +30,5 @@ extension ReplayFact: LedgerCommand {
         for violation in fact?.violations(at: mark.location) ?? [] {
             validation.require(false, "fact.\(violation.field)", violation.description)
         }
-    }
-
-    func write(to bytes: inout [UInt8]) {
-        bytes.append(mark: mark)
-        bytes.append(hash: hash)
-        bytes.append(bool: fact != nil)
-        if let fact { bytes.append(fact: fact) }
-        bytes.append(identifierIfAny: reason)
-    }
-
-    init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
-        mark = try cursor.mark(bytes)
-        hash = try cursor.hash(bytes)
-        fact = try cursor.bool(bytes) ? try cursor.fact(bytes) : nil
-        reason = try cursor.identifierIfAny(bytes)
     }
 }

@@ -1,5 +1,3 @@
-import Bytes
-
 /// Closes a conflict according to a person's decision.
 public struct ResolveConflict: Equatable, Sendable {
     /// The ways in which a person can resolve a conflict.
@@ -38,17 +36,5 @@ extension ResolveConflict: LedgerCommand {
 
     func validate(_ validation: inout Validation) {
         validation.require(conflict.isConflict, "conflict", "must name a conflict")
-    }
-
-    func write(to bytes: inout [UInt8]) {
-        bytes.append(key: conflict)
-        bytes.append(decision.rawValue)
-        bytes.append(identifierIfAny: reason)
-    }
-
-    init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
-        conflict = try cursor.recordKey(bytes)
-        decision = try cursor.enumeration(bytes)
-        reason = try cursor.identifierIfAny(bytes)
     }
 }

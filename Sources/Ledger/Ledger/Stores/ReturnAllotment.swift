@@ -1,5 +1,3 @@
-import Bytes
-
 /// Returns unused units of a store's allotment to the cluster.
 public struct ReturnAllotment: Equatable, Sendable {
     /// The returned units, with at most one line per item.
@@ -19,13 +17,5 @@ extension ReturnAllotment: FactCommand {
 
     func validate(_ validation: inout Validation) {
         validation.require(false, "command", "must be told by a fact")
-    }
-
-    func write(to bytes: inout [UInt8]) {
-        bytes.append(stockLines: lines)
-    }
-
-    init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
-        lines = try cursor.stockLines(bytes)
     }
 }

@@ -1,5 +1,3 @@
-import Bytes
-
 /// Takes back the allotments of an unreachable agent.
 ///
 /// Only an admin may do this, because the agent may already have sold the units.
@@ -36,20 +34,5 @@ extension RevokeAllotment: LedgerCommand {
         let fits = skus.count <= LedgerLimits.linesMax
         validation.require(fits, "skus", "must be at most \(LedgerLimits.linesMax)")
         validation.require(Set(skus).count == skus.count, "skus", "must not be repeated")
-    }
-
-    func write(to bytes: inout [UInt8]) {
-        bytes.append(identifier: location)
-        bytes.append(varint: UInt64(epoch))
-        bytes.append(count: skus.count)
-        for sku in skus { bytes.append(identifier: sku) }
-        bytes.append(identifierIfAny: reason)
-    }
-
-    init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
-        location = try cursor.identifier(bytes)
-        epoch = try cursor.narrow(bytes)
-        skus = try cursor.identifiers(bytes)
-        reason = try cursor.identifierIfAny(bytes)
     }
 }

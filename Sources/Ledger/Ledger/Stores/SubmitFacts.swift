@@ -1,5 +1,3 @@
-import Bytes
-
 /// Reports a store's facts in order; the ledger accepts each fact exactly once.
 public struct SubmitFacts: Equatable, Sendable {
     public var location: LocationID
@@ -84,30 +82,5 @@ extension SubmitFacts: LedgerCommand {
                 )
             }
         }
-    }
-
-    func write(to bytes: inout [UInt8]) {
-        bytes.append(identifier: location)
-        bytes.append(varint: UInt64(epoch))
-        bytes.append(varint: firstSequence)
-        bytes.append(hash: previousHash)
-        bytes.append(count: facts.count)
-        for fact in facts { bytes.append(submitted: fact) }
-        bytes.append(bool: completeThrough != nil)
-        if let completeThrough { bytes.append(varint: completeThrough.microseconds) }
-        bytes.append(bool: isSalvage)
-    }
-
-    init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
-        location = try cursor.identifier(bytes)
-        epoch = try cursor.narrow(bytes)
-        firstSequence = try cursor.varint(bytes)
-        previousHash = try cursor.hash(bytes)
-        let count = try cursor.count(ofAtLeast: 36, bytes)
-        facts = []
-        facts.reserveCapacity(min(count, LedgerLimits.factsMax))
-        for _ in 0..<count { facts.append(try cursor.submittedFact(bytes)) }
-        completeThrough = try cursor.bool(bytes) ? try cursor.logTime(bytes) : nil
-        isSalvage = try cursor.bool(bytes)
     }
 }

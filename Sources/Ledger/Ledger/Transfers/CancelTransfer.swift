@@ -1,5 +1,3 @@
-import Bytes
-
 /// Cancels a transfer, and returns any goods in transit to the source location.
 public struct CancelTransfer: Equatable, Sendable {
     public var transfer: TransferID
@@ -25,14 +23,4 @@ extension CancelTransfer: LedgerCommand {
     }
 
     func validate(_ validation: inout Validation) {}
-
-    func write(to bytes: inout [UInt8]) {
-        bytes.append(identifier: transfer)
-        bytes.append(identifierIfAny: reason)
-    }
-
-    init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
-        transfer = try cursor.identifier(bytes)
-        reason = try cursor.identifierIfAny(bytes)
-    }
 }

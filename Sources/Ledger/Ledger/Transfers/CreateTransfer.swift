@@ -1,5 +1,3 @@
-import Bytes
-
 /// Creates a draft transfer between two locations, without moving any stock yet.
 public struct CreateTransfer: Equatable, Sendable {
     /// The identifier that the client chose.
@@ -40,21 +38,5 @@ extension CreateTransfer: LedgerCommand {
         validation.require(from != to, "to", "must differ from the source location")
         validation.require(!lines.isEmpty, "lines", "must not be empty")
         validation.check(items: lines, "lines")
-    }
-
-    func write(to bytes: inout [UInt8]) {
-        bytes.append(identifier: transfer)
-        bytes.append(identifier: from)
-        bytes.append(identifier: to)
-        bytes.append(itemLines: lines)
-        bytes.append(identifierIfAny: document)
-    }
-
-    init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
-        transfer = try cursor.identifier(bytes)
-        from = try cursor.identifier(bytes)
-        to = try cursor.identifier(bytes)
-        lines = try cursor.itemLines(bytes)
-        document = try cursor.identifierIfAny(bytes)
     }
 }

@@ -1,5 +1,3 @@
-import Bytes
-
 /// Records the arrival of a transfer's goods.
 ///
 /// The effect is `incoming −= ok + rejected + lost`, `on_hand += ok + rejected` and `unavailable += rejected`.
@@ -75,30 +73,5 @@ extension ReceiveTransfer: FactCommand {
                 "must report at least one unit as ok, rejected or lost"
             )
         }
-    }
-
-    func write(to bytes: inout [UInt8]) {
-        bytes.append(identifier: transfer)
-        bytes.append(count: lines.count)
-        for line in lines {
-            bytes.append(identifier: line.sku)
-            bytes.append(signed: line.ok)
-            bytes.append(signed: line.rejected)
-            bytes.append(signed: line.lost)
-        }
-        bytes.append(identifierIfAny: document)
-    }
-
-    init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
-        transfer = try cursor.identifier(bytes)
-        lines = try cursor.list(ofAtLeast: 5, bytes) { cursor throws(LedgerCodecError) in
-            ArrivalLine(
-                sku: try cursor.identifier(bytes),
-                ok: try cursor.signed(bytes),
-                rejected: try cursor.signed(bytes),
-                lost: try cursor.signed(bytes)
-            )
-        }
-        document = try cursor.identifierIfAny(bytes)
     }
 }

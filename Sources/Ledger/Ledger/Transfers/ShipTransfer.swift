@@ -1,5 +1,3 @@
-import Bytes
-
 /// Ships a transfer's goods: `on_hand −= k` at the source, and `incoming += k` at the destination.
 public struct ShipTransfer: Equatable, Sendable {
     public var transfer: TransferID
@@ -31,16 +29,4 @@ extension ShipTransfer: FactCommand {
     }
 
     func validate(_ validation: inout Validation) { validation.check(items: lines, "lines") }
-
-    func write(to bytes: inout [UInt8]) {
-        bytes.append(identifier: transfer)
-        bytes.append(itemLines: lines)
-        bytes.append(identifierIfAny: document)
-    }
-
-    init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
-        transfer = try cursor.identifier(bytes)
-        lines = try cursor.itemLines(bytes)
-        document = try cursor.identifierIfAny(bytes)
-    }
 }
