@@ -95,8 +95,8 @@ import Testing
         let number = try #require(shop.cluster.state.reservation(id)?.orderReference)
         shop.cut()
         for name in [number, Reference(unchecked: "261225-1")] {
-            let found = shop.core.purchase(numbered: name)
-            #expect(found?.origin == .reservation(id) && found?.purchase.lines.map(\.units) == [2])
+            let found = shop.core.basket(numbered: name)
+            #expect(found?.origin == .reservation(id) && found?.basket.lines.map(\.units) == [2])
         }
         #expect(shop.refund(.sale(SaleID(unchecked: number.text)), 2, 500).receipt != nil)
         #expect(shop.refund(.reservation(id), 1, 250).refusal?.reason == .exceedsSoldQuantity)

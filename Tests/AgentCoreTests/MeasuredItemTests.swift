@@ -60,7 +60,7 @@ import Testing
             let sale = try #require(receipt?.sale)
             while left > 0 {
                 let goods = Self.back(Quantity.random(in: 1...left, using: &random), from: sale)
-                let found = shop.core.purchase(numbered: Reference(unchecked: sale.text))
+                let found = shop.core.basket(numbered: Reference(unchecked: sale.text))
                 guard case .refund(let refund?)? = found?.quote(goods.lines) else {
                     Issue.record("the return has no refund")
                     return

@@ -397,7 +397,7 @@ import Testing
             ]
         )
         #expect(
-            shop.core.purchase(numbered: Reference(unchecked: "261225-2"))?.purchase.paid?.first?
+            shop.core.basket(numbered: Reference(unchecked: "261225-2"))?.basket.paid?.first?
                 .amount == 300
         )
         shop.expectTakingsMatchJournal()

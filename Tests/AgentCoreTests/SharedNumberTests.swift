@@ -41,7 +41,7 @@ struct SharedNumberTests {
             field: "number",
             description: "is the number of 2 orders; use one of these ids: bazaar:A-1, market:A-1"
         )
-        #expect(shop.core.purchase(numbered: number) == nil)
+        #expect(shop.core.basket(numbered: number) == nil)
         #expect(refund("A-1") == .refused(.malformed(violation)))
         #expect(refund("market:A-1").receipt != nil)
     }

@@ -34,11 +34,11 @@ import Testing
             }
             if case .exchange(for: let back)? = receipt.detail { receipt = back }
             #expect(receipt.detail == .returned(.checked))
-            let (purchase, line) = (try #require(day.purchase(origin)), receipt.lines[0])
+            let (basket, line) = (try #require(day.basket(origin)), receipt.lines[0])
             refunded[origin.id, default: 0] += receipt.payment?.amount.amount ?? 0
             returned["\(origin.id) \(line.sku)", default: 0] += line.quantity
-            #expect(refunded[origin.id, default: 0] <= purchase.paid?.first?.amount ?? 0)
-            let sold = purchase.lines.first { $0.sku == line.sku }?.units ?? 0
+            #expect(refunded[origin.id, default: 0] <= basket.paid?.first?.amount ?? 0)
+            let sold = basket.lines.first { $0.sku == line.sku }?.units ?? 0
             #expect(returned["\(origin.id) \(line.sku)", default: 0] <= sold)
         }
         #expect(refusals >= 10 && refunded.count >= 10, "the day must have both results")

@@ -63,7 +63,7 @@ import Testing
         func pickUp(_ id: ReservationID) async throws(AgentStopped) -> Reservation? { nil }
         func transfer(_ id: TransferID) async throws(AgentStopped) -> Transfer? { nil }
         func offer(_ sku: SKU) async throws(AgentStopped) -> Offer? { nil }
-        func purchase(numbered number: Reference) async throws(AgentStopped) -> PurchaseLookup {
+        func basket(numbered number: Reference) async throws(AgentStopped) -> BasketLookup {
             .unknown(isChecked: false)
         }
         func locations() async throws(AgentStopped) -> [LocationID]? { nil }

@@ -51,9 +51,9 @@ extension JournalRow {
         else { return [] }
         let moved = movements.filter { isSourceReturn ? $0.onHand > 0 : $0.onHand != 0 }
         guard let first = moved.first else { return [] }
-        let purchase = changedSale?.purchase ?? reservation?.purchase
-        let lines = try pricedLines(of: moved, in: purchase, ledger, measures)
-        let takings = first.onHand < 0 ? sold(lines) : returned(lines, of: purchase)
+        let basket = changedSale?.basket ?? reservation?.basket
+        let lines = try pricedLines(of: moved, in: basket, ledger, measures)
+        let takings = first.onHand < 0 ? sold(lines) : returned(lines, of: basket)
         return zip(moved, takings).map { TradeLine(key: $0.key, takings: $1) }
     }
 
@@ -64,14 +64,14 @@ extension JournalRow {
     /// Prices each movement as the row's order or sale does, or else as the till reported.
     private func pricedLines(
         of moved: [Movement],
-        in purchase: Purchase?,
+        in basket: Basket?,
         _ ledger: DatabaseReader,
         _ measures: [ItemKey: Measure]
     ) throws(DatabaseError) -> [PricedLine] {
         // A hand-over's movements follow the order's lines, and the till's prices don't.
         let prices = kind == .fulfill ? [] : trace?.prices ?? []
         let totals = kind == .fulfill ? [] : trace?.totals ?? []
-        let bought = Dictionary(grouping: (purchase?.lines ?? []).filter { $0.units > 0 }) {
+        let bought = Dictionary(grouping: (basket?.lines ?? []).filter { $0.units > 0 }) {
             $0.sku
         }
         var lines: [PricedLine] = []
@@ -99,12 +99,12 @@ extension JournalRow {
         return lines
     }
 
-    /// Returns the value of the part of a purchase's line that the row moved, or nil unless the line's total is rounded.
+    /// Returns the value of the part of a basket's line that the row moved, or nil unless the line's total is rounded.
     ///
     /// It is the difference between the values after and before the row, so the parts add up to the line's total.
     private func total(
         of part: Quantity,
-        in line: Purchase.Line,
+        in line: Basket.Line,
         at price: Money,
         _ measure: Measure
     ) -> Int128? {
@@ -150,7 +150,7 @@ extension JournalRow {
     }
 
     /// Values a return by its refund, or if none was recorded, by what the sale counted for those units.
-    private func returned(_ lines: [PricedLine], of purchase: Purchase?) -> [Takings] {
+    private func returned(_ lines: [PricedLine], of basket: Basket?) -> [Takings] {
         let paidBack = trace?.payment?.amount ?? refund?.amount
         let parts = paidBack.map { lines.split(Int128($0.amount), in: $0.currency) }
         var rates: [String: (discount: Int128, whole: Int128)] = [:]
@@ -160,7 +160,7 @@ extension JournalRow {
             if let parts {
                 takings.refunds = parts[index]
             } else {
-                let rate = rates[takings.currency] ?? discount(of: purchase, in: takings.currency)
+                let rate = rates[takings.currency] ?? discount(of: basket, in: takings.currency)
                 rates[takings.currency] = rate
                 let discount = rate.discount.share(line.value, of: rate.whole)
                 takings.refunds = Int64(clamping: max(0, line.value - discount))
@@ -171,14 +171,14 @@ extension JournalRow {
 
     /// Returns the discount that tills gave on the row's sale or order, and its value before that discount.
     private func discount(
-        of purchase: Purchase?,
+        of basket: Basket?,
         in currency: String
     ) -> (discount: Int128, whole: Int128) {
         if let payment = changedSale?.receipt?.payment, payment.currency == currency {
             return (payment.discount, Int128(payment.amount.amount) + payment.discount)
         }
         let payments = (reservation?.tillPayments ?? []).filter { $0.amount.currency == currency }
-        let lines = (purchase?.lines ?? []).filter { $0.price?.currency == currency }
+        let lines = (basket?.lines ?? []).filter { $0.price?.currency == currency }
         return (
             payments.reduce(0) { $0 + Int128($1.listAmount) - Int128($1.amount.amount) },
             lines.reduce(0) { sum, line in

@@ -46,7 +46,7 @@ package protocol TillService: Sendable {
     /// Returns the store's own price and attributes for an item, or nil if it has none.
     func offer(_ sku: SKU) async throws(AgentStopped) -> Offer?
     /// Finds any store's sale or an order by its number or id, in the ledger if it can be reached.
-    func purchase(numbered number: Reference) async throws(AgentStopped) -> PurchaseLookup
+    func basket(numbered number: Reference) async throws(AgentStopped) -> BasketLookup
     /// Returns the ids of all locations, or nil if the ledger can't be reached.
     func locations() async throws(AgentStopped) -> [LocationID]?
     /// Returns the totals of the receipts of a day (YYMMDD).

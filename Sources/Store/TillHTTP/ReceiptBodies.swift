@@ -6,7 +6,7 @@ import LedgerAPI
 import NIOCore
 import NodeInterface
 
-/// Writes receipts, purchases and orders as JSON.
+/// Writes receipts, baskets and orders as JSON.
 extension ByteBuffer {
     mutating func writeTillReceipt(_ receipt: TillReceipt, _ measures: MeasureDirectory) {
         writeStaticString("{\"epoch\":")
@@ -43,12 +43,12 @@ extension ByteBuffer {
     }
 
     /// Writes a sale or an order with what can be returned; the store's own sale also has the members of its receipt.
-    mutating func writePurchase(_ found: FoundPurchase, _ measures: MeasureDirectory) {
+    mutating func writeBasket(_ found: FoundBasket, _ measures: MeasureDirectory) {
         let isSale = if case .sale = found.origin { true } else { false }
         writeText("{\"sale\":", isSale ? found.id.text : nil)
         writeText(",\"reservation\":", isSale ? nil : found.id.text)
         writeText(",\"order\":", found.orderNumber?.text)
-        let lines = found.purchase.lines.filter { $0.units > 0 }
+        let lines = found.basket.lines.filter { $0.units > 0 }
         let locations = Set(lines.map(\.location))
         writeText(",\"location\":", locations.count == 1 ? locations.first?.text : nil)
         writeText(",\"time\":", found.receipt?.time.rfc3339)
@@ -68,11 +68,11 @@ extension ByteBuffer {
             body.writeStaticString("}")
         }
         writePayment(ifAny: found.payment)
-        let paid = found.purchase.paid?.count == 1 ? found.purchase.paid?.first : nil
+        let paid = found.basket.paid?.count == 1 ? found.basket.paid?.first : nil
         writeStaticString(",\"paid\":")
         writePrice(paid)
         writeStaticString(",\"refunded\":")
-        writePrice(paid.map { found.purchase.refunded(in: $0.currency) })
+        writePrice(paid.map { found.basket.refunded(in: $0.currency) })
         writeStaticString("}")
     }
 
@@ -103,7 +103,7 @@ extension ByteBuffer {
     }
 }
 
-extension Purchase {
+extension Basket {
     fileprivate func refunded(in currency: String) -> Money {
         let amounts = refunds.compactMap(\.amount).filter { $0.currency == currency }
         let sum = amounts.reduce(0) { $0 + Int128($1.amount) }

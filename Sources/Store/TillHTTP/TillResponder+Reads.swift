@@ -40,7 +40,7 @@ extension TillResponder {
             let year = Int(Self.now().rfc3339.prefix(4)) ?? 2000
             body.writeScan(try await agent.scanned(listQuery.text), inYear: year)
         case .sale(let number):
-            body.writePurchase(try await purchase(numbered: number), measures)
+            body.writeBasket(try await basket(numbered: number), measures)
             body.writeStaticString("\n")
         case .locations:
             body.writeList("{\"locations\":", try await locations()) { $0.writeJSONString($1.text) }

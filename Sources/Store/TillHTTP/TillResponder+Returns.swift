@@ -8,8 +8,8 @@ import NodeInterface
 
 /// The routes that a till uses before a return, which ask the ledger while the store is connected.
 extension TillResponder {
-    func purchase(numbered number: Reference) async throws -> FoundPurchase {
-        switch try await agent.purchase(numbered: number) {
+    func basket(numbered number: Reference) async throws -> FoundBasket {
+        switch try await agent.basket(numbered: number) {
         case .found(let found): return found
         case .ambiguous(let violation):
             throw HTTPProblem.invalid(violation.field, violation.description)
@@ -39,7 +39,7 @@ extension TillResponder {
         guard Set(goods.lines.map(\.sku)).count == goods.lines.count else {
             throw HTTPProblem.invalid("lines", "must not contain the same item twice")
         }
-        let found = try await purchase(numbered: goods.origin.id)
+        let found = try await basket(numbered: goods.origin.id)
         switch found.quote(goods.lines) {
         case .refused(let refusal): throw HTTPProblem(refusal.measured { measures[$0] })
         case .refund(let refund):

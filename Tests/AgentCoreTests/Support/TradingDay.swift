@@ -130,10 +130,10 @@ struct TradingDay {
     }
 
     /// Returns what the ledger knows of a sale or an order.
-    func purchase(_ origin: ReturnGoods.Origin) -> Purchase? {
+    func basket(_ origin: ReturnGoods.Origin) -> Basket? {
         switch origin {
-        case .sale(let id): cluster.state.sale(id)?.purchase
-        case .reservation(let id): cluster.state.reservation(id)?.purchase
+        case .sale(let id): cluster.state.sale(id)?.basket
+        case .reservation(let id): cluster.state.reservation(id)?.basket
         }
     }
 
@@ -142,13 +142,13 @@ struct TradingDay {
             if row.kind == .fulfill { return row.reservation.map { .reservation($0.id) } }
             return row.madeSale.map { .sale($0.id) }
         }
-        guard let origin = recent.randomElement(using: &random), let purchase = purchase(origin),
-            let sold = purchase.lines.filter({ $0.units > 0 }).randomElement(using: &random)
+        guard let origin = recent.randomElement(using: &random), let basket = basket(origin),
+            let sold = basket.lines.filter({ $0.units > 0 }).randomElement(using: &random)
         else { return nil }
         let quantity = Quantity.random(in: 1...sold.units, using: &random)
         let lines = [ReturnLine(sku: sold.sku, soldAt: sold.location, quantity: quantity)]
         // Some tills ask for everything that was paid, whatever came back before.
-        let amounts = random.once(in: 4) ? purchase.paid : purchase.refund(for: lines)
+        let amounts = random.once(in: 4) ? basket.paid : basket.refund(for: lines)
         let goods = ReturnGoods(
             origin: origin,
             lines: lines,

@@ -172,8 +172,8 @@ final class FakeTillService: TillService {
         try look { $0.core.ownOffer(sku) }
     }
 
-    func purchase(numbered number: Reference) async throws(AgentStopped) -> PurchaseLookup {
-        try look { PurchaseLookup(own: $0.core.purchase(numbered: number), ledger: nil) }
+    func basket(numbered number: Reference) async throws(AgentStopped) -> BasketLookup {
+        try look { BasketLookup(own: $0.core.basket(numbered: number), ledger: nil) }
     }
 
     func locations() async throws(AgentStopped) -> [LocationID]? { nil }

@@ -95,7 +95,7 @@ import Testing
         scene.report(&chain, .weighed(.sell(as: .sale, .line(350, .ham)), total: 900))
         let sale = try #require(scene.state.sale(.sale))
         #expect(sale.receipt?.total(ofLine: 0, quantity: 350) == .euros(cents: 900))
-        #expect(sale.purchase.refund(for: [.back(100, .ham)]) == [.euros(cents: 257)])
+        #expect(sale.basket.refund(for: [.back(100, .ham)]) == [.euros(cents: 257)])
         #expect(
             scene.send(.refund(901, for: .back(350, .ham))).outcome.refusal?.reason
                 == .exceedsPayment
@@ -146,9 +146,9 @@ import Testing
         var (left, refunded) = (grams, Int64(0))
         while left > 0 {
             let part = ReturnLine.back(Quantity.random(in: 1...left, using: &random), .ham)
-            let purchase =
-                scene.state.sale(.sale)?.purchase ?? scene.state.reservation(.first)?.purchase
-            let refund = try #require(purchase?.refund(for: [part]).first).amount
+            let basket =
+                scene.state.sale(.sale)?.basket ?? scene.state.reservation(.first)?.basket
+            let refund = try #require(basket?.refund(for: [part]).first).amount
             scene.run(.refund(refund, for: part, of: origin))
             (left, refunded) = (left - part.quantity, refunded + refund)
         }

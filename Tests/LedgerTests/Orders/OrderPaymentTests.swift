@@ -25,7 +25,7 @@ import Testing
         order = try scene.reservation(.first)
         #expect(order.payment?.reference.text == "north-2" && order.amountDue == [])
         #expect(order.tillPayments.map(\.amount.amount) == [100, 200])
-        #expect(order.purchase.paid == [.euros(cents: 300)])
+        #expect(order.basket.paid == [.euros(cents: 300)])
         try scene.expectSoundJournal()
     }
 
@@ -35,7 +35,7 @@ import Testing
         scene.report(&chain, .paidPickUp(2))
         #expect(try scene.reservation(.first).amountDue == [.euros(cents: 100)])
         scene.run(.markPaid(.first))
-        #expect(try scene.reservation(.first).purchase.paid == [.euros(cents: 300)])
+        #expect(try scene.reservation(.first).basket.paid == [.euros(cents: 300)])
     }
 
     @Test
@@ -77,7 +77,7 @@ import Testing
         scene.featureVersion = .newest
         scene.report(&chain, .paidPickUp(2, at: 130))
         let order = try scene.reservation(.first)
-        #expect(order.isPaid && order.purchase.refund(for: [.back(1)]) == [.euros(cents: 130)])
+        #expect(order.isPaid && order.basket.refund(for: [.back(1)]) == [.euros(cents: 130)])
         try scene.expectSoundJournal()
     }
 

@@ -76,7 +76,7 @@ import Testing
         var scene = Scene.stocked()
         scene.run(.reserve(.first, .line(2)), .confirm(.first))
         let order = try scene.reservation(.first)
-        #expect(order.terms == nil && order.agreedTotal == [] && order.purchase.paid == nil)
+        #expect(order.terms == nil && order.agreedTotal == [] && order.basket.paid == nil)
     }
 
     @Test
@@ -96,7 +96,7 @@ import Testing
         let order = try scene.reservation(.first)
         #expect(order.agreedTotal == [.euros(cents: .max)])
         #expect(
-            order.purchase.refund(for: [.back(LedgerLimits.quantityMax)]) == [.euros(cents: .max)]
+            order.basket.refund(for: [.back(LedgerLimits.quantityMax)]) == [.euros(cents: .max)]
         )
     }
 

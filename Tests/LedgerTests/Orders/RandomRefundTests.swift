@@ -45,10 +45,10 @@ private struct TradingDay {
         }
     }
 
-    func purchase(_ account: Account) throws -> Purchase {
+    func basket(_ account: Account) throws -> Basket {
         switch account.origin {
-        case .sale(let id): try #require(scene.state.sale(id)).purchase
-        case .reservation(let id): try scene.reservation(id).purchase
+        case .sale(let id): try #require(scene.state.sale(id)).basket
+        case .reservation(let id): try scene.reservation(id).basket
         }
     }
 
@@ -144,7 +144,7 @@ private struct TradingDay {
             soldAt: account.location,
             to: till
         )
-        let suggested = try purchase(account).refund(for: [line]).first?.amount ?? 0
+        let suggested = try basket(account).refund(for: [line]).first?.amount ?? 0
         let amount = random.once(in: 5) ? number(0...2 * suggested + 100) : suggested
         var command = ReturnGoods(
             origin: account.origin,
@@ -175,13 +175,13 @@ private struct TradingDay {
         var refundedInFull = 0
         for account in day.accounts {
             #expect(account.refunded <= account.paid, "\(account)")
-            let purchase = try day.purchase(account)
+            let basket = try day.basket(account)
             #expect(
-                purchase.refundable(in: "EUR")?.amount == account.paid - account.refunded,
+                basket.refundable(in: "EUR")?.amount == account.paid - account.refunded,
                 "\(account)"
             )
             guard account.isRegular, account.paid > 0,
-                purchase.lines.allSatisfy({ $0.returned == $0.units })
+                basket.lines.allSatisfy({ $0.returned == $0.units })
             else { continue }
             #expect(account.refunded == account.paid, "\(account)")
             refundedInFull += 1

@@ -14,13 +14,13 @@ import Testing
         scene.report(&chain, .paidSale(3, discount: 100))
         var amounts: [Int64] = []
         for _ in 0..<3 {
-            let due = try #require(sale().purchase.refund(for: [.back(1)]).first)
+            let due = try #require(sale().basket.refund(for: [.back(1)]).first)
             scene.run(.refund(due.amount, for: .back(1, to: .south)))
             #expect(scene.state.journal.last?.refund?.amount == due)
             amounts.append(due.amount)
         }
         #expect(amounts == [66, 67, 67])
-        #expect(try sale().purchase.refund(for: [.back(1)]) == [.euros(cents: 0)])
+        #expect(try sale().basket.refund(for: [.back(1)]) == [.euros(cents: 0)])
         try scene.expectSoundJournal()
     }
 
@@ -30,24 +30,24 @@ import Testing
         scene.report(&chain, .paidSale(2))
         scene.run(.refund(100, for: .back(1)), .back(.back(1)))
         #expect(scene.state.journal.last?.refund == nil)
-        var purchase = try sale().purchase
-        (purchase.refunds, purchase.lines[0].returned) = ([], 1)
-        #expect(purchase.refund(for: [.back(5), .back(1, .pear)]) == [.euros(cents: 100)])
+        var basket = try sale().basket
+        (basket.refunds, basket.lines[0].returned) = ([], 1)
+        #expect(basket.refund(for: [.back(5), .back(1, .pear)]) == [.euros(cents: 100)])
     }
 
     @Test
     func
         `a payment without prices is shared equally, and prices without a payment are only a suggestion`()
     {
-        let line = Purchase.Line(sku: .apple, location: .north, units: 4, returned: 0, price: nil)
-        var purchase = Purchase(lines: [line], paid: [.euros(cents: 90)], refunds: [])
-        #expect(purchase.refund(for: [.back(2)]) == [.euros(cents: 45)])
-        purchase.paid = nil
-        #expect(purchase.refund(for: [.back(2)]) == [])
-        purchase.lines[0].price = .euros(cents: 7)
+        let line = Basket.Line(sku: .apple, location: .north, units: 4, returned: 0, price: nil)
+        var basket = Basket(lines: [line], paid: [.euros(cents: 90)], refunds: [])
+        #expect(basket.refund(for: [.back(2)]) == [.euros(cents: 45)])
+        basket.paid = nil
+        #expect(basket.refund(for: [.back(2)]) == [])
+        basket.lines[0].price = .euros(cents: 7)
         #expect(
-            purchase.refund(for: [.back(2)]) == [.euros(cents: 14)]
-                && purchase.refundable(in: "EUR") == nil
+            basket.refund(for: [.back(2)]) == [.euros(cents: 14)]
+                && basket.refundable(in: "EUR") == nil
         )
     }
 
@@ -110,7 +110,7 @@ import Testing
             scene.send(refund).outcome == .refused(.exceedsPayment(remaining: .euros(cents: 0)))
         )
         scene.run(.markPaid(.first), refund)
-        #expect(try scene.reservation(.first).purchase.refundable(in: "EUR") == .euros(cents: 0))
+        #expect(try scene.reservation(.first).basket.refundable(in: "EUR") == .euros(cents: 0))
         try scene.expectSoundJournal()
     }
 

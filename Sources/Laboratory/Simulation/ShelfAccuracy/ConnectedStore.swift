@@ -49,7 +49,7 @@ final class ConnectedStore {
     private var wake: WorldTime?
     private var feedAfter: Position?
     private var lastTicket: UInt64 = 0
-    private var atTill: [UInt64: Shelves.Purchase] = [:]
+    private var atTill: [UInt64: Shelves.Basket] = [:]
 
     init(_ day: StoreDay, shelves: Shelves, usesRecalls: Bool) {
         self.day = day
@@ -124,10 +124,10 @@ final class ConnectedStore {
             if let order = shelves.order(visit.sku, wanted: wanted, offered: offered) {
                 place(order)
             }
-        case .purchase(let wanted):
-            guard let purchase = shelves.purchase(visit.sku, wanted: wanted) else { return }
-            let line = Self.line(purchase.sku, purchase.quantity)
-            sendToTill(.sell(Sell(lines: [line])), for: purchase)
+        case .basket(let wanted):
+            guard let basket = shelves.basket(visit.sku, wanted: wanted) else { return }
+            let line = Self.line(basket.sku, basket.quantity)
+            sendToTill(.sell(Sell(lines: [line])), for: basket)
         }
     }
 
@@ -146,9 +146,9 @@ final class ConnectedStore {
         }
     }
 
-    private func sendToTill(_ command: Command, for purchase: Shelves.Purchase?) {
+    private func sendToTill(_ command: Command, for basket: Shelves.Basket?) {
         lastTicket += 1
-        atTill[lastTicket] = purchase
+        atTill[lastTicket] = basket
         let request = TillRequest(id: RequestID(unchecked: "till-\(lastTicket)"), command: command)
         handle(.till(ticket: lastTicket, request))
     }
@@ -176,10 +176,10 @@ final class ConnectedStore {
     }
 
     private func finishAtTill(_ ticket: UInt64, _ answer: TillAnswer) {
-        let purchase = atTill.removeValue(forKey: ticket)
-        switch (answer, purchase) {
-        case (.done, let purchase?): shelves.finish(purchase, isSold: true)
-        case (.refused(.insufficientStock), let purchase?): shelves.finish(purchase, isSold: false)
+        let basket = atTill.removeValue(forKey: ticket)
+        switch (answer, basket) {
+        case (.done, let basket?): shelves.finish(basket, isSold: true)
+        case (.refused(.insufficientStock), let basket?): shelves.finish(basket, isSold: false)
         case (.done, nil): break
         default: preconditionFailure("a till only refuses a sale for lack of stock: \(answer)")
         }

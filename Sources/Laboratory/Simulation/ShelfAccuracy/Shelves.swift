@@ -19,9 +19,9 @@ package struct ShelfAccuracy: Equatable, Sendable {
     package var acceptedOrders = 0
     /// Accepted orders whose units weren't all on the shelf when the store went to pick them.
     package var unfilledOrders = 0
-    /// Purchases at the till whose units didn't belong to any accepted online order.
+    /// Baskets at the till whose units didn't belong to any accepted online order.
     package var possibleTillSales = 0
-    /// Purchases that the till refused, although their units didn't belong to any accepted online order.
+    /// Baskets that the till refused, although their units didn't belong to any accepted online order.
     package var refusedTillSales = 0
 
     package var wrongLookups: Int { shownNotThere + thereNotShown }
@@ -36,7 +36,7 @@ struct Shelves {
         let isPossible: Bool
     }
 
-    struct Purchase {
+    struct Basket {
         let sku: SKU
         let quantity: Quantity
         /// Whether none of the units belongs to an accepted order.
@@ -99,15 +99,15 @@ struct Shelves {
     }
 
     /// Returns what a customer in the store brings to the till, or nil if the shelf is empty.
-    func purchase(_ sku: SKU, wanted: Quantity) -> Purchase? {
+    func basket(_ sku: SKU, wanted: Quantity) -> Basket? {
         let quantity = min(wanted, units[sku, default: 0])
         guard quantity > 0 else { return nil }
-        return Purchase(sku: sku, quantity: quantity, isPossible: quantity <= free(sku))
+        return Basket(sku: sku, quantity: quantity, isPossible: quantity <= free(sku))
     }
 
-    mutating func finish(_ purchase: Purchase, isSold: Bool) {
-        if isSold { units[purchase.sku, default: 0] -= purchase.quantity }
-        guard purchase.isPossible else { return }
+    mutating func finish(_ basket: Basket, isSold: Bool) {
+        if isSold { units[basket.sku, default: 0] -= basket.quantity }
+        guard basket.isPossible else { return }
         accuracy.possibleTillSales += 1
         if !isSold { accuracy.refusedTillSales += 1 }
     }

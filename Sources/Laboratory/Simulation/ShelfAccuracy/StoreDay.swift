@@ -9,7 +9,7 @@ struct StoreDay: Sendable {
             /// A customer looks the item up online and orders up to this many units.
             case order(Quantity)
             /// A customer takes up to this many units from the shelf to the till.
-            case purchase(Quantity)
+            case basket(Quantity)
         }
 
         let time: WorldTime
@@ -47,7 +47,7 @@ struct StoreDay: Sendable {
             let offset = Span.seconds(Int(demand.time - hours.lowerBound))
             let time = opening.advanced(by: offset + chance.span(in: 0...minute))
             let kind: Visit.Kind =
-                demand.channel == .online ? .order(demand.quantity) : .purchase(demand.quantity)
+                demand.channel == .online ? .order(demand.quantity) : .basket(demand.quantity)
             visits.append(Visit(time: time, sku: demand.sku, kind: kind))
             for _ in 0..<Self.lookupsPerLine {
                 let time = opening.advanced(by: chance.span(in: 0...length))

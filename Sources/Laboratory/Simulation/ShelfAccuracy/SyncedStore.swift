@@ -35,9 +35,9 @@ struct SyncedStore {
                 shelves.accept(order)
                 online[order.sku, default: 0] -= order.quantity
                 unsentOrders.append(order)
-            case .purchase(let wanted):
-                guard let purchase = shelves.purchase(visit.sku, wanted: wanted) else { continue }
-                shelves.finish(purchase, isSold: true)
+            case .basket(let wanted):
+                guard let basket = shelves.basket(visit.sku, wanted: wanted) else { continue }
+                shelves.finish(basket, isSold: true)
             }
         }
         sync(through: day.end)

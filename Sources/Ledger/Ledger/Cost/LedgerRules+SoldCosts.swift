@@ -22,18 +22,18 @@ extension LedgerRules {
 
     /// Moves the cost of returned units from their document's `costs` to the levels that take them back.
     ///
-    /// `sold` has the command's lines at the locations that sold them, and `purchase` is the document before the return.
+    /// `sold` has the command's lines at the locations that sold them, and `basket` is the document before the return.
     static func returnCosts<State: LedgerRows>(
         _ costs: inout [CostedUnits],
-        of purchase: Purchase,
+        of basket: Basket,
         sold: [StockLine],
         to back: [StockLine],
         _ state: inout State,
         _ pending: inout PendingLevels
     ) throws(State.Failure) {
         guard !costs.isEmpty else { return }
-        let indices = Dictionary(zip(purchase.names, costs.indices)) { first, _ in first }
-        var remaining = purchase.lines.map { $0.units - $0.returned }
+        let indices = Dictionary(zip(basket.names, costs.indices)) { first, _ in first }
+        var remaining = basket.lines.map { $0.units - $0.returned }
         for (line, arrival) in zip(sold, back) {
             guard let index = indices[LineName(sku: line.sku, location: line.location)] else {
                 continue

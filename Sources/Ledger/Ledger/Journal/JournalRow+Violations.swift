@@ -38,7 +38,7 @@ extension JournalRow {
                 LedgerViolation(invariant: 14, detail: "the row has the recipient of \(order.id)")
             )
         }
-        guard let refund, var before = changedSale?.purchase ?? reservation?.purchase else {
+        guard let refund, var before = changedSale?.basket ?? reservation?.basket else {
             return found
         }
         before.refunds.removeLast()

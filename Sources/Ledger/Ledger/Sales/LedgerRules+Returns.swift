@@ -16,7 +16,7 @@ extension LedgerRules {
         switch command.origin {
         case .sale(let id):
             guard var sale = try state.sale(id) else { return .refused(.saleNotFound(id)) }
-            switch try bringBack(command, of: sale.purchase, &sale.costs, origin, &state, &pending)
+            switch try bringBack(command, of: sale.basket, &sale.costs, origin, &state, &pending)
             {
             case .refused(let refusal): return .refused(refusal)
             case .quantities(let quantities):
@@ -37,7 +37,7 @@ extension LedgerRules {
             var changed = previous
             switch try bringBack(
                 command,
-                of: previous.purchase,
+                of: previous.basket,
                 &changed.costs,
                 origin,
                 &state,
@@ -58,23 +58,23 @@ extension LedgerRules {
     /// Checks the return against the units that were sold and the money that was paid, and adds the goods to stock.
     private static func bringBack<State: LedgerRows>(
         _ command: ReturnGoods,
-        of purchase: Purchase,
+        of basket: Basket,
         _ costs: inout [CostedUnits],
         _ origin: CommandOrigin,
         _ state: inout State,
         _ pending: inout PendingLevels
     ) throws(State.Failure) -> ReturnMatch {
-        if let id = command.returnID, purchase.refunds.contains(where: { $0.id == id }) {
+        if let id = command.returnID, basket.refunds.contains(where: { $0.id == id }) {
             return .refused(.returnExists(id))
         }
         var requested = command.lines.map(\.asSold)
         if origin.featureVersion >= .thirdRelease, pending.isFact {
-            requested = purchase.locating(requested)
+            requested = basket.locating(requested)
         }
-        let sums = LineSums(requested, known: purchase.names)
-        let excesses = sums.excesses(over: purchase.lines.map { $0.units - $0.returned })
+        let sums = LineSums(requested, known: basket.names)
+        let excesses = sums.excesses(over: basket.lines.map { $0.units - $0.returned })
         guard excesses.isEmpty else { return .refused(.exceedsSoldQuantity(excesses)) }
-        if let amount = command.refund?.amount, let left = purchase.refundable(in: amount.currency),
+        if let amount = command.refund?.amount, let left = basket.refundable(in: amount.currency),
             amount.amount > left.amount
         {
             guard pending.isFact else { return .refused(.exceedsPayment(remaining: left)) }
@@ -100,7 +100,7 @@ extension LedgerRules {
             }
             guard done else { return .refused(.quantityOverflow(line.sku, line.location)) }
         }
-        try returnCosts(&costs, of: purchase, sold: requested, to: back, &state, &pending)
+        try returnCosts(&costs, of: basket, sold: requested, to: back, &state, &pending)
         return .quantities(sums.quantities)
     }
 }
@@ -113,7 +113,7 @@ extension ReturnGoods {
     }
 }
 
-extension Purchase {
+extension Basket {
     /// Moves each line that names a location that didn't sell its item to one that did.
     ///
     /// A till that is offline can't know which store sold the goods, and names its own.

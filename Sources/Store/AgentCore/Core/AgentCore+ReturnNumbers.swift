@@ -41,7 +41,7 @@ extension AgentCore {
         guard let index = unresolved.firstIndex(where: { $0.sequence == sequence }) else { return }
         switch answer {
         case .found(let document):
-            unresolved[index].origin = document.flatMap { FoundPurchase($0)?.origin }
+            unresolved[index].origin = document.flatMap { FoundBasket($0)?.origin }
         case .declined, .ambiguous: break
         default:
             unresolved[index].failures += 1

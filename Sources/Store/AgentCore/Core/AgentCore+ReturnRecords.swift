@@ -52,7 +52,7 @@ extension AgentCore {
         var command = goods
         command.refund = nil
         var plan = FactPlan(command: .returnGoods(command), lines: [])
-        let prices = Dictionary((open.purchase?.lines ?? []).map { ($0.sku, $0.price) }) {
+        let prices = Dictionary((open.basket?.lines ?? []).map { ($0.sku, $0.price) }) {
             $0 ?? $1
         }
         // If a command has booked the return, its units may be promised to somebody else already.

@@ -36,7 +36,7 @@ extension AgentCore {
         guard let goods = plan.returned else { preconditionFailure("the plan must have a return") }
         let request = sale.request
         let refund = request.exchanged?.refund ?? request.payment
-        let own = try ownPurchase(goods.origin)
+        let own = try ownBasket(goods.origin)
         var open = OpenReturn(
             request: request.id,
             digest: sale.digest,
@@ -46,7 +46,7 @@ extension AgentCore {
             callers: sale.tickets.map { TillCall(ticket: $0, request: request) },
             deadline: clock.steady + settings.returnWait,
             afterSequence: head.sequence,
-            purchase: own?.purchase
+            basket: own?.basket
         )
         if let number = own?.orderNumber, request.returnedGoods?.origin.id == number {
             open.orderNumber = number
@@ -161,13 +161,13 @@ extension AgentCore {
             if case .sale(let id) = goods.origin { try staged.fact(selling: id) != nil } else {
                 true
             }
-        guard let found = FoundPurchase(document), !isExact || found.origin == goods.origin else {
+        guard let found = FoundBasket(document), !isExact || found.origin == goods.origin else {
             returns.all[index].stage = .deciding(goods.lines)
             return
         }
         returns.all[index].goods.origin = found.origin
-        returns.all[index].purchase = found.purchase
-        returns.all[index].stage = .deciding(found.purchase.matching(goods.lines))
+        returns.all[index].basket = found.basket
+        returns.all[index].stage = .deciding(found.basket.matching(goods.lines))
         // The ledger recognizes a repeated return only under its sale or order, so a restart must not lose that id.
         if found.origin != goods.origin { store(returns.all[index]) }
     }

@@ -27,7 +27,7 @@ struct OpenReturn: Sendable {
     let afterSequence: UInt64
     var stage = Stage.finding
     /// The sale or order, once it is known.
-    var purchase: Purchase?
+    var basket: Basket?
     /// The order number that the till sent, which an order at another store may have too.
     var orderNumber: Reference?
     /// The number of commands that were sent without a definite answer, each of which may have booked the return.
@@ -96,14 +96,14 @@ struct OpenReturns: Sendable {
         all.reduce(0) { $0 + ($1.goods.lines.first { $0.sku == sku }?.quantity ?? 0) }
     }
 
-    /// Adds the units and the refunds of the open returns of a purchase, any of which may be accepted unchecked.
-    func include(in found: inout FoundPurchase) {
+    /// Adds the units and the refunds of the open returns of a basket, any of which may be accepted unchecked.
+    func include(in found: inout FoundBasket) {
         for open in all where open.goods.origin == found.origin {
-            for (index, line) in found.purchase.lines.enumerated() {
+            for (index, line) in found.basket.lines.enumerated() {
                 let back = open.goods.lines.first { $0.sku == line.sku }
-                found.purchase.lines[index].returned += back?.quantity ?? 0
+                found.basket.lines[index].returned += back?.quantity ?? 0
             }
-            found.purchase.refunds.append(Refund(id: nil, payment: open.payment, version: 0))
+            found.basket.refunds.append(Refund(id: nil, payment: open.payment, version: 0))
         }
     }
 

@@ -3,7 +3,7 @@ package import Ledger
 import SQLiteSupport
 import Synchronization
 
-/// The agent's read-only queries, of which only those for purchases and locations contact the cluster.
+/// The agent's read-only queries, of which only those for baskets and locations contact the cluster.
 extension AgentService {
     /// The maximum number of rows in one answer.
     package static var rowsMax: Int { 500 }
@@ -87,15 +87,15 @@ extension AgentService {
         try await query { core throws(DatabaseError) in try core.ownOffer(sku) }
     }
 
-    package func purchase(numbered number: Reference) async throws(AgentStopped) -> PurchaseLookup {
+    package func basket(numbered number: Reference) async throws(AgentStopped) -> BasketLookup {
         let (own, ambiguity) = try await query { core throws(DatabaseError) in
-            (try core.purchase(numbered: number), try core.ambiguity(of: number))
+            (try core.basket(numbered: number), try core.ambiguity(of: number))
         }
         if let ambiguity { return .ambiguous(ambiguity) }
         // Only the ledger knows whether an order at another store has the same number.
         let name = own?.orderNumber == number ? number : own?.id ?? number
         let call = ClusterCall(id: 0, payload: .find(name))
-        return PurchaseLookup(own: own, ledger: try await ask { await $0.answer(call) })
+        return BasketLookup(own: own, ledger: try await ask { await $0.answer(call) })
     }
 
     package func locations() async throws(AgentStopped) -> [LocationID]? {

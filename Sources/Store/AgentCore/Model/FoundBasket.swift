@@ -1,15 +1,15 @@
 package import Ledger
 
 /// A sale or an order as a till needs it for a return.
-package struct FoundPurchase: Equatable, Sendable {
+package struct FoundBasket: Equatable, Sendable {
     package var origin: ReturnGoods.Origin
     package var orderNumber: Reference?
-    package var purchase: Purchase
+    package var basket: Basket
     /// The payment on the sale's receipt.
     package var payment: Payment?
     /// The store's own receipt, if the goods left this store.
     package var receipt: TillReceipt?
-    /// Whether the ledger supplied `purchase`, which otherwise lacks the returns at other places.
+    /// Whether the ledger supplied `basket`, which otherwise lacks the returns at other places.
     package var isChecked = false
 
     /// The sale's or the order's id, by which the ledger finds it.
@@ -17,22 +17,22 @@ package struct FoundPurchase: Equatable, Sendable {
 
     /// Returns the refund for some units, which is nil if their prices are unknown or have several currencies.
     package func quote(_ lines: [ReturnLine]) -> RefundQuote {
-        let excesses = purchase.excesses(lines)
+        let excesses = basket.excesses(lines)
         guard excesses.isEmpty else { return .refused(.exceedsSoldQuantity(excesses)) }
-        let amounts = purchase.refund(for: purchase.matching(lines))
+        let amounts = basket.refund(for: basket.matching(lines))
         return .refund(amounts.count == 1 ? amounts.first : nil)
     }
 }
 
-extension FoundPurchase {
+extension FoundBasket {
     /// Converts a document from the ledger, or returns nil for a transfer.
     init?(_ document: Document) {
         switch document {
         case .sale(let sale):
-            self.init(origin: .sale(sale.id), purchase: sale.purchase)
+            self.init(origin: .sale(sale.id), basket: sale.basket)
             payment = sale.receipt?.payment
         case .reservation(let order):
-            self.init(origin: .reservation(order.id), purchase: order.purchase)
+            self.init(origin: .reservation(order.id), basket: order.basket)
             orderNumber = order.orderReference
         case .transfer: return nil
         }
@@ -40,33 +40,33 @@ extension FoundPurchase {
     }
 }
 
-/// The refund for some units of a purchase, or the reason why they can't be returned.
+/// The refund for some units of a basket, or the reason why they can't be returned.
 package enum RefundQuote: Equatable, Sendable {
     case refund(Money?)
     case refused(Refusal)
 }
 
 /// The result of looking for a sale or an order by its number.
-package enum PurchaseLookup: Equatable, Sendable {
-    indirect case found(FoundPurchase)
+package enum BasketLookup: Equatable, Sendable {
+    indirect case found(FoundBasket)
     /// The store has no such receipt; `isChecked` says whether the ledger has confirmed that nobody has.
     case unknown(isChecked: Bool)
     /// The number is that of several orders or receipts, whose ids the violation lists.
     case ambiguous(FieldViolation)
 
     /// Combines the store's own receipt with the ledger's answer, which is nil if the ledger wasn't asked.
-    package init(own: FoundPurchase?, ledger answer: ClusterAnswer?) {
+    package init(own: FoundBasket?, ledger answer: ClusterAnswer?) {
         if case .ambiguous(let violation)? = answer {
             self = .ambiguous(violation)
             return
         }
-        guard case .found(let document?)? = answer, var found = FoundPurchase(document) else {
+        guard case .found(let document?)? = answer, var found = FoundBasket(document) else {
             self = own.map { .found($0) } ?? .unknown(isChecked: answer == .found(nil))
             return
         }
         if let own {
             // The ledger may still lack the store's latest hand-over or return, which is then in the outbox.
-            guard found.origin == own.origin, found.purchase.includes(own.purchase) else {
+            guard found.origin == own.origin, found.basket.includes(own.basket) else {
                 self = .found(own)
                 return
             }
@@ -86,7 +86,7 @@ extension ReturnGoods.Origin {
     }
 }
 
-extension Purchase {
+extension Basket {
     private var linesByItem: [SKU: [Line]] { Dictionary(grouping: lines, by: \.sku) }
 
     /// Returns the requested lines that exceed the units that can still be returned, wherever those were sold.
@@ -131,8 +131,8 @@ extension Purchase {
         return matched
     }
 
-    /// Whether this purchase has at least the sold and the returned units of `other`.
-    fileprivate func includes(_ other: Purchase) -> Bool {
+    /// Whether this basket has at least the sold and the returned units of `other`.
+    fileprivate func includes(_ other: Basket) -> Bool {
         let sold = linesByItem
         return other.lines.allSatisfy { line in
             let same = sold[line.sku] ?? []

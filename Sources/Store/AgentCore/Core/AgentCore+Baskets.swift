@@ -2,15 +2,14 @@ package import Ledger
 
 /// The sales and hand-overs of this store with the returns that it accepted, which is all that an offline agent knows.
 extension AgentCore {
-    /// Finds a purchase at this store by its receipt number, sale id, order number or reservation id.
-    package mutating func purchase(numbered name: Reference) throws(Rows.Failure) -> FoundPurchase?
-    {
+    /// Finds a basket at this store by its receipt number, sale id, order number or reservation id.
+    package mutating func basket(numbered name: Reference) throws(Rows.Failure) -> FoundBasket? {
         var receipt = try self.receipt(named: SaleID(unchecked: name.text))
         if receipt == nil, try ambiguity(of: name) == nil {
             let handed = try handOvers(of: name.text)
             receipt = handed.last { $0.origin?.id == name } ?? handed.last
         }
-        guard let receipt, let origin = receipt.origin, var found = try ownPurchase(origin) else {
+        guard let receipt, let origin = receipt.origin, var found = try ownBasket(origin) else {
             return nil
         }
         (found.receipt, found.payment) = (receipt, receipt.payment)
@@ -30,7 +29,7 @@ extension AgentCore {
         )
     }
 
-    mutating func ownPurchase(_ origin: ReturnGoods.Origin) throws(Rows.Failure) -> FoundPurchase? {
+    mutating func ownBasket(_ origin: ReturnGoods.Origin) throws(Rows.Failure) -> FoundBasket? {
         let receipts: [TillReceipt] =
             switch origin {
             case .sale(let id): try staged.fact(selling: id)?.till?.receipt.map { [$0] } ?? []
@@ -42,9 +41,9 @@ extension AgentCore {
         let totals = Dictionary(sold.map { ($0.sku, $0.total) }) { first, second in
             first.flatMap { first in second.map(first.clampedSum) }
         }
-        var lines: [Purchase.Line] = []
+        var lines: [Basket.Line] = []
         for (sku, units) in MergedItems(sold.map { ($0.sku, $0.quantity) }).lines {
-            var line = Purchase.Line(
+            var line = Basket.Line(
                 sku: sku,
                 location: head.location,
                 units: units,
@@ -54,9 +53,9 @@ extension AgentCore {
             line.total = totals[sku] ?? nil
             lines.append(line)
         }
-        var found = FoundPurchase(
+        var found = FoundBasket(
             origin: origin,
-            purchase: Purchase(lines: lines, paid: nil, refunds: [])
+            basket: Basket(lines: lines, paid: nil, refunds: [])
         )
         if case .handOver(_, let number)? = last.detail { found.orderNumber = number }
         let payments = receipts.compactMap(\.payment)
@@ -64,11 +63,11 @@ extension AgentCore {
             payments.allSatisfy({ $0.currency == sum.currency })
         {
             let paid = payments.reduce(Int64(0)) { $0.clampedSum($1.amount.amount) }
-            found.purchase.paid = [Money(amount: paid, currency: sum.currency)]
+            found.basket.paid = [Money(amount: paid, currency: sum.currency)]
             // Only the sum of the refunds is stored.
             sum.tenders = [Payment.Part(label: Payment.cash, amount: try number(.refunded(origin)))]
             sum.change = 0
-            found.purchase.refunds = [Refund(id: nil, payment: sum, version: 0)]
+            found.basket.refunds = [Refund(id: nil, payment: sum, version: 0)]
         }
         return found
     }
@@ -85,8 +84,8 @@ extension AgentCore {
         for index in goods.lines.indices { goods.lines[index].location = head.location }
         let own =
             switch command.origin {
-            case .sale: try purchase(numbered: command.origin.id)
-            case .reservation: try ownPurchase(command.origin)
+            case .sale: try basket(numbered: command.origin.id)
+            case .reservation: try ownBasket(command.origin)
             }
         if var own {
             goods.origin = own.origin
@@ -100,7 +99,7 @@ extension AgentCore {
 
     /// Adds an accepted return to the store's own receipt, if it has one.
     mutating func noteReturn(_ goods: ReturnGoods, refund: Payment?) throws(Rows.Failure) {
-        guard let own = try ownPurchase(goods.origin)?.purchase else { return }
+        guard let own = try ownBasket(goods.origin)?.basket else { return }
         let sold = Set(own.lines.map(\.sku))
         var changes = goods.lines.filter { sold.contains($0.sku) }.map {
             (AgentKey.returned(goods.origin, $0.sku), $0.quantity)
@@ -144,16 +143,16 @@ extension AgentCore {
     }
 }
 
-extension FoundPurchase {
-    /// Returns the refusal of a return that exceeds what the store knows of this purchase.
+extension FoundBasket {
+    /// Returns the refusal of a return that exceeds what the store knows of this basket.
     fileprivate func refusal(of lines: [ReturnLine], refund: Payment?) -> Refusal? {
         // Other locations may have handed over more of an order, so only a second return of it is refused here.
-        if case .reservation = origin, purchase.lines.allSatisfy({ $0.returned == 0 }) {
+        if case .reservation = origin, basket.lines.allSatisfy({ $0.returned == 0 }) {
             return nil
         }
-        let excesses = purchase.excesses(lines)
+        let excesses = basket.excesses(lines)
         guard excesses.isEmpty else { return .exceedsSoldQuantity(excesses) }
-        guard let refund, let left = purchase.refundable(in: refund.currency) else { return nil }
+        guard let refund, let left = basket.refundable(in: refund.currency) else { return nil }
         let tendered = refund.tenders.reduce(0) { $0 + Int128($1.amount) } - Int128(refund.change)
         return tendered > left.amount ? .exceedsPayment(remaining: left) : nil
     }

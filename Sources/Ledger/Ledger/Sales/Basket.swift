@@ -20,7 +20,7 @@ public struct Refund: Equatable, Sendable {
 /// The goods that a customer took and the money that they paid, from which refunds are calculated.
 ///
 /// It is a view of a sale, or of the part of an order that was handed over.
-public struct Purchase: Equatable, Sendable {
+public struct Basket: Equatable, Sendable {
     public struct Line: Equatable, Sendable {
         public var sku: SKU
         public var location: LocationID
@@ -121,12 +121,12 @@ public struct Purchase: Equatable, Sendable {
 }
 
 extension Sale {
-    public var purchase: Purchase {
+    public var basket: Basket {
         let prices = receipt?.prices ?? []
         let totals = receipt?.totals ?? []
-        return Purchase(
+        return Basket(
             lines: lines.enumerated().map { index, line in
-                Purchase.Line(
+                Basket.Line(
                     sku: line.sku,
                     location: line.location,
                     units: line.sold,
@@ -143,11 +143,11 @@ extension Sale {
 
 extension Reservation {
     /// The units that were handed over, and the money that was paid for them.
-    public var purchase: Purchase {
+    public var basket: Basket {
         let prices = terms?.prices ?? []
         let isRounded = terms?.decimals.isEmpty == false
         let taken = lines.enumerated().map { index, line in
-            Purchase.Line(
+            Basket.Line(
                 sku: line.sku,
                 location: line.location,
                 units: line.fulfilled,
@@ -164,7 +164,7 @@ extension Reservation {
         // A shop's own system may have charged any amount for a line that has no recorded price.
         let lacksPrice = taken.contains { $0.units > 0 && $0.price == nil }
         let isKnown = terms != nil && (payment == nil || !lacksPrice)
-        return Purchase(lines: taken, paid: isKnown ? paid.amounts : nil, refunds: refunds)
+        return Basket(lines: taken, paid: isKnown ? paid.amounts : nil, refunds: refunds)
     }
 }
 
