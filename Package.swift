@@ -210,7 +210,7 @@ let program: [Target] = [
     module(
         "Tabular",
         in: "Sources/Program",
-        imports: ["CSVText", "CZlib", "ProcessSupport", "Threads", .system]
+        imports: ["CArchive", "CSVText", "CZlib", "ProcessSupport", "Threads", .system]
     ),
     module(
         "CLIOutput",
@@ -542,6 +542,11 @@ let cModules: [Target] = [
         cSettings: Context.environment["ESTOQUE_VERSION"].map {
             [.define("ESTOQUE_VERSION", to: "\"\($0)\"")]
         }
+    ),
+    .systemLibrary(
+        name: "CArchive",
+        path: "Sources/Support/CArchive",
+        providers: [.apt(["libarchive-dev"])]
     ),
     .systemLibrary(
         name: "CExpat",
