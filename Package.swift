@@ -153,12 +153,14 @@ let node: [Target] = [
             .nioCore, .protobuf, .serviceLifecycle,
         ]
     ),
-    module(
-        "WebAssets",
-        in: "Sources/Node",
-        imports: ["HTTPCommon", "HTTPSupport", "JSON", .nioCore, .nioHTTP1],
-        exclude: ["Web", "generate"]
+    .target(
+        name: "WebAssets",
+        dependencies: ["HTTPCommon", "HTTPSupport", "JSON", .nioCore, .nioHTTP1],
+        path: "Sources/Node/WebAssets",
+        exclude: ["Web"],
+        plugins: ["EmbedPages"]
     ),
+    .plugin(name: "EmbedPages", capability: .buildTool(), exclude: ["embed"]),
     module(
         "ChangeFeed",
         in: "Sources/Node",

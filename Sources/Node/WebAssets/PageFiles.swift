@@ -33,9 +33,10 @@ package struct PageFiles: Sendable {
     }
 
     /// The file of all the back office's pages.
-    package static let office = "office.html"
-    package static let operations = "ops.html"
-    private static let store = Array("store.html".utf8)
+    package static let office = "office/index.html"
+    package static let operations = "ops/index.html"
+    static let storefront = "shop/index.html"
+    private static let store = Array(storefront.utf8)
 
     /// Returns the name of the HTML file for a page's path, or nil if the path isn't a page.
     ///

@@ -19,7 +19,7 @@ package struct PageResponder {
         let encodings = request[header: "accept-encoding"] ?? ""
         let compressed = Gzip.isAccepted(encodings) ? file.compressed : nil
         var headers = Self.securityHeaders
-        let isStorefront = name == "store.html"
+        let isStorefront = name == PageFiles.storefront
         let policy =
             isStorefront || name == PageFiles.office
             ? Self.policy(imageHosts: storefront.imageHosts) : Self.contentSecurityPolicy

@@ -56,8 +56,11 @@ package struct Storefront: Sendable {
             serve("brand.css", ByteBuffer(string: try Self.sheet(settings)))
             let logo = try serveLogo(settings, read) ?? "icon.svg"
             let escaped = name.unicodeScalars.map { "&#\($0.value);" }.joined()
-            let page = Self.text(of: "store.html").replacing("icon.svg", with: logo)
-            serve("store.html", ByteBuffer(string: page.replacing("Estoque", with: escaped)))
+            let page = Self.text(of: PageFiles.storefront).replacing("icon.svg", with: logo)
+            serve(
+                PageFiles.storefront,
+                ByteBuffer(string: page.replacing("Estoque", with: escaped))
+            )
         } catch {
             throw InvalidFile(description: error.detail ?? "can't be read")
         }

@@ -45,12 +45,12 @@ enum TillRoute: Equatable {
         switch parts.count {
         case 1:
             switch parts[0] {
-            case "": .file("till.html")
+            case "": .file("till/index.html")
             case "livez": .live
             case "metrics": .metrics
             default: .other
             }
-        case 2 where parts[0] == "assets": .file(parts[1])
+        case 2... where parts[0] == "assets": .file(parts.dropFirst().joined(separator: "/"))
         case 2 where parts[0] == "v1": collection(parts[1])
         case 3 where parts[0] == "v1" && parts[1] == "items":
             SKU(parts[2]).map(TillRoute.item) ?? .other

@@ -77,7 +77,7 @@ import TillHTTP
                     #expect(answer.body.contains("\"reason\":\"ROLE\""))
                 }
             }
-            for path in ["/", "/assets/till.js", "/livez"] {
+            for path in ["/", "/assets/till/main.js", "/livez"] {
                 #expect(try await server.get(path).status == 200, "\(path) is for everybody")
             }
         }

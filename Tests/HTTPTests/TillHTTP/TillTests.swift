@@ -235,10 +235,10 @@ import TillHTTP
             let page = try await server.get("/")
             #expect(page.status == 200)
             #expect(page.headers["content-type"] == "text/html; charset=utf-8")
-            #expect(page.body.contains("/assets/till.js"))
+            #expect(page.body.contains("/assets/till/main.js"))
             let policy = PageResponder.contentSecurityPolicy
             #expect(page.headers["content-security-policy"] == policy)
-            for name in ["till.js", "till.css", "base.css", "tillwords.js"] {
+            for name in ["till/main.js", "till/style.css", "base.css", "shared/text.js"] {
                 #expect(try await server.get("/assets/\(name)").status == 200, "\(name)")
             }
         }

@@ -12,15 +12,16 @@ import Testing
         .appending(path: "../../../Sources/Node/WebAssets/Web")
 
     @Test func `the embedded web assets match the files in the source tree`() throws {
-        let names = try FileManager.default.contentsOfDirectory(atPath: Self.web.path).sorted()
+        let names = try FileManager.default.subpathsOfDirectory(atPath: Self.web.path).sorted()
+            .filter { $0.contains(".") }
         #expect(!names.isEmpty)
-        #expect(EmbeddedFile.all.map { "\($0.name)" } == names, "run WebAssets/generate")
+        #expect(EmbeddedFile.all.map { "\($0.name)" } == names)
         for file in EmbeddedFile.all {
             let source = try String(
                 contentsOf: Self.web.appending(path: "\(file.name)"),
                 encoding: .utf8
             )
-            #expect("\(file.text)" == source, "run WebAssets/generate: \(file.name)")
+            #expect("\(file.text)" == source, "\(file.name)")
         }
     }
 
@@ -57,8 +58,11 @@ import Testing
     @Test func `every asset that a page or script refers to exists`() {
         let names = Set(EmbeddedFile.all.map { "\($0.name)" })
         for file in EmbeddedFile.all {
-            for match in "\(file.text)".matches(of: #/["'](?:\/assets|\.)\/([a-z.]+)["']/#) {
-                #expect(names.contains(String(match.1)), "\(file.name) names \(match.1)")
+            let address = URL(filePath: "/assets/\(file.name)")
+            for match in "\(file.text)".matches(of: #/"((?:\/assets|\.\.?)\/[\w\/.-]+)"/#) {
+                let path = URL(string: String(match.1), relativeTo: address)?.absoluteURL.path ?? ""
+                let name = String(path.trimmingPrefix("/assets/"))
+                #expect(names.contains(name), "\(file.name) names \(match.1)")
             }
         }
     }
@@ -80,7 +84,7 @@ import Testing
     {
         try await withServer(FakeNode()) { server in
             for (name, type) in [
-                ("store.js", "text/javascript; charset=utf-8"),
+                ("shop/main.js", "text/javascript; charset=utf-8"),
                 ("base.css", "text/css; charset=utf-8"),
                 ("icon.svg", "image/svg+xml"),
             ] {
@@ -103,7 +107,7 @@ import Testing
     }
 
     @Test(arguments: [
-        "/assets/", "/assets/none.js", "/assets/store.html", "/assets/../Package.swift",
+        "/assets/", "/assets/none.js", "/assets/shop/index.html", "/assets/../Package.swift",
         "/assets/%2e%2e/x", "/item/", "/item/a/b", "/cart/", "/ops/x", "/index.html",
     ])
     func `an unknown page or asset path gets 404`(path: String) async throws {

@@ -1,7 +1,7 @@
 import JSON
 import LedgerAPI
 
-/// Renders the API reference as HTML that works without scripts; `docs.js` adds translation, search and examples.
+/// Renders the API reference as HTML that works without scripts; `docs/main.js` adds translation, search and examples.
 struct DocsPage {
     private(set) var html = ""
 
@@ -50,7 +50,7 @@ struct DocsPage {
 
     /// The script blocks rendering, so that the layout doesn't jump when the text is translated.
     private static let script =
-        #"<script type="module" blocking="render" src="/assets/docs.js"></script>"#
+        #"<script type="module" blocking="render" src="/assets/docs/main.js"></script>"#
 
     private static func name(_ operation: APIOperation) -> String {
         "<span class=\"method \(operation.method)\">\(operation.method.uppercased())</span> \(text(operation.path))"
@@ -184,7 +184,7 @@ struct DocsPage {
         return (schema["type"]?.elements ?? []).compactMap(\.text).joined(separator: " | ")
     }
 
-    /// Returns HTML for translatable text, which uses `portuguese` if given and otherwise `docswords.js`.
+    /// Returns HTML for translatable text, which uses `portuguese` if given and otherwise the catalogue in `docs/texts`.
     private static func words(_ text: String, portuguese: String? = nil) -> String {
         text.isEmpty
             ? "" : "<span data-words=\"\(Self.text(portuguese ?? ""))\">\(prose(text))</span>"

@@ -29,7 +29,7 @@ enum StaticPages {
         return reply
     }()
 
-    private static let style = PageFiles.shared.files["docs.css"].map {
+    private static let style = PageFiles.shared.files["docs/style.css"].map {
         page($0.contentType, $0.body)
     }
 

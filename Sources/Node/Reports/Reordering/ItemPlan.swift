@@ -111,7 +111,7 @@ struct ItemPlan {
 }
 
 extension ReorderSuggestion {
-    /// Explains the steps, or else the suggested bounds; office-reorder.js says the same in the reader's language.
+    /// Explains the steps, or else the suggested bounds; office/reorder.js says the same in the reader's language.
     fileprivate func sentence(ending steps: [String]) -> String {
         func days(_ count: Int64) -> String { count == 1 ? "1 day" : "\(count) days" }
         let basis =

@@ -389,7 +389,8 @@ import Testing
             for schema in OpenAPI.schemas.members {
                 #expect(page.body.contains("id=\"schema-\(schema.name)\""))
             }
-            let own = #"<script type="module" blocking="render" src="/assets/docs.js"></script>"#
+            let own =
+                #"<script type="module" blocking="render" src="/assets/docs/main.js"></script>"#
             for word in ["<script", "http://", "https://", "style=", "<img"] {
                 #expect(!page.body.replacing(own, with: "").contains(word), "\(word)")
             }

@@ -143,7 +143,7 @@ import Testing
                 let answer = try await server.get(path)
                 #expect(answer.status == 403 && answer.body.contains("STAFF_ONLY"), "\(path)")
             }
-            #expect(try await server.get("/assets/office.html").status == 404)
+            #expect(try await server.get("/assets/office/index.html").status == 404)
         }
     }
 
@@ -247,7 +247,7 @@ import Testing
             }
             // The page itself contains no data, so it needs no credentials.
             #expect(try await server.get("/").status == 200)
-            #expect(try await server.get("/assets/signin.js").status == 200)
+            #expect(try await server.get("/assets/shared/signin.js").status == 200)
         }
     }
 

@@ -1,0 +1,84 @@
+// The back office's screen "Files": uploads, templates, recent imports and the exports of all lists.
+import "./files-words.js";
+import { segment } from "../shared/api.js";
+import { h } from "../shared/dom.js";
+import { may, read, url } from "./data.js";
+import { dropzone } from "./dropzone.js";
+import { importFailure, phaseBadge, showImport } from "./files-import.js";
+import { PURCHASING_EXPORTS, PURCHASING_KINDS, SUPPLIER_EXPORTS } from "./files-purchasing.js";
+import { field, locationFilter, select, toolbar } from "./forms.js";
+import { card, link, notice, table, when } from "./parts.js";
+import { go } from "./view.js";
+import { writeImport } from "./write.js";
+import { named, t, uploadParameters } from "../shared/text.js";
+
+/** @typedef {import("./view.js").View} View */
+
+const UPLOAD_TIMEOUT = 600_000;
+/** The kinds of file, each with the permission that its lines need. */
+const KINDS = [["stock", "stock"], ["items", "catalogue"], ["offers", "stock"], ["locations", "catalogue"], ["reservations", "stock"],
+  ...PURCHASING_KINDS];
+const EXPORTS = [
+  ["products", "/v1/products?state=all"], ["offers", "/v1/offers"], ["levels", "/v1/levels"], ["movements", "/v1/stock-movements"],
+  ["orders", "/v1/orders"], ["pastOrders", "/v1/orders?state=closed"], ["transfers", "/v1/transfers?state=all"],
+  ["stores", "/v1/location-status"], ["conflicts", "/v1/open-conflicts"], ...PURCHASING_EXPORTS,
+];
+
+/** @param {View} view */
+function upload(view) {
+  const kinds = KINDS.filter(([, permission]) => may(permission)).map(([name]) => [name, t(`importKind_${name}`)]);
+  const kind = select("kind", kinds, { value: view.query.kind });
+  const kindField = field(t("importWhat"), kind, t(`filesKind_${kind.value}`));
+  const template = h("a", { class: "button", download: true }, t("filesTemplate"));
+  const describe = () => {
+    kindField.lastElementChild.textContent = t(`filesKind_${kind.value}`);
+    template.href = `/v1/import-templates/${kind.value}`;
+  };
+  kind.addEventListener("change", () => {
+    describe();
+    view.setQuery({ kind: kind.value });
+  });
+  describe();
+  const status = h("div", { class: "complaint", role: "alert" });
+  /** @param {File} file */
+  const send = async (file) => {
+    status.replaceChildren(notice("info", t("importSending", { name: file.name })));
+    try {
+      const job = await writeImport(url("/v1/imports", uploadParameters(kind.value, file.name)), file, UPLOAD_TIMEOUT);
+      if (!view.isClosed) go(`/office/files/${segment(job.id)}`);
+    } catch (failure) {
+      status.replaceChildren(notice("bad", importFailure(failure)));
+    }
+  };
+  const zone = dropzone({ accept: ".csv,.tsv,.txt,.xlsx,.gz,.xz", label: t("importChoose"), hint: t("filesFormats") }, send);
+  return card({ title: t("importTitle"), lead: t("importLead") }, kindField, h("div", { class: "actions" }, template), zone, status);
+}
+
+/** @param {View} view */
+const exportsCard = (view) => card({ title: t("filesExports"), lead: t("filesExportsLead") }, toolbar(locationFilter(view)),
+  view.live(async () => view.query.location, (location) => h("ul", { class: "downloads" },
+    EXPORTS.map(([name, path]) => h("li", {}, h("a", { href: url(path, { location, format: "csv" }), download: true }, t(`filesExport_${name}`)))),
+    SUPPLIER_EXPORTS.map(([name, path]) => h("li", {}, h("a", { href: url(path, { format: "csv" }), download: true }, t(`filesExport_${name}`)))),
+    may("audit") && h("li", {}, h("a", { href: "/v1/audit?topic=access&format=csv", download: true }, t("filesExport_audit")))), { isLive: false }));
+
+/** @param {{ imports: any[] }} answer */
+const recentFiles = ({ imports }) => imports.length > 0 && card(t("importEarlier"), table({
+  label: t("importEarlier"), rows: imports, key: (job) => job.id,
+  columns: [
+    { label: t("filesFile"), cell: (job) => link(`/office/files/${segment(job.id)}`, job.name) },
+    { label: t("filesContent"), cell: (job) => named(`importKind_${job.kind}`) },
+    { label: t("officeStatus"), cell: (job) => phaseBadge(job.phase) },
+    imports.some((job) => job.owner) && { label: t("filesOwner"), cell: (job) => job.owner ?? "–" },
+    { label: t("officeWhen"), cell: (job) => when(job.takenAt * 1000) },
+  ],
+}));
+
+/** @param {View} view */
+export function show(view) {
+  if (view.path.length) {
+    showImport(view, view.path[0]);
+    return;
+  }
+  view.title(t("officeScreen_files"));
+  view.add(h("div", { class: "columns" }, upload(view), exportsCard(view)), view.live(() => read("/v1/imports"), recentFiles));
+}

@@ -1,0 +1,148 @@
+// The dialogs that change an order: ship or hand over, cancel, record a payment, take a return, and erase its customer.
+import { segment, uuid } from "../shared/api.js";
+import { h } from "../shared/dom.js";
+import { formatQuantity, isMeasured, lineTotal } from "../shared/measure.js";
+import { locationName, myLocations } from "./data.js";
+import { dialog, field, input, locationOptions, select } from "./forms.js";
+import { referenceInput, sum, titleOf, unitsTable } from "./lines.js";
+import { notice } from "./parts.js";
+import { write } from "./write.js";
+import { money, t } from "../shared/text.js";
+
+/** @param {any} order */
+export const numberOf = (order) => order.order ?? order.reservation;
+/** @param {any} order */
+export const isDelivery = (order) => order.handover === "DELIVERY";
+/** @param {any} line */
+export const returnable = (line) => line.fulfilled - line.returned;
+/** @param {{ amount: number, currency: string }[]} prices One for each currency. */
+export const amounts = (prices) => prices.map((price) => money(price)).join(" + ") || "–";
+
+/**
+ * Returns the most by which the hand-over of a line may differ from its open quantity, as the ledger calculates it.
+ * @param {any} line
+ */
+const allowance = (line) => (isMeasured(line) ? Math.floor(((line.requested - line.released) * line.tolerance) / 100) : 0);
+
+/**
+ * @param {any[]} lines
+ * @param {(line: any) => number} [excess]
+ */
+const openUnits = (lines, excess) => unitsTable({ lines, limitLabel: t("orderOpen"), limit: (line) => line.open, excess, columns: { quantity: t("orderUnits") } });
+
+/**
+ * @param {any} order
+ * @param {string} location
+ * @param {any[]} lines The order's lines at that location.
+ */
+export function fulfil(order, location, lines) {
+  const units = openUnits(lines, allowance);
+  const ranges = lines.filter((line) => line.open > 0 && allowance(line) > 0).map((line) => h("p", { class: "muted small" }, t("orderTolerance", {
+    title: titleOf(line), least: formatQuantity(Math.max(1, line.open - allowance(line)), line), most: formatQuantity(line.open + allowance(line), line) })));
+  const step = isDelivery(order) ? "orderShip" : "orderHandOver";
+  dialog({
+    title: t(`${step}Title`, { number: numberOf(order) }), lead: t("orderFulfilText", { store: locationName(location) }), isWide: true, submit: t(step),
+    body: [!order.paid && order.amountDue.length > 0 && notice("warn", t("orderUnpaidWarning", { amount: amounts(order.amountDue) })), units.node, ranges],
+    action: async () => {
+      await write(`/v1/pickups/${segment(order.reservation)}/fulfill`, { location, lines: units.entered().map(({ sku, quantity }) => ({ sku, quantity })) });
+      return t(`${step}Done`);
+    },
+  });
+}
+
+/** @param {any} order */
+export function cancel(order) {
+  const isSplit = order.lines.some((/** @type {any} */ line) => line.location !== order.lines[0].location);
+  const units = openUnits(order.lines.map((/** @type {any} */ line) => (isSplit ? { ...line, title: `${line.title || line.sku} (${locationName(line.location)})` } : line)));
+  dialog({
+    title: t("orderCancelTitle", { number: numberOf(order) }), lead: t("orderCancelText"), isWide: true, isDangerous: true,
+    submit: t("orderCancel"), dismiss: t("orderKeep"),
+    body: [order.paid && notice("warn", t("orderCancelPaid")), units.node],
+    action: async () => {
+      await write(`/v1/reservations/${segment(order.reservation)}/cancel`, { lines: units.entered().map(({ sku, location, quantity }) => ({ sku, location, quantity })) });
+      return t("orderCancelDone");
+    },
+  });
+}
+
+/** @param {any} order */
+export const markPaid = (order) => dialog({
+  title: t("orderMarkPaid"), lead: t("orderMarkPaidText"), submit: t("orderMarkPaid"),
+  body: field(t("orderPaymentId"), referenceInput("payment", { required: true }), t("orderPaymentIdHint")),
+  action: async ({ payment }) => {
+    await write(`/v1/reservations/${segment(order.reservation)}/mark-paid`, { payment });
+    return t("orderMarkPaidDone");
+  },
+});
+
+/**
+ * Returns the value of a further part of a line that comes back. It is a share of the line's total, so all parts add up to that.
+ * @param {any} line
+ * @param {number} part
+ */
+function refundOf(line, part) {
+  const [total, whole] = [lineTotal(line.price.amount, line.fulfilled, line), line.fulfilled].map(BigInt);
+  /** @param {number} quantity */
+  const share = (quantity) => Number((total * BigInt(quantity) + whole / 2n) / whole);
+  return share(line.returned + part) - share(line.returned);
+}
+
+/**
+ * Returns a field for a refund, which follows the price of the returned units until the user edits it.
+ * @param {string} currency
+ * @param {ReturnType<typeof unitsTable>} units
+ */
+function refundField(currency, units) {
+  const decimals = money({ amount: 1, currency }).replace(/\D/g, "").length - 1;
+  const control = input("", { type: "number", inputmode: "decimal", min: 0, max: 1_000_000_000, step: (10 ** -decimals).toFixed(decimals) });
+  const suggest = () => {
+    const amount = sum(units.totals(), ({ line, units }) => (line.price?.currency === currency ? refundOf(line, units) : 0));
+    control.value = (amount / 10 ** decimals).toFixed(decimals);
+  };
+  units.node.addEventListener("input", suggest);
+  control.addEventListener("input", () => units.node.removeEventListener("input", suggest));
+  return { node: field(t("orderRefund", { currency }), control, t("orderRefundHint")), amount: () => Math.round(Number(control.value) * 10 ** decimals) };
+}
+
+/**
+ * @param {any} order
+ * @param {string} soldAt
+ * @param {any[]} lines The order's lines at that location.
+ */
+export function takeReturn(order, soldAt, lines) {
+  const returnId = `R-${uuid().slice(0, 13)}`;
+  const units = unitsTable({ lines, limitLabel: t("orderReturnable"), limit: returnable, columns: { quantity: t("orderUnits") }, isFilled: false });
+  // The ledger allows no refund of an order that nobody has paid.
+  const currency = order.paid && lines.find((line) => line.price)?.price.currency;
+  const refund = currency && refundField(currency, units);
+  const places = locationOptions(myLocations().filter(({ state }) => state !== "CLOSED"));
+  dialog({
+    title: t("orderReturnTitle", { number: numberOf(order) }), lead: t("orderReturnText"), isWide: true, submit: t("orderReturnSubmit"),
+    body: [units.node, h("div", { class: "row" },
+      field(t("orderReturnTo"), select("location", places, { value: soldAt, required: true })),
+      field(t("orderCondition"), select("disposition", [["RESTOCK", t("orderRestock")], ["DAMAGED", t("orderDamaged")]]))), refund ? refund.node : null],
+    action: async ({ location, disposition }) => {
+      const amount = refund ? refund.amount() : 0;
+      await write("/v1/returns", {
+        reservation: order.reservation, location, disposition, returnId,
+        lines: units.entered().map(({ sku, quantity }) => ({ sku, quantity, soldAt })),
+        refund: amount ? { receipt: returnId, currency, tenders: [{ label: "OTHER", amount }] } : undefined,
+      });
+      return t("orderReturnDone");
+    },
+  });
+}
+
+/** @param {any} [order] Without an order, the dialog asks for the customer's contact. */
+export function erase(order) {
+  const scopes = [...(order?.recipientContact ? [["contact", t("orderEraseAll")]] : []), ["order", t("orderEraseOne")]];
+  dialog({
+    title: t("orderErase"), lead: t("orderEraseText"), isDangerous: true, submit: t("orderErase"),
+    body: order ? field(t("orderEraseScope"), select("scope", scopes))
+      : field(t("orderEraseContact"), input("contact", { required: true, maxlength: 200 }), t("orderEraseContactHint")),
+    action: async ({ scope, contact = order.recipientContact }) => {
+      const { erasedOrders } = await write("/v1/customers:erase", scope === "order" ? { order: order.reservation } : { contact });
+      return erasedOrders.length ? t("orderErased", { count: erasedOrders.length }) : t("orderErasedNone");
+    },
+  });
+}

@@ -1,0 +1,183 @@
+// The back office's screen "Orders": the list, the picking list, and one order.
+import "./orders-words.js";
+import { unitPrice } from "../shared/amounts.js";
+import { segment } from "../shared/api.js";
+import { h } from "../shared/dom.js";
+import { formatQuantity } from "../shared/measure.js";
+import { locationName, may, read, readRows, url } from "./data.js";
+import { filter, locationFilter, searchFilter, toolbar } from "./forms.js";
+import { sum, titleOf } from "./lines.js";
+import { amounts, cancel, erase, fulfil, isDelivery, markPaid, numberOf, returnable, takeReturn } from "./orders-actions.js";
+import { badge, button, card, emptyState, exportLink, facts, link, notice, productCell, table, when } from "./parts.js";
+import { quantityColumn } from "./quantities.js";
+import { go } from "./view.js";
+import { t } from "../shared/text.js";
+
+/** @typedef {import("./view.js").View} View */
+
+const PICKING_ORDERS_MAX = 500;
+
+/** @param {any} line */
+const open = (line) => line.open;
+/** @param {any} order */
+const orderLink = (order) => link(`/office/orders/${segment(order.reservation)}`, numberOf(order));
+/** @param {any[]} lines */
+const locationsOf = (lines) => [...new Set(lines.map((line) => line.location))].sort((one, other) => locationName(one).localeCompare(locationName(other)));
+/** @param {any} order */
+const customer = (order) => order.recipientName || h("span", { class: "muted" }, t(order.handover ? "orderErasedCustomer" : "orderNoCustomer"));
+
+/** @param {any} order */
+function status(order) {
+  if (order.state === "CONFIRMED") return badge("info", t(isDelivery(order) ? "orderToShip" : "orderToHandOver"));
+  if (order.state === "EXPIRED") return badge("plain", t("orderWasNotPaid"));
+  if (order.state === "RELEASED") return badge("plain", t("orderWasCancelled"));
+  if (order.lines.some((/** @type {any} */ line) => line.returned > 0)) return badge("warn", t("orderHasReturns"));
+  return badge("good", t(isDelivery(order) ? "orderWasShipped" : "orderWasHandedOver"));
+}
+
+/** @param {any} order */
+function payment({ paid, amountDue, state }) {
+  if (paid) return badge("good", t("orderIsPaid"));
+  const isDue = amountDue.length > 0 && (state === "CONFIRMED" || state === "FULFILLED");
+  return isDue ? badge("warn", t("orderAmountDue", { amount: amounts(amountDue) })) : badge("plain", t("orderIsUnpaid"));
+}
+
+/** Whether the caller may change the order, which takes access to the locations of all its lines. */
+const mayChange = (/** @type {any} */ order) => may("stock") && order.otherLines === 0;
+
+/**
+ * Returns the lines at one location, because each location ships and takes back its own goods.
+ * @param {any} order
+ * @param {string} location
+ */
+function goods(order, location) {
+  const lines = order.lines.filter((/** @type {any} */ line) => line.location === location);
+  const title = t("orderGoodsAt", { store: locationName(location) });
+  const actions = [
+    mayChange(order) && sum(lines, open) > 0 && button(t(isDelivery(order) ? "orderShip" : "orderHandOver"), () => fulfil(order, location, lines), { kind: "primary" }),
+    may("stock") && sum(lines, returnable) > 0 && button(t("orderReturn"), () => takeReturn(order, location, lines)),
+  ];
+  const node = card({ title, actions }, table({
+    label: title, rows: lines, key: (line) => `${location}/${line.sku}`,
+    columns: [
+      { label: t("officeProduct"), cell: (line) => productCell(line) },
+      { label: t("orderUnitPrice"), kind: "number", cell: (line) => unitPrice(line.price, line) || "–" },
+      quantityColumn("orderOrdered", "requested"), quantityColumn("orderOpen", "open"), quantityColumn("orderFulfilled", "fulfilled"),
+      quantityColumn("orderReleased", "released"), quantityColumn("orderReturned", "returned"),
+    ],
+  }));
+  node.dataset.key = location;
+  return node;
+}
+
+/** @param {any} order */
+function details(order) {
+  const isOpen = order.state === "CONFIRMED";
+  const actions = [
+    mayChange(order) && !order.paid && (isOpen || order.state === "FULFILLED") && button(t("orderMarkPaid"), () => markPaid(order)),
+    mayChange(order) && isOpen && button(t("orderCancel"), () => cancel(order)),
+  ];
+  return [
+    h("div", { class: "columns" },
+      card({ title: t("orderSummary"), actions }, facts([
+        [t("officeStatus"), status(order)],
+        [t("orderPayment"), payment(order)],
+        [t("orderPlacedAt"), when(order.createdAt)],
+        [t("orderSum"), amounts(order.total)],
+        isOpen && !order.paid && order.payBy && [t("orderPayBy"), when(order.payBy)],
+        order.refunded.length > 0 && [t("orderRefunded"), amounts(order.refunded)],
+      ])),
+      card({ title: t("orderCustomer"), actions: may("erase") && order.recipientName && button(t("orderErase"), () => erase(order)) }, facts([
+        [t("orderName"), customer(order)],
+        order.recipientContact && [t("orderContact"), order.recipientContact],
+        order.handover && [t("orderHandover"), t(`order_${order.handover}`)],
+        order.recipientAddress && [t("orderAddress"), order.recipientAddress],
+      ]))),
+    order.otherLines > 0 && notice("info", t("orderOtherLines", { count: order.otherLines })),
+    locationsOf(order.lines).map((location) => goods(order, location)),
+  ];
+}
+
+/**
+ * @param {View} view
+ * @param {string} id
+ */
+function showOrder(view, id) {
+  /** @param {string} name */
+  const title = (name) => view.title(t("orderHeading", { number: name }), { back: ["/office/orders", t("officeScreen_orders")] });
+  title(id);
+  view.add(view.live(async () => (await read("/v1/orders", { number: id })).orders[0] ?? null, (order) => {
+    if (!order) return card(null, emptyState(t("ordersNoMatch"), t("orderMissingHint")));
+    if (!view.heading.textContent.endsWith(` ${numberOf(order)}`)) title(numberOf(order));
+    return details(order);
+  }));
+}
+
+/**
+ * Adds up the open units of each product at one location.
+ * @param {any[]} lines Open lines, each with its order.
+ * @param {string} location
+ */
+function pickingCard(lines, location) {
+  /** @type {Map<string, any[]>} */
+  const products = new Map();
+  for (const line of lines.filter((one) => one.location === location)) {
+    if (!products.has(line.sku)) products.set(line.sku, []);
+    products.get(line.sku).push(line);
+  }
+  return card(locationName(location), table({
+    label: locationName(location), key: ([line]) => `${location}/${line.sku}`,
+    rows: [...products.values()].sort(([one], [other]) => titleOf(one).localeCompare(titleOf(other))),
+    columns: [
+      { label: t("officeProduct"), cell: (row) => [productCell(row[0]), h("div", { class: "references small" }, t("pickingOrders"),
+        row.map((/** @type {any} */ line) => h("span", {}, orderLink(line.order), `\u00a0×\u00a0${formatQuantity(line.open, line)}`)))] },
+      { label: t("pickingUnits"), kind: "number", cell: (row) => h("strong", {}, formatQuantity(sum(row, open), row[0])) },
+    ],
+  }));
+}
+
+/** @param {View} view */
+function showPicking(view) {
+  view.title(t("pickingList"), { lead: t("pickingHint"), back: ["/office/orders", t("officeScreen_orders")], actions: button(t("pickingPrint"), () => print()) });
+  view.add(toolbar(locationFilter(view)), view.query.sku && notice("info", t("pickingOneProduct"), link(url("/office/orders", { ...view.query, sku: "" }), t("pickingAllProducts"), "button")));
+  view.add(view.live(() => readRows("/v1/orders", "orders", { location: view.query.location }, PICKING_ORDERS_MAX), ({ rows, hasMore }) => {
+    const lines = rows.flatMap((order) => order.lines.filter(open).map((/** @type {any} */ line) => ({ ...line, order })))
+      .filter(({ sku }) => !view.query.sku || sku === view.query.sku);
+    if (!lines.length && !hasMore) return card(null, emptyState(t("pickingNone"), t("pickingNoneHint")));
+    return [hasMore && notice("warn", t("pickingPartial", { count: rows.length })), locationsOf(lines).map((location) => pickingCard(lines, location)),
+      h("div", { class: "pager" }, exportLink(url("/v1/orders", { location: view.query.location })))];
+  }));
+}
+
+/** @param {View} view */
+function showList(view) {
+  view.title(t("officeScreen_orders"), { actions: [
+    button(t("pickingList"), () => go(url("/office/orders", { list: "picking", location: view.query.location })), { kind: "primary" }),
+    may("erase") && button(t("orderErase"), () => erase()),
+  ] });
+  view.add(card(null,
+    toolbar(searchFilter(view, t("ordersSearch")), filter(view, "state", t("ordersShow"), [["", t("orders_open")], ["closed", t("orders_closed")]]), locationFilter(view)),
+    view.list({
+      path: "/v1/orders", member: "orders", label: t("officeScreen_orders"), key: (order) => order.reservation,
+      parameters: () => (view.query.q ? { number: view.query.q } : { state: view.query.state, location: view.query.location }),
+      // The API refuses a text that can't be an order's number, such as a customer's name.
+      isNoMatch: (failure) => Boolean(view.query.q) && failure.status === 400,
+      columns: [
+        { label: t("orderColumn"), cell: (order) => h("div", { class: "named" }, orderLink(order), h("span", { class: "muted small" }, when(order.createdAt))) },
+        { label: t("orderCustomer"), cell: customer },
+        { label: t("officeLocation"), cell: (order) => locationsOf(order.lines).map(locationName).join(", ") },
+        { label: t("officeStatus"), cell: status },
+        { label: t("orderPayment"), cell: payment },
+        { label: t("orderSum"), kind: "number", cell: (order) => amounts(order.total) },
+      ],
+      empty: () => (view.query.q ? emptyState(t("ordersNoMatch"), t("ordersNoMatchHint"))
+        : emptyState(t("ordersNone"), t("ordersNoneHint"), !view.query.state && link("/office/orders?state=closed", t("ordersNoneNext"), "button"))),
+    })));
+}
+
+/** @param {View} view */
+export function show(view) {
+  if (view.path.length) showOrder(view, view.path[0]);
+  else if (view.query.list === "picking") showPicking(view);
+  else showList(view);
+}

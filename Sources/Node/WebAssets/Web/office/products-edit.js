@@ -1,0 +1,227 @@
+// One product's page. A save sends only the changed members, with the version on which they are based.
+import { segment } from "../shared/api.js";
+import { h } from "../shared/dom.js";
+import { may, read } from "./data.js";
+import { dialog, field, form, input, Invalid } from "./forms.js";
+import { badge, button, card, facts, link, notice } from "./parts.js";
+import { layOut, priceLabel, productEditors } from "./products-fields.js";
+import { storePrices } from "./products-prices.js";
+import { productTitleOf, readVariants, variantsCard } from "./variants.js";
+import { go } from "./view.js";
+import { write } from "./write.js";
+import { presentable } from "../shared/reasons.js";
+import { t } from "../shared/text.js";
+
+/** @typedef {import("./view.js").View} View */
+
+/** @returns {[string, string]} */
+const backToList = () => ["/office/products", t("officeScreen_products")];
+
+/** The editors of a product, and the version of it on which the user's changes are based. */
+class Draft {
+  /** @type {Record<string, string | null>} What each editor held before the user changed it. */
+  #untouched = {};
+
+  /**
+   * @param {any} item
+   * @param {string} [currency]
+   */
+  constructor(item, currency) {
+    this.editors = productEditors(currency);
+    this.nodes = layOut(this.editors);
+    this.item = item;
+    this.adopt(item, []);
+  }
+
+  /** Returns the names of the members that the user has changed. */
+  get changed() { return Object.keys(this.editors).filter((name) => this.#text(name) !== this.#untouched[name]); }
+
+  /** @param {string} name */
+  #text(name) {
+    try {
+      return JSON.stringify(this.editors[name].get());
+    } catch {
+      return null;
+    }
+  }
+
+  /** @param {string[]} names */
+  values(names) { return Object.fromEntries(names.map((name) => [name, this.editors[name].get()])); }
+
+  /**
+   * Bases the draft on another version, whose values replace all but the `kept` members.
+   * @param {any} item
+   * @param {string[]} kept
+   */
+  adopt(item, kept) {
+    const stored = productEditors();
+    for (const [name, editor] of Object.entries(this.editors)) {
+      stored[name].set(item[name]);
+      this.#untouched[name] = JSON.stringify(stored[name].get());
+      // An editor that is right already is left alone, so that it keeps the focus.
+      if (!kept.includes(name) && (item === this.item || this.#text(name) !== this.#untouched[name])) editor.set(item[name]);
+    }
+    this.item = item;
+  }
+
+  /**
+   * Returns an `Invalid` that names the member that the server rejected, or else the failure itself.
+   * @param {any} failure
+   */
+  explain(failure) {
+    const [path] = /^\w*/.exec(failure.problem?.violations?.[0]?.field ?? "");
+    const name = path.replace(/_(\w)/g, (_, letter) => letter.toUpperCase());
+    if (!Object.hasOwn(this.editors, name)) return failure;
+    const text = [t("productsBadMember", { name: t(`productsMember_${name}`) }), presentable(failure.problem.detail)].filter(Boolean).join(" ");
+    return new Invalid(text, this.editors[name].node.querySelector("input, select, textarea"));
+  }
+
+  /**
+   * Lists the members in which a newer version differs from the draft's base.
+   * @param {any} item
+   */
+  differences(item) {
+    return Object.entries(this.editors).filter(([name, { describe }]) => describe(item[name]) !== describe(this.item[name]))
+      .map(([name, editor]) => `${t(`productsMember_${name}`)}: ${editor.describe(item[name]) || "–"}`);
+  }
+}
+
+/**
+ * Returns the members that a new variant takes over from another variant of its product.
+ * @param {any} sibling
+ */
+const inherited = (sibling) => Object.fromEntries(["price", "unit", "decimals", "tolerance", "product", "productTitle", "options", "image", "attributes"]
+  .filter((name) => sibling[name]).map((name) => [name, sibling[name]]));
+
+/**
+ * Makes a new variant's name follow its options, until the user edits the name.
+ * @param {Draft} draft
+ */
+function suggestTitle({ editors: { title, options }, item }) {
+  const choices = () => [...options.node.querySelectorAll("input")].filter((control) => control.matches("input + input")).map(({ value }) => value.trim());
+  const suggest = () => title.set([productTitleOf(item), ...choices()].filter(Boolean).join(", "));
+  suggest();
+  options.node.addEventListener("input", suggest);
+  title.node.addEventListener("input", () => options.node.removeEventListener("input", suggest));
+}
+
+/**
+ * Throws `Invalid` if another variant of the draft's product has the same options, because customers couldn't choose between them.
+ * @param {Draft} draft
+ * @param {string} sku
+ */
+async function checkOptionsDiffer({ editors: { product, options } }, sku) {
+  if (!product.get() || !options.get().length) return;
+  // After a lost answer, the variant itself may exist already.
+  const twin = (await readVariants(product.get())).find((variant) => variant.sku !== sku && options.describe(variant.options) === options.describe(options.get()));
+  if (twin) throw new Invalid(t("productsSameOptions", twin), options.node.querySelector("input + input"));
+}
+
+/** @param {View} view */
+async function showNew(view) {
+  const { like } = view.query;
+  const label = t(like ? "variantsAdd" : "productsAdd");
+  view.title(label, { back: backToList() });
+  const start = like ? inherited(await read(`/v1/items/${segment(like)}`)) : {};
+  const { items } = await read("/v1/items", { page_size: 20 });
+  const draft = new Draft(start, items.find((/** @type {any} */ item) => item.price)?.price.currency);
+  if (start.product) suggestTitle(draft);
+  const sku = input("sku", { required: true, autocapitalize: "none", spellcheck: "false" });
+  // A variant's name starts as a suggestion, which is no work of the user's.
+  view.hasUnsavedChanges = () => draft.changed.some((name) => !start.product || name !== "title");
+  const [title, ...rest] = draft.nodes;
+  view.add(h("div", { class: "editor" }, card(null, form({
+    body: [title, field(t("productsCode"), sku, t("productsCodeHint")), rest], submit: label,
+    action: async (values) => {
+      await checkOptionsDiffer(draft, values.sku);
+      try {
+        await write("/v1/items:upsert", { sku: values.sku, ...draft.values([...Object.keys(start), ...draft.changed]), expectedVersion: 0 });
+      } catch (failure) {
+        if (failure.reason === "VERSION_MISMATCH") throw new Invalid(t("productsCodeTaken", { sku: values.sku }), sku);
+        if (failure.problem?.violations?.[0]?.field === "sku") throw new Invalid(t("productsBadCode"), sku);
+        throw draft.explain(failure);
+      }
+      if (!view.isClosed) go(`/office/products/${segment(values.sku)}`);
+      return t("productsAdded");
+    },
+  }))));
+}
+
+/**
+ * Asks before it archives a product, or restores an archived one.
+ * @param {any} item
+ */
+function toggleArchived({ sku, title, state, version }) {
+  const verb = state === "ARCHIVED" ? "Restore" : "Archive";
+  dialog({
+    title: t(`products${verb}Title`, { title: title || sku }), lead: t(`products${verb}Hint`), submit: t(`products${verb}`),
+    action: async () => {
+      await write("/v1/items:upsert", { sku, state: state === "ARCHIVED" ? "ACTIVE" : "ARCHIVED", only: ["state"], expectedVersion: version });
+      return t("officeSaved");
+    },
+  });
+}
+
+/**
+ * Saves a draft. If someone else saved first, it shows their changes, and the user's next save is based on those.
+ * @param {Draft} draft
+ * @param {() => Promise<any>} load
+ */
+async function save(draft, load) {
+  const only = draft.changed;
+  if (!only.length) return t("productsUnchanged");
+  const changes = draft.values(only);
+  try {
+    const { version } = await write("/v1/items:upsert", { sku: draft.item.sku, ...changes, only, expectedVersion: draft.item.version });
+    draft.adopt({ ...draft.item, ...changes, version }, only);
+    return t("officeSaved");
+  } catch (failure) {
+    if (failure.reason !== "VERSION_MISMATCH") throw draft.explain(failure);
+    const current = await load();
+    const differences = draft.differences(current).join("; ") || t("officeStatus");
+    draft.adopt(current, draft.changed);
+    throw new Invalid(t("productsNotSaved", { differences }));
+  }
+}
+
+/**
+ * @param {View} view
+ * @param {string} [sku] Without one, the page adds a product.
+ */
+export async function showEditor(view, sku) {
+  if (sku === undefined) return showNew(view);
+  view.title(sku, { back: backToList() });
+  const path = `/v1/items/${segment(sku)}`;
+  const draft = new Draft(await read(path));
+  let isSaving = false;
+  view.hasUnsavedChanges = () => draft.changed.length > 0;
+  const news = view.live(async () => ({ item: await read(path), base: draft.item.version }), ({ item }) => {
+    view.title(item.title || sku, {
+      back: backToList(), lead: [sku, " ", item.state === "ARCHIVED" && badge("plain", t("productsArchived"))],
+      actions: [link(`/office/stock/product/${segment(sku)}`, t("productsSeeStock"), "button"),
+        may("catalogue") && button(t(item.state === "ARCHIVED" ? "productsRestore" : "productsArchive"), () => toggleArchived(item))],
+    });
+    if (isSaving || item.version <= draft.item.version) return null;
+    const differences = draft.differences(item);
+    if (draft.changed.length && differences.length) {
+      return h("div", { role: "status" }, notice("warn", [t("productsChangedMeanwhile"), h("ul", { class: "changes" }, differences.map((text) => h("li", {}, text)))]));
+    }
+    draft.adopt(item, draft.changed);
+    return null;
+  });
+  const action = async () => {
+    isSaving = true;
+    try {
+      return await save(draft, () => read(path, { consistency: "linearizable" }));
+    } finally {
+      isSaving = false;
+      view.reload();
+    }
+  };
+  const details = may("catalogue")
+    ? form({ body: draft.nodes, submit: t("officeSave"), action })
+    : view.live(() => read(path), (item) => facts(Object.entries(draft.editors).map(([name, editor]) => [
+      name === "price" ? priceLabel(item) : t(`productsMember_${name}`), editor.describe(item[name]) || "–"])));
+  view.add(news, h("div", { class: "editor" }, card(t("productsDetails"), details), h("div", { class: "beside" },
+    variantsCard(view, () => draft.item, "/office/products"), storePrices(view, sku, () => draft.item))));
+}

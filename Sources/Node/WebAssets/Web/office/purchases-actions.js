@@ -1,0 +1,83 @@
+// The buttons of a purchase order: place, receive, close and cancel.
+import "./buying-words.js";
+import { segment } from "../shared/api.js";
+import { formatQuantity, measureOf } from "../shared/measure.js";
+import { isMine, locationName, may, url } from "./data.js";
+import { checkbox, dialog, Invalid } from "./forms.js";
+import { productName, titleOf } from "./lines.js";
+import { button, link, table } from "./parts.js";
+import { editOrder } from "./purchases-draft.js";
+import { decimalField, quantityColumn } from "./quantities.js";
+import { write } from "./write.js";
+import { t } from "../shared/text.js";
+
+/**
+ * Asks for confirmation, and then changes the order's state.
+ * @param {any} order
+ * @param {"PLACE" | "CLOSE" | "CANCEL"} action
+ */
+const confirmAction = (order, action) => dialog({
+  title: t(`purchaseTitle_${action}`, order), lead: t(`purchaseText_${action}`), submit: t(`purchaseDo_${action}`),
+  isDangerous: action !== "PLACE", dismiss: t("purchaseBack"),
+  action: async () => {
+    await write(`/v1/purchase-orders/${segment(order.order)}/update`, { action, expectedVersion: order.version });
+    return t(`purchaseDone_${action}`);
+  },
+});
+
+/** @param {any} line */
+const arrived = (line) => line.received + line.rejected;
+
+/** @param {any} order */
+function receive(order) {
+  const rows = order.lines.map((/** @type {any} */ line) => {
+    /** @param {string} key */
+    const attributes = (key) => ({ placeholder: "0", "aria-label": t("linesField", { column: t(key), title: titleOf(line) }) });
+    // An invoice says what is on its way, which may be a part of the order.
+    const announced = order.invoices.length ? Math.min(line.open, Math.max(0, line.invoiced - arrived(line))) : line.open;
+    return { ...line, good: decimalField(announced || null, measureOf(line), attributes("purchaseGood")),
+      damaged: decimalField(null, measureOf(line), attributes("purchaseDamaged")) };
+  });
+  dialog({
+    title: t("purchaseReceiveTitle", order), isWide: true, submit: t("purchaseReceive"),
+    lead: t("purchaseReceiveText", { store: locationName(order.location), percent: order.tolerance }),
+    body: [table({ label: t("buyProducts"), rows, columns: [
+      { label: t("officeProduct"), cell: productName }, quantityColumn("purchaseOpen", "open"),
+      { label: t("purchaseGood"), kind: "number", cell: (row) => row.good.node },
+      { label: t("purchaseDamaged"), kind: "number", cell: (row) => row.damaged.node },
+    ] }), checkbox(t("purchaseCloses"), { name: "closes" })],
+    action: async ({ closes }) => {
+      const lines = rows.map((/** @type {any} */ row) => ({ sku: row.sku, ok: row.good.get() ?? 0, rejected: row.damaged.get() ?? 0 }))
+        .filter((/** @type {any} */ line) => line.ok + line.rejected > 0);
+      if (!lines.length) throw new Invalid(t("linesNothing"), rows[0].good.control);
+      await write(`/v1/purchase-orders/${segment(order.order)}/receive`, { location: order.location, lines, closes: Boolean(closes) })
+        .catch((failure) => {
+          const row = failure.reason === "EXCEEDS_ORDERED" && rows.find((/** @type {any} */ one) => one.sku === failure.problem.sku);
+          if (!row) throw failure;
+          const allowed = formatQuantity(Number(failure.problem.limit), row);
+          throw new Invalid(t("purchaseTooMuch", { title: titleOf(row), allowed }), row.good.control);
+        });
+      return t("purchaseReceived");
+    },
+  });
+}
+
+/**
+ * Returns the buttons that the order's state and the caller's role allow.
+ * @param {any} order
+ */
+export function orderActions(order) {
+  const buys = may("purchasing");
+  const isDraft = order.state === "DRAFT";
+  const isExpected = order.state === "ORDERED" || order.state === "PARTLY_RECEIVED";
+  const ending = order.state === "PARTLY_RECEIVED" ? "CLOSE" : "CANCEL";
+  return [
+    buys && isDraft && button(t("purchaseDo_PLACE"), () => confirmAction(order, "PLACE"), { kind: "primary" }),
+    isExpected && may("stock") && isMine(order.location) && button(t("purchaseReceive"), () => receive(order), { kind: "primary" }),
+    buys && (isExpected || order.state === "CLOSED") && order.currency === "BRL"
+      && link(url("/office/invoices", { order: order.order }), t("invoiceImport"), "button"),
+    buys && (isDraft || isExpected) && [
+      button(t("buyEdit"), () => editOrder(order)), button(t(`purchaseDo_${ending}`), () => confirmAction(order, ending))],
+    button(t("purchasePrint"), () => print()),
+  ];
+}

@@ -1,0 +1,105 @@
+// The back office's screen "Purchases": the list of purchase orders, and one order as it is shown and printed.
+import { h } from "../shared/dom.js";
+import { costText, dayText, orderLink, readSuppliers, supplierLink } from "./buying.js";
+import { locationName, may, read, session, today } from "./data.js";
+import { filter, locationFilter, toolbar } from "./forms.js";
+import { badge, button, card, emptyState, facts, failureText, locationCell, productCell, table, toast, when } from "./parts.js";
+import { orderActions } from "./purchases-actions.js";
+import { newOrder } from "./purchases-draft.js";
+import { quantityColumn } from "./quantities.js";
+import { t } from "../shared/text.js";
+
+/** @typedef {import("./view.js").View} View */
+
+const FILTERS = ["draft", "expected", "closed", "all"];
+/** @type {Record<string, import("./parts.js").Tone>} */
+const TONES = { ORDERED: "info", PARTLY_RECEIVED: "info", CLOSED: "good" };
+
+/** @param {any} order */
+function status({ state, expected, location }) {
+  const isLate = TONES[state] === "info" && expected !== null && expected < today(location);
+  return h("div", { class: "states" }, badge(TONES[state] ?? "plain", t(`purchase_${state}`)), isLate && badge("warn", t("purchaseLate")));
+}
+
+/**
+ * @param {any} order
+ * @param {any[]} invoices
+ */
+function details(order, invoices) {
+  const { lines, currency } = order;
+  const { address, taxId } = /** @type {any} */ (session.locations.get(order.location) ?? {});
+  /**
+   * Returns a column unless it is zero in every line, so that a new order prints as the supplier needs it.
+   * @param {string} key
+   * @param {string} member
+   */
+  const optional = (key, member) => lines.some((/** @type {any} */ line) => line[member]) && quantityColumn(key, member);
+  const hasChanged = lines.some((/** @type {any} */ line) => line.open !== line.ordered);
+  return [
+    card(null, facts([
+      [t("officeStatus"), status(order)],
+      [t("buySupplier"), supplierLink(order.supplier, order.supplierName)],
+      [t("purchaseDeliverTo"), h("div", { class: "named" }, locationCell(order.location),
+        [address, taxId].filter(Boolean).map((text) => h("span", { class: "muted small" }, text)))],
+      [t("purchaseExpected"), dayText(order.expected)],
+      [t("purchaseCreatedAt"), when(order.created)],
+      [t("buyTotal"), costText(order.totalCost, currency)],
+      order.note && [t("purchaseNote"), order.note],
+      invoices.length > 0 && [t("officeScreen_invoices"), invoices.map(({ number, key }) => number || key).join(", ")],
+    ])),
+    card({ title: t("buyProducts"), actions: orderActions(order) }, table({
+      label: t("buyProducts"), rows: lines, key: (line) => line.sku,
+      columns: [
+        { label: t("officeProduct"), cell: (line) => productCell(line) },
+        lines.some((/** @type {any} */ line) => line.code) && { label: t("supplierCode"), cell: (line) => line.code || "–" },
+        quantityColumn("purchaseOrdered", "ordered"), optional("purchaseInvoiced", "invoiced"), optional("purchaseGood", "received"),
+        optional("purchaseDamaged", "rejected"), optional("purchaseSurplus", "surplus"), optional("purchaseCancelled", "cancelled"),
+        hasChanged && quantityColumn("purchaseOpen", "open"),
+        { label: t("purchaseLineCost"), kind: "number", cell: (line) => costText(line.cost, currency) },
+        invoices.length > 0 && { label: t("purchaseInvoicedCost"), kind: "number", cell: (line) => costText(line.invoicedCost, currency) },
+      ],
+    })),
+  ];
+}
+
+/**
+ * @param {View} view
+ * @param {string} order
+ */
+function showOrder(view, order) {
+  view.title(t("purchaseTitle", { order }), { back: ["/office/purchases", t("officeScreen_purchases")] });
+  const missing = card(null, emptyState(t("officeNotFound")));
+  const load = () => Promise.all([read("/v1/purchase-orders", { order }), read("/v1/invoices", { order })]);
+  view.add(/^PO[1-9]\d{0,8}$/.test(order) ? view.live(async () => {
+    const [{ purchaseOrders }, { invoices }] = await load();
+    return { found: purchaseOrders[0], invoices };
+  }, ({ found, invoices }) => (found ? details(found, invoices) : missing)) : missing);
+}
+
+/** @param {View} view */
+async function showList(view) {
+  const create = () => newOrder(view.query).catch((failure) => toast(failureText(failure)));
+  view.title(t("officeScreen_purchases"), { actions: may("purchasing") && button(t("purchaseNew"), create, { kind: "primary" }) });
+  const sellers = await readSuppliers();
+  view.add(card(null,
+    toolbar(filter(view, "filter", t("purchasesShow"), [["", t("purchases_open")], ...FILTERS.map((name) => [name, t(`purchases_${name}`)])]),
+      filter(view, "supplier", t("buySupplier"), [["", t("purchasesAllSuppliers")], ...sellers.map((one) => [one.supplier, one.name])]), locationFilter(view)),
+    view.list({
+      path: "/v1/purchase-orders", member: "purchaseOrders", label: t("officeScreen_purchases"), key: (row) => row.order,
+      parameters: () => ({ state: view.query.filter, supplier: view.query.supplier, location: view.query.location }),
+      columns: [
+        { label: t("purchaseName"), cell: (row) => orderLink(row.order) },
+        { label: t("buySupplier"), cell: (row) => row.supplierName },
+        { label: t("purchaseDeliverTo"), cell: (row) => locationName(row.location) },
+        { label: t("officeStatus"), cell: status },
+        { label: t("purchaseExpected"), cell: (row) => dayText(row.expected) },
+        { label: t("buyTotal"), kind: "number", cell: (row) => costText(row.totalCost, row.currency) },
+      ],
+      empty: () => emptyState(t("purchasesNone"), t("purchasesNoneHint")),
+    })));
+}
+
+/** @param {View} view */
+export function show(view) {
+  return view.path.length ? showOrder(view, view.path[0]) : showList(view);
+}

@@ -1,0 +1,103 @@
+// Quantities in the back office, of pieces or of goods that are sold by measure: their fields, columns and totals.
+import { h } from "../shared/dom.js";
+import { formatQuantity, isMeasured, parseQuantity, quantityText, unitSymbol } from "../shared/measure.js";
+import { input, Invalid, quantityInput } from "./forms.js";
+import { t } from "../shared/text.js";
+
+/** @typedef {import("../shared/measure.js").Measured} Measured */
+
+/** The most steps that one line holds. */
+const QUANTITY_MAX = 1_000_000_000;
+
+/**
+ * Returns a field for a number with a fixed number of decimals, such as a weight or a cost.
+ * `get` returns it in its smallest step, or null if the field is empty, or throws `Invalid`.
+ * @param {number | null | undefined} value
+ * @param {Measured} measure
+ * @param {Record<string, unknown>} [attributes]
+ */
+export function decimalField(value, measure, attributes) {
+  const control = input("", { inputmode: measure?.decimals ? "decimal" : "numeric", class: "decimal", ...attributes });
+  /** @param {number | null | undefined} next */
+  const set = (next) => { control.value = next === null || next === undefined ? "" : quantityText(next, measure); };
+  const get = () => {
+    if (!control.value.trim()) return null;
+    const parsed = parseQuantity(control.value, measure);
+    if (Number.isNaN(parsed)) throw new Invalid(t("officeBadNumber", { example: quantityText(1250, measure) }), control);
+    return parsed;
+  };
+  set(value);
+  return { control, get, set, node: isMeasured(measure) ? h("span", { class: "with-unit" }, control, unitSymbol(measure)) : control };
+}
+
+/**
+ * Returns a field for a product's quantity, which the browser validates. It is required and above zero by default.
+ * @param {Measured} measure
+ * @param {{ value?: number | null, min?: number, max?: number, [attribute: string]: unknown }} options The numbers count steps.
+ * @returns {ReturnType<typeof decimalField>}
+ */
+export function quantityField(measure, { value, min = 1, max = QUANTITY_MAX, ...attributes } = {}) {
+  if (!isMeasured(measure)) {
+    const control = quantityInput("", { value, min, max, ...attributes });
+    return { control, node: control, get: () => (control.value === "" ? null : control.valueAsNumber), set: (next) => { control.value = String(next ?? ""); } };
+  }
+  // A field of type "number" accepts only the decimal mark of the browser's language.
+  const result = decimalField(value, measure, { required: true, ...attributes });
+  const { control } = result;
+  control.addEventListener("input", () => {
+    const quantity = parseQuantity(control.value, measure);
+    control.setCustomValidity(!control.value.trim() || (quantity >= min && quantity <= max) ? ""
+      : t("officeQuantityRange", { least: formatQuantity(min, measure), most: `${quantityText(max, measure)}\u00a0${unitSymbol(measure)}` }));
+  });
+  return result;
+}
+
+/**
+ * Handles a second scan of a product that has a field already: it adds a piece, or lets the user correct a measured quantity.
+ * @param {ReturnType<typeof quantityField>} quantity
+ * @param {Measured} measure
+ */
+export function pickAgain(quantity, measure) {
+  if (isMeasured(measure)) quantity.control.focus();
+  else quantity.set((quantity.get() ?? 0) + 1);
+}
+
+/**
+ * Returns a field's label with the unit of its quantity, such as "Quantity (kg)".
+ * @param {string} label
+ * @param {Measured} measure
+ */
+export const labelIn = (label, measure) => (isMeasured(measure) ? `${label} (${unitSymbol(measure)})` : label);
+
+/**
+ * Returns a column that shows one of a row's quantities in the row's unit.
+ * @param {string} key The key of the column's label.
+ * @param {string} member
+ * @returns {import("./parts.js").Column}
+ */
+export const quantityColumn = (key, member) => ({ label: t(key), kind: "number", cell: (row) => formatQuantity(row[member], row) });
+
+/**
+ * Adds up the quantities of some lines. The result is a number if all count pieces, or else a text such as "12 + 1.250 kg".
+ * @param {any[]} lines
+ * @param {(line: any) => number} quantityOf
+ * @returns {number | string}
+ */
+export function quantityTotal(lines, quantityOf) {
+  /** @type {Map<string, { measure: Measured, sum: number }>} */
+  const totals = new Map([["", { measure: null, sum: 0 }]]);
+  for (const line of lines.filter(quantityOf)) {
+    const key = isMeasured(line) ? `${line.unit} ${line.decimals}` : "";
+    totals.set(key, { measure: line, sum: (totals.get(key)?.sum ?? 0) + quantityOf(line) });
+  }
+  if (totals.size === 1) return totals.get("").sum;
+  return [...totals.values()].filter(({ sum }) => sum).map(({ measure, sum }) => formatQuantity(sum, measure)).join(" + ");
+}
+
+/**
+ * Returns a text about a total of `quantityTotal`. A total that names its own units takes the text whose key ends in "Measured".
+ * @param {string} key
+ * @param {number | string} count
+ * @param {Record<string, unknown>} values
+ */
+export const totalText = (key, count, values) => t(typeof count === "number" ? key : `${key}Measured`, { ...values, count });

@@ -1,0 +1,125 @@
+// The writes of the screen "Reordering": drafts, and minimums and maximums.
+import { segment, uuid } from "../shared/api.js";
+import { h } from "../shared/dom.js";
+import { isMeasured, parseQuantity, quantityText, unitSymbol } from "../shared/measure.js";
+import { isMine, locationName, may } from "./data.js";
+import { dialog, field, input, Invalid } from "./forms.js";
+import { failureText, toast } from "./parts.js";
+import { write } from "./write.js";
+import { t } from "../shared/text.js";
+
+/** @typedef {import("./view.js").View} View */
+
+/** @type {Map<string, string>} The ids of transfers that may have been created, so that a second click repeats the same request. */
+const transferIDs = new Map();
+let isWriting = false;
+
+/** @param {any} row */
+export const isChanged = ({ stored, suggested }) => Boolean(suggested)
+  && (suggested.minimum !== (stored?.minimum ?? 0) || suggested.maximum !== (stored?.maximum ?? 0));
+
+/**
+ * Returns the parts of a suggestion that the caller may draft; a store's staff can't buy, or take another store's goods.
+ * @param {any} row
+ * @returns {{ from?: string, supplier?: string, quantity: number }[]}
+ */
+const refills = (row) => [
+  ...row.transfers.filter((/** @type {any} */ { from }) => isMine(from)),
+  ...(row.purchase && row.supplier && may("purchasing") ? [{ supplier: row.supplier, quantity: row.purchase }] : []),
+];
+
+/** @param {any} row */
+export const canDraft = (row) => refills(row).length > 0;
+
+/**
+ * Runs a button's writes unless others are in flight, and then reloads the list.
+ * @param {View} view
+ * @param {MouseEvent} event
+ * @param {() => Promise<void>} work
+ */
+async function act(view, { currentTarget }, work) {
+  if (isWriting || !(currentTarget instanceof HTMLElement)) return;
+  isWriting = true;
+  currentTarget.ariaDisabled = "true";
+  await work().catch((failure) => toast(failureText(failure)));
+  await view.reload();
+  currentTarget.ariaDisabled = null;
+  isWriting = false;
+}
+
+/**
+ * Creates one draft for each pair of a source and a location, and passes the links of those that were created.
+ * @param {View} view
+ * @param {any[]} rows
+ * @param {MouseEvent} event
+ * @param {(drafts: string[][]) => void} onDrafted
+ */
+export function draft(view, rows, event, onDrafted) {
+  /** @type {Map<string, { from?: string, supplier?: string, location: string, lines: object[] }>} */
+  const documents = new Map();
+  for (const row of rows) {
+    for (const { quantity, ...source } of refills(row)) {
+      const key = JSON.stringify([source, row.location]);
+      if (!documents.has(key)) documents.set(key, { ...source, location: row.location, lines: [] });
+      documents.get(key).lines.push({ sku: row.sku, quantity });
+    }
+  }
+  return act(view, event, async () => {
+    const drafts = [];
+    for (const { from, supplier, location, lines } of documents.values()) {
+      if (supplier) {
+        const { purchaseOrder: { order } } = await write("/v1/purchase-orders", { supplier, location, lines });
+        drafts.push([`/office/purchases/${segment(order)}`, `${order} → ${locationName(location)}`]);
+      } else {
+        const key = JSON.stringify([from, location, lines]);
+        if (!transferIDs.has(key)) transferIDs.set(key, `R-${uuid().slice(0, 8).toUpperCase()}`);
+        const transfer = transferIDs.get(key);
+        await write("/v1/transfers", { transfer, from, to: location, lines });
+        transferIDs.delete(key);
+        drafts.push([`/office/transfers/${transfer}`, `${locationName(from)} → ${locationName(location)}`]);
+      }
+      onDrafted(drafts);
+    }
+  });
+}
+
+/**
+ * Stores the rows' suggested minimums and maximums.
+ * @param {View} view
+ * @param {any[]} rows
+ * @param {MouseEvent} event
+ */
+export const accept = (view, rows, event) => act(view, event, async () => {
+  await write("/v1/reorder-points", { points: rows.map(({ sku, location, suggested }) => ({ sku, location, ...suggested })) });
+  toast(t("officeSaved"));
+});
+
+/**
+ * Opens the form for a level's minimum and maximum.
+ * @param {View} view
+ * @param {any} row
+ */
+export function editBounds(view, row) {
+  const current = row.stored ?? row.suggested;
+  const [minimum, maximum] = ["minimum", "maximum"].map((name) => input(name, {
+    inputmode: isMeasured(row) ? "decimal" : "numeric", required: true, value: current ? quantityText(current[name], row) : "" }));
+  /** @param {HTMLInputElement} control */
+  const parse = (control) => {
+    const quantity = parseQuantity(control.value, row);
+    if (Number.isNaN(quantity)) throw new Invalid(t("reorderNotAQuantity", { example: quantityText(0, row) }), control);
+    return quantity;
+  };
+  const unit = isMeasured(row) ? ` (${unitSymbol(row)})` : "";
+  dialog({
+    title: t("reorderEditTitle"), lead: `${row.title || row.sku} · ${locationName(row.location)}`, submit: t("officeSave"),
+    body: [h("div", { class: "row" }, field(t("reorderMinimum") + unit, minimum), field(t("reorderMaximum") + unit, maximum)),
+      h("p", { class: "muted small" }, t("reorderEditHint"))],
+    action: async () => {
+      const point = { sku: row.sku, location: row.location, minimum: parse(minimum), maximum: parse(maximum) };
+      if (point.maximum < point.minimum) throw new Invalid(t("reorderMaximumTooLow"), maximum);
+      await write("/v1/reorder-points", { points: [point] });
+      await view.reload();
+      return t("officeSaved");
+    },
+  });
+}

@@ -1,0 +1,76 @@
+// The tables of stock levels and of movements, and the explanation of their columns.
+import { segment } from "../shared/api.js";
+import { h } from "../shared/dom.js";
+import { formatQuantity } from "../shared/measure.js";
+import { locationName, may } from "./data.js";
+import { signed } from "./lines.js";
+import { badge, button, emptyState, facts, freshness, link, locationCell, productCell, when } from "./parts.js";
+import { quantityColumn } from "./quantities.js";
+import { updateLevel } from "./stock-actions.js";
+import { hasText, named, t } from "../shared/text.js";
+
+const BUCKETS = ["onHand", "reserved", "unavailable", "incoming", "allotted", "safetyStock"];
+
+/** Returns the explanation of every bucket, which opens on request. */
+export const legend = () => h("details", {}, h("summary", {}, t("stockLegend")),
+  facts(["sellable", ...BUCKETS, "freshness"].map((bucket) => [t(`stockBucket_${bucket}`), t(`stockAbout_${bucket}`)])));
+
+/** @param {any} level */
+const sellableCell = ({ sellable, status, archived, ...level }) => h("span", { class: "sellable" },
+  archived ? badge("plain", t("stockArchived")) : status !== "IN_STOCK" && badge(status === "LOW_STOCK" ? "warn" : "bad", t(status === "LOW_STOCK" ? "stockLow" : "stockSoldOut")),
+  h("strong", {}, formatQuantity(sellable, level)));
+
+/**
+ * @param {{ hasProduct: boolean, hasLocation: boolean, isPast: boolean }} layout
+ * @returns {import("./parts.js").Column[]}
+ */
+export function levelColumns({ hasProduct, hasLocation, isPast }) {
+  // A table of the whole chain needs the width for two names, so it has fewer buckets and marks only offline stores.
+  const isChain = hasProduct && hasLocation;
+  return [
+    hasProduct && { label: t("officeProduct"), cell: (level) => productCell(level) },
+    hasLocation && { label: t("officeLocation"), cell: (level) => h("div", { class: "named" }, locationCell(level.location),
+      !isPast && (!isChain || level.connected === false) && freshness(level)) },
+    { label: t("stockBucket_sellable"), kind: "number", cell: sellableCell },
+    ...BUCKETS.slice(0, isChain ? 4 : BUCKETS.length).map((bucket) => /** @type {import("./parts.js").Column} */ ({
+      label: t(`stockBucket_${bucket}`), kind: "number",
+      cell: (level) => (level[bucket] ? formatQuantity(level[bucket], level) : h("span", { class: bucket === "onHand" ? "muted" : "muted zero" }, "0")) })),
+    !isPast && may("stock") && { label: t("officeActions"), kind: "actions", cell: (level) => button(t("stockUpdate"), () => updateLevel(level), { kind: "update" }) },
+  ];
+}
+
+/** @param {any} movement */
+function causeCell({ kind, reason, document, transfer }) {
+  const label = named(`stockKind_${kind}`, "stockKindOther");
+  // Other programs' reasons are shown as they are, and the ledger's own codes not at all.
+  const why = hasText(`stockReason_${reason}`) ? t(`stockReason_${reason}`) : !/^[A-Z_]+$/.test(reason) && reason;
+  const note = [why, document].filter(Boolean).join(" · ");
+  return h("div", { class: "named" }, transfer ? link(`/office/transfers/${segment(transfer)}`, label) : label, note ? h("span", { class: "muted small" }, note) : null);
+}
+
+/** @param {any} movement */
+function changeCell(movement) {
+  const others = BUCKETS.filter((bucket) => bucket !== "onHand" && movement[bucket]);
+  return [movement.onHand !== 0 && h("strong", {}, signed(movement.onHand, movement)),
+    others.map((bucket) => h("div", { class: "muted small" }, `${t(`stockBucket_${bucket}`)} ${signed(movement[bucket], movement)}`))];
+}
+
+/**
+ * Returns the live list of movements, newest first.
+ * @param {import("./view.js").View} view
+ * @param {string} [sku]
+ */
+export const movementList = (view, sku) => view.list({
+  path: "/v1/stock-movements", member: "movements", label: t("stockMovements"), pageSize: sku ? 15 : 50,
+  key: (movement) => `${movement.position} ${movement.sku}@${movement.location}`,
+  parameters: () => ({ sku, location: view.query.location, until: view.query.as_of, bucket: view.query.moves ? "" : "on_hand" }),
+  columns: [
+    { label: t("stockCause"), cell: causeCell },
+    !sku && { label: t("officeProduct"), cell: (movement) => productCell(movement) },
+    { label: t("officeWhen"), cell: ({ time, actor }) => h("div", { class: "named" }, h("time", {}, when(time)), actor ? h("span", { class: "muted small" }, actor) : null) },
+    { label: t("officeLocation"), cell: (movement) => locationName(movement.location) },
+    { label: t("stockChange"), kind: "number", cell: changeCell },
+    quantityColumn("stockOnHandAfter", "onHandAfter"),
+  ],
+  empty: () => emptyState(t("stockNoMovements"), t("stockNoMovementsHint")),
+});

@@ -1,0 +1,149 @@
+// The screen "Stock": the levels of a store or of the chain, one product across stores, and the movements behind them.
+import "./stock-words.js";
+import { segment } from "../shared/api.js";
+import { h } from "../shared/dom.js";
+import { formatQuantity } from "../shared/measure.js";
+import { chart } from "./chart.js";
+import { locationName, may, myLocations, read, readRows, url } from "./data.js";
+import { field, filter, input, locationFilter, searchFilter, toolbar } from "./forms.js";
+import { sum } from "./lines.js";
+import { button, card, emptyState, exportLink, figures, freshness, link, notice, table, tabs, when } from "./parts.js";
+import { receiveGoods } from "./stock-actions.js";
+import { legend, levelColumns, movementList } from "./stock-tables.js";
+import { productTitleOf, variantsCard } from "./variants.js";
+import { t } from "../shared/text.js";
+
+/** @typedef {import("./view.js").View} View */
+
+const DAY = 86_400_000;
+
+/**
+ * @param {{ location: string }} one
+ * @param {{ location: string }} other
+ */
+const byLocationName = (one, other) => locationName(one.location).localeCompare(locationName(other.location), undefined, { numeric: true });
+
+/**
+ * Returns the field that chooses a past moment, in the reader's time zone.
+ * @param {View} view
+ */
+function momentFilter(view) {
+  /** @param {Date} date */
+  const local = (date) => (Number.isNaN(date.getTime()) ? "" : new Date(date.getTime() - date.getTimezoneOffset() * 60_000).toISOString().slice(0, 19));
+  const control = input("as_of", { type: "datetime-local", value: local(new Date(view.query.as_of)), onchange: () => {
+    const date = new Date(control.value);
+    // While a year is being typed it is 2, 20 and 202; a future moment is the present.
+    if (!(date.getFullYear() < 1970)) view.setQuery({ as_of: date.getTime() < Date.now() ? date.toISOString() : "" });
+  } });
+  const node = field(t("stockAsOf"), control);
+  node.classList.add("moment");
+  return node;
+}
+
+/** @param {View} view */
+const pastNotice = (view) => Boolean(view.query.as_of) && notice("info", t("stockPast", { time: when(view.query.as_of) }),
+  link(url(location.pathname, { ...view.query, as_of: "" }), t("stockBackToNow"), "button"));
+
+/**
+ * @param {View} view
+ * @param {any} [item]
+ */
+const receiveButton = (view, item) => may("stock") && myLocations().length > 0
+  && button(t("stockReceiveGoods"), () => receiveGoods(view.query.location, item), { kind: "primary" });
+
+/** @param {View} view */
+function showHeading(view) {
+  view.title(t("officeScreen_stock"), { actions: receiveButton(view) });
+  view.add(tabs(t("officeScreen_stock"), [
+    { href: "/office/stock", label: t("stockLevels"), isCurrent: !view.path.length },
+    { href: "/office/stock/movements", label: t("stockMovements"), isCurrent: view.path.length > 0 }]));
+}
+
+/** @param {View} view */
+function showLevels(view) {
+  showHeading(view);
+  const isOneLocation = () => Boolean(view.query.location) || myLocations().length === 1;
+  view.add(card(null,
+    toolbar(searchFilter(view, t("officeFindProduct"), t("officeFindProductHint")), locationFilter(view),
+      filter(view, "filter", t("stockShow"), ["", "low", "sold_out", "negative", "in_stock"].map((name) => [name, t(`stockFilter_${name}`)])), momentFilter(view)),
+    legend(),
+    view.list({
+      path: "/v1/levels", member: "levels", label: t("stockLevels"), key: (level) => `${level.sku}@${level.location}`,
+      parameters: () => ({ q: view.query.q, location: view.query.location, filter: view.query.filter, as_of: view.query.as_of }),
+      // A search lists each item at all its locations, and any other list takes one location after another.
+      group: { key: ({ product, location }) => product && (view.query.q ? product : `${product}@${location}`), heading: ([first]) => h("strong", {}, productTitleOf(first)) },
+      above: ({ levels: [first] }) => pastNotice(view) || (isOneLocation() && first && h("p", {}, `${locationName(first.location)} `, freshness(first))),
+      columns: () => levelColumns({ hasProduct: true, hasLocation: !isOneLocation(), isPast: Boolean(view.query.as_of) }),
+      empty: () => (view.query.q || view.query.filter || view.query.as_of
+        ? emptyState(t("stockNoMatch"), "", link(url("/office/stock", { location: view.query.location }), t("stockShowAll"), "button"))
+        : emptyState(t("stockNone"), t("stockNoneHint"), may("imports") && link("/office/files?kind=stock", t("stockImport"), "button"))),
+    })));
+}
+
+/**
+ * Returns the chart of the units for sale over time.
+ * @param {View} view
+ * @param {any} item
+ */
+function history(view, item) {
+  const { sku } = item;
+  let cached = { key: "", points: /** @type {any[]} */ ([]) };
+  const load = async () => {
+    const { location, as_of: until, days = "30" } = view.query;
+    // A history costs many look-ups, so it is read again only when this product has moved.
+    const { movements } = await read("/v1/stock-movements", { sku, location, until, page_size: 1 });
+    const key = JSON.stringify([view.query, movements[0]?.position]);
+    if (key === cached.key) return cached.points;
+    const from = new Date((Date.parse(until) || Date.now()) - (Number.parseInt(days, 10) % 10_000 || 30) * DAY).toISOString();
+    const { points } = await read("/v1/level-history", { sku, location, from, until, points: 120 });
+    cached = { key, points };
+    return points;
+  };
+  return view.live(load, (/** @type {any[]} */ points) => chart({
+    label: t("stockHistory"), kind: "steps", format: (quantity) => formatQuantity(quantity, item, { minimumFractionDigits: 0 }),
+    points: points.map(({ time, sellable }) => ({ time: Date.parse(time), label: when(time), value: sellable })) }));
+}
+
+/**
+ * @param {View} view
+ * @param {string} sku
+ */
+async function showProduct(view, sku) {
+  /** @type {[string, string]} */
+  const back = ["/office/stock", t("officeScreen_stock")];
+  view.title(sku, { back });
+  const item = await read(`/v1/items/${segment(sku)}`);
+  view.title(item.title || sku, { back, lead: sku, actions: [
+    link(`/office/products/${segment(sku)}`, t("stockSeeProduct"), "button"),
+    may("stock") && link(url("/office/transfers", { new: 1, sku }), t("stockTransfer"), "button"), receiveButton(view, item)] });
+  const parameters = () => ({ sku, location: view.query.location, as_of: view.query.as_of });
+  const levels = view.live(() => readRows("/v1/levels", "levels", parameters(), Infinity), ({ rows }) => [
+    pastNotice(view),
+    figures(["sellable", "onHand", "reserved", "incoming"].map((bucket) => [t(`stockBucket_${bucket}`), formatQuantity(sum(rows, (row) => row[bucket]), item)])),
+    rows.length
+      ? [table({ label: t("stockByLocation"), rows: rows.sort(byLocationName), key: (level) => level.location,
+        columns: levelColumns({ hasProduct: false, hasLocation: true, isPast: Boolean(view.query.as_of) }) }),
+        h("div", { class: "pager" }, exportLink(url("/v1/levels", parameters())))]
+      : emptyState(t("stockNone"), t("stockNoneOfProduct")),
+  ]);
+  view.add(
+    toolbar(locationFilter(view), momentFilter(view)),
+    card(t("stockByLocation"), levels, legend()),
+    Boolean(item.product) && variantsCard(view, () => item, "/office/stock/product"),
+    card({ title: t("stockHistory"), actions: filter(view, "days", t("stockPeriod"), ["1", "7", "", "90", "365"].map((days) => [days, t("stockDays", { count: Number(days || 30) })])) },
+      history(view, item)),
+    card({ title: t("stockMovements"), actions: movementFilter(view) }, movementList(view, sku)));
+}
+
+/** @param {View} view */
+const movementFilter = (view) => filter(view, "moves", t("stockShow"), [["", t("stockGoodsOnly")], ["all", t("stockAllMoves")]]);
+
+/** @param {View} view */
+export async function show(view) {
+  if (view.query.as_of && Number.isNaN(Date.parse(view.query.as_of))) view.setQuery({ as_of: "" });
+  const [part, sku] = view.path;
+  if (part === "product" && sku) return showProduct(view, sku);
+  if (!part) return showLevels(view);
+  showHeading(view);
+  view.add(card(null, toolbar(locationFilter(view), movementFilter(view), momentFilter(view)), movementList(view)));
+}

@@ -1,0 +1,162 @@
+// The back office's screen "Suppliers": the list, and one supplier with the products that it sells.
+import { uuid } from "../shared/api.js";
+import { h } from "../shared/dom.js";
+import { formatQuantity, wholeUnit } from "../shared/measure.js";
+import { costField, costText, supplierLink } from "./buying.js";
+import { may, read, readRows, url } from "./data.js";
+import { dialog, field, input, Invalid, productPicker, quantityInput } from "./forms.js";
+import { productName, titleOf } from "./lines.js";
+import { button, card, emptyState, facts, link, productCell } from "./parts.js";
+import { decimalField } from "./quantities.js";
+import { go } from "./view.js";
+import { write } from "./write.js";
+import { t } from "../shared/text.js";
+
+/** @typedef {import("./view.js").View} View */
+
+/**
+ * Opens the form of a supplier, or of a new one.
+ * @param {any} [known]
+ */
+function editSupplier(known) {
+  // A new supplier gets an id of its own, so that the form can't overwrite another one.
+  const supplier = known?.supplier ?? `S-${uuid().slice(0, 8).toUpperCase()}`;
+  dialog({
+    title: t(known ? "supplierEdit" : "supplierNew"), submit: t("officeSave"),
+    body: [
+      field(t("supplierName"), input("name", { required: true, maxlength: 120, value: known?.name })),
+      field(t("supplierTaxId"), input("taxId", { maxlength: 32, value: known?.taxId }), t("supplierTaxIdHint")),
+      field(t("supplierContact"), input("contact", { maxlength: 200, value: known?.contact })),
+      h("div", { class: "row" },
+        field(t("supplierCurrency"), input("currency", { required: true, pattern: "[A-Za-z]{3}", maxlength: 3, placeholder: "BRL", value: known?.currency })),
+        field(t("supplierLeadDays"), quantityInput("leadDays", { min: 0, max: 730, value: known?.leadDays ?? 7 }))),
+      field(t("supplierTolerance"), quantityInput("tolerance", { min: 0, max: 100, value: known?.tolerance ?? 0 }), t("supplierToleranceHint")),
+    ],
+    action: async ({ name, taxId, contact, currency, leadDays, tolerance }) => {
+      await write("/v1/suppliers:upsert", {
+        supplier, name, contact, taxId: taxId.toUpperCase().replace(/[^0-9A-Z]/g, ""), currency: currency.toUpperCase(),
+        leadDays: Number(leadDays), tolerance: Number(tolerance), expectedVersion: known?.version,
+      });
+      if (!known) go(`/office/suppliers/${supplier}`);
+      return t("officeSaved");
+    },
+  });
+}
+
+/**
+ * Replaces or removes one of the supplier's codes for a product. A write replaces all of them, so it repeats the others.
+ * @param {string} supplier
+ * @param {string} sku
+ * @param {any} old The entry to replace, if there is one.
+ * @param {object | null} entry
+ */
+async function replaceEntry(supplier, sku, old, entry) {
+  const { rows } = await readRows("/v1/supplier-items", "items", { supplier, consistency: "linearizable" }, Infinity);
+  const others = rows.filter((row) => row.sku === sku && row.code !== old?.code && row.code !== /** @type {any} */ (entry)?.code)
+    .map(({ code, packSize, packUnit, packCost }) => ({ sku, code, packSize, packUnit, packCost: packCost ?? undefined }));
+  const items = entry ? [entry, ...others] : others;
+  await write("/v1/suppliers:upsert", items.length ? { supplier, items } : { supplier, removing: [sku] });
+}
+
+/**
+ * Opens the form of a supplier's product, or of a new one.
+ * @param {any} seller
+ * @param {any} [known]
+ */
+function editItem({ supplier, currency }, known) {
+  const chosen = h("div", { class: "fields" });
+  const cost = costField(known?.packCost, currency);
+  /** @type {{ sku: string, pack: ReturnType<typeof decimalField> } | undefined} */
+  let product;
+  /** @param {any} item */
+  const choose = (item) => {
+    const pack = decimalField(known?.packSize ?? wholeUnit(item), item, { required: true });
+    product = { sku: item.sku, pack };
+    chosen.replaceChildren(productName(item), field(item.unit ? t("supplierPackIn", item) : t("supplierPack"), pack.control));
+  };
+  const picker = !known && productPicker(choose);
+  if (known) choose(known);
+  dialog({
+    title: t(known ? "supplierEditItem" : "supplierAddItem"), submit: t("officeSave"),
+    body: [picker, chosen, field(`${t("supplierPackCost")} (${currency})`, cost.control),
+      field(t("supplierCode"), input("code", { maxlength: 60, value: known?.code }), t("supplierCodeHint"))],
+    action: async ({ code }) => {
+      if (!product) throw new Invalid(t("buyChooseProduct"), picker.querySelector("input"));
+      const { sku, pack } = product;
+      if (!pack.get()) throw new Invalid(t("buyAboveZero"), pack.control);
+      // The name that invoices gave the pack doesn't describe a pack of another size.
+      const packUnit = pack.get() === known?.packSize ? known.packUnit : undefined;
+      await replaceEntry(supplier, sku, known, { sku, code, packSize: pack.get(), packUnit, packCost: cost.get() ?? undefined });
+      return t("officeSaved");
+    },
+  }).classList.add("growing");
+}
+
+/**
+ * @param {any} seller
+ * @param {any} item
+ */
+const removeItem = ({ supplier }, item) => dialog({
+  title: t("supplierRemoveItem", { title: titleOf(item) }), lead: t("supplierRemoveText"), submit: t("officeRemove"), isDangerous: true,
+  action: async () => {
+    await replaceEntry(supplier, item.sku, item, null);
+    return t("officeSaved");
+  },
+});
+
+/**
+ * @param {View} view
+ * @param {string} supplier
+ */
+async function showSupplier(view, supplier) {
+  const load = async () => (await read("/v1/suppliers", { supplier })).suppliers[0];
+  let seller = await load();
+  /** @type {[string, string]} */
+  const back = ["/office/suppliers", t("officeScreen_suppliers")];
+  if (!seller) {
+    view.title(supplier, { back });
+    view.add(card(null, emptyState(t("officeNotFound"))));
+    return;
+  }
+  const edits = may("purchasing");
+  view.add(view.live(load, (current) => {
+    seller = current;
+    view.title(seller.name, { back, actions: [
+      link(url("/office/purchases", { supplier, filter: "all" }), t("officeScreen_purchases"), "button"),
+      edits && button(t("supplierEdit"), () => editSupplier(seller))] });
+    return card(null, facts([
+      [t("supplierId"), supplier], [t("supplierTaxId"), seller.taxId || "–"], [t("supplierContact"), seller.contact || "–"],
+      [t("supplierCurrency"), seller.currency], [t("supplierLeadDays"), seller.leadDays], [t("supplierTolerance"), seller.tolerance]]));
+  }), card({ title: t("buyProducts"), actions: edits && button(t("supplierAddItem"), () => editItem(seller), { kind: "primary" }) }, view.list({
+    path: "/v1/supplier-items", parameters: () => ({ supplier }), member: "items", label: t("buyProducts"), key: (row) => `${row.sku} ${row.code}`,
+    columns: [
+      { label: t("officeProduct"), cell: (row) => productCell(row) },
+      { label: t("supplierCode"), cell: (row) => row.code || "–" },
+      { label: t("supplierPack"), kind: "number", cell: (row) => formatQuantity(row.packSize, row) },
+      { label: t("supplierPackCost"), kind: "number", cell: (row) => costText(row.packCost, row.currency) },
+      edits && { label: t("officeActions"), kind: "actions", cell: (row) => h("div", { class: "actions" },
+        button(t("buyEdit"), () => editItem(seller, row)), button(t("officeRemove"), () => removeItem(seller, row), { kind: "quiet" })) },
+    ],
+    empty: () => emptyState(t("supplierNoItems"), t("supplierNoItemsHint")),
+  })));
+}
+
+/** @param {View} view */
+function showList(view) {
+  view.title(t("officeScreen_suppliers"), { actions: may("purchasing") && button(t("supplierNew"), () => editSupplier(), { kind: "primary" }) });
+  view.add(card(null, view.list({
+    path: "/v1/suppliers", member: "suppliers", label: t("officeScreen_suppliers"), key: (row) => row.supplier,
+    columns: [
+      { label: t("buySupplier"), cell: (row) => supplierLink(row.supplier, row.name) },
+      { label: t("supplierTaxId"), cell: (row) => row.taxId || "–" },
+      { label: t("supplierContact"), cell: (row) => row.contact || "–" },
+      { label: t("supplierLeadDays"), kind: "number", cell: (row) => row.leadDays },
+    ],
+    empty: () => emptyState(t("suppliersNone"), t("suppliersNoneHint")),
+  })));
+}
+
+/** @param {View} view */
+export function show(view) {
+  return view.path.length ? showSupplier(view, view.path[0]) : showList(view);
+}

@@ -1,0 +1,101 @@
+// The screen "Today": what needs attention, each with its next step, and today's sales by store.
+import "./conflicts-words.js";
+import "./today-words.js";
+import { segment } from "../shared/api.js";
+import { h } from "../shared/dom.js";
+import { formatQuantity } from "../shared/measure.js";
+import { shareBar } from "./chart.js";
+import { allLocations, locationName, may, read, readReport, today, url } from "./data.js";
+import { ago, badge, card, emptyState, figures, link, locationCell, notice, table } from "./parts.js";
+import { dateFormat, money, named, number, t } from "../shared/text.js";
+
+/** The number of stores whose sales are listed; the reports have all of them. */
+const STORES_SHOWN = 12;
+const CONFLICT_TITLES = new Map([
+  ["OVERSOLD", "conflictOversold"], ["NEGATIVE_ON_HAND", "conflictNegative"], ["UNKNOWN_ITEM", "conflictUnknown"], ["EDIT", "conflictEdit"], ["FORK", "conflictFork"]]);
+
+/**
+ * The sections of `/v1/attention`, the most urgent first. `row` returns a link's target, its text and a note.
+ * @type {{ name: string, tone: import("./parts.js").Tone, href: string, row: (row: any) => string[] }[]}
+ */
+const TASKS = [
+  { name: "conflicts", tone: "bad", href: "/office/conflicts", row: (conflict) => [
+    url("/office/conflicts", { location: conflict.location }),
+    [named(CONFLICT_TITLES.get(conflict.kind), "conflictOther"), conflict.title || conflict.sku].filter(Boolean).join(": "), locationName(conflict.location)] },
+  { name: "silentStores", tone: "warn", href: "/office/stores", row: (store) => [
+    "/office/stores", locationName(store.location), store.lastSeen ? t("todayLastSeen", { time: ago(store.lastSeen) }) : t("officeNeverReported")] },
+  { name: "orders", tone: "info", href: "/office/orders", row: (order) => [
+    `/office/orders/${segment(order.reservation)}`, [order.order ?? order.reservation, order.recipientName].filter(Boolean).join(" · "), ago(order.createdAt)] },
+  { name: "overdueTransfers", tone: "warn", href: "/office/transfers?filter=overdue", row: (transfer) => [
+    `/office/transfers/${segment(transfer.transfer)}`, `${locationName(transfer.from)} → ${locationName(transfer.to)}`, ago(transfer.changedAt)] },
+  { name: "atMinimum", tone: "warn", href: "/office/reorder", row: (level) => [
+    url("/office/reorder", { filter: "all", sku: level.sku }), level.title || level.sku,
+    [locationName(level.location), t("todayOfMinimum", { sellable: formatQuantity(level.sellable, level), minimum: formatQuantity(level.minimum, level) }),
+      level.incoming > 0 && t("todayComing", { quantity: formatQuantity(level.incoming, level) })].filter(Boolean).join(" · ")] },
+  { name: "soldOut", tone: "warn", href: "/office/stock?filter=sold_out", row: (level) => [
+    `/office/stock/product/${segment(level.sku)}`, level.title || level.sku,
+    [locationName(level.location), level.incoming > 0 && t("todayComing", { quantity: formatQuantity(level.incoming, level) })].filter(Boolean).join(" · ")] },
+];
+
+/** @param {any} attention */
+function drawTasks(attention) {
+  const open = TASKS.filter(({ name }) => attention[name].count > 0 || attention[name].more);
+  if (!open.length) return emptyState(t("todayAllClear"), t("todayAllClearHint"));
+  return open.map(({ name, tone, href, row }) => {
+    const { count, more, first } = attention[name];
+    return h("section", { class: "task", "data-key": name },
+      h("div", { class: "task-head" },
+        h("h3", {}, badge(tone, `${number(count)}${more ? "+" : ""}`), t(`todayTask_${name}`)), link(href, t(`todayStep_${name}`), "button")),
+      h("p", { class: "muted small" }, t(`todayWhy_${name}`)),
+      h("ul", {}, first.map(row).map((/** @type {string[]} */ [target, text, note]) => h("li", {}, link(target, text), h("span", { class: "muted small" }, note)))));
+  });
+}
+
+/** @param {{ money: { currency: string, net: number }[] }} sales */
+const takings = (sales) => sales.money.map(({ currency, net }) => money({ amount: net, currency })).join(" + ") || "–";
+
+/** @param {any} report */
+function drawSales({ progress, total, rows, waitingFor }) {
+  if (progress < 100) return h("p", { class: "muted loading" }, t("todayPreparing", { progress }));
+  const stores = rows
+    .filter((/** @type {any} */ row) => row.sales || row.returnedUnits || allLocations().some(({ id, kind }) => id === row.location && kind === "STORE"))
+    .sort((/** @type {any} */ one, /** @type {any} */ other) => other.units - one.units);
+  return [
+    figures([[t("todayTakings"), takings(total)], [t("todaySalesCount"), total.sales], [t("todayUnits"), total.units]]),
+    waitingFor.length > 0 && notice("warn", t("todayWaiting", { count: waitingFor.length })),
+    stores.length > 0 && table({
+      label: t("todaySales"), rows: stores.slice(0, STORES_SHOWN), key: (row) => row.location,
+      columns: [
+        { label: t("officeLocation"), cell: (row) => [locationCell(row.location), " ", row.incomplete && badge("warn", t("officeIncomplete")), shareBar(row.units, stores[0].units)] },
+        { label: t("todayUnits"), kind: "number", cell: (row) => row.units },
+        { label: t("todayTakings"), kind: "number", cell: takings },
+      ],
+    }),
+    stores.length > STORES_SHOWN && h("p", { class: "muted small" }, t("todayMoreStores", { count: stores.length - STORES_SHOWN })),
+    total.unpricedUnits > 0 && h("p", { class: "muted small" }, t("todayUnpriced", { count: total.unpricedUnits })),
+  ];
+}
+
+/** @param {import("./view.js").View} view */
+export function show(view) {
+  view.title(t("officeScreen_today"), { lead: dateFormat({ dateStyle: "full", timeZone: "UTC" }).format(new Date(today())) });
+  if (!allLocations().length) {
+    view.add(card(null, emptyState(t("todayWelcome"), t("todayWelcomeHint"),
+      may("catalogue") && [link("/office/files?kind=locations", t("todayImportStores"), "button primary"), link("/office/products", t("officeScreen_products"), "button")])));
+    return;
+  }
+  /** @type {ReturnType<typeof setTimeout>} */
+  let timer;
+  const loadSales = async () => {
+    const { progress, total, rows, waitingFor } = await readReport("/v1/reports/today");
+    clearTimeout(timer);
+    // While the node reads its journal, the report changes although the ledger doesn't.
+    if (progress < 100 && !view.isClosed) timer = setTimeout(() => view.reload(), 500);
+    return { progress, total, rows, waitingFor };
+  };
+  view.onClose(() => clearTimeout(timer));
+  view.add(h("div", { class: "today" },
+    card(t("todayAttention"), view.live(() => read("/v1/attention"), drawTasks)),
+    card({ title: t("todaySales"), lead: t("todaySalesHint"), actions: link("/office/reports", t("officeScreen_reports"), "button quiet") },
+      view.live(loadSales, drawSales))));
+}

@@ -1,0 +1,119 @@
+// The cart's page: what is held and for how long, and every end that a hold can have.
+import { stepper } from "../shared/amounts.js";
+import { TTL, cart } from "./cart.js";
+import { checkout } from "./checkout.js";
+import { announce, h, say } from "../shared/dom.js";
+import { showFreshness } from "./freshness.js";
+import { lineList, sum, titleOf, toleranceNote } from "./lines.js";
+import { OfflineNotice } from "./offline.js";
+import { problem } from "./problem.js";
+import { Quote } from "./quote.js";
+import { clock, t } from "../shared/text.js";
+
+/** Shows the cart in `root`; returns what ends it. */
+export function basket(root, navigate) {
+  showFreshness(false);
+  const heading = h("h1", {}, t("cartTitle"));
+  const left = h("strong", { class: "timer-value number" });
+  const bar = h("div", { class: "timer-bar" }, h("span"));
+  const result = h("div", { class: "result" });
+  const content = h("div");
+  const goods = h("div");
+  const quote = new Quote();
+  const form = checkout((work) => run(work)(), quote, drawGoods);
+  // The checkout form has its own notice, about the store that is selected there.
+  const offline = new OfflineNotice(() => (cart.phase === "held" && form.node.hidden ? cart.lines : []));
+  root.replaceChildren(h("div", { class: "narrow" }, heading, offline.node, content, quote.node, form.node, result));
+  const { ordered } = cart;
+  let shown = "";
+  let isGone = false;
+  let ticking = null;
+  let wasHeld = false;
+
+  const run = (work, done) => async () => {
+    if (cart.isBusy) return;
+    result.replaceChildren();
+    try {
+      await work();
+      if (done) announce(done());
+    } catch (failure) {
+      result.replaceChildren(problem(failure, {
+        titleOf,
+        retry: failure.isUncertain ? run(work, done) : null,
+      }));
+      result.firstChild.scrollIntoView({ block: "nearest" });
+      shown = "";
+      draw();
+    }
+  };
+  const button = (kind, key, work) => h("button", { type: "button", class: `button ${kind}`, onclick: work }, t(key));
+
+  function controls({ held: line }) {
+    const title = titleOf(line.sku);
+    return [
+      stepper(line.quantity, line, (quantity) => { if (quantity !== line.quantity) run(() => cart.change(line, quantity))(); }, `${t("quantity")}: ${title}`).node,
+      h("button", { type: "button", class: "button quiet", "aria-label": t("removeItem", { title }), onclick: run(() => cart.change(line, 0)) }, t("remove")),
+    ];
+  }
+
+  /** Shows the lines at the prices of the stores that the order would come from. */
+  function drawGoods() {
+    const lines = form.orderLines().map((line) => ({ ...line, price: quote.priceOf(line) }));
+    goods.replaceChildren(...[lineList(lines, controls), sum(lines), toleranceNote(lines)].filter(Boolean));
+  }
+
+  const views = {
+    loading: () => h("p", { class: "muted" }, t("cartLoading")),
+    unknown: () => h("div", { class: "panel notice" }, h("h2", {}, t("cartUnknown")), h("p", {}, t("cartUnknownHint"))),
+    empty: () => h("div", { class: "empty" }, h("h2", {}, t("cartEmpty")), h("p", {}, t("cartEmptyHint")),
+      h("a", { class: "button primary", href: "/" }, t("browse"))),
+    held: () => [
+      h("section", { class: "panel timer", "aria-label": t("timeLeftLabel") },
+        h("p", { class: "timer-text" }, t("timeLeft"), " ", left), bar, button("", "extend", run(() => cart.extend(), () => t("extended", { time: clock(cart.left) })))),
+      goods,
+      h("div", { class: "actions" }, button("quiet", "release", run(() => cart.release(), () => t("released"))), button("primary check-out", "checkOut", form.open)),
+    ],
+    expired: () => [
+      h("section", { class: "panel notice", "data-state": "expired" }, h("h2", { tabindex: "-1" }, t("expiredTitle")), h("p", {}, t("expiredHint")),
+        h("div", { class: "actions start" }, button("primary", "again", run(() => cart.again())), button("quiet", "startOver", () => cart.forget()))),
+      lineList(cart.lines),
+    ],
+  };
+
+  const orders = () => cart.orders.length > 0 && h("section", { class: "orders" }, h("h2", {}, t("yourOrders")),
+    h("div", { class: "actions start" }, cart.orders.map(({ id, number }) => h("a", { class: "button", href: `/order/${id}` }, number))));
+
+  async function draw() {
+    if (cart.ordered !== ordered) return navigate(`/order/${cart.ordered.reservation}`, { replaces: true, focuses: true });
+    const state = JSON.stringify([cart.phase, cart.lines, cart.hold?.reservation]);
+    content.parentNode.setAttribute("aria-busy", String(cart.isBusy));
+    if (state === shown) return;
+    shown = state;
+    if (cart.phase !== "held") form.node.hidden = true;
+    await form.refresh();
+    if (isGone || state !== shown) return;
+    content.replaceChildren(...[views[cart.phase](), cart.phase !== "loading" && orders()].flat().filter(Boolean));
+    if (cart.phase === "expired" && wasHeld) { result.replaceChildren(); announce(t("expiredAnnounce")); }
+    if (cart.phase !== "held" && wasHeld) content.querySelector("h2[tabindex]")?.focus();
+    wasHeld = cart.phase === "held";
+    offline.refresh();
+    tick();
+  }
+
+  let wasLow = false;
+  function tick() {
+    clearTimeout(ticking);
+    if (isGone || cart.phase !== "held") return;
+    say(left, clock(cart.left));
+    bar.firstChild.style.inlineSize = `${Math.min(100, Math.max(0, (100 * cart.left) / TTL))}%`;
+    const isLow = cart.left < 60_000;
+    if (isLow && !wasLow) announce(t("timeLow"));
+    wasLow = isLow;
+    bar.parentNode?.classList.toggle("low", isLow);
+    ticking = setTimeout(tick, 250);
+  }
+
+  cart.addEventListener("change", draw);
+  draw();
+  return { title: t("cartTitle"), heading, end() { isGone = true; clearTimeout(ticking); offline.end(); form.end(); cart.removeEventListener("change", draw); } };
+}

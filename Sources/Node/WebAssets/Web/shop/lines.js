@@ -1,0 +1,58 @@
+// The lines of a cart or an order, and what they come to.
+import { amount, unitPrice } from "../shared/amounts.js";
+import { get, segment } from "../shared/api.js";
+import { h } from "../shared/dom.js";
+import { openingHours } from "./hours.js";
+import { isMeasured, linePrice } from "../shared/measure.js";
+import { picture } from "../shared/picture.js";
+import { money, t, total } from "../shared/text.js";
+import { optionsText } from "./variants.js";
+
+/** Items and places by their ids; asked for once. */
+const items = new Map();
+const places = new Map();
+
+export async function learn(lines) {
+  const ask = (known, path, ids) => [...new Set(ids)].filter((id) => !known.has(id)).map(async (id) => {
+    try { known.set(id, (await get(`${path}/${segment(id)}`)).data); } catch { /* the id has to do */ }
+  });
+  await Promise.all([...ask(items, "/v1/items", lines.map((line) => line.sku)), ...ask(places, "/v1/locations", lines.map((line) => line.location))]);
+}
+
+export const itemOf = (sku) => items.get(sku) ?? { sku };
+export const titleOf = (sku) => itemOf(sku).title || sku;
+/** The percentage by which the quantity that is handed over may differ from the line's. */
+export const toleranceOf = (line) => (isMeasured(line) && itemOf(line.sku).tolerance) || 0;
+export const placesOf = (lines) => [...new Set(lines.map((line) => places.get(line.location)?.name || line.location))].join(" + ");
+
+/** Returns a store's address and opening hours, or null if it has neither. */
+export function storeCard(id) {
+  const store = places.get(id);
+  if (!store?.address && !store?.openingHours) return null;
+  return h("div", { class: "store-card" }, h("p", { class: "store-name" }, store.name || id),
+    store.address && h("p", { class: "store-address" }, store.address), openingHours(store));
+}
+
+/** Lists lines at their own `price`. `controls(line)` gives what stands before and behind it, where it can be changed. */
+export function lineList(lines, controls = (line) => [h("span", { class: "number line-amount" }, isMeasured(line) ? amount(line.quantity, line) : `× ${line.quantity}`)]) {
+  return h("ul", { class: "lines" }, lines.map((line) => {
+    const item = itemOf(line.sku);
+    const [before, behind] = controls(line);
+    const each = line.price && (isMeasured(line) ? unitPrice(line.price, line) : line.quantity > 1 && t("each", { price: money(line.price) }));
+    return h("li", { class: "line" }, picture(item),
+      h("div", { class: "line-text" }, h("a", { href: `/item/${segment(line.sku)}`, class: "line-title" }, titleOf(line.sku)),
+        h("p", { class: "muted small" }, [optionsText(item), t("fromPlace", { place: placesOf([line]) }), each].filter(Boolean).join(" · "))),
+      h("div", { class: "line-amounts" }, before, h("p", { class: "number line-price" }, money(linePrice(line.price, line.quantity, line))), behind));
+  }));
+}
+
+/** Returns a note that the total may still change with the weight, or null if no line has a tolerance. */
+export function toleranceNote(lines) {
+  const percent = Math.max(0, ...lines.map(toleranceOf));
+  return percent > 0 ? h("p", { class: "muted small tolerance-note" }, t("toleranceNote", { percent })) : null;
+}
+
+export function sum(lines, label = t("total"), className = "total") {
+  const text = total(lines.map((line) => [linePrice(line.price, line.quantity, line), 1]));
+  return text ? h("p", { class: className }, h("span", {}, label), h("strong", { class: "number" }, text)) : null;
+}

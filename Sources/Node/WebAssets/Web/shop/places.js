@@ -1,0 +1,102 @@
+// Where a product is: the picker of shops, and what is said when the chosen one has none.
+import { unitPrice } from "../shared/amounts.js";
+import { list, segment } from "../shared/api.js";
+import { stockLine } from "./catalogue.js";
+import { h, say } from "../shared/dom.js";
+import { earliest } from "./freshness.js";
+import { Nearby } from "./nearby.js";
+import { reservable } from "./stock.js";
+import { calendarDay, money, t } from "../shared/text.js";
+
+/** Shops that a note names; the picker has all. */
+const NAMED = 3;
+
+export const nameOf = (place) => place.name || place.location;
+
+export async function locationsOf(sku, position) {
+  const { rows, answers } = await list(`/v1/items/${segment(sku)}/locations`, "locations", position);
+  return { locations: rows, stamp: earliest(answers.map(({ stamp }) => stamp)) };
+}
+
+/** A choice of where the units come from: any shop, which is "", or one. */
+export function picker(choose) {
+  const rows = new Map();
+  const chosen = h("strong", {}, t("anywhere"));
+  const group = h("div", { class: "places", role: "radiogroup", "aria-label": t("where") });
+  const nearby = new Nearby(arrange);
+  const node = h("details", { class: "picker", ontoggle: () => { if (node.open) nearby.load(); } },
+    h("summary", {}, h("span", { class: "muted" }, t("where")), " ", chosen), nearby.node, group);
+  function row(id, name, hint) {
+    const stock = stockLine("stock place-stock");
+    const about = h("span", { class: "muted" }, hint);
+    const price = h("span", { class: "place-price number" });
+    const radio = h("input", { type: "radio", name: "place", value: id, checked: id === "", onchange: () => { say(chosen, name); choose(id); } });
+    // A finger has chosen, and the button is near again; arrow keys only pass by.
+    const onclick = (event) => { if (event.detail > 0) setTimeout(() => { node.open = false; node.firstChild.focus(); }); };
+    const label = h("label", { class: "place", onclick }, radio, h("span", { class: "place-name" }, h("span", {}, name), about), price, stock.node);
+    group.append(label);
+    rows.set(id, { location: id, hint, label, radio, about, price, stock });
+    return rows.get(id);
+  }
+
+  /** Shows each store's address and distance, with the nearest store first. */
+  function arrange() {
+    const stores = nearby.arrange([...rows.values()].slice(1));
+    for (const { location, hint, about } of stores) {
+      say(about, [nearby.distanceOf(location), nearby.addressOf(location) ?? hint].filter(Boolean).join(" · "));
+    }
+    // Moving a row would take the focus from it.
+    const shown = [...group.children].slice(1);
+    if (stores.some(({ label }, index) => label !== shown[index])) group.append(...stores.map(({ label }) => label));
+  }
+  row("", t("anywhere"), t("anywhereHint"));
+  return {
+    node,
+    select(id) { rows.get(id)?.radio.click(); },
+    /** One place, as an event tells it. */
+    told(place) { rows.get(place.location)?.stock.show(place, true); },
+    show(total, locations, isLive) {
+      rows.get("").stock.show(total, isLive);
+      const count = rows.size;
+      const hasOwnPrices = locations.some((place) => money(place.price) !== money(total?.price));
+      for (const place of locations) {
+        const one = rows.get(place.location) ?? row(place.location, nameOf(place), t(place.kind === "WAREHOUSE" ? "warehouse" : "store"));
+        one.stock.show(place, isLive);
+        say(one.price, hasOwnPrices ? unitPrice(place.price, place) : "");
+      }
+      if (rows.size > count) arrange();
+    },
+  };
+}
+
+/**
+ * Returns the price at the chosen store. Without a choice, it is the range over the stores that could supply the item.
+ */
+export function priceText(item, locations, chosen) {
+  const stocked = locations.filter((place) => (chosen ? place.location === chosen : reservable(place) > 0 || place.status === "BACKORDER"));
+  const prices = (stocked.length ? stocked : [item]).map(({ price }) => price).filter(Boolean)
+    .sort((one, other) => one.currency.localeCompare(other.currency) || one.amount - other.amount);
+  const [low, high] = [unitPrice(prices[0], item), unitPrice(prices.at(-1), item)];
+  return low === high ? low || t("noPrice") : t("priceRange", { low, high });
+}
+
+/** Formats a day such as 2027-03-04; one that has passed promises nothing. */
+function comingDay(text) {
+  // Clocks may skip the first or the last hour of a day, but never noon.
+  const noon = new Date(`${text}T12:00:00`);
+  return /^\d{4}-\d\d-\d\d$/.test(text) && noon >= new Date().setHours(0, 0, 0, 0) ? calendarDay(noon) : null;
+}
+
+/** Where there is some, and where and when there will be. `isOffline`: the chosen shelf is in a store that is offline. */
+export function prospects(item, locations, isOffline, select) {
+  const dated = locations.filter((place) => comingDay(place.expected)).sort((one, other) => one.expected.localeCompare(other.expected));
+  const coming = [...new Set([...dated, ...locations.filter((place) => place.incoming)])].slice(0, NAMED)
+    .map((place) => t(dated.includes(place) ? "expectedAt" : "onItsWayTo", { place: nameOf(place), day: comingDay(place.expected) }));
+  // A purchase order's date is more current than one that was written into the item.
+  const day = dated.length === 0 && comingDay(item.attributes?.restock);
+  if (day) coming.push(t("expected", { day }));
+  return h("div", { class: "prospects" },
+    (isOffline ? [t("offlineHint")] : coming.length ? coming : [t("notExpected")]).map((text) => h("p", {}, text)),
+    locations.filter((place) => reservable(place) > 0).slice(0, NAMED).map((place) => (
+      h("button", { type: "button", class: "button", onclick: () => select(place.location) }, t("takeFrom", { place: nameOf(place) })))));
+}

@@ -1,0 +1,71 @@
+// The till of one store: what is on its shelves, what is done with it, and how it stands with the cluster.
+import "./words.js";
+import { offerSignOut } from "../shared/signin.js";
+import { onLanguage, startLanguage, t } from "../shared/text.js";
+import { dismiss, home } from "./ask.js";
+import { askStores, take, takeDocument, takeUnknown } from "./codes.js";
+import { askCount } from "./count.js";
+import { addItem } from "./goods.js";
+import { inTurn, startKeys } from "./keys.js";
+import { drawLines } from "./lines.js";
+import { askRefund } from "./return.js";
+import { startScanner } from "./scanner.js";
+import { settled, unknownView } from "./send.js";
+import { look, startShelf } from "./shelf.js";
+import { isLocked, onChange, slip, tell } from "./state.js";
+import { drawStatus, onStatus, startStatus } from "./status.js";
+import { shelfNotes } from "./stock.js";
+import { isTransferOpen } from "./transfer.js";
+import { draw } from "./view.js";
+import { askWaiting, startWaiting } from "./waiting.js";
+
+function title() { document.title = `${t("tillTitle")} · Estoque`; }
+
+startLanguage();
+const shelf = startShelf((item) => {
+  home();
+  inTurn(async () => { await settled(); await addItem(item); });
+}, (text) => inTurn(async () => {
+  const unknown = await take(text);
+  if (!unknown) return;
+  const found = await shelf.find(text);
+  if (found.length === 1) await addItem(found[0]);
+  else if (found.length === 0) await takeUnknown(text, unknown);
+}));
+onChange(() => {
+  draw();
+  // The large button reports a failure, and asks again.
+  askRefund().catch(() => {});
+});
+startWaiting(draw);
+startKeys();
+tell(isLocked() ? unknownView : null);
+if (slip.mode === "count") askCount();
+startStatus();
+offerSignOut();
+askStores();
+startScanner((code) => {
+  const isInDocument = document.activeElement.id === "document";
+  dismiss();
+  home();
+  inTurn(async () => {
+    const unknown = await (isInDocument ? takeDocument(code) : take(code));
+    if (unknown) await takeUnknown(code, unknown);
+  });
+});
+// Whatever has happened at the store, here or at another till, changes what may be sold.
+let due = null;
+onStatus(() => {
+  due ??= setTimeout(async () => {
+    due = null;
+    await shelf.ask();
+    await askWaiting();
+    // One after another, so that a scan never waits behind them.
+    const lines = isTransferOpen() ? slip.transfer.lines : slip.mode === "count" ? [] : slip.lines;
+    for (const { sku } of [...lines.slice(-10), ...shelfNotes().map((note) => note.dataset)]) await look(sku).catch(() => null);
+    draw();
+  }, 120);
+});
+onLanguage(() => { title(); shelf.draw(); drawLines([]); draw(); drawStatus(); });
+title();
+home();

@@ -1,0 +1,133 @@
+// Sending a slip: one request under one name, until it is known what became of it.
+import { post, segment, uuid } from "../shared/api.js";
+import { announce } from "../shared/dom.js";
+import { t } from "../shared/text.js";
+import { done, failed, offer, refuse, staysUnknown } from "./answer.js";
+import { areMeant } from "./ask.js";
+import { askCount, bookCount, counted } from "./count.js";
+import { refusedField } from "./lines.js";
+import { askPrice, bill, exchangePayments, payment } from "./money.js";
+import { askHandOver, handedOverLines, restOfOrder } from "./order.js";
+import { exchanged, openSale, returnBody, settleRefund } from "./return.js";
+import { beep } from "./scanner.js";
+import { lookAll } from "./shelf.js";
+import { empty, filled, hasBasket, isLocked, isPaying, MODES, now, slip, switchTo, tell } from "./state.js";
+import { isTransferOpen } from "./transfer.js";
+import { bookTransfer, canBookTransfer, sendSteps } from "./transfer-send.js";
+import { askWaiting } from "./waiting.js";
+
+/** The refusals of a sale that `inHand` overrides. */
+const OVERRIDABLE = ["INSUFFICIENT_STOCK", "ITEM_ARCHIVED", "LOCATION_CLOSED"];
+
+let sending = Promise.resolve();
+/** Waits until what is being sent has come to its end. */
+export const settled = () => sending;
+
+/** Whether the open count stands in the slip's place. */
+export const isReviewing = () => slip.mode === "count" && slip.lines.length === 0 && counted.length > 0;
+export const canSend = () => isReviewing() || (isTransferOpen() && canBookTransfer())
+  || Boolean(hasBasket() && filled().length && (slip.mode !== "return" || slip.receipt.trim()));
+
+/** The ledger's references have no spaces, but numbers such as "GR 2026/15" are common on paper. */
+const documentNumber = () => slip.document.trim().replace(/\s+/g, "-");
+
+function path() {
+  if (slip.order) return `/v1/pickups/${segment(slip.order.id)}/fulfill`;
+  return exchanged() ? "/v1/exchanges" : MODES[slip.mode].path;
+}
+
+/** @param {object} [more] */
+function saleBody(more) {
+  const sale = { lines: filled().map(({ sku, quantity, price, total }) => ({ sku, quantity, price, total })), ...more };
+  if (!exchanged()) return { ...sale, payment: payment() };
+  const [paid, refunded] = exchangePayments();
+  return { sale: { ...sale, payment: paid }, return: { ...returnBody(exchanged()), payment: refunded } };
+}
+
+/** @param {object} [more] The members that staff decided on in a question. */
+function body(more) {
+  const lines = filled().map(({ sku, quantity }) => ({ sku, quantity }));
+  switch (slip.mode) {
+    case "sell": return saleBody(more);
+    case "return": return { ...returnBody(slip), payment: payment() };
+    case "pickups": return { lines: handedOverLines(), payment: payment(), ...more };
+    case "count": return { lines: filled().map(({ sku, quantity, damaged, book }) => ({ sku, counted: quantity + damaged, damaged, book })), step: "PART" };
+    case "receive": return { lines, document: documentNumber() || undefined, really: true };
+    default: return { lines, reason: slip.reason };
+  }
+}
+
+/** @param {object} [more] */
+async function deliver(more) {
+  const wasUnknown = slip.request !== null;
+  const said = exchanged() ? "tillExchanged" : slip.order && restOfOrder().length > 0 ? "tillPartHandedOver" : MODES[slip.mode].said;
+  slip.request ??= uuid();
+  slip.body ??= body(more);
+  now.isSending = true;
+  tell(null);
+  let told = null;
+  let isSaleOutdated = false;
+  try {
+    const { data } = await post(path(), slip.body, 10000, { "idempotency-key": slip.request });
+    const { document, releasesRest } = slip.body;
+    const { disposition } = exchanged() ?? slip;
+    if (slip.order) await askWaiting();
+    if (exchanged()) delete slip.parked.return;
+    empty();
+    if (slip.mode === "count") await askCount();
+    else told = () => done(said, { ...data, document, releasesRest, disposition });
+    announce(t(said ?? "tillDoHandIn"));
+    // The next customer buys.
+    if (slip.mode === "return") switchTo("sell");
+  } catch (failure) {
+    beep();
+    if (staysUnknown(failure, wasUnknown)) told = unknownView;
+    else {
+      Object.assign(slip, { request: null, body: null });
+      // The refusal is explained with the item's stock, which must be as recent as the refusal.
+      if (failure.reason === "INSUFFICIENT_STOCK") await lookAll(failure.problem.lines.map((/** @type {{sku: string}} */ { sku }) => sku)).catch(() => {});
+      // The order has changed, and the list shows what is left of it.
+      if (slip.order && failure.status !== 400 && !failure.isUncertain) {
+        await askWaiting();
+        empty();
+      }
+      isSaleOutdated = slip.mode === "return" && ["EXCEEDS_SOLD_QUANTITY", "EXCEEDS_PAYMENT"].includes(failure.reason);
+      told = () => failed(failure, null, slip.mode === "sell" && OVERRIDABLE.includes(failure.reason) && offer("tillInHand", () => start({ inHand: true })));
+    }
+  }
+  now.isSending = false;
+  if (isSaleOutdated) await openSale(slip.receipt).catch(() => {});
+  tell(told);
+}
+
+/** @param {object} [more] */
+function start(more) { if (!now.isSending) sending = isTransferOpen() ? sendSteps(true) : deliver(more); }
+
+export const unknownView = () => failed({ isUncertain: true }, () => start());
+
+async function checkAndDeliver() {
+  const { isMixed, back } = bill() ?? {};
+  const unpriced = isPaying() && bill() && filled().find((line) => !line.price);
+  if (isReviewing()) await bookCount();
+  else if (!/^[!-~]{0,64}$/.test(documentNumber())) refuse("tillBadDocument");
+  else if (isMixed) refuse(slip.order ? "tillMixedOrder" : "tillMixed");
+  else if (unpriced) await askPrice(unpriced);
+  else if (Number.isNaN(back)) refuse("tillBadCash");
+  else if (slip.order?.takesPayment && !bill()) refuse("tillOrderHasNoPrice");
+  else if (slip.order) {
+    const decided = await askHandOver();
+    if (decided) await deliver(decided);
+  } else if (await areMeant(slip.lines) && (slip.mode !== "return" || await settleRefund())) await deliver();
+}
+
+/** Returns whether the basket can be sent now, and points at a refused quantity if that is why it can't. */
+export function isReady() {
+  if (isLocked()) return false;
+  if (!refusedField()) return canSend();
+  if (now.told) beep(); else refuse("tillFixQuantity");
+  refusedField().focus();
+  return false;
+}
+
+/** @param {import("./transfer-ask.js").Shortage} [refusal] The shortage of a shipment that staff want to override. */
+export function send(refusal) { if (isReady()) sending = isTransferOpen() ? bookTransfer(refusal) : checkAndDeliver(); }

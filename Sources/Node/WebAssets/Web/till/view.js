@@ -1,0 +1,139 @@
+// Shows the slip. Its fields and buttons stand in the page for good, so that the keyboard stays where it is.
+import { h, say } from "../shared/dom.js";
+import { currentLanguage, money, number, t } from "../shared/text.js";
+import { home } from "./ask.js";
+import { counted, countView } from "./count.js";
+import { dayView } from "./day.js";
+import { drawLines } from "./lines.js";
+import { totalText } from "./measure.js";
+import { bill } from "./money.js";
+import { orderGuide, paymentText } from "./order.js";
+import { exchanged } from "./return.js";
+import { caution, cautionFor, exchangeView, purchaseView } from "./return-view.js";
+import { canSend, isReviewing } from "./send.js";
+import { basketOf, hasBasket, isLocked, isPaying, MODES, now, slip } from "./state.js";
+import { drawShelfNotes } from "./stock.js";
+import { isTransferOpen, transferEditor } from "./transfer.js";
+import { drawWaiting, waitingCount } from "./waiting.js";
+
+export const part = (id) => document.getElementById(id);
+
+const shown = new Map();
+/** Makes a part anew when it is of something else than before. */
+function fill(id, subject, make) {
+  const before = shown.get(id);
+  if (before && before.subject === subject && before.language === currentLanguage()) return;
+  shown.set(id, { subject, language: currentLanguage() });
+  const focused = part(id).contains(document.activeElement) ? document.activeElement.dataset.key ?? "" : null;
+  part(id).replaceChildren(...[make?.()].filter(Boolean));
+  if (subject === now.told || subject === counted) part(id).firstChild?.scrollIntoView({ block: "nearest" });
+  if (focused === null) return;
+  const again = part(id).querySelector(`[data-key="${CSS.escape(focused)}"]:enabled`);
+  if (again) again.focus(); else home();
+}
+
+function drawModes() {
+  for (const button of part("modes").children) {
+    const { mode } = button.dataset;
+    // A badge on another tab is a reminder of the products that were left there.
+    const basket = basketOf(mode);
+    const left = mode === slip.mode ? [] : (basket.transfer ?? basket).lines.filter((line) => line.quantity + line.damaged > 0);
+    const count = MODES[mode].waiting ? waitingCount(mode) : left.length;
+    button.setAttribute("aria-checked", String(mode === slip.mode));
+    button.tabIndex = mode === slip.mode ? 0 : -1;
+    if (mode !== "day") say(button.lastChild, count ? number(count) : "");
+  }
+}
+
+/** The purchase orders take the place of an empty basket under Receive. */
+const listsPurchases = () => slip.mode === "receive" && !isTransferOpen() && slip.lines.length === 0 && !slip.document && waitingCount("receive") > 0;
+
+function drawBody() {
+  const { mode, lines, sale } = slip;
+  const { waiting, hint } = MODES[mode];
+  const warning = cautionFor(slip);
+  fill("caution", warning, warning && (() => caution(warning)));
+  if (isTransferOpen() || slip.order) fill("view", null);
+  else if (waiting) fill("view", {}, () => drawWaiting(mode));
+  else if (listsPurchases()) fill("view", {}, () => h("div", {}, h("p", { class: "slip-hint" }, t("tillPurchaseHint")), drawWaiting(mode)));
+  else if (mode === "day") fill("view", mode, dayView);
+  else if (isReviewing()) fill("view", counted, countView);
+  else if (sale) fill("view", sale, () => purchaseView(sale));
+  else if (exchanged()) fill("view", exchanged(), () => exchangeView(exchanged()));
+  else if (lines.length === 0 && !now.told) fill("view", hint, () => h("p", { class: "slip-hint" }, t(hint)));
+  else fill("view", null);
+  fill("answer", now.told, now.told);
+}
+
+const GUIDES = {
+  count: ["tillWhatToCount", "tillCountGuide"],
+  ship: ["tillShipTitle", "tillShipGuide"],
+  arrive: ["tillArriveTitle", "tillArriveGuide"],
+  deliver: ["tillDeliverTitle", "tillArriveGuide"],
+};
+
+/** Says what to scan. It stays above the lines, because a count is wrong if people count different things. */
+function drawGuide() {
+  const { order } = slip;
+  if (order) {
+    part("guide").hidden = false;
+    say(part("guide-title"), `${t("tillOrder")} ${order.title} · ${paymentText(order)}`);
+    say(part("guide-text"), orderGuide());
+    return;
+  }
+  const transfer = isTransferOpen() ? slip.transfer : null;
+  const [title, text] = GUIDES[transfer?.act ?? "count"];
+  part("guide").hidden = !transfer && (slip.mode !== "count" || isReviewing());
+  say(part("guide-title"), t(title, transfer ?? {}));
+  say(part("guide-text"), t(text));
+}
+
+/** Returns the key of the large button's text. */
+function action() {
+  if (now.isSending) return "tillDoing";
+  if (isTransferOpen()) return slip.transfer.act === "ship" ? "tillShip" : "tillBookArrival";
+  if (isReviewing()) return "tillDoCount";
+  if (exchanged()) return "tillDoExchange";
+  return slip.order?.takesPayment ? "tillDoPayAndHandOver" : MODES[slip.mode].go;
+}
+
+function drawEnd() {
+  const { currency, due, off, credit, back, isMixed } = bill() ?? {};
+  const amount = (minor) => money({ amount: minor, currency });
+  const isSale = slip.mode === "sell";
+  const act = isTransferOpen() ? slip.transfer.act : null;
+  const isReturn = slip.mode === "return";
+  part("pay").hidden = part("total").hidden = !isPaying() && !isReturn;
+  part("condition").parentNode.dataset.condition = slip.condition;
+  part("cash").parentNode.hidden = !isPaying();
+  part("discount").hidden = !isSale;
+  part("disposition").parentNode.hidden = part("exchange").hidden = !isReturn;
+  part("exchange").disabled = !canSend();
+  part("cash").disabled = slip.method !== "CASH" || due < 0;
+  part("discount").disabled = !currency;
+  say(part("total-name"), t(isReturn || due < 0 ? "tillRefund" : "tillTotal"));
+  const notes = [["tillDiscount", off], ["tillLessReturned", credit], ["tillChange", back]].filter(([, minor]) => minor > 0);
+  say(part("total-note"), notes.map(([key, minor]) => `${t(key)} ${amount(minor)}`).join("\n"));
+  say(part("due"), isMixed ? totalText(slip.lines) : currency ? amount(Math.abs(due)) : "–");
+  say(part("do"), t(action()));
+  say(part("undo"), t(act ? "tillCancel" : slip.order ? "tillBack" : "tillClear"));
+  part("do").disabled = !canSend();
+}
+
+export function draw() {
+  const hasLines = hasBasket() && !listsPurchases();
+  part("fields").disabled = part("end").disabled = isLocked();
+  part("receipt").parentNode.hidden = slip.mode !== "return";
+  part("document").parentNode.hidden = slip.mode !== "receive" || isTransferOpen() || !hasLines;
+  part("reason").parentNode.hidden = slip.mode !== "damage";
+  part("condition").parentNode.hidden = slip.mode !== "count" && !(isTransferOpen() && slip.transfer.act !== "ship");
+  part("end").hidden = !hasLines && !isTransferOpen();
+  for (const id of ["receipt", "document", "disposition", "reason", "method", "cash", "condition"]) if (part(id).value !== slip[id]) part(id).value = slip[id];
+  drawModes();
+  drawGuide();
+  if (!part("end").hidden) drawEnd();
+  if (isTransferOpen()) drawLines(slip.transfer.lines, transferEditor);
+  else drawLines(hasLines ? slip.lines : []);
+  drawBody();
+  drawShelfNotes();
+}

@@ -1,0 +1,231 @@
+// What waits at the store: orders to hand over, goods that come from or go to other stores, and purchase orders.
+import { get, segment } from "../shared/api.js";
+import { h } from "../shared/dom.js";
+import { formatQuantity, isMeasured, measureOf } from "../shared/measure.js";
+import { calendarDay, t } from "../shared/text.js";
+import { home } from "./ask.js";
+import { inTurn } from "./keys.js";
+import { seeOrders, tellOrders } from "./news.js";
+import { openOrder, paymentText } from "./order.js";
+import { receivableLines } from "./purchase.js";
+import { send } from "./send.js";
+import { known, look, lookAll, titleOf } from "./shelf.js";
+import { slip } from "./state.js";
+import { agent } from "./status.js";
+import { isTransferOpen, openTransfer } from "./transfer.js";
+
+/** @typedef {import("./transfer.js").OpenLine} OpenLine */
+/** @typedef {import("./transfer.js").Draft["act"]} Act */
+/** @typedef {Record<string, any>} Row A row of one of the agent's lists. */
+/** @typedef {{sku: string, quantity: number, unit?: string, decimals?: number}} Line */
+/** @typedef {import("./order.js").Card & {act: "handOver", about: string, recipient?: Row, isDelivery: boolean}} OrderCard */
+/** @typedef {{act: "ship" | "arrive", id: string, title: string, about: string, open: OpenLine[], lines: Line[]}} TransferCard */
+/** @typedef {{act: "deliver", id: string, title: string, open: OpenLine[], lines: Line[], invoices: string[], day: string, unlisted: number}} PurchaseCard */
+/** @typedef {OrderCard | TransferCard | PurchaseCard} Card */
+
+const PAGE = 100;
+/** The number of lines that a purchase order's card lists. An order can have a thousand. */
+const PREVIEW = 5;
+
+/** The texts of a transfer's buttons. */
+const ACTS = {
+  ship: { go: "tillDoShip", scan: "tillScanShipment" },
+  arrive: { go: "tillDoArrive", scan: "tillScanArrival" },
+  deliver: { go: "tillDoArrive", scan: "tillScanArrival" },
+};
+
+/** @type {{pickups: OrderCard[], deliveries: TransferCard[], receive: PurchaseCard[]}} The cards of each tab. */
+let cards = { pickups: [], deliveries: [], receive: [] };
+let redraw = () => {};
+
+/**
+ * @param {string} path
+ * @param {string} member
+ * @returns {Promise<any[]>}
+ */
+async function all(path, member) {
+  const found = [];
+  for (let after = ""; after !== null;) {
+    const { data } = await get(`${path}?limit=${PAGE}${after ? `&after=${segment(after)}` : ""}`);
+    found.push(...data[member]);
+    after = data.nextAfter;
+  }
+  return found;
+}
+
+/** @type {<One extends Line>(lines: One[]) => One[]} */
+const filled = (lines) => lines.filter((line) => line.quantity > 0);
+
+/**
+ * @param {Row & {lines: Row[]}} found
+ * @param {string} place
+ * @returns {OrderCard}
+ */
+function pickUp(found, place) {
+  const lines = filled(found.lines.filter((line) => line.location === place).map((line) => (
+    { sku: line.sku, quantity: line.requested - line.fulfilled - line.released, requested: line.requested - line.released, price: line.price ?? null, ...measureOf(line) })));
+  return {
+    act: "handOver", id: found.reservation, title: found.order ?? found.owner.reference, about: "tillOrder", lines,
+    recipient: found.recipient, isPaid: found.paid, isDelivery: found.handover === "DELIVERY",
+  };
+}
+
+/**
+ * Returns the lines of a transfer that can still be shipped or received.
+ * @param {{lines: Row[]}} found
+ * @param {Act} act
+ * @returns {OpenLine[]}
+ */
+const openLines = (found, act) => found.lines.map((line) => {
+  const unshipped = line.requested - line.shipped;
+  const expected = act === "ship" ? unshipped : line.inTransit;
+  return { sku: line.sku, expected: Math.max(0, expected), limit: act === "ship" ? unshipped : line.inTransit + unshipped, ...measureOf(line) };
+}).filter((line) => line.limit > 0);
+
+/** @type {(open: OpenLine[]) => Line[]} */
+const expectedLines = (open) => filled(open.map((line) => ({ ...line, quantity: line.expected })));
+
+/**
+ * @param {Row & {lines: Row[]}} found
+ * @param {string} place
+ * @returns {TransferCard}
+ */
+function delivery(found, place) {
+  /** @type {[TransferCard["act"], string, string]} */
+  const [act, title, about] = found.to === place ? ["arrive", found.from, "tillFrom"] : ["ship", found.to, "tillTo"];
+  const open = openLines(found, act);
+  return { act, id: found.transfer, title, about, open, lines: expectedLines(open) };
+}
+
+/**
+ * @param {import("./purchase.js").PurchaseOrder} found
+ * @returns {PurchaseCard}
+ */
+function purchase(found) {
+  const open = receivableLines(found);
+  const lines = expectedLines(open);
+  return {
+    act: "deliver", id: found.order, title: found.supplierName, open, invoices: found.invoices, day: found.expected,
+    lines: lines.slice(0, PREVIEW), unlisted: Math.max(0, lines.length - PREVIEW),
+  };
+}
+
+const allPurchaseOrders = () => all("/v1/purchase-orders", "purchaseOrders");
+
+/**
+ * Reads the open lines of a transfer or a purchase order from the agent. A closed or cancelled one has none.
+ * @param {string} id
+ * @param {Act} act
+ * @returns {Promise<OpenLine[]>}
+ */
+export async function fetchOpenLines(id, act) {
+  if (act === "deliver") {
+    const open = (await allPurchaseOrders()).filter((one) => one.order === id).flatMap(receivableLines);
+    await lookAll(open.map((line) => line.sku).filter((sku) => !known.has(sku)));
+    return open;
+  }
+  const found = (await all("/v1/transfers", "transfers")).find((one) => one.transfer === id);
+  return found ? openLines(found, act) : [];
+}
+
+/** Asks for the lists. Purchase orders can be long, so a till that is selling doesn't read them after each sale. */
+export async function askWaiting(needsPurchases = slip.mode === "receive") {
+  const place = agent.status?.location;
+  if (!place) return;
+  try {
+    const [orders, transfers, purchases] = await Promise.all([
+      all("/v1/pickups", "pickups"), all("/v1/transfers", "transfers"), needsPurchases ? allPurchaseOrders() : null]);
+    /** @type {(card: Card) => boolean} */
+    const hasLines = (card) => card.lines.length > 0;
+    cards = {
+      // What nobody has confirmed is no order yet.
+      pickups: orders.filter((found) => found.state === "CONFIRMED").map((found) => pickUp(found, place)).filter(hasLines),
+      deliveries: transfers.map((found) => delivery(found, place)).filter(hasLines),
+      receive: purchases?.map(purchase) ?? cards.receive,
+    };
+    tellOrders(cards.pickups);
+    const unseen = Object.values(cards).flat().flatMap((card) => card.lines.map((line) => line.sku)).filter((sku) => !known.has(sku));
+    await Promise.all([...new Set(unseen)].slice(0, 100).map((sku) => look(sku).catch(() => null)));
+    redraw();
+  } catch { /* the strip above says that the agent doesn't answer */ }
+}
+
+export const purchaseCards = () => cards.receive;
+
+/**
+ * Returns the number of cards in a tab.
+ * @param {keyof typeof cards} list
+ */
+export const waitingCount = (list) => cards[list].length;
+
+/**
+ * Makes a card's button, which opens the card and sends it at once if `open` returns true.
+ * @param {Card} card
+ * @param {string} label
+ * @param {string} kind
+ * @param {() => Promise<boolean>} open
+ */
+const cardButton = (card, label, kind, open) => h("button", {
+  type: "button", class: kind, "data-key": `${label} ${card.id}`, "aria-label": `${t(label)}: ${card.act === "deliver" ? t("tillDeliverTitle", card) : `${t(card.about)} ${card.title}`}`,
+  onclick: () => { home(); inTurn(async () => { if (await open()) send(); }); },
+}, t(label));
+
+/**
+ * A transfer or a delivery is booked only after a question, whether staff scan its units or accept all of them.
+ * @param {TransferCard | PurchaseCard} card
+ */
+function transferButtons(card) {
+  const open = (/** @type {boolean} */ isWhole) => async () => { await openTransfer(card, isWhole); return isWhole && isTransferOpen(); };
+  return [cardButton(card, ACTS[card.act].scan, "button primary", open(false)), cardButton(card, ACTS[card.act].go, "button", open(true))];
+}
+
+/**
+ * Only a paid order with nothing to weigh leaves with one click.
+ * @param {OrderCard} card
+ */
+function orderButtons(card) {
+  /** @type {(takesPayment: boolean, isWhole: boolean) => () => Promise<boolean>} */
+  const open = (takesPayment, isWhole) => async () => { await openOrder(card, takesPayment); return isWhole && slip.order?.id === card.id; };
+  if (card.isPaid && card.lines.some(isMeasured)) return cardButton(card, "tillWeigh", "button primary", open(false, false));
+  return card.isPaid
+    ? [cardButton(card, card.isDelivery ? "tillDoShip" : "tillDoHandOver", "button primary", open(false, true)),
+      cardButton(card, "tillChooseUnits", "button", open(false, false))]
+    : [cardButton(card, "tillTakePayment", "button primary", open(true, false)), cardButton(card, "tillSkipPayment", "button", open(false, false))];
+}
+
+/** @param {PurchaseCard} card */
+function purchaseHead(card) {
+  const date = calendarDay(new Date(`${card.day}T12:00`));
+  return [h("h3", {}, t("tillDeliverTitle", card)), " ", h("p", { class: "muted" }, t(card.open[0].isInvoiced ? "tillInvoicedFor" : "tillExpectedOn", { date }))];
+}
+
+/** @param {Card} card */
+function cardView(card) {
+  const isOrder = card.act === "handOver";
+  const recipient = isOrder && card.recipient;
+  return h("li", { class: "waiting", "data-id": card.id, "data-act": card.act },
+    h("div", { class: "waiting-head" }, card.act === "deliver" ? purchaseHead(card) : [
+      h("h3", {}, t(card.about), " ", h("span", { class: "receipt" }, card.title)), " ",
+      isOrder && h("p", { class: "payment", "data-paid": card.isPaid }, paymentText(card))]),
+    recipient && [
+      h("p", {}, h("strong", {}, recipient.name), ` · ${recipient.contact}`),
+      h("p", {}, t(recipient.address ? "sendTo" : "comesBy", recipient)),
+    ],
+    h("ul", {}, card.lines.map((line) => h("li", {}, h("b", {}, formatQuantity(line.quantity, line)), `${isMeasured(line) ? "" : " ×"} ${titleOf(line.sku)}`)),
+      card.act === "deliver" && card.unlisted > 0 && h("li", {}, t("tillMoreProducts", { count: card.unlisted }))),
+    h("div", { class: "buttons" }, isOrder ? orderButtons(card) : transferButtons(card)));
+}
+
+/**
+ * Returns a tab's list of cards.
+ * @param {keyof typeof cards} list
+ */
+export function drawWaiting(list) {
+  if (list === "pickups") seeOrders(cards.pickups);
+  return cards[list].length === 0
+    ? h("p", { class: "slip-hint" }, t(list === "pickups" ? "tillNoPickups" : "tillNoDeliveries"))
+    : h("ul", { class: "waitings" }, cards[list].map(cardView));
+}
+
+/** @param {() => void} draw Is called when there is something new. */
+export function startWaiting(draw) { redraw = draw; }
