@@ -94,7 +94,7 @@ struct StaffAddressResponder: HTTPResponder {
     }
 
     private static func file(at target: RequestTarget, _ uri: String) -> String? {
-        if uri.prefix(while: { $0 != "?" }) == "/" { return "office/import.html" }
+        if uri.prefix(while: { $0 != "?" }) == "/" { return PageFiles.office }
         guard target.route == .pageFile || target.isOffice || target.isOperationsPage else {
             return nil
         }

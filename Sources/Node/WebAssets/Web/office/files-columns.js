@@ -1,6 +1,6 @@
 // The form that says how an uploaded file is read: a field for each of its columns, and the import's options.
 import { h } from "../shared/dom.js";
-import { spreadChoices } from "./import-notes.js";
+import { spreadChoices } from "./files-notes.js";
 import { checkbox, field, form, input, Invalid, locationOptions, select } from "./forms.js";
 import { card, table } from "./parts.js";
 import { hasText, t } from "../shared/text.js";

@@ -1,11 +1,9 @@
 // One uploaded file on the screen "Files": its progress, its refused lines, what it would change, and the button that imports it.
 import { segment } from "../shared/api.js";
 import { announce, h } from "../shared/dom.js";
-import { changeName, changeText, movedStock, question } from "./import-notes.js";
-import { rejection } from "./import-state.js";
+import { changeName, changeText, movedStock, question, rejection } from "./files-notes.js";
 import { loadLocations, locationName, read, url } from "./data.js";
 import { columnProblem, readingForm } from "./files-columns.js";
-import { PURCHASING_SCREENS } from "./files-purchasing.js";
 import { form, Invalid } from "./forms.js";
 import { badge, card, failureText, figures, link, notice, table } from "./parts.js";
 import { writeImport } from "./write.js";
@@ -19,7 +17,10 @@ const CHANGES_SHOWN = 100;
 /** @type {Record<string, Tone>} */
 const TONES = { checking: "info", importing: "info", checked: "warn", asks: "bad", stopped: "bad", imported: "good" };
 /** @type {Record<string, string>} The screen on which each kind of file shows its effect. */
-const SCREENS = { stock: "stock", items: "products", offers: "products", locations: "stores", reservations: "stock", ...PURCHASING_SCREENS };
+const SCREENS = {
+  stock: "stock", items: "products", offers: "products", locations: "stores", reservations: "stock",
+  suppliers: "suppliers", "supplier-items": "suppliers", minmax: "reorder", "purchase-orders": "purchases", "opening-costs": "costs",
+};
 
 /** @param {string} phase */
 const isRunning = (phase) => phase === "checking" || phase === "importing";

@@ -1,11 +1,11 @@
 // The back office's screen "Files": uploads, templates, recent imports and the exports of all lists.
 import "./files-words.js";
+import "./files-purchasing-words.js";
 import { segment } from "../shared/api.js";
 import { h } from "../shared/dom.js";
 import { may, read, url } from "./data.js";
 import { dropzone } from "./dropzone.js";
 import { importFailure, phaseBadge, showImport } from "./files-import.js";
-import { PURCHASING_EXPORTS, PURCHASING_KINDS, SUPPLIER_EXPORTS } from "./files-purchasing.js";
 import { field, locationFilter, select, toolbar } from "./forms.js";
 import { card, link, notice, table, when } from "./parts.js";
 import { go } from "./view.js";
@@ -17,12 +17,15 @@ import { named, t, uploadParameters } from "../shared/text.js";
 const UPLOAD_TIMEOUT = 600_000;
 /** The kinds of file, each with the permission that its lines need. */
 const KINDS = [["stock", "stock"], ["items", "catalogue"], ["offers", "stock"], ["locations", "catalogue"], ["reservations", "stock"],
-  ...PURCHASING_KINDS];
+  ["suppliers", "purchasing"], ["supplier-items", "purchasing"], ["minmax", "stock"], ["purchase-orders", "purchasing"], ["opening-costs", "purchasing"]];
 const EXPORTS = [
   ["products", "/v1/products?state=all"], ["offers", "/v1/offers"], ["levels", "/v1/levels"], ["movements", "/v1/stock-movements"],
   ["orders", "/v1/orders"], ["pastOrders", "/v1/orders?state=closed"], ["transfers", "/v1/transfers?state=all"],
-  ["stores", "/v1/location-status"], ["conflicts", "/v1/open-conflicts"], ...PURCHASING_EXPORTS,
+  ["stores", "/v1/location-status"], ["conflicts", "/v1/open-conflicts"],
+  ["minmax", "/v1/reorder-points"], ["purchases", "/v1/purchase-orders?state=all"], ["value", "/v1/reports/stock-value?by=level"],
 ];
+/** The lists that can't be filtered by location. */
+const SUPPLIER_EXPORTS = [["suppliers", "/v1/suppliers"], ["supplierItems", "/v1/supplier-items"]];
 
 /** @param {View} view */
 function upload(view) {

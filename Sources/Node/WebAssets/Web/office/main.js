@@ -130,6 +130,8 @@ async function start() {
   watchLedger(showConnection);
 }
 
+// The root of the staff address is the screen "Files", and `/#ID` is one of its imports.
+if (location.pathname === "/") history.replaceState(null, "", `/office/files${location.hash.replace("#", "/")}`);
 startLanguage();
 offerSignOut();
 menu.addEventListener("click", () => menu.setAttribute("aria-expanded", String(menu.getAttribute("aria-expanded") !== "true")));

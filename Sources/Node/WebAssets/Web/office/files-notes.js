@@ -1,11 +1,8 @@
 // Translates the import's findings. The server reports them as `estoque import` does: in English, and with flags.
 // Only the flags and the field names are stable, so nothing here depends on the wording of a message.
-import { h } from "../shared/dom.js";
 import { formatQuantity } from "../shared/measure.js";
-import { presentable } from "../shared/reasons.js";
-import { named, t } from "../shared/text.js";
-
-/** @typedef {{phase: string, message?: string, report?: {understood?: string | null, cameBefore?: string | null}}} ImportState */
+import { presentable, reasonLabel } from "../shared/reasons.js";
+import { hasText, named, t } from "../shared/text.js";
 
 /** For each flag that a message may recommend, the key of the text that points to the same option on the page. */
 const QUESTIONS = new Map([
@@ -17,14 +14,6 @@ const QUESTIONS = new Map([
 const ENUMERATED = ["state", "kind", "online"];
 
 /**
- * Returns a general text, followed by the server's message if the page may show it.
- * @param {string} key
- * @param {string | undefined} message
- * @returns {string}
- */
-const withCause = (key, message) => [t(key), presentable(message)].filter(Boolean).join("\n\n");
-
-/**
  * Returns what staff must decide or correct before the file can be checked.
  * @param {string} message
  * @returns {string}
@@ -34,32 +23,14 @@ export function question(message) {
   const [, name, column] = /--map "([^"]+)=([a-z_]+)"/.exec(message) ?? [];
   if (column) return t(column === "receive" ? "importAskQuantity" : "importAskColumn", { name, column });
   const [, key] = [...QUESTIONS].find(([flag]) => message.includes(flag)) ?? [];
-  return key ? t(key) : withCause("importAskOther", message);
+  return key ? t(key) : [t("importAskOther"), presentable(message)].filter(Boolean).join("\n\n");
 }
 
 /**
- * Returns the paragraphs that say how a file was read, and why its check or import stopped.
- * @param {ImportState} state
- * @returns {HTMLElement[]}
+ * Returns why a line was refused.
+ * @param {string} reason
  */
-export function notes({ phase, message, report }) {
-  const { understood, cameBefore } = report ?? {};
-  const problem = phase === "asks" || phase === "stopped" ? message : null;
-  const originals = [understood, cameBefore, problem].filter(Boolean);
-  const remarks = [
-    understood && (presentable(understood) ?? t("importUnderstood")),
-    originals.some((text) => text.includes("--sheet NAME")) && t("importOtherSheets"),
-    cameBefore && t("importCameBefore"),
-  ];
-  const notice = phase === "stopped" ? withCause("importStopped", message) : phase === "asks" && question(message ?? "");
-  // The server's text names the lines and values concerned, so it stays available as a file.
-  const details = `data:text/plain;charset=utf-8,${encodeURIComponent(`${originals.join("\n")}\n`)}`;
-  return [
-    ...remarks.filter(Boolean).map((text) => h("p", { class: "understood" }, text)),
-    notice && h("p", { class: "notice", role: "alert" }, notice),
-    originals.length > 0 && h("p", {}, h("a", { href: details, download: "import.txt" }, t("importDetails"))),
-  ].filter(Boolean);
-}
+export const rejection = (reason) => (hasText(`importWhy_${reason}`) ? t(`importWhy_${reason}`) : reasonLabel(reason));
 
 /**
  * Translates one change of a dry run, which the server writes as "FIELD OLD → NEW".
