@@ -6,6 +6,7 @@ import PackageDescription
 /// Code that knows nothing of stock or consensus.
 let support: [Target] = [
     module("Barcodes", in: "Sources/Support"),
+    module("Base64Text", in: "Sources/Support"),
     module("Bytes", in: "Sources/Support"),
     module("CSVText", in: "Sources/Support"),
     module("JSON", in: "Sources/Support"),
@@ -35,7 +36,10 @@ let network: [Target] = [
     module(
         "GRPCWire",
         in: "Sources/Network",
-        imports: ["Bytes", "GRPCCodes", "NetSupport", .nioCore, .nioHPACK, .nioHTTP2, .nioPosix]
+        imports: [
+            "Base64Text", "GRPCCodes", "NetSupport", .nioCore, .nioHPACK, .nioHTTP2, .nioPosix,
+            .protobuf,
+        ]
     ),
 ]
 
@@ -57,7 +61,7 @@ let replication: [Target] = [
 
 /// The rules of the stock ledger, and its database.
 let ledger: [Target] = [
-    module("Invoices", in: "Sources/Ledger", imports: ["JSON", "Ledger", "NFe"]),
+    module("Invoices", in: "Sources/Ledger", imports: ["JSON", "Ledger", "LedgerAPI", "NFe"]),
     module("Ledger", in: "Sources/Ledger", imports: ["Barcodes", "Bytes"]),
     module(
         "LedgerDatabase",
@@ -69,7 +73,10 @@ let ledger: [Target] = [
     module(
         "LedgerQueries",
         in: "Sources/Ledger",
-        imports: ["Barcodes", "Bytes", "CChecksum", "Ledger", "LedgerDatabase", "SQLiteSupport"]
+        imports: [
+            "Barcodes", "Base64Text", "Bytes", "CChecksum", "Ledger", "LedgerDatabase",
+            "SQLiteSupport",
+        ]
     ),
     module(
         "LedgerVerify",
@@ -173,7 +180,8 @@ let node: [Target] = [
         "NodeHTTP",
         in: "Sources/Node",
         imports: [
-            "Access", "Bytes", "CSVText", "Carts", "ChangeFeed", "HTTPCommon", "HTTPSupport",
+            "Access", "Base64Text", "Bytes", "CSVText", "Carts", "ChangeFeed", "HTTPCommon",
+            "HTTPSupport",
             "Invoices", "JSON", "Ledger", "LedgerAPI", "LedgerQueries", "NFe", "NetSupport",
             "NodeInterface", "Raft", "Replica", "Reports", "SQLiteSupport", "WebAssets", .logging,
             .nioCore, .nioHTTP1, .nioPosix, .serviceLifecycle,
@@ -403,8 +411,8 @@ let testing: [Target] = [
     tests(
         "GRPCWireTests",
         imports: [
-            "Bytes", "GRPCWire", "NetSupport", "TestSupport", "Threads", .nioCore, .nioEmbedded,
-            .nioHPACK, .nioPosix,
+            "Base64Text", "Bytes", "GRPCWire", "NetSupport", "TestSupport", "Threads", .nioCore,
+            .nioEmbedded, .nioHPACK, .nioPosix, .protobuf,
         ]
     ),
     tests(
@@ -621,7 +629,8 @@ if Context.environment["BUILD_CONNECTOR"] != nil {
 if Context.environment["BUILD_CORES_ONLY"] != nil {
     let cores = ["Raft", "RaftLog", "Ledger", "LedgerDatabase", "AgentCore"]
     let helpers = [
-        "Bytes", "Threads", "CChecksum", "CLinux", "CSQLite", "CZlib", "Doubles",
+        "Barcodes", "Base64Text", "Bytes", "Threads", "CChecksum", "CLinux", "CSQLite", "CZlib",
+        "Doubles",
         "AgentTesting", "TestSupport", "SQLiteSupport", "LedgerQueries", "LedgerVerify",
     ]
     let kept = cores + cores.map { $0 + "Tests" } + helpers

@@ -1,4 +1,4 @@
-import Bytes
+import Base64Text
 import NIOCore
 import Testing
 
@@ -47,7 +47,7 @@ struct CodecTests {
         #expect(Base64.decode(padded) == bytes)
     }
 
-    @Test(arguments: ["a", "abcde", "ab c", "ab=c", "====", "ab==="])
+    @Test(arguments: ["a", "abcde", "ab c", "ab=c", "====", "ab===", "ab=", "abcd===="])
     func `invalid base64 is rejected`(text: String) {
         #expect(Base64.decode(text) == nil)
     }

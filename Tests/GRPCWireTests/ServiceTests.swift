@@ -1,4 +1,6 @@
+import Foundation
 import NIOCore
+import SwiftProtobuf
 import Synchronization
 import Testing
 
@@ -7,9 +9,7 @@ import Testing
 @Suite
 struct ServiceTests {
     private func request(_ service: String) -> ByteBuffer {
-        var writer = ProtobufWriter()
-        writer.write(service, field: 1)
-        return writer.buffer
+        HealthHealthCheckRequest.with { $0.service = service }.buffer
     }
 
     @Test
@@ -93,28 +93,20 @@ struct ServiceTests {
     /// `a.proto` has package p, `message Outer { message Inner; enum E { V }; field f }` and `service S { rpc M }`.
     /// `b.proto` has no package, and `enum Top { W }`.
     private var descriptors: ByteBuffer {
-        func named(_ name: String, _ parts: [(UInt64, ByteBuffer)] = []) -> ByteBuffer {
-            var writer = ProtobufWriter()
-            writer.write(name, field: 1)
-            for (field, part) in parts { writer.write(part, field: field) }
-            return writer.buffer
+        get throws {
+            let text = """
+                file {
+                  name: "a.proto" package: "p" dependency: "b.proto"
+                  message_type {
+                    name: "Outer" field { name: "f" } nested_type { name: "Inner" }
+                    enum_type { name: "E" value { name: "V" } }
+                  }
+                  service { name: "S" method { name: "M" } }
+                }
+                file { name: "b.proto" enum_type { name: "Top" value { name: "W" } } }
+                """
+            return try Google_Protobuf_FileDescriptorSet(textFormatString: text).buffer
         }
-        let outer = named(
-            "Outer",
-            [(2, named("f")), (3, named("Inner")), (4, named("E", [(2, named("V"))]))]
-        )
-        let a = named(
-            "a.proto",
-            [
-                (2, ByteBuffer(string: "p")), (3, ByteBuffer(string: "b.proto")), (4, outer),
-                (6, named("S", [(2, named("M"))])),
-            ]
-        )
-        let b = named("b.proto", [(5, named("Top", [(2, named("W"))]))])
-        var set = ProtobufWriter()
-        set.write(a, field: 1)
-        set.write(b, field: 1)
-        return set.buffer
     }
 
     @Test(arguments: [
@@ -151,22 +143,18 @@ struct ServiceTests {
                         if case .message(let message) = event { answers.note(message) }
                     }.handle
                 }.get()
-                for (field, text) in [(7, ""), (3, "b.proto"), (4, "no.Such")] as [(UInt64, String)]
-                {
-                    var query = ProtobufWriter()
-                    query.write(text, field: field)
-                    let message = query.buffer
-                    call.run { $0.send(message) }
-                }
+                let requests: [ReflectionServerReflectionRequest] = [
+                    .with { $0.listServices = "" }, .with { $0.fileByFilename = "b.proto" },
+                    .with { $0.fileContainingSymbol = "no.Such" },
+                ]
+                for request in requests { call.run { $0.send(request.buffer) } }
                 let seen = try await answers.wait { $0.count == 3 }
-                let kinds = try seen.map { answer in
-                    var fields: [UInt64] = []
-                    var reader = ProtobufReader(answer)
-                    while let field = try reader.next() { fields.append(field.number) }
-                    return fields
-                }
-                // Each response has `original_request`, followed by the service list, the file descriptor or an error.
-                #expect(kinds == [[2, 6], [2, 4], [2, 7]])
+                    .compactMap { ReflectionServerReflectionResponse($0) }
+                try #require(seen.map(\.originalRequest) == requests)
+                let listed = seen[0].listServicesResponse.service.map(\.name)
+                #expect(Set(listed).isSuperset(of: GRPCReflectionService.serviceNames))
+                #expect(seen[1].fileDescriptorResponse.fileDescriptorProto.count == 1)
+                #expect(seen[2].errorResponse.errorMessage == "no symbol no.Such")
                 call.run { $0.cancel() }
             }
         }

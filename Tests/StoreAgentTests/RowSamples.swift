@@ -131,7 +131,7 @@ struct RowSamples {
             created: LogTime(microseconds: 9)
         )
         (order.state, order.version) = (.ordered, 1)
-        order.expected = CalendarDate("2027-01-31")
+        order.expected = CalendarDate(days: 20_849)
         order.lines = [PurchaseOrderLine(sku: sku(), ordered: 4)]
         return order
     }

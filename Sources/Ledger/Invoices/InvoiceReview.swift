@@ -1,4 +1,5 @@
 package import Ledger
+import LedgerAPI
 package import NFe
 
 /// An invoice matched against the ledger: what booking it would do, and what the user must answer first.

@@ -1,4 +1,4 @@
-import Bytes
+import Base64Text
 import NIOHPACK
 
 /// The application-defined headers or trailers of a call, in wire order.

@@ -1,4 +1,5 @@
 import Ledger
+import LedgerAPI
 
 extension JournalRow {
     /// Returns the day in the number of the row's receipt, if a till of this store has printed one.

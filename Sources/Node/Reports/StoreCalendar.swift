@@ -16,23 +16,17 @@ struct StoreCalendar {
         zone = TimeZones.zone(named: zoneName)
     }
 
-    func day(of time: LogTime) -> Day { day(ofSecond: time.seconds) }
-
-    /// Returns the second at which a day begins.
-    ///
-    /// It searches, because some zones skip or repeat midnight when daylight saving time changes.
-    func start(of day: Day) -> Int64 {
-        var (low, high) = ((day - 1) * Day.seconds, (day + 1) * Day.seconds)
-        while low < high {
-            let middle = low + (high - low) / 2
-            if self.day(ofSecond: middle) < day { low = middle + 1 } else { high = middle }
-        }
-        return low
+    func day(of time: LogTime) -> Day {
+        let offset = zone.secondsFromGMT(for: Date(timeIntervalSince1970: Double(time.seconds)))
+        return (time.seconds + Int64(offset)) / Day.seconds
     }
 
-    private func day(ofSecond second: Int64) -> Day {
-        let offset = zone.secondsFromGMT(for: Date(timeIntervalSince1970: Double(second)))
-        return (second + Int64(offset)) / Day.seconds
+    /// Returns the second at which a day begins, which is later than midnight if the clocks skip midnight.
+    func start(of day: Day) -> Int64 {
+        var calendar = Calendar(identifier: .gregorian)
+        calendar.timeZone = zone
+        let start = calendar.date(from: DateComponents(year: 1970, month: 1, day: 1 + Int(day)))
+        return start.map { Int64($0.timeIntervalSince1970) } ?? day * Day.seconds
     }
 }
 

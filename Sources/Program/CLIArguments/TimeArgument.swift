@@ -43,7 +43,12 @@ package struct TimeArgument: Equatable, Sendable {
             Self.parts(of: date, calendar) == parts
         else { throw ValidationError(missing) }
         let clock = WallClock(seconds: Int(date.timeIntervalSince1970), zone: zone)
-        let moments = hour == nil ? [clock.startOfDay].compactMap(\.self) : clock.moments
+        calendar.timeZone = zone
+        // If the clocks skip midnight, `Calendar` gives the next moment, which must still be on that day.
+        let start = calendar.date(from: Self.components(parts)).flatMap {
+            Self.parts(of: $0, calendar)[..<3] == parts[..<3] ? Int($0.timeIntervalSince1970) : nil
+        }
+        let moments = hour == nil ? [start].compactMap(\.self) : clock.moments
         guard let first = moments.first else {
             throw ValidationError(
                 missing + " in \(owner)'s time zone (\(zone.identifier)), because the clocks "
@@ -119,16 +124,6 @@ private struct WallClock {
 
     /// The moments at which the clocks show this time, earliest first.
     var moments: [Int] { candidates.filter { shown(at: $0) == seconds } }
-
-    /// The first moment of the day that begins at this time, or nil if the zone skips the whole day.
-    var startOfDay: Int? {
-        if let midnight = moments.first { return midnight }
-        // The clocks skip midnight, so search between the candidates for the first minute of the new day.
-        guard let first = candidates.first, let last = candidates.last else { return nil }
-        return stride(from: first, through: last, by: 60).first {
-            seconds..<seconds + Self.day ~= shown(at: $0)
-        }
-    }
 
     /// The zone's offset at a moment, such as `+01:00`.
     func offsetText(at moment: Int) -> String {

@@ -12,15 +12,27 @@ import Testing
 
 @Suite struct `values` {
     @Test(arguments: [
-        (Int64(0), "Thu, 01 Jan 1970 00:00:00 GMT"),
+        (0, "Thu, 01 Jan 1970 00:00:00 GMT"),
         (784_111_777, "Sun, 06 Nov 1994 08:49:37 GMT"),
         (951_782_399, "Mon, 28 Feb 2000 23:59:59 GMT"),
         (951_782_400, "Tue, 29 Feb 2000 00:00:00 GMT"),
         (1_709_251_200, "Fri, 01 Mar 2024 00:00:00 GMT"),
         (4_102_444_799, "Thu, 31 Dec 2099 23:59:59 GMT"),
     ])
-    func `dates are formatted in the standard HTTP format`(seconds: Int64, text: String) {
+    func `dates are formatted in the standard HTTP format`(seconds: Int, text: String) {
         #expect(HTTPDate.text(secondsSince1970: seconds) == text)
+    }
+
+    @Test(arguments: [
+        ("a+b", "a+b"), ("%c3%A9%2F", "é/"), ("%2541", "%41"), ("%00a", "\0a"),
+        ("%EF%BB%BFa", "\u{FEFF}a"), ("%CC%81", "\u{301}"), ("%", nil), ("%4", nil), ("%+1", nil),
+        ("%C3", nil), ("%C0%80", nil), ("%ED%A0%80", nil),
+    ])
+    func `percent-decoding is exact, and refuses bad escapes and bad UTF-8`(
+        text: String,
+        decoded: String?
+    ) {
+        #expect(PercentEncoding.decode(Array(text.utf8)[...]) == decoded)
     }
 
     @Test(arguments: [

@@ -13,7 +13,7 @@ struct CatalogueIndexTests {
     /// Words for titles, each mapped to its sort key.
     private static let words = [
         "Água": "agua", "agulha": "agulha", "Pão": "pao", "PERA": "pera", "Zinco": "zinco",
-        "Øl": "Øl",
+        "Øl": "Øl", "Čaj": "caj",
     ]
     private static let attributes = ["kind:food", "kind:tool", "size:1", "size:2", "size:a:b"]
 

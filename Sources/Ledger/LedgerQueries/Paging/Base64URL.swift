@@ -1,4 +1,4 @@
-import Bytes
+import Base64Text
 
 /// The URL-safe Base64 encoding (RFC 4648, section 5), without padding.
 enum Base64URL {

@@ -1,3 +1,5 @@
+import Foundation
+
 /// Generates alternative spellings of a search word.
 ///
 /// Some results are not real words, which is harmless because they match nothing in the index.
@@ -7,23 +9,30 @@ enum Spelling {
         ("", "s"), ("", "es"), ("y", "ies"), ("f", "ves"), ("fe", "ves"), ("m", "ns"), ("l", "is"),
         ("il", "is"), ("ao", "oes"), ("ao", "aes"),
     ]
-    private static let accented = "áàâãäçéèêëíìîïñóòôõöúùûü"
-    private static let plain = "aaaaaceeeeiiiinooooouuuu"
-    private static let plainLetters = Dictionary(uniqueKeysWithValues: zip(accented, plain))
 
-    private static func folded(_ word: String) -> [Character] {
-        word.lowercased().map { plainLetters[$0] ?? $0 }
+    /// The unaccented ASCII letter for each of the Latin letters U+00C0…U+017F, if it has one.
+    ///
+    /// Calling Foundation for each title would cost two microseconds, and would also change Greek and Cyrillic
+    /// letters, whose accents SQLite's index keeps.
+    private static let plainBytes = (0xC0...0x17F).compactMap(Unicode.Scalar.init).map { letter in
+        let plain = String(letter).lowercased().folding(options: .diacriticInsensitive, locale: nil)
+        return plain.utf8.count == 1 ? plain.utf8.first : nil
     }
 
-    /// The unaccented ASCII letter for each of U+00C0…U+00FF, indexed by the low six bits of its second UTF-8 byte.
-    private static let plainBytes = (0xC0...0xFF).map { (letter: UInt8) in
-        plainLetters[Character(Character(Unicode.Scalar(letter)).lowercased())]?.asciiValue
+    private static func folded(_ word: String) -> String {
+        var bytes: [UInt8] = []
+        let composed = word.lowercased().precomposedStringWithCanonicalMapping
+        Array(composed.utf8).withUnsafeBytes { fold($0, into: &bytes) }
+        return String(decoding: bytes, as: UTF8.self)
     }
 
     /// Appends the text in lower case without accents, for sorting; raw bytes would put Água after Zinco.
     static func fold(_ text: UnsafeRawBufferPointer, into folded: inout [UInt8]) {
         for byte in text {
-            if folded.last == 0xC3, let plain = plainBytes[Int(byte & 0x3F)] {
+            // In UTF-8, those letters begin with one of three bytes.
+            if let lead = folded.last, 0xC3...0xC5 ~= lead,
+                let plain = plainBytes[Int(lead - 0xC3) << 6 | Int(byte & 0x3F)]
+            {
                 folded[folded.count - 1] = plain
             } else {
                 let isCapital = (UInt8(ascii: "A")...UInt8(ascii: "Z")).contains(byte)
@@ -34,7 +43,7 @@ enum Spelling {
 
     /// Returns the possible singular and plural forms of a word.
     static func numbers(of word: String) -> [String] {
-        let word = String(folded(word))
+        let word = folded(word)
         guard word.count >= 3 else { return [] }
         return endings.flatMap { [($0, $1), ($1, $0)] }
             .filter { word.hasSuffix($0.0) }
@@ -46,7 +55,7 @@ enum Spelling {
     ///
     /// Short words and words with digits get none, because their variants would mean something else.
     static func neighbours(of word: String) -> [String] {
-        let letters = folded(word)
+        let letters = Array(folded(word))
         guard (4...20).contains(letters.count), letters.allSatisfy(\.isLetter) else { return [] }
         var found: [String] = []
         for index in 0...letters.count {

@@ -1,4 +1,4 @@
-import Bytes
+import Base64Text
 import NIOHPACK
 
 /// Builds and parses the header blocks of responses, including the status that they carry.

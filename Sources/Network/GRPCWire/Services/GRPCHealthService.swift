@@ -2,8 +2,6 @@ import NIOCore
 import Synchronization
 
 /// The standard health service, `grpc.health.v1.Health`, whose statuses may be set from any thread.
-///
-/// Its messages have one field each, so they are encoded by hand.
 package final class GRPCHealthService: Sendable {
     /// The health of a service, with the raw values that the protocol defines.
     package enum ServingStatus: UInt8, Sendable {
@@ -76,7 +74,7 @@ package final class GRPCHealthService: Sendable {
     /// Adds the service's methods to a router.
     package func register(in router: inout GRPCRouter) {
         router.unary("/\(Self.serviceName)/Check") { request, call in
-            guard let service = Self.serviceName(in: request) else {
+            guard let service = HealthHealthCheckRequest(request)?.service else {
                 call.fail(GRPCStatus(.invalidArgument, "malformed HealthCheckRequest"))
                 return
             }
@@ -87,7 +85,7 @@ package final class GRPCHealthService: Sendable {
             }
         }
         router.serverStreaming("/\(Self.serviceName)/Watch") { request, call in
-            guard let service = Self.serviceName(in: request) else {
+            guard let service = HealthHealthCheckRequest(request)?.service else {
                 call.fail(GRPCStatus(.invalidArgument, "malformed HealthCheckRequest"))
                 return
             }
@@ -131,23 +129,8 @@ package final class GRPCHealthService: Sendable {
     }
 
     private static func encode(_ status: ServingStatus) -> ByteBuffer {
-        var writer = ProtobufWriter()
-        if status != .unknown { writer.write(UInt64(status.rawValue), field: 1) }
-        return writer.buffer
-    }
-
-    private static func serviceName(in request: ByteBuffer) -> String? {
-        var reader = ProtobufReader(request)
-        var name = ""
-        do throws(ProtobufReader.Malformed) {
-            while let field = try reader.next() {
-                if field.number == 1, case .bytes(let bytes) = field.value {
-                    name = String(buffer: bytes)
-                }
-            }
-        } catch {
-            return nil
-        }
-        return name
+        var response = HealthHealthCheckResponse()
+        response.status = .init(rawValue: Int(status.rawValue)) ?? .unknown
+        return response.buffer
     }
 }

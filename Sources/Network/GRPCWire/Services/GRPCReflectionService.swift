@@ -1,8 +1,10 @@
+import Foundation
 package import NIOCore
+import SwiftProtobuf
 
 /// Server reflection, v1 and v1alpha, from the descriptors that `protoc --descriptor_set_out --include_imports` writes.
 ///
-/// Both versions use the same few messages, so those are encoded by hand.
+/// Both versions use the same few messages, so the types of v1 serve both.
 package struct GRPCReflectionService: Sendable {
     /// The bytes aren't a `FileDescriptorSet`.
     package struct MalformedDescriptors: Error {}
@@ -30,14 +32,14 @@ package struct GRPCReflectionService: Sendable {
             router.streaming("/\(service)/ServerReflectionInfo") { [self] call in
                 call.onEvent = { [unowned call] event in
                     switch event {
-                    case .message(let request):
-                        guard let answer = answer(to: request, listing: listed) else {
+                    case .message(let bytes):
+                        guard let request = ReflectionServerReflectionRequest(bytes) else {
                             call.fail(
                                 GRPCStatus(.invalidArgument, "malformed ServerReflectionRequest")
                             )
                             return
                         }
-                        call.send(answer)
+                        call.send(answer(to: request, listing: listed).buffer)
                         if !call.isWritable { call.pauseReading() }
                     case .writable: call.resumeReading()
                     case .requestsEnded, .draining: call.finish()
@@ -48,75 +50,30 @@ package struct GRPCReflectionService: Sendable {
         }
     }
 
-    /// Returns the serialized `ServerReflectionResponse`, or nil if the request is malformed.
-    private func answer(to request: ByteBuffer, listing services: [String]) -> ByteBuffer? {
-        var host: ByteBuffer?
-        var query: (field: UInt64, text: String)?
-        var reader = ProtobufReader(request)
-        do throws(ProtobufReader.Malformed) {
-            while let field = try reader.next() {
-                guard case .bytes(let bytes) = field.value else { continue }
-                if field.number == 1 {
-                    host = bytes
-                } else {
-                    query = (field.number, String(buffer: bytes))
-                }
+    private func answer(
+        to request: ReflectionServerReflectionRequest,
+        listing services: [String]
+    ) -> ReflectionServerReflectionResponse {
+        var response = ReflectionServerReflectionResponse()
+        response.validHost = request.host
+        response.originalRequest = request
+        func fail(_ code: StatusCode, _ message: String) {
+            response.errorResponse.errorCode = Int32(code.rawValue)
+            response.errorResponse.errorMessage = message
+        }
+        func send(_ files: [Data]?, otherwise message: String) {
+            guard let files else { return fail(.notFound, message) }
+            response.fileDescriptorResponse.fileDescriptorProto = files
+        }
+        switch request.messageRequest {
+        case .fileByFilename(let name): send(index.files(named: name), otherwise: "no file \(name)")
+        case .fileContainingSymbol(let symbol):
+            send(index.files(defining: symbol), otherwise: "no symbol \(symbol)")
+        case .listServices:
+            response.listServicesResponse.service = services.map { name in .with { $0.name = name }
             }
-        } catch {
-            return nil
+        default: fail(.unimplemented, "extensions are not supported")
         }
-        var writer = ProtobufWriter()
-        // Fields 1 and 2 are `valid_host` and `original_request`.
-        if let host { writer.write(host, field: 1) }
-        writer.write(request, field: 2)
-        switch query {
-        case (3, let name)?:
-            writeFiles(index.files(named: name), otherwise: "no file \(name)", to: &writer)
-        case (4, let symbol)?:
-            writeFiles(index.files(defining: symbol), otherwise: "no symbol \(symbol)", to: &writer)
-        case (7, _)?:
-            writeServices(services, to: &writer)
-        default:
-            writeError(.unimplemented, "extensions are not supported", to: &writer)
-        }
-        return writer.buffer
-    }
-
-    private func writeFiles(
-        _ files: [ByteBuffer]?,
-        otherwise message: String,
-        to writer: inout ProtobufWriter
-    ) {
-        guard let files else {
-            writeError(.notFound, message, to: &writer)
-            return
-        }
-        var response = ProtobufWriter()
-        for file in files { response.write(file, field: 1) }
-        // Field 4 is `file_descriptor_response`.
-        writer.write(response.buffer, field: 4)
-    }
-
-    private func writeServices(_ services: [String], to writer: inout ProtobufWriter) {
-        var response = ProtobufWriter()
-        for service in services {
-            var entry = ProtobufWriter()
-            entry.write(service, field: 1)
-            response.write(entry.buffer, field: 1)
-        }
-        // Field 6 is `list_services_response`.
-        writer.write(response.buffer, field: 6)
-    }
-
-    private func writeError(
-        _ code: StatusCode,
-        _ message: String,
-        to writer: inout ProtobufWriter
-    ) {
-        var response = ProtobufWriter()
-        response.write(UInt64(code.rawValue), field: 1)
-        response.write(message, field: 2)
-        // Field 7 is `error_response`.
-        writer.write(response.buffer, field: 7)
+        return response
     }
 }

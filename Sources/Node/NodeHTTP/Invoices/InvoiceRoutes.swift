@@ -1,4 +1,4 @@
-import Bytes
+import Base64Text
 import HTTPCommon
 import HTTPSupport
 import Invoices

@@ -1,6 +1,7 @@
 import HTTPCommon
 import HTTPSupport
 import Ledger
+import LedgerAPI
 import LedgerQueries
 import NIOCore
 import NodeInterface

@@ -3,6 +3,7 @@ import HTTPCommon
 import HTTPSupport
 import JSON
 import Ledger
+import LedgerAPI
 import LedgerQueries
 import NIOCore
 import NodeInterface

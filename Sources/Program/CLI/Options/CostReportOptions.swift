@@ -4,6 +4,7 @@ import CLIOutput
 import CSVText
 import JSON
 import Ledger
+import LedgerAPI
 import LedgerClient
 import ProcessSupport
 

@@ -1,6 +1,7 @@
 import CLIOutput
 import Foundation
 package import Ledger
+import LedgerAPI
 import LedgerClient
 import ProcessSupport
 package import Tabular
