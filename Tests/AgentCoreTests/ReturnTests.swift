@@ -164,7 +164,7 @@ import Testing
     }
 
     @Test(arguments: [false, true])
-    mutating func `a cluster that can't check returns gets a fact that earlier releases can read`(
+    mutating func `a cluster that can't check returns gets a fact`(
         findsSales: Bool
     ) throws {
         let request = shop.refundRequest(.sale(try shop.sellPaid(1)), 1, 250)
@@ -176,7 +176,7 @@ import Testing
         }
         let row = try #require(shop.core.rows.fact(answering: request.id))
         let fact = try #require(EntryFactCodec().decode(row.fact, at: Shop.location))
-        #expect(fact.featureVersion < .thirdRelease)
+        #expect(fact.command.kind == .returnGoods)
         #expect(!shop.core.status().isCutOff)
     }
 

@@ -69,16 +69,12 @@ import Testing
         #expect(reasons == words.map { isInForce ? $0 : nil })
     }
 
-    @Test func `a manager's grant needs the newest feature version, and reaches every location`()
+    @Test func `a manager's grant reaches every location`()
         throws
     {
         var scene = Scene.stocked()
         scene.featureVersion = .newest
         let command = Command.setAccess(SetAccess(name: Self.till, as: .manager))
-        #expect(command.featureVersion == .thirdRelease)
-        #expect(
-            Command.setAccess(SetAccess(name: Self.till, as: .operator)).featureVersion == .access
-        )
         scene.run(command)
         #expect(scene.state.journal.last?.reason?.text == "GRANT_MANAGER")
         let manager = try #require(grant(scene))

@@ -243,10 +243,9 @@ extension Scene {
     }
 
     @Test(arguments: [Command.open(at: 1), .buy(.line(1), for: 1)])
-    func `a command with a cost needs the newest feature version, and survives encoding`(
+    func `a command with a cost survives encoding`(
         command: Command
     ) throws {
-        #expect(command.featureVersion == .thirdRelease)
         let entry = LedgerEntry.request(Request(command), stamp: LogTime(microseconds: 1))
         var bytes: [UInt8] = []
         entry.encode(into: &bytes)

@@ -27,7 +27,6 @@ import Testing
             var bytes: [UInt8] = []
             entry.encode(into: &bytes)
             #expect(try LedgerEntry.decode(bytes.span.bytes) == entry)
-            #expect(Request(.upsertLocation(edit)).level == .thirdRelease)
         }
         scene.run(.upsertLocation(Self.described()), .location(.north), .upsertLocation(clear))
         var expected = Self.described().values

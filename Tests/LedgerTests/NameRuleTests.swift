@@ -27,7 +27,6 @@ import Testing
             return
         }
         #expect(read == request)
-        #expect(request.level == (isPlain ? .first : .articleNames))
     }
 
     /// Rejects SKUs that people could confuse, such as those with outer or double spaces or with decomposed accents.

@@ -48,7 +48,7 @@ import Testing
 
     @Test(arguments: [false, true])
     func
-        `a command needs the shops feature version only if it uses those fields, and survives encoding`(
+        `a command survives encoding, with and without those fields`(
             isNew: Bool
         ) throws
     {
@@ -58,7 +58,6 @@ import Testing
                 actor: Actor(unchecked: "a"),
                 command: command
             )
-            #expect((request.level == .shops) == isNew, "\(command)")
             let entry = LedgerEntry.request(request, stamp: LogTime(microseconds: 1))
             var bytes: [UInt8] = []
             entry.encode(into: &bytes)

@@ -1,7 +1,7 @@
 /// The set of features that a node must support to apply a log entry; each version adds to the previous one.
 ///
 /// An entry that needs a newer version is written only once all members are known to support it. From then on, nodes
-/// without that support can't join.
+/// without that support can't join. The versions below ``oldestWritten`` only select the rules for old entries.
 public enum FeatureVersion: UInt8, Comparable, CaseIterable, Sendable {
     /// The original set of commands and fields.
     case first = 0
@@ -28,7 +28,7 @@ public enum FeatureVersion: UInt8, Comparable, CaseIterable, Sendable {
     /// The newest feature version that this release supports.
     public static let newest = allCases[allCases.count - 1]
 
-    /// The oldest feature version at which a node takes writes; the older ones remain for replay.
+    /// The oldest feature version at which a node takes writes.
     public static let oldestWritten = thirdRelease
 
     /// Converts the version in a cluster's membership; a node halts before it applies one that it doesn't know.
@@ -46,16 +46,4 @@ extension Command {
         default: false
         }
     }
-}
-
-extension Fact {
-    package var featureVersion: FeatureVersion {
-        if handlesMeasured { return .thirdRelease }
-        guard payment != nil else { return command.featureVersion }
-        return max(command.kind == .fulfill ? .thirdRelease : .shops, command.featureVersion)
-    }
-}
-
-extension SKU {
-    var featureVersion: FeatureVersion { NameRule.plain.accepts(text) ? .first : .articleNames }
 }

@@ -57,30 +57,27 @@ package final class ReplicaNode: LedgerNode {
         }
         // A creator's time zone is only a default, so it must not stop a request during an upgrade.
         let requests = version < .fourthRelease ? requests.map(\.withoutLocalTime) : requests
-        if version < .newest, requests.contains(where: { $0.level > version }) {
+        if version < .newest, requests.contains(where: { $0.command.featureVersion > version }) {
             return require(.newest, deadline: deadline) { [self] failure in
                 guard let failure else {
-                    return submit(requests, options, at: .newest, deadline: deadline, completion)
+                    return submit(requests, options, deadline: deadline, completion)
                 }
                 for index in requests.indices { completion(index, failure) }
             }
         }
-        submit(requests, options, at: version, deadline: deadline, completion)
+        submit(requests, options, deadline: deadline, completion)
     }
 
     private func submit(
         _ requests: [Request],
         _ options: SubmitOptions,
-        at version: FeatureVersion,
         deadline: NIODeadline,
         _ completion: @escaping @Sendable (Int, SubmitResult) -> Void
     ) {
-        let requests = requests.movingKeptLines
         guard requests.contains(where: { !$0.command.returnedTo.isEmpty }) else {
             return commit(requests, options, deadline: deadline, completion)
         }
-        attachDocuments(to: requests, at: version.rawValue, deadline: deadline) {
-            [self] _, result in
+        attachDocuments(to: requests, deadline: deadline) { [self] _, result in
             switch result {
             case .success(let requests):
                 commit(requests, options, deadline: deadline, completion)
@@ -151,7 +148,7 @@ package final class ReplicaNode: LedgerNode {
                 return completion(.failure(.overloaded))
             }
             loop.reads.dryRunBytes += bytes
-            dryRun(request.handlingMeasured, deadline: deadline) { [self] result in
+            dryRun(request.withCurrentFlags, deadline: deadline) { [self] result in
                 self.loop.value.reads.dryRunBytes -= bytes
                 completion(result.map(shared.measures.labelling))
             }
@@ -186,8 +183,7 @@ package final class ReplicaNode: LedgerNode {
         deadline: NIODeadline,
         completion: @escaping @Sendable (Result<Answer, ReadFailure>) -> Void
     ) {
-        let level = loop.value.withCore { $0.featureVersion }
-        attachDocuments(to: [request], at: level, deadline: deadline) { loop, result in
+        attachDocuments(to: [request], deadline: deadline) { loop, result in
             switch result {
             case .success(let whole):
                 let request = loop.addingLocalTime(to: whole[0])

@@ -47,7 +47,6 @@ import Testing
             var expected = bytes(.request(request, stamp: stamp))
             expected[1] = kind
             request.movesUnchangedLines = true
-            #expect(request.level == .keptLines)
             #expect(bytes(.request(request, stamp: stamp)) == expected)
             #expect(try decode(expected) == .request(request, stamp: stamp))
         }
@@ -84,7 +83,6 @@ import Testing
         var expected = bytes(.request(request, stamp: LogTime(microseconds: 1)))
         expected[1] += 32
         request.skipsRecall = true
-        #expect(request.level == .thirdRelease)
         let entry = LedgerEntry.request(request, stamp: LogTime(microseconds: 1))
         #expect(bytes(entry) == expected)
         #expect(try decode(expected) == entry)

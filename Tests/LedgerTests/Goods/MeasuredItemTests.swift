@@ -199,11 +199,4 @@ import Testing
         (fact.totals, fact.handlesMeasured) = ([870], false)
         #expect(fact.violations(at: .north).map(\.field) == ["totals"])
     }
-
-    @Test func `only a request that uses a new field needs the new feature version`() {
-        var request = Request(.item(.apple))
-        #expect(request.level == .first && Request(.ham()).level == .thirdRelease)
-        request.handlesMeasured = true
-        #expect(request.level == .thirdRelease)
-    }
 }

@@ -69,12 +69,4 @@ import Testing
         #expect(try scene.reservation(.first).payment?.reference == Self.payment)
         try scene.expectSoundJournal()
     }
-
-    @Test func `MarkPaid requires the thirdRelease feature version, even inside a batch`() {
-        for command in [pay, .batch(Batch(commands: [confirm, pay]))] {
-            let id = RequestID(unchecked: "r")
-            let request = Request(id: id, actor: Actor(unchecked: "a"), command: command)
-            #expect(request.level == .thirdRelease)
-        }
-    }
 }

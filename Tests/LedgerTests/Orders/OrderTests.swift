@@ -36,15 +36,4 @@ import Testing
         )
         #expect(try scene.reservation(.first).orderReference == .order)
     }
-
-    @Test func `Confirm needs a newer feature version only if it has a recipient`() {
-        let levels = [nil, ana].map { recipient in
-            Request(
-                id: RequestID(unchecked: "r"),
-                actor: Actor(unchecked: "a"),
-                command: .confirm(Confirm(reservation: .first, recipient: recipient))
-            ).level
-        }
-        #expect(levels == [.first, .shops])
-    }
 }

@@ -167,10 +167,7 @@ import Testing
             .reservation(try old.reservation(.first)),
             asOf: old.state.header.logTime
         )
-        #expect(copy.prepared(for: .pacedExpiry) == copy)
-        #expect(
-            !copy.prepared(for: .thirdRelease).document.outcome.encoded.contains("Quillon".utf8)
-        )
+        #expect(!copy.document.redacted.outcome.encoded.contains("Quillon".utf8))
         var (scene, request) = (scene, Request(.back(of: .reservation(.first), .back(1))))
         request.copies = [copy]
         #expect(!scene.send(request).outcome.isRefusal && rowsWithText(scene) == 0)

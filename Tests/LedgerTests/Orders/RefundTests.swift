@@ -177,19 +177,6 @@ import Testing
         #expect(try sale() == Sale(id: .sale, lines: lines, version: 2) && scene.mismatches == [])
     }
 
-    @Test
-    mutating func `a copy of a sale needs the newest feature version only if it keeps its receipt`()
-        throws
-    {
-        scene.report(&chain, .paidSale(2))
-        var request = Request(.back(.back(1)))
-        let copy = DocumentSnapshot(.sale(try sale()), asOf: scene.state.header.logTime)
-        for version in [FeatureVersion.retention, .thirdRelease] {
-            request.copies = [copy.prepared(for: version)]
-            #expect(request.level == version)
-        }
-    }
-
     @Test func `a negative refund is invalid, and so is a refund inside a fact's command`() {
         #expect(
             Request(.refund(-1, for: .back(1))).validate().map(\.field) == ["refund.tenders.amount"]

@@ -52,7 +52,6 @@ extension SetAccess: LedgerCommand {
     static var journalKind: JournalRow.Kind { .setAccess }
     static var scope: CommandScope { .alone }
     package var command: Command { .setAccess(self) }
-    var featureVersion: FeatureVersion { isManager ? .thirdRelease : .access }
     var reach: Set<CommandReach>? { nil }
     var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote(document: Reference(to: name)) }

@@ -46,10 +46,4 @@ extension EntityEdit {
         next.version = (current?.version ?? 0) + 1
         return next
     }
-
-    /// The feature version that introduced the newest field that the edit uses.
-    var fieldsVersion: FeatureVersion {
-        guard !fields.isEmpty || values.mayHaveLaterFields else { return .first }
-        return Values.fields.last { names($0) || $0.isPresent(in: values) }?.level ?? .first
-    }
 }

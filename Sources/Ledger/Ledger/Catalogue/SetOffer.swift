@@ -79,7 +79,6 @@ extension SetOffer: LedgerCommand {
     static var journalKind: JournalRow.Kind { .setOffer }
     static var scope: CommandScope { .batchable }
     package var command: Command { .setOffer(self) }
-    var featureVersion: FeatureVersion { sku.featureVersion }
     var reach: Set<CommandReach>? { [.location(location)] }
     var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote() }

@@ -76,9 +76,6 @@ extension UpsertItem: LedgerCommand {
     static var journalKind: JournalRow.Kind { .upsertItem }
     static var scope: CommandScope { .batchable }
     package var command: Command { .upsertItem(self) }
-    var featureVersion: FeatureVersion {
-        addsCodes ? .shops : max(fieldsVersion, values.sku.featureVersion)
-    }
     var reach: Set<CommandReach>? {
         // Stores may add barcodes, because unknown codes are found at tills and adding one overwrites nothing.
         onlyAddsCodes ? [] : nil

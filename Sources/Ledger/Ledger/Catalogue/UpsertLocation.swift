@@ -72,7 +72,6 @@ extension UpsertLocation: LedgerCommand {
     static var journalKind: JournalRow.Kind { .upsertLocation }
     static var scope: CommandScope { .batchable }
     package var command: Command { .upsertLocation(self) }
-    var featureVersion: FeatureVersion { fieldsVersion }
     var reach: Set<CommandReach>? { nil }
     var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote(document: Reference(to: values.id)) }

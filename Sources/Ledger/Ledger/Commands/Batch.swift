@@ -12,7 +12,7 @@ extension Batch: LedgerCommand {
     static var journalKind: JournalRow.Kind { .batch }
     static var scope: CommandScope { .batchable }
     package var command: Command { .batch(self) }
-    var featureVersion: FeatureVersion { commands.map(\.featureVersion).max() ?? .first }
+    var featureVersion: FeatureVersion { commands.map(\.featureVersion).max() ?? .oldestWritten }
     var reach: Set<CommandReach>? {
         var reach: Set<CommandReach> = []
         for command in commands {

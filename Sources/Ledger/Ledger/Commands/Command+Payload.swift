@@ -34,7 +34,8 @@ extension Command {
         return query(Query())
     }
 
-    var featureVersion: FeatureVersion {
+    /// The feature version that the cluster must have before the command may enter its log.
+    package var featureVersion: FeatureVersion {
         struct Query: CommandVisitor {
             func visit(_ command: some LedgerCommand) -> FeatureVersion {
                 command.numberedFields.isEmpty ? command.featureVersion : .fourthRelease

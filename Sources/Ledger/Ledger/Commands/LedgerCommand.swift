@@ -16,7 +16,7 @@ protocol LedgerCommand: CommandPayload, HasNumberedFields {
     /// The kind of the command's journal rows, which is also the command's tag in the log.
     static var journalKind: JournalRow.Kind { get }
     static var scope: CommandScope { get }
-    /// The oldest feature version that can decode and apply the command, apart from its numbered fields.
+    /// The version that introduced the command; one that is new in this release must override the default.
     var featureVersion: FeatureVersion { get }
     /// The resources that a store must own to send the command, or nil if no store may send it.
     var reach: Set<CommandReach>? { get }
@@ -54,6 +54,7 @@ protocol LedgerCommand: CommandPayload, HasNumberedFields {
 }
 
 extension LedgerCommand {
+    var featureVersion: FeatureVersion { .oldestWritten }
     var hasOptions: Bool { false }
     var numberedFields: NumberedFields { NumberedFields() }
     mutating func read(_ fields: NumberedFields) throws(LedgerCodecError) {}

@@ -42,24 +42,6 @@ extension StockLine {
     }
 }
 
-/// A line of a command that names an item.
-protocol LineWithSKU {
-    var sku: SKU { get }
-}
-
-extension StockLine: LineWithSKU {}
-extension ItemLine: LineWithSKU {}
-extension ReturnLine: LineWithSKU {}
-extension CountLine: LineWithSKU {}
-extension ArrivalLine: LineWithSKU {}
-
-extension Array where Element: LineWithSKU {
-    /// The feature version that a node needs to read the SKUs of these lines.
-    var featureVersion: FeatureVersion {
-        allSatisfy { $0.sku.featureVersion == .first } ? .first : .articleNames
-    }
-}
-
 extension [StockLine] {
     var locations: Set<CommandReach> { Set(map { .location($0.location) }) }
 }

@@ -10,8 +10,8 @@ public struct Request: Equatable, Sendable {
     package var copies: [DocumentSnapshot]
     /// Whether a hold that replaces another also records movements for its unchanged lines.
     ///
-    /// The node that receives the request sets this, because reservations are searched for by their movements. Entries
-    /// without the flag must still be applied exactly as older releases apply them.
+    /// A node sets this, because reservations are searched for by their movements. Old entries lack it, and must replay
+    /// to the same movements.
     package var movesUnchangedLines: Bool
     /// Whether to decide the request without a recall, because stores did not return their allotments in time.
     ///
@@ -34,14 +34,5 @@ public struct Request: Equatable, Sendable {
     ) {
         (self.id, self.actor, self.command) = (id, actor, command)
         (self.copies, self.movesUnchangedLines) = (copies, movesUnchangedLines)
-    }
-}
-
-extension Request {
-    /// The feature version that a node needs to decode the request.
-    public var level: FeatureVersion {
-        if skipsRecall || handlesMeasured { return .thirdRelease }
-        let ofCommand = max(command.featureVersion, movesUnchangedLines ? .keptLines : .first)
-        return copies.reduce(ofCommand) { max($0, $1.featureVersion) }
     }
 }

@@ -35,7 +35,6 @@ extension SetOpeningCost: LedgerCommand {
     static var journalKind: JournalRow.Kind { .setOpeningCost }
     static var scope: CommandScope { .batchable }
     package var command: Command { .setOpeningCost(self) }
-    var featureVersion: FeatureVersion { .thirdRelease }
     var reach: Set<CommandReach>? { nil }
     var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote(document: document) }

@@ -55,7 +55,6 @@ extension BookPaidOrder: LedgerCommand {
     static var scope: CommandScope { .alone }
 
     package var command: Command { .bookPaidOrder(self) }
-    var featureVersion: FeatureVersion { .thirdRelease }
     var reach: Set<CommandReach>? { stockLines.locations }
     var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote(document: number) }

@@ -18,7 +18,6 @@ extension EraseRecipients: LedgerCommand {
     static var scope: CommandScope { .alone }
 
     package var command: Command { .eraseRecipients(self) }
-    var featureVersion: FeatureVersion { .thirdRelease }
     var reach: Set<CommandReach>? { nil }
     var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote(reason: reason) }

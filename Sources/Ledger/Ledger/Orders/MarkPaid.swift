@@ -15,7 +15,6 @@ extension MarkPaid: LedgerCommand {
     static var journalKind: JournalRow.Kind { .markPaid }
     static var scope: CommandScope { .batchable }
     package var command: Command { .markPaid(self) }
-    var featureVersion: FeatureVersion { .thirdRelease }
     var reach: Set<CommandReach>? { [.reservation(reservation)] }
     var namedDocuments: [Document.Name] { [.reservation(reservation)] }
     var journalNote: JournalNote { JournalNote(document: payment) }

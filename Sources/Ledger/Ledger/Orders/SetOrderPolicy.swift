@@ -40,7 +40,6 @@ extension SetOrderPolicy: LedgerCommand {
     static var scope: CommandScope { .alone }
 
     package var command: Command { .setOrderPolicy(self) }
-    var featureVersion: FeatureVersion { .thirdRelease }
     var reach: Set<CommandReach>? { nil }
     var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote() }

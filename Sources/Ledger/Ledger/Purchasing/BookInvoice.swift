@@ -84,7 +84,6 @@ extension BookInvoice: LedgerCommand, PlacesOrder {
     static var journalKind: JournalRow.Kind { .bookInvoice }
     static var scope: CommandScope { .batchable }
     package var command: Command { .bookInvoice(self) }
-    var featureVersion: FeatureVersion { .thirdRelease }
     var reach: Set<CommandReach>? { nil }
     var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote(document: order.map(Reference.init(to:))) }

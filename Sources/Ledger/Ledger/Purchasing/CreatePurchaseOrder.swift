@@ -50,7 +50,6 @@ extension CreatePurchaseOrder: LedgerCommand, PlacesOrder {
     static var journalKind: JournalRow.Kind { .createPurchaseOrder }
     static var scope: CommandScope { .batchable }
     package var command: Command { .createPurchaseOrder(self) }
-    var featureVersion: FeatureVersion { .thirdRelease }
     var reach: Set<CommandReach>? { nil }
     var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote() }

@@ -43,7 +43,6 @@ extension ReceivePurchase: FactCommand {
     static var journalKind: JournalRow.Kind { .receivePurchase }
     static var scope: CommandScope { .batchable }
     package var command: Command { .receivePurchase(self) }
-    var featureVersion: FeatureVersion { .thirdRelease }
     var reach: Set<CommandReach>? { [.location(location)] }
     var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote(document: Reference(to: order)) }

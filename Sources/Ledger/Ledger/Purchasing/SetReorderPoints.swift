@@ -25,7 +25,6 @@ extension SetReorderPoints: LedgerCommand {
     static var journalKind: JournalRow.Kind { .setReorderPoints }
     static var scope: CommandScope { .batchable }
     package var command: Command { .setReorderPoints(self) }
-    var featureVersion: FeatureVersion { .thirdRelease }
     var reach: Set<CommandReach>? { Set(points.map { .location($0.location) }) }
     var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote() }

@@ -45,7 +45,6 @@ extension SetSupplier: LedgerCommand {
     static var journalKind: JournalRow.Kind { .setSupplier }
     static var scope: CommandScope { .batchable }
     package var command: Command { .setSupplier(self) }
-    var featureVersion: FeatureVersion { .thirdRelease }
     var reach: Set<CommandReach>? { nil }
     var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote(document: Reference(to: supplier)) }

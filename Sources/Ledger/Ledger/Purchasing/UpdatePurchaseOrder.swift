@@ -44,7 +44,6 @@ extension UpdatePurchaseOrder: LedgerCommand, PlacesOrder {
     static var journalKind: JournalRow.Kind { .updatePurchaseOrder }
     static var scope: CommandScope { .batchable }
     package var command: Command { .updatePurchaseOrder(self) }
-    var featureVersion: FeatureVersion { .thirdRelease }
     var reach: Set<CommandReach>? { nil }
     var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote(document: Reference(to: order)) }

@@ -39,9 +39,6 @@ extension Confirm: LedgerCommand {
     static var journalKind: JournalRow.Kind { .confirm }
     static var scope: CommandScope { .batchable }
     package var command: Command { .confirm(self) }
-    var featureVersion: FeatureVersion {
-        !expectedPrices.isEmpty ? .thirdRelease : recipient == nil ? .first : .shops
-    }
     var reach: Set<CommandReach>? { [.reservation(reservation)] }
     var namedDocuments: [Document.Name] { [.reservation(reservation)] }
     var journalNote: JournalNote { JournalNote(document: order) }

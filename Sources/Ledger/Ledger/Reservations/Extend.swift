@@ -13,7 +13,6 @@ extension Extend: LedgerCommand {
     static var journalKind: JournalRow.Kind { .extend }
     static var scope: CommandScope { .batchable }
     package var command: Command { .extend(self) }
-    var featureVersion: FeatureVersion { .first }
     var reach: Set<CommandReach>? { [.reservation(reservation)] }
     var namedDocuments: [Document.Name] { [.reservation(reservation)] }
     var journalNote: JournalNote { JournalNote() }

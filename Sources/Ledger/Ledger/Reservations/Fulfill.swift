@@ -16,7 +16,6 @@ extension Fulfill: FactCommand {
     static var journalKind: JournalRow.Kind { .fulfill }
     static var scope: CommandScope { .batchable }
     package var command: Command { .fulfill(self) }
-    var featureVersion: FeatureVersion { releasesRest ? .thirdRelease : lines.featureVersion }
     var reach: Set<CommandReach>? { [.reservation(reservation)] }
     var namedDocuments: [Document.Name] { [.reservation(reservation)] }
     var journalNote: JournalNote { JournalNote() }

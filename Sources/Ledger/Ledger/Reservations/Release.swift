@@ -24,7 +24,6 @@ extension Release: LedgerCommand {
     static var journalKind: JournalRow.Kind { .release }
     static var scope: CommandScope { .batchable }
     package var command: Command { .release(self) }
-    var featureVersion: FeatureVersion { ifOverdue ? .thirdRelease : lines.featureVersion }
     var reach: Set<CommandReach>? { [.reservation(reservation)] }
     var namedDocuments: [Document.Name] { [.reservation(reservation)] }
     var journalNote: JournalNote { JournalNote(reason: reason ?? (ifOverdue ? .unpaid : nil)) }

@@ -48,7 +48,6 @@ extension Reserve: LedgerCommand {
     static var journalKind: JournalRow.Kind { .reserve }
     static var scope: CommandScope { .batchable }
     package var command: Command { .reserve(self) }
-    var featureVersion: FeatureVersion { max(lines.featureVersion, unplaced.featureVersion) }
     var reach: Set<CommandReach>? {
         guard unplaced.isEmpty else { return nil }
         var reach = lines.locations

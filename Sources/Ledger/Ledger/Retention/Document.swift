@@ -113,28 +113,6 @@ package struct DocumentSnapshot: Equatable, Sendable {
         self.document = document
         self.asOf = asOf
     }
-
-    /// Returns the copy as a cluster at this feature version may receive it.
-    ///
-    /// Older releases can't read a sale's receipt, and a newer cluster's log must not get a recipient's text again.
-    package func prepared(for version: FeatureVersion) -> DocumentSnapshot {
-        guard version < .thirdRelease else {
-            return DocumentSnapshot(document.redacted, asOf: asOf)
-        }
-        guard case .sale(var sale) = document else { return self }
-        sale.receipt = nil
-        return DocumentSnapshot(.sale(sale), asOf: asOf)
-    }
-
-    /// The feature version that a node needs to decode the copy.
-    var featureVersion: FeatureVersion {
-        switch document {
-        case .sale(let sale) where sale.isExtended: .thirdRelease
-        case .reservation(let order) where order.box != nil || order.recipient?.isRedacted == true:
-            .thirdRelease
-        default: .retention
-        }
-    }
 }
 
 extension Command {

@@ -10,7 +10,6 @@ extension SetRetention: LedgerCommand {
     static var journalKind: JournalRow.Kind { .setRetention }
     static var scope: CommandScope { .alone }
     package var command: Command { .setRetention(self) }
-    var featureVersion: FeatureVersion { .retention }
     var reach: Set<CommandReach>? { nil }
     var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote() }

@@ -68,7 +68,6 @@ extension ReturnGoods: FactCommand {
     static var journalKind: JournalRow.Kind { .returnGoods }
     static var scope: CommandScope { .batchable }
     package var command: Command { .returnGoods(self) }
-    var featureVersion: FeatureVersion { hasOptions ? .thirdRelease : lines.featureVersion }
     var reach: Set<CommandReach>? {
         // Goods may come back to another store than the one that sold them.
         Set(lines.map { .location($0.location ?? $0.soldAt) })

@@ -18,7 +18,6 @@ extension Sell: FactCommand {
     static var journalKind: JournalRow.Kind { .sell }
     static var scope: CommandScope { .batchable }
     package var command: Command { .sell(self) }
-    var featureVersion: FeatureVersion { lines.featureVersion }
     var reach: Set<CommandReach>? { lines.locations }
     var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote(document: document, sale: sale) }

@@ -24,7 +24,6 @@ extension Adjust: FactCommand {
     static var journalKind: JournalRow.Kind { .adjust }
     static var scope: CommandScope { .batchable }
     package var command: Command { .adjust(self) }
-    var featureVersion: FeatureVersion { really ? .shops : lines.featureVersion }
     var reach: Set<CommandReach>? { lines.locations }
     var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote(reason: reason, document: document) }

@@ -42,7 +42,6 @@ extension Count: FactCommand {
     static var journalKind: JournalRow.Kind { .count }
     static var scope: CommandScope { .batchable }
     package var command: Command { .count(self) }
-    var featureVersion: FeatureVersion { really ? .shops : lines.featureVersion }
     var reach: Set<CommandReach>? { Set(lines.map { .location($0.location) }) }
     var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote(document: document) }

@@ -16,7 +16,6 @@ extension MarkUnavailable: FactCommand {
     static var journalKind: JournalRow.Kind { .markUnavailable }
     static var scope: CommandScope { .batchable }
     package var command: Command { .markUnavailable(self) }
-    var featureVersion: FeatureVersion { lines.featureVersion }
     var reach: Set<CommandReach>? { lines.locations }
     var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote(reason: reason, document: document) }

@@ -29,9 +29,6 @@ extension Receive: FactCommand {
     static var journalKind: JournalRow.Kind { .receive }
     static var scope: CommandScope { .batchable }
     package var command: Command { .receive(self) }
-    var featureVersion: FeatureVersion {
-        !costs.isEmpty ? .thirdRelease : really ? .shops : lines.featureVersion
-    }
     var reach: Set<CommandReach>? { lines.locations }
     var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote(document: document) }

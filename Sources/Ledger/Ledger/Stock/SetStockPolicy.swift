@@ -27,7 +27,6 @@ extension SetStockPolicy: LedgerCommand {
     static var journalKind: JournalRow.Kind { .setStockPolicy }
     static var scope: CommandScope { .batchable }
     package var command: Command { .setStockPolicy(self) }
-    var featureVersion: FeatureVersion { sku.featureVersion }
     var reach: Set<CommandReach>? { [.location(location)] }
     var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote() }

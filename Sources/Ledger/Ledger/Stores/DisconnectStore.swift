@@ -23,7 +23,6 @@ extension DisconnectStore: LedgerCommand {
     static var journalKind: JournalRow.Kind { .disconnectStore }
     static var scope: CommandScope { .store }
     package var command: Command { .disconnectStore(self) }
-    var featureVersion: FeatureVersion { .thirdRelease }
     var reach: Set<CommandReach>? { nil }
     var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote(document: Reference(to: location)) }

@@ -16,7 +16,6 @@ extension GrantAllotment: LedgerCommand {
     static var journalKind: JournalRow.Kind { .grantAllotment }
     static var scope: CommandScope { .store }
     package var command: Command { .grantAllotment(self) }
-    var featureVersion: FeatureVersion { lines.featureVersion }
     var reach: Set<CommandReach>? { [.location(location)] }
     var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote(document: Reference(to: location)) }

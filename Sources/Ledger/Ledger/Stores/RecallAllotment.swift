@@ -13,7 +13,6 @@ extension RecallAllotment: LedgerCommand {
     static var journalKind: JournalRow.Kind { .recallAllotment }
     static var scope: CommandScope { .store }
     package var command: Command { .recallAllotment(self) }
-    var featureVersion: FeatureVersion { lines.featureVersion }
     var reach: Set<CommandReach>? { nil }
     var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote(document: Reference(to: location)) }

@@ -24,7 +24,6 @@ extension RegisterStore: LedgerCommand {
     static var journalKind: JournalRow.Kind { .registerStore }
     static var scope: CommandScope { .store }
     package var command: Command { .registerStore(self) }
-    var featureVersion: FeatureVersion { .first }
     var reach: Set<CommandReach>? {
         // Only an admin may let another agent take a store over.
         takeover ? nil : [.location(location)]

@@ -19,7 +19,6 @@ extension ReplayFact: LedgerCommand {
     static var journalKind: JournalRow.Kind { .replayFact }
     static var scope: CommandScope { .store }
     package var command: Command { .replayFact(self) }
-    var featureVersion: FeatureVersion { fact?.featureVersion ?? .first }
     var reach: Set<CommandReach>? { nil }
     var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote {

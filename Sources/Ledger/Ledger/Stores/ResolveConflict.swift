@@ -23,7 +23,6 @@ extension ResolveConflict: LedgerCommand {
     static var journalKind: JournalRow.Kind { .resolveConflict }
     static var scope: CommandScope { .alone }
     package var command: Command { .resolveConflict(self) }
-    var featureVersion: FeatureVersion { .first }
     var reach: Set<CommandReach>? { nil }
     var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote {

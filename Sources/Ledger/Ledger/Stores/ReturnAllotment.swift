@@ -9,7 +9,6 @@ extension ReturnAllotment: FactCommand {
     static var journalKind: JournalRow.Kind { .returnAllotment }
     static var scope: CommandScope { .alone }
     package var command: Command { .returnAllotment(self) }
-    var featureVersion: FeatureVersion { lines.featureVersion }
     var reach: Set<CommandReach>? { nil }
     var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote() }

@@ -23,7 +23,6 @@ extension RevokeAllotment: LedgerCommand {
     static var journalKind: JournalRow.Kind { .revokeAllotment }
     static var scope: CommandScope { .store }
     package var command: Command { .revokeAllotment(self) }
-    var featureVersion: FeatureVersion { skus.map(\.featureVersion).max() ?? .first }
     var reach: Set<CommandReach>? { nil }
     var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote(reason: reason, document: Reference(to: location)) }

@@ -38,12 +38,6 @@ extension SubmitFacts: LedgerCommand {
     static var journalKind: JournalRow.Kind { .submitFacts }
     static var scope: CommandScope { .store }
     package var command: Command { .submitFacts(self) }
-    var featureVersion: FeatureVersion {
-        facts.reduce(.first) { version, submitted in
-            guard case .known(let fact) = submitted.content else { return version }
-            return max(version, fact.featureVersion)
-        }
-    }
     var reach: Set<CommandReach>? { [.location(location)] }
     var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote(document: Reference(to: location)) }

@@ -13,7 +13,6 @@ extension CancelTransfer: LedgerCommand {
     static var journalKind: JournalRow.Kind { .cancelTransfer }
     static var scope: CommandScope { .batchable }
     package var command: Command { .cancelTransfer(self) }
-    var featureVersion: FeatureVersion { .first }
     var reach: Set<CommandReach>? { [.origin(transfer)] }
     var namedDocuments: [Document.Name] { [.transfer(transfer)] }
     var journalNote: JournalNote { JournalNote(reason: reason) }

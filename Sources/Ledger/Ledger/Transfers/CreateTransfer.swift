@@ -29,7 +29,6 @@ extension CreateTransfer: LedgerCommand {
     static var journalKind: JournalRow.Kind { .createTransfer }
     static var scope: CommandScope { .batchable }
     package var command: Command { .createTransfer(self) }
-    var featureVersion: FeatureVersion { lines.featureVersion }
     var reach: Set<CommandReach>? { [.location(from)] }
     var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote(document: document) }

@@ -35,7 +35,6 @@ extension ReceiveTransfer: FactCommand {
     static var journalKind: JournalRow.Kind { .receiveTransfer }
     static var scope: CommandScope { .batchable }
     package var command: Command { .receiveTransfer(self) }
-    var featureVersion: FeatureVersion { lines.featureVersion }
     var reach: Set<CommandReach>? { [.destination(transfer)] }
     var namedDocuments: [Document.Name] { [.transfer(transfer)] }
     var journalNote: JournalNote {

@@ -16,7 +16,6 @@ extension ShipTransfer: FactCommand {
     static var journalKind: JournalRow.Kind { .shipTransfer }
     static var scope: CommandScope { .batchable }
     package var command: Command { .shipTransfer(self) }
-    var featureVersion: FeatureVersion { lines.featureVersion }
     var reach: Set<CommandReach>? { [.origin(transfer)] }
     var namedDocuments: [Document.Name] { [.transfer(transfer)] }
     var journalNote: JournalNote { JournalNote(document: document) }

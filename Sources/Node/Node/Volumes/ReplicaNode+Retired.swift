@@ -11,26 +11,23 @@ import SQLiteSupport
 extension ReplicaNode {
     /// Attaches to each request a copy of any retired document that it needs, and then calls `then` on the node's loop.
     ///
-    /// `level` is the cluster's feature version, which decides what a copy may contain.
     /// If no old journal rows must be searched, the requests keep their order relative to other calls.
     func attachDocuments(
         to requests: [Request],
-        at level: UInt8,
         deadline: NIODeadline,
         _ then: @escaping @Sendable (NodeLoop, Result<[Request], ReadFailure>) -> Void
     ) {
-        let version = FeatureVersion(active: level)
         onLoop(inOrder: true) { [self] loop in
             var requests = requests
             let found = loop.reads.stamped { () throws(DatabaseError) in
-                try loop.attachCachedDocuments(to: &requests, version)
+                try loop.attachCachedDocuments(to: &requests)
             }
             guard case .success(let read) = found else { return then(loop, .failure(.notReady)) }
             guard !read.value.isEmpty else { return then(loop, .success(requests)) }
             onReader(
                 deadline,
                 then: { [self, requests, horizon = loop.horizon] reader in
-                    let result = Self.search(read.value, for: requests, version, horizon, reader)
+                    let result = Self.search(read.value, for: requests, horizon, reader)
                     onLoop { then($0, result) }
                 },
                 orFail: { [self] failure in onLoop { then($0, .failure(failure.ofRead)) } }
@@ -41,7 +38,6 @@ extension ReplicaNode {
     private static func search(
         _ wanted: [(request: Int, name: Document.Name)],
         for requests: [Request],
-        _ version: FeatureVersion,
         _ horizon: LogTime,
         _ reader: DatabaseReader
     ) -> Result<[Request], ReadFailure> {
@@ -49,7 +45,7 @@ extension ReplicaNode {
         for (index, name) in wanted {
             do {
                 if let copy = try reader.retired(name, by: horizon) {
-                    requests[index].add(copy.prepared(for: version))
+                    requests[index].add(copy)
                 }
             } catch {
                 // If the search fails, book the fact as a correction without its sale, rather than block the store's
@@ -94,8 +90,7 @@ extension ReplicaNode {
 extension NodeLoop {
     /// Attaches the documents that are still in the state, and returns those that must be searched for in old rows.
     fileprivate func attachCachedDocuments(
-        to requests: inout [Request],
-        _ version: FeatureVersion
+        to requests: inout [Request]
     ) throws(DatabaseError) -> [(request: Int, name: Document.Name)] {
         var wanted: [(request: Int, name: Document.Name)] = []
         for index in requests.indices {
@@ -103,7 +98,7 @@ extension NodeLoop {
             for name in requests[index].command.returnedTo where seen.insert(name).inserted {
                 switch try core.machine.state.copyNeed(of: name, now: ledgerTime) {
                 case .none: break
-                case .this(let copy): requests[index].add(copy.prepared(for: version))
+                case .this(let copy): requests[index].add(copy)
                 case .search: wanted.append((index, name))
                 }
             }
@@ -119,7 +114,9 @@ extension Request {
 
     fileprivate mutating func add(_ copy: DocumentSnapshot) {
         let lines = copies.reduce(copy.document.lineCount) { $0 + $1.document.lineCount }
-        if lines <= Self.copiedLinesMax { copies.append(copy) }
+        guard lines <= Self.copiedLinesMax else { return }
+        // An old row may still have a recipient's text, which must not enter the log again.
+        copies.append(DocumentSnapshot(copy.document.redacted, asOf: copy.asOf))
     }
 }
 

@@ -46,14 +46,15 @@ extension Request {
     var entry: [UInt8] {
         var entry: [UInt8] = []
         entry.reserveCapacity(192)
-        LedgerEntry.encode(handlingMeasured, into: &entry)
+        LedgerEntry.encode(withCurrentFlags, into: &entry)
         return entry
     }
 
-    /// The request as the rules must see it, with ``handlesMeasured`` set.
-    var handlingMeasured: Request {
+    /// The request as the rules must see it, with the flags that only old log entries lack.
+    var withCurrentFlags: Request {
         var request = self
         request.handlesMeasured = true
+        request.movesUnchangedLines = command.replacesHold
         return request
     }
 }

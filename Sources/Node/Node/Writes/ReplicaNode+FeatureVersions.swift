@@ -17,8 +17,7 @@ extension ReplicaNode {
         administer(.raise(to: version), deadline: deadline) { [self] result in
             switch result {
             case .accepted(let index):
-                // Wait until the new version is committed, because only then are older programs kept out of the
-                // cluster.
+                // Wait until the new version is committed, because only then are older nodes kept out of the cluster.
                 onLoop { loop in
                     let session = Consistency.session(minPosition: Position(index.rawValue))
                     loop.reads.whenReadable(session, deadline: deadline) { failure in
@@ -54,17 +53,5 @@ extension ReplicaNode {
             logTime: status.clocks.ledgerTime ?? LogTime(microseconds: 0),
             outcome: .refused(.malformed(violation))
         )
-    }
-}
-
-extension [Request] {
-    /// The requests, of which those that replace a hold are marked to record movements for its unchanged lines.
-    var movingKeptLines: [Request] {
-        guard contains(where: \.command.replacesHold) else { return self }
-        return map { request in
-            var request = request
-            request.movesUnchangedLines = request.command.replacesHold
-            return request
-        }
     }
 }

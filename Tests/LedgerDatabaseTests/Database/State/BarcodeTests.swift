@@ -38,7 +38,6 @@ import Testing
                 actor: Actor(unchecked: "t"),
                 command: command
             )
-            #expect(request.level == .barcodes)
             try twin.apply(.request(request, stamp: LogTime(microseconds: 1)))
             let isRefused =
                 if case .refused = twin.log.last?.applied.answer?.outcome { true } else { false }
