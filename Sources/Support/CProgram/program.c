@@ -49,3 +49,7 @@ void estoque_become(const char *program, char *const *words) {
     execv(program, words);
     pthread_sigmask(SIG_SETMASK, &blocked, NULL);
 }
+
+void estoque_inherit_no_files(posix_spawn_file_actions_t *actions) {
+    posix_spawn_file_actions_addclosefrom_np(actions, STDERR_FILENO + 1);
+}

@@ -1,6 +1,8 @@
 #ifndef ESTOQUE_PROGRAM_H
 #define ESTOQUE_PROGRAM_H
 
+#include <spawn.h>
+
 /// Returns the release's version. In a packaged build, the commit's time and hash follow it.
 const char *estoque_version(void);
 
@@ -19,5 +21,8 @@ void estoque_keep_freed_memory(void);
 /// Replaces this process with another program; `words` is its null-terminated `argv`. Returns only on failure, with
 /// `errno` set.
 void estoque_become(const char *program, char *const *words);
+
+/// Makes a child close all descriptors but the three standard ones. Swift can't see this GNU extension.
+void estoque_inherit_no_files(posix_spawn_file_actions_t *actions);
 
 #endif
