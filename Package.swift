@@ -177,14 +177,31 @@ let node: [Target] = [
         ]
     ),
     module(
+        "NodeRoutes",
+        in: "Sources/Node",
+        imports: [
+            "Carts", "ChangeFeed", "HTTPCommon", "HTTPSupport", "JSON", "Ledger", "LedgerAPI",
+            "LedgerQueries", "NetSupport", "NodeInterface", "WebAssets", .nioCore, .nioHTTP1,
+        ]
+    ),
+    module(
+        "StaffHTTP",
+        in: "Sources/Node",
+        imports: [
+            "Access", "Base64Text", "CSVText", "HTTPCommon", "HTTPSupport", "Invoices", "JSON",
+            "Ledger",
+            "LedgerAPI", "LedgerQueries", "NFe", "NodeInterface", "NodeRoutes", "Reports",
+            "SQLiteSupport", .nioCore, .nioHTTP1,
+        ]
+    ),
+    module(
         "NodeHTTP",
         in: "Sources/Node",
         imports: [
-            "Access", "Base64Text", "Bytes", "CSVText", "Carts", "ChangeFeed", "HTTPCommon",
-            "HTTPSupport",
-            "Invoices", "JSON", "Ledger", "LedgerAPI", "LedgerQueries", "NFe", "NetSupport",
-            "NodeInterface", "Raft", "Replica", "Reports", "SQLiteSupport", "WebAssets", .logging,
-            .nioCore, .nioHTTP1, .nioPosix, .serviceLifecycle,
+            "Access", "Carts", "ChangeFeed", "HTTPCommon", "HTTPSupport", "JSON", "Ledger",
+            "LedgerAPI", "LedgerQueries", "NetSupport", "NodeInterface", "NodeRoutes", "Raft",
+            "Replica", "StaffHTTP", "WebAssets", .logging, .nioCore, .nioHTTP1, .nioPosix,
+            .serviceLifecycle,
         ]
     ),
 ]
@@ -260,7 +277,8 @@ let program: [Target] = [
         imports: [
             "Access", "AgentCore", "Backup", "CLIArguments", "CProgram", "Carts", "ChangeFeed",
             "GRPCWire", "HTTPCommon", "JSON", "Ledger", "LedgerAPI", "LedgerClient",
-            "LedgerDatabase", "Node", "NodeHTTP", "NodeInterface", "NodeRPC", "ProcessSupport",
+            "LedgerDatabase", "Node", "NodeHTTP", "NodeRoutes", "StaffHTTP", "NodeInterface",
+            "NodeRPC", "ProcessSupport",
             "Raft", "RaftLog", "RaftTransport", "Replica", "Reports", "SQLiteSupport", "SecureWire",
             "StoreAgent", "Tabular", "Threads", "TillHTTP", "WebAssets", .argumentParser, .logging,
             .nioCore, .nioHTTP1, .nioPosix, .serviceLifecycle, .system, .unixSignals,
@@ -404,7 +422,8 @@ let testing: [Target] = [
             "AgentCore", "Backup", "CLI", "CLIArguments", "CLIOutput", "CSVText", "FreePorts",
             "GRPCWire",
             "HTTPCommon", "ImportExport", "JSON", "Lab", "Ledger", "LedgerAPI", "LedgerClient",
-            "LedgerDatabase", "NodeHTTP", "ProcessSupport", "Raft", "SecureWire", "Server",
+            "LedgerDatabase", "NodeHTTP", "NodeRoutes", "StaffHTTP", "ProcessSupport", "Raft",
+            "SecureWire", "Server",
             "Tabular", "TestSupport", .argumentParser, .nioCore, .nioPosix, .protobuf, .system,
         ]
     ),
@@ -420,7 +439,8 @@ let testing: [Target] = [
         imports: [
             "Access", "AgentCore", "CZlib", "Carts", "ChangeFeed", "Doubles", "HTTPCommon",
             "HTTPSupport", "JSON", "Ledger", "LedgerAPI", "LedgerDatabase", "LedgerQueries",
-            "LedgerVerify", "NetSupport", "Node", "NodeHTTP", "NodeInterface", "Raft", "Replica",
+            "LedgerVerify", "NetSupport", "Node", "NodeHTTP", "NodeRoutes", "StaffHTTP",
+            "NodeInterface", "Raft", "Replica",
             "TestSupport", "TillHTTP", "WebAssets", .logging, .nioCore, .nioHTTP1, .nioPosix,
             .serviceLifecycle,
         ]
@@ -461,6 +481,7 @@ let testing: [Target] = [
             "Carts", "ChangeFeed", "Doubles", "FreePorts", "JournalFeed", "Ledger",
             "LedgerDatabase",
             "LedgerMachine", "LedgerQueries", "LedgerVerify", "NetSupport", "Node", "NodeHTTP",
+            "NodeRoutes", "StaffHTTP",
             "NodeInterface", "Raft", "RaftLog", "RaftTransport", "Replica", "SQLiteSupport",
             "TestSupport", .logging, .nioCore, .nioPosix, .serviceLifecycle,
         ]

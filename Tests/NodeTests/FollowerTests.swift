@@ -5,6 +5,7 @@ import LedgerDatabase
 import NIOCore
 import NodeHTTP
 import NodeInterface
+import NodeRoutes
 import Raft
 import RaftLog
 import TestSupport

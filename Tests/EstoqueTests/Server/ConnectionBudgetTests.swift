@@ -1,6 +1,7 @@
 import GRPCWire
 import HTTPCommon
 import NodeHTTP
+import NodeRoutes
 import Testing
 
 @testable import Server

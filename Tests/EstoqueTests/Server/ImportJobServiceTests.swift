@@ -6,6 +6,7 @@ import Testing
 
 @testable import NodeHTTP
 @testable import Server
+@testable import StaffHTTP
 
 /// Tests of the staff's import jobs, with a stub script in place of `estoque import`.
 @Suite struct ImportJobServiceTests {

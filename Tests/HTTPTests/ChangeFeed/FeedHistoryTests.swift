@@ -1,6 +1,7 @@
 import ChangeFeed
 import Ledger
 import NodeHTTP
+import NodeRoutes
 import Testing
 
 /// Tests a feed that starts after the changes, as it does after a restart, so that it reads every item too late.

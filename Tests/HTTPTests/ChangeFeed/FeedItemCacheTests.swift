@@ -1,6 +1,7 @@
 import Ledger
 import Node
 import NodeInterface
+import NodeRoutes
 import Testing
 
 @testable import ChangeFeed

@@ -4,6 +4,7 @@ import Ledger
 import NIOCore
 import Node
 import NodeHTTP
+import NodeRoutes
 import TestSupport
 import Testing
 

@@ -5,6 +5,7 @@ import NIOCore
 import NIOPosix
 import NetSupport
 import Node
+import NodeRoutes
 import TestSupport
 import Testing
 

@@ -4,6 +4,7 @@ import NIOCore
 import Node
 import NodeHTTP
 import NodeInterface
+import NodeRoutes
 import Testing
 
 /// Returns a node with three items at two locations.

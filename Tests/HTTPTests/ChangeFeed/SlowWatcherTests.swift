@@ -5,6 +5,7 @@ import NIOPosix
 import NetSupport
 import Node
 import NodeInterface
+import NodeRoutes
 import TestSupport
 import Testing
 

@@ -1,5 +1,6 @@
 import LedgerDatabase
 import NIOHTTP1
+import NodeRoutes
 import TestSupport
 import Testing
 

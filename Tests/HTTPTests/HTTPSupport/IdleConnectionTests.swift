@@ -1,6 +1,7 @@
 import HTTPCommon
 import NIOCore
 import NodeHTTP
+import NodeRoutes
 import TestSupport
 import Testing
 import TillHTTP

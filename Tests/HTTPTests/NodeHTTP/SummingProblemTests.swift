@@ -1,6 +1,7 @@
 import HTTPCommon
 import NIOCore
 import NodeInterface
+import NodeRoutes
 import Testing
 
 @testable import NodeHTTP

@@ -2,6 +2,7 @@ import Ledger
 import LedgerDatabase
 import Node
 import NodeInterface
+import NodeRoutes
 
 @testable import LedgerQueries
 @testable import NodeHTTP

@@ -6,6 +6,7 @@ import NIOCore
 import NIOPosix
 import Node
 import NodeHTTP
+import NodeRoutes
 import ServiceLifecycle
 import Synchronization
 import TillHTTP

@@ -1,5 +1,6 @@
 import HTTPSupport
 import JSON
+import NodeRoutes
 
 @testable import NodeHTTP
 

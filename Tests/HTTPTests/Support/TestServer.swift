@@ -6,12 +6,14 @@ import NIOCore
 import NIOPosix
 import Node
 import NodeHTTP
+import NodeRoutes
 import ServiceLifecycle
 
 #if canImport(Glibc)
 import Glibc
 #else
 import Darwin
+import StaffHTTP
 #endif
 
 /// Runs an HTTP server for `node` on a free port while `body` runs, then shuts it down gracefully.

@@ -4,6 +4,7 @@ import Ledger
 import LedgerAPI
 import Logging
 import Node
+import NodeRoutes
 import Testing
 import TillHTTP
 

@@ -1,5 +1,6 @@
 import AgentCore
 import Ledger
+import NodeRoutes
 import Testing
 import TillHTTP
 

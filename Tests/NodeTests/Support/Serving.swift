@@ -2,6 +2,7 @@ import Logging
 import NIOCore
 import NIOPosix
 import NodeHTTP
+import NodeRoutes
 import ServiceLifecycle
 import Testing
 

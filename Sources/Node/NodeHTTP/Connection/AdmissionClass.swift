@@ -1,3 +1,5 @@
+import NodeRoutes
+
 /// The class of a connection, which limits the requests that it may make once the server is full.
 enum AdmissionClass: Equatable {
     /// The connection has a slot, and may make any request.

@@ -6,6 +6,7 @@ import LedgerAPI
 import NIOCore
 import NIOHTTP1
 import NodeInterface
+import NodeRoutes
 
 /// Serves the change feed on a connection, as an event stream or as the delayed reply to a long poll.
 extension ConnectionHandler: FeedClient {

@@ -6,6 +6,8 @@ import LedgerAPI
 import NIOCore
 import NIOHTTP1
 import NetSupport
+import NodeRoutes
+import StaffHTTP
 
 /// The steps of handling one request.
 extension ConnectionHandler {
@@ -56,7 +58,11 @@ extension ConnectionHandler {
         if head.expectsContinue {
             writeBytes(ByteBuffer(staticString: "HTTP/1.1 100 Continue\r\n\r\n"))
         }
-        if target.route.isRead || target.route.isStatic || target.route.isFeed { return }
+        if target.route.kind == .read || target.route.kind == .reference
+            || target.route.kind == .feed
+        {
+            return
+        }
         phase = .delegated(current, Delegation())
         context?.fireChannelRead(wrapInboundOut(.head(head)))
     }
@@ -72,11 +78,11 @@ extension ConnectionHandler {
             head.headers.remove(name: HTTPCaller.nameField)
         }
         let route = target.route
-        if route.isWrite || route.declaration != nil { origin.stamp(&head) }
+        if route.isWrite || route.kind == .staff { origin.stamp(&head) }
         guard let authorizer = service.configuration.authorizer?.ifEnforced else {
             if target.isOpen(to: service.configuration.callerWithoutRoles) { return nil }
             // A route that is only read answers other methods with its `Allow` header, and no data.
-            return route.supportsGet && head.method != .GET && head.method != .HEAD
+            return route.supports(.GET) && head.method != .GET && head.method != .HEAD
                 ? nil : .staffOnly
         }
         guard let channel = context?.channel else { return nil }
@@ -92,7 +98,7 @@ extension ConnectionHandler {
 
     /// Returns any error that the request's head already shows, so that the body needn't be read.
     private func problem(with head: HTTPRequestHead, _ route: Route) -> HTTPProblem? {
-        if admission != .served, !route.isProbe { return HTTPProblem(.tooManyConnections) }
+        if admission != .served, route.kind != .probe { return HTTPProblem(.tooManyConnections) }
         guard head.uri.utf8.count <= limits.targetBytesMax else {
             return HTTPProblem(.targetTooLong)
         }
@@ -130,7 +136,7 @@ extension ConnectionHandler {
         case .GET, .HEAD:
             guard hasBody else { return nil }
             // If the route doesn't support GET at all, that is the more useful error.
-            return route.supportsGet ? HTTPProblem(.bodyNotAllowed) : .methodNotAllowed(route)
+            return route.supports(.GET) ? HTTPProblem(.bodyNotAllowed) : .methodNotAllowed(route)
         default: return nil
         }
     }
@@ -208,7 +214,7 @@ extension ConnectionHandler {
         guard current.head.method != .OPTIONS else {
             return answer(.options(target.route), current)
         }
-        if current.route.isFeed { return follow(current, target) }
+        if current.route.kind == .feed { return follow(current, target) }
         let uri = current.head.uri
         var request: ReadRequest
         do throws(HTTPProblem) {

@@ -6,6 +6,7 @@ import LedgerAPI
 import NIOCore
 import NIOHTTP1
 import NetSupport
+import NodeRoutes
 
 /// Sits between the HTTP parser and the ``ResponderHandler``: it answers reads itself, passes other requests on, and
 /// enforces the limits on clients.

@@ -2,6 +2,7 @@ import Access
 import HTTPSupport
 import NIOCore
 import NIOHTTP1
+import NodeRoutes
 
 /// The state that ``ConnectionHandler`` keeps for a request until it has sent the reply.
 struct RequestContext {

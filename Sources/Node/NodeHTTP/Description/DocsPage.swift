@@ -1,5 +1,7 @@
 import JSON
 import LedgerAPI
+import NIOHTTP1
+import NodeRoutes
 
 /// Renders the API reference as HTML that works without scripts; `docs/main.js` adds translation, search and examples.
 struct DocsPage {
@@ -33,7 +35,7 @@ struct DocsPage {
             <div class="contents">
 
             """
-        for group in APIOperation.Group.allCases { contents(group) }
+        for group in Route.Group.allCases { contents(group) }
         html += """
             </div></nav>
             <main id="main" tabindex="-1">
@@ -43,7 +45,7 @@ struct DocsPage {
             <p id="found" role="status"></p>
 
             """
-        for group in APIOperation.Group.allCases { section(group) }
+        for group in Route.Group.allCases { section(group) }
         schemas()
         html += "</main>\n</div>\n</body>\n</html>\n"
     }
@@ -52,55 +54,55 @@ struct DocsPage {
     private static let script =
         #"<script type="module" blocking="render" src="/assets/docs/main.js"></script>"#
 
-    private static func name(_ operation: APIOperation) -> String {
-        "<span class=\"method \(operation.method)\">\(operation.method.uppercased())</span> \(text(operation.path))"
+    private static func name(_ route: Route) -> String {
+        "<span class=\"method \(route.methodName)\">\(route.method.rawValue)</span> \(text(route.path))"
     }
 
-    private mutating func contents(_ group: APIOperation.Group) {
+    private mutating func contents(_ group: Route.Group) {
         html += "<div><p>\(Self.words(group.rawValue))</p>\n<ul>\n"
-        for operation in APIOperation.all where operation.group == group {
-            html += "<li><a href=\"#\(operation.id)\">\(Self.name(operation))</a></li>\n"
+        for route in Route.all where route.group == group {
+            html += "<li><a href=\"#\(route.id)\">\(Self.name(route))</a></li>\n"
         }
         html += "</ul></div>\n"
     }
 
-    private mutating func section(_ group: APIOperation.Group) {
+    private mutating func section(_ group: Route.Group) {
         html +=
             "<section>\n<h2>\(Self.words(group.rawValue))</h2>\n<p>\(Self.words(group.description))</p>\n"
-        for operation in APIOperation.all where operation.group == group { article(operation) }
+        for route in Route.all where route.group == group { article(route) }
         html += "</section>\n"
     }
 
-    private mutating func article(_ operation: APIOperation) {
-        let writes = operation.route.isWrite && operation.id != "exportCustomer"
+    private mutating func article(_ route: Route) {
+        let writes = route.isWrite && route.id != "exportCustomer"
         // The page's form can send a POST only with a JSON body.
-        let example = operation.method == "post" && operation.body == nil ? "" : operation.example
+        let example = route.method == .POST && route.body == nil ? "" : route.example
         html += """
-            <article class="panel" id="\(operation.id)" data-example="\(Self.text(example))" \
-            data-body="\(operation.body ?? "")"\(writes ? " data-writes" : "")>
-            <h3>\(Self.name(operation))</h3>
-            <p><strong>\(Self.words(operation.summary)).</strong> \
-            \(Self.words(operation.description))</p>
+            <article class="panel" id="\(route.id)" data-example="\(Self.text(example))" \
+            data-body="\(route.body ?? "")"\(writes ? " data-writes" : "")>
+            <h3>\(Self.name(route))</h3>
+            <p><strong>\(Self.words(route.summary)).</strong> \
+            \(Self.words(route.description))</p>
 
             """
-        let described = OpenAPI.document["paths"]?[operation.path]?[operation.method]
+        let described = OpenAPI.document["paths"]?[route.path]?[route.methodName]
         parameters(described?["parameters"]?.elements ?? [])
-        if operation.method == "get" {
+        if route.method == .GET {
             let example = Self.text(example)
             html +=
                 "<noscript><p>For example: <a href=\"\(example)\">\(example)</a></p></noscript>\n"
         }
-        if let body = operation.body {
+        if let body = route.body {
             html +=
                 "<p>\(Self.words("Request body:")) <a href=\"#schema-\(body)\">\(body)</a>.</p>\n"
         }
-        switch operation.content {
+        switch route.content {
         case .json(let schema), .textOrJSON(let schema), .jsonOrCSV(let schema):
             html +=
                 "<p>\(Self.words("Response:")) <a href=\"#schema-\(schema)\">\(schema)</a>.</p>\n"
         case .other(let type): html += "<p>\(Self.words("Response:")) <code>\(type)</code>.</p>\n"
         }
-        problems(operation)
+        problems(route)
         html += "</article>\n"
     }
 
@@ -123,9 +125,9 @@ struct DocsPage {
         html += "</dl>\n"
     }
 
-    private mutating func problems(_ operation: APIOperation) {
+    private mutating func problems(_ route: Route) {
         html += "<details><summary>\(Self.words("Errors"))</summary>\n<dl>\n"
-        for reason in OpenAPI.problems(of: operation) {
+        for reason in OpenAPI.problems(of: route) {
             html += "<dt>\(reason.status) <code>\(reason.httpName)</code></dt>"
             html += "<dd>\(Self.words(reason.title, portuguese: reason.portuguese)).</dd>\n"
         }

@@ -1,4 +1,5 @@
 import JSON
+import NodeRoutes
 
 /// The schemas of carts and of the cluster.
 extension OpenAPI {

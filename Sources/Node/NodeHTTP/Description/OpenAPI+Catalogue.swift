@@ -1,5 +1,6 @@
 import JSON
 import Ledger
+import NodeRoutes
 
 extension OpenAPI {
     /// The schemas of the digital channel's reads: items, locations, availability and changes.

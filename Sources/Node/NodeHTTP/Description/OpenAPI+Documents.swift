@@ -1,6 +1,7 @@
 import JSON
 import Ledger
 import LedgerAPI
+import NodeRoutes
 
 extension OpenAPI {
     /// The schemas of exact stock levels and of documents, which staff read.

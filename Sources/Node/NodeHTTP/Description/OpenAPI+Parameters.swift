@@ -1,20 +1,22 @@
+import HTTPSupport
 import JSON
 import LedgerQueries
+import NIOHTTP1
+import NodeRoutes
 
 extension OpenAPI {
     /// Returns the OpenAPI description of a query, path or header parameter.
     static func parameter(
         _ name: String,
         in place: String,
-        of operation: APIOperation
+        of route: Route
     ) -> JSONValue {
-        let route = operation.route
-        let own = route.declaration?.parameters.first { $0.name == name }
+        let own = route.parameters.first { $0.name == name }
         var result: JSONValue = [
             "name": .text(name), "in": .text(place),
             "description": .text(own?.meaning ?? meaning(of: name, route)),
         ]
-        if place == "path" || place == "header" && route.declaration?.acceptsKey != true
+        if place == "path" || place == "header" && route.key == .required
             || own?.isRequired == true || name == "number"
             || name == "sku" && route == .availability
         {
@@ -24,18 +26,18 @@ extension OpenAPI {
         if own?.schema == nil, isRepeated(name, route) {
             let atMost: JSONValue =
                 name == "attribute"
-                ? .integer(Int64(ItemSearch.attributesMax)) : route.isFeed ? 1_000 : 100
+                ? .integer(Int64(ItemSearch.attributesMax)) : route.kind == .feed ? 1_000 : 100
             result += ["style": "form", "explode": true]
             schema = ["type": "array", "items": schema, "minItems": 1, "maxItems": atMost]
         }
         result += ["schema": schema]
-        if let example = operation.example(of: name, in: place) { result += ["example": example] }
+        if let example = route.example(of: name, in: place) { result += ["example": example] }
         return result
     }
 
     private static func isRepeated(_ name: String, _ route: Route) -> Bool {
         name == "attribute" || name == "sku" && route == .availability
-            || route.isFeed && (name == "sku" || name == "location")
+            || route.kind == .feed && (name == "sku" || name == "location")
     }
 
     private static func meaning(of name: String, _ route: Route) -> String {
@@ -79,7 +81,7 @@ extension OpenAPI {
         case "request": "The id of a request."
         case "sale": "The id of a sale."
         case "transfer": "The id of a transfer."
-        case "number" where route.declaration?.id == "getOrder":
+        case "number" where route.id == "getOrder":
             "An order's number, or its reservation's id."
         case "number":
             "A receipt's number, an order's number, or the id of a sale or a reservation."
@@ -125,5 +127,26 @@ extension OpenAPI {
         case "order": ["type": "string", "enum": ["newest_first", "oldest_first"]]
         default: ["$ref": "#/components/schemas/Identifier"]
         }
+    }
+}
+
+extension Route {
+    /// The method as the OpenAPI document spells it.
+    var methodName: String { method.rawValue.lowercased() }
+
+    /// Returns a parameter's value in the example target, or nil if the example doesn't use it.
+    func example(of name: String, in place: String) -> JSONValue? {
+        let parts = example.split(separator: "?")
+        guard place == "query" else {
+            let names = path.split(separator: "/")
+            let values = parts[0].split(separator: "/")
+            guard let index = names.firstIndex(of: "{\(name)}") else { return nil }
+            return .text(String(values[index]))
+        }
+        guard parts.count > 1 else { return nil }
+        let values = QueryParameters(Array(parts[1].utf8)[...])
+            .filter { $0.name == name }.compactMap(\.value)
+        if name == "sku", self == .availability { return .array(values.map { .text($0) }) }
+        return values.first.map { text in Int64(text).map { .integer($0) } ?? .text(text) }
     }
 }

@@ -1,15 +1,11 @@
 import JSON
 import LedgerAPI
+import NodeRoutes
+import StaffHTTP
 
 extension OpenAPI {
     /// All schemas, each of which lists every property that it allows; a test validates real responses against them.
-    static let schemas =
-        basics + catalogue + documents + movements + stores + carts + shops + orders + settings
-        + office
-
-    /// The schemas of the back office's own routes.
-    static let office =
-        caller + access + imports + lists + purchasing + reports + costs + reordering + invoiceFiles
+    static let schemas = basics + catalogue + documents + movements + stores + carts + staff
 
     private static let basics: JSONValue = [
         "Identifier": [
@@ -129,74 +125,4 @@ extension OpenAPI {
         ]),
         "Description": ["type": "object"],
     ]
-
-    /// A reference to another schema.
-    static func ref(_ name: String) -> JSONValue {
-        ["$ref": .text("#/components/schemas/\(name)")]
-    }
-
-    /// Returns an object schema that allows these properties and no others.
-    ///
-    /// An object with a SKU and a quantity also gets the properties of a measure.
-    static func closed(_ properties: JSONValue, optional: [String] = []) -> JSONValue {
-        let required = properties.members.map(\.name).filter { !optional.contains($0) }
-        let schema: JSONValue = [
-            "type": "object",
-            "properties": properties,
-            "required": .array(required.map { .text($0) }),
-            "additionalProperties": false,
-        ]
-        let hasQuantity = properties.members.contains {
-            $0.value["$ref"] == ref("Quantity")["$ref"]
-        }
-        return properties["sku"] != nil && hasQuantity ? measured(schema) : schema
-    }
-
-    /// Adds the optional properties `unit` and `decimals` to an object schema that lacks them.
-    static func measured(_ schema: JSONValue) -> JSONValue {
-        guard let properties = schema["properties"], properties["unit"] == nil else {
-            return schema
-        }
-        let measure: JSONValue = [
-            "unit": typed(
-                "string",
-                "The unit of a measured item, such as `kg`. A price is for one whole unit."
-            ),
-            "decimals": typed(
-                "integer",
-                "The number of decimal places of a measured item's quantities."
-            ),
-        ]
-        return .object(
-            schema.members.map {
-                $0.name == "properties" ? .init(name: $0.name, value: properties + measure) : $0
-            }
-        )
-    }
-
-    static func list(of schema: String) -> JSONValue { ["type": "array", "items": ref(schema)] }
-
-    /// Returns the schema of a page: a list under `name`, and the next page's token.
-    static func page(_ name: String, of schema: String) -> JSONValue {
-        closed([name: list(of: schema), "nextPageToken": ref("PageToken")])
-    }
-
-    static func oneOf(_ words: [String]) -> JSONValue {
-        ["type": "string", "enum": .array(words.map { .text($0) })]
-    }
-
-    static func typed(_ type: JSONValue, _ description: String) -> JSONValue {
-        ["type": type, "description": .text(description)]
-    }
-
-    static func nullable(_ type: JSONValue, _ description: String) -> JSONValue {
-        typed([type, "null"], description)
-    }
-
-    /// A 64-bit integer that is never negative.
-    static func count(_ description: String) -> JSONValue {
-        ["type": "integer", "format": "int64", "minimum": 0, "description": .text(description)]
-    }
-
-    static let optionalText: JSONValue = ["type": ["string", "null"]]
 }

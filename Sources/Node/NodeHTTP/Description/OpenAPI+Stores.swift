@@ -1,6 +1,7 @@
 import JSON
 import Ledger
 import LedgerAPI
+import NodeRoutes
 
 extension OpenAPI {
     /// The schemas of stores' agents, their facts and their conflicts.

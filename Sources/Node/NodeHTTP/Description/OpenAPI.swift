@@ -1,9 +1,11 @@
 import JSON
 import Ledger
 import LedgerAPI
+import NIOHTTP1
+import NodeRoutes
 
-/// The API's OpenAPI 3.1 document, assembled from the `APIOperation`s.
-enum OpenAPI {
+/// The API's OpenAPI 3.1 document, assembled from the ``Route``s.
+extension OpenAPI {
     static let document: JSONValue = [
         "openapi": "3.1.0",
         "info": [
@@ -17,7 +19,7 @@ enum OpenAPI {
             ["url": "/", "description": "This node. Any node of the cluster serves the same API."]
         ],
         "tags": .array(
-            APIOperation.Group.allCases.map {
+            Route.Group.allCases.map {
                 ["name": .text($0.rawValue), "description": .text($0.description)]
             }
         ),
@@ -36,86 +38,93 @@ enum OpenAPI {
     private static var paths: JSONValue {
         var seen = Set<String>()
         return .object(
-            APIOperation.all.map(\.path).filter { seen.insert($0).inserted }.map { path in
-                let operations = APIOperation.all.filter { $0.path == path }
+            Route.all.map(\.path).filter { seen.insert($0).inserted }.map { path in
+                let routes = Route.all.filter { $0.path == path }
                 return .init(
                     name: path,
-                    value: .object(operations.map { .init(name: $0.method, value: describe($0)) })
+                    value: .object(routes.map { .init(name: $0.methodName, value: describe($0)) })
                 )
             }
         )
     }
 
-    private static func describe(_ operation: APIOperation) -> JSONValue {
+    private static func describe(_ route: Route) -> JSONValue {
         var result: JSONValue = [
-            "tags": [.text(operation.group.rawValue)],
-            "operationId": .text(operation.id),
-            "summary": .text(operation.summary),
+            "tags": [.text(route.group.rawValue)],
+            "operationId": .text(route.id),
+            "summary": .text(route.summary),
         ]
-        if !operation.description.isEmpty {
-            result += ["description": .text(operation.description)]
+        if !route.description.isEmpty {
+            result += ["description": .text(route.description)]
         }
         let parameters =
-            operation.pathParameters.map { parameter($0, in: "path", of: operation) }
-            + operation.route.parameters.map { parameter($0, in: "query", of: operation) }
-            + (operation.route.declaration.map { $0.takesKey || $0.acceptsKey } == true
-                ? [parameter("Idempotency-Key", in: "header", of: operation)] : [])
+            route.pathParameters.map { parameter($0, in: "path", of: route) }
+            + route.parameters.map { parameter($0.name, in: "query", of: route) }
+            + (route.key != .ignored
+                ? [parameter("Idempotency-Key", in: "header", of: route)] : [])
         if !parameters.isEmpty { result += ["parameters": .array(parameters)] }
-        if let body = operation.body {
+        if let body = route.body {
             result += [
                 "requestBody": ["required": true, "content": ["application/json": media(body)]]
             ]
         }
-        if operation.route.takesFile, operation.body == nil {
+        if route.takesFile, route.body == nil {
             let file: JSONValue = ["application/octet-stream": ["schema": ["type": "string"]]]
             result += ["requestBody": ["required": true, "content": file]]
         }
-        return result + ["responses": responses(of: operation)]
+        return result + ["responses": responses(of: route)]
     }
 
     static func media(_ schema: String) -> JSONValue { ["schema": ref(schema)] }
 
     // MARK: Responses
 
-    private static func responses(of operation: APIOperation) -> JSONValue {
-        var result: JSONValue = ["\(operation.status)": success(of: operation)]
-        if operation.method == "get", operation.isRead || operation.route.isStatic {
+    private static func responses(of route: Route) -> JSONValue {
+        var result: JSONValue = ["\(route.status)": success(of: route)]
+        if route.method == .GET, route.kind == .read || route.kind == .reference {
             result += [
                 "304": ["description": "The resource still matches the ETag in `If-None-Match`."]
             ]
         }
-        let reasons = problems(of: operation)
+        let reasons = problems(of: route)
         for status in Set(reasons.map(\.status)).sorted() {
             result += ["\(status)": refusal(reasons.filter { $0.status == status })]
         }
         return result
     }
 
-    /// Returns an operation's errors: those of any request, those of any read if it is one, and its own.
-    static func problems(of operation: APIOperation) -> [Reason] {
+    /// Returns a route's errors: those of any request, those of any read if it is one, and its own.
+    static func problems(of route: Route) -> [Reason] {
         var reasons: [Reason] = [
             .malformedRequest, .requestTimeout, .targetTooLong, .headersTooLarge,
             .tooManyConnections,
         ]
-        if operation.method == "get" { reasons.append(.bodyNotAllowed) }
-        if operation.route.need != .nothing { reasons += [.unauthenticated, .role] }
-        if !AccessRole.channel.allows(operation.route.need) || operation.route == .stock {
+        if route.method == .GET { reasons.append(.bodyNotAllowed) }
+        if route.need != .nothing { reasons += [.unauthenticated, .role] }
+        if !AccessRole.channel.allows(route.need) || route == .stock {
             reasons.append(.staffOnly)
         }
-        if operation.isRead {
+        if route.kind == .read {
             reasons += [
                 .malformed, .stale, .sessionAhead, .noQuorum, .notReady, .overloaded,
             ]
         }
-        if operation.route == .ready || operation.route == .readyForWrites {
+        if route == .ready || route == .readyForWrites {
             reasons.append(.notReady)
         }
-        return Reason.all.filter { (reasons + operation.problems).contains($0) }
+        if route.kind == .staff {
+            let names = route.parameters.map(\.name)
+            if route.method == .GET { reasons += Reason.ofQueries }
+            if !route.pathParameters.isEmpty { reasons.append(.notFound) }
+            if names.contains("location") { reasons.append(.storeScope) }
+            if names.contains("min_position") { reasons.append(.sessionAhead) }
+        }
+        return Reason.all.filter { (reasons + route.problems).contains($0) }
     }
 
-    private static func success(of operation: APIOperation) -> JSONValue {
+    private static func success(of route: Route) -> JSONValue {
         let content: JSONValue =
-            switch operation.content {
+            switch route.content {
             case .json(let schema): ["application/json": media(schema)]
             case .textOrJSON(let schema):
                 ["text/plain": ["schema": ["type": "string"]], "application/json": media(schema)]
@@ -123,9 +132,9 @@ enum OpenAPI {
                 ["application/json": media(schema), "text/csv": ["schema": ["type": "string"]]]
             case .other(let type): [type: ["schema": ["type": "string"]]]
             }
-        var result: JSONValue = ["description": .text(operation.summary + ".")]
-        if operation.isRead {
-            let names = readHeaders + (operation.method == "get" ? ["ETag"] : [])
+        var result: JSONValue = ["description": .text(route.summary + ".")]
+        if route.kind == .read {
+            let names = readHeaders + (route.method == .GET ? ["ETag"] : [])
             result += ["headers": references(names)]
         }
         return result + ["content": content]
@@ -199,8 +208,4 @@ enum OpenAPI {
             "schema": ["type": "integer", "minimum": 1],
         ],
     ]
-}
-
-extension JSONValue {
-    static func += (left: inout JSONValue, right: JSONValue) { left = left + right }
 }

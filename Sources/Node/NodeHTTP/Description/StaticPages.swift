@@ -1,6 +1,7 @@
 import HTTPCommon
 import HTTPSupport
 import NIOCore
+import NodeRoutes
 import WebAssets
 
 /// The API reference's responses, which are built once because they never change while the program runs.

@@ -3,6 +3,7 @@ import HTTPCommon
 import Ledger
 import LedgerAPI
 import NodeInterface
+import NodeRoutes
 
 /// Converts a hold request to the gRPC message for the same command, so that both APIs share their validation.
 enum HoldCommand {

@@ -7,6 +7,7 @@ import LedgerAPI
 import NIOCore
 import NIOHTTP1
 import NodeInterface
+import NodeRoutes
 import Synchronization
 
 /// Handles the requests with which carts take, extend, confirm and release holds.

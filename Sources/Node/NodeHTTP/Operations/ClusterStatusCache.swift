@@ -1,5 +1,6 @@
 import NIOCore
 import NodeInterface
+import NodeRoutes
 import Raft
 import Synchronization
 

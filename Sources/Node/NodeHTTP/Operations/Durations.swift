@@ -1,4 +1,5 @@
 import NodeInterface
+import NodeRoutes
 
 /// The sum of several latency histograms that have the same bucket bounds.
 struct Durations: Sendable {
@@ -31,7 +32,7 @@ struct Durations: Sendable {
 extension HTTPMetrics {
     /// The latency of requests, without the feed and `/v1/cluster`, which wait for changes or for other nodes.
     var ownDurations: Durations {
-        let waiting = Route.allCases.filter { $0.isFeed || $0 == .cluster }.map(\.label)
+        let waiting = Route.measured.filter { $0.kind == .feed || $0 == .cluster }.map(\.label)
         return Durations(histograms.filter { !waiting.contains($0.labels.first?.value ?? "") })
     }
 }

@@ -1,11 +1,12 @@
 import NodeInterface
+import NodeRoutes
 
 extension HTTPMetrics {
     /// All HTTP metrics except the histograms.
     var samples: [NodeMetrics.Sample] {
         let counts = snapshot
         var samples: [NodeMetrics.Sample] = []
-        for route in Route.allCases {
+        for route in Route.measured {
             for index in 0..<Self.classes {
                 samples.append(
                     .counter(
@@ -43,7 +44,7 @@ extension HTTPMetrics {
     var histograms: [NodeMetrics.Histogram] {
         let counts = snapshot
         let width = Self.bounds.count + 1
-        return Route.allCases.compactMap { route in
+        return Route.measured.compactMap { route in
             let start = route.index * width
             let buckets = Array(counts.buckets[start..<(start + width)])
             guard buckets.contains(where: { $0 > 0 }) else { return nil }

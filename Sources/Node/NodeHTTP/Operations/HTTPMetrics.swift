@@ -1,4 +1,5 @@
 import NIOCore
+import NodeRoutes
 import Synchronization
 
 /// Counts the HTTP server's requests and connections, for `/metrics`.
@@ -14,10 +15,10 @@ final class HTTPMetrics: Sendable {
     /// A consistent snapshot of all counters.
     struct Counts: Sendable {
         /// Request counts, indexed by route and status class.
-        var requests = [UInt64](repeating: 0, count: Route.allCases.count * classes)
+        var requests = [UInt64](repeating: 0, count: Route.measured.count * classes)
         /// Latency counts, indexed by route and bucket; not cumulative.
-        var buckets = [UInt64](repeating: 0, count: Route.allCases.count * (bounds.count + 1))
-        var nanoseconds = [UInt64](repeating: 0, count: Route.allCases.count)
+        var buckets = [UInt64](repeating: 0, count: Route.measured.count * (bounds.count + 1))
+        var nanoseconds = [UInt64](repeating: 0, count: Route.measured.count)
         var inFlight = 0
         var connections = 0
         var connectionsTotal: UInt64 = 0

@@ -7,6 +7,7 @@ import LedgerAPI
 import NIOCore
 import NIOHTTP1
 import NodeInterface
+import NodeRoutes
 
 /// Answers health probes and requests for metrics and the cluster's status, at both of a node's HTTP addresses.
 package struct NodeMonitor: Sendable {
@@ -43,7 +44,7 @@ package struct NodeMonitor: Sendable {
         )
     }
 
-    /// Answers an authorized request for a route that ``Route/isMonitoring``.
+    /// Answers an authorized request for a probe or for the status.
     func reply(to request: HTTPRequest, _ route: Route) async -> Reply {
         guard request.method == .GET || request.method == .HEAD else {
             return HTTPProblem.methodNotAllowed(route).reply

@@ -4,6 +4,8 @@ import HTTPSupport
 import LedgerAPI
 import NIOCore
 import NIOHTTP1
+import NodeRoutes
+import StaffHTTP
 import WebAssets
 
 /// Handles every request except ledger reads: pages, writes, health probes, metrics and unknown paths.
@@ -24,8 +26,8 @@ struct OperationsResponder: HTTPResponder {
         case (.holds, _), (.hold, _):
             let reply = await holds.respond(to: request, target)
             return reply.response(isShared: false)
-        case (.staff(let index), _):
-            return await staff.respond(to: request, target, StaffRoute.all[index])
+        case _ where route.kind == .staff:
+            return await staff.respond(to: request, target)
         case (.page, _) where target.isOffice && session.authorizer == nil:
             return HTTPProblem.staffOnly.reply.response(isShared: false)
         case (.session, _):

@@ -4,6 +4,7 @@ import LedgerAPI
 import LedgerQueries
 import NIOCore
 import NodeInterface
+import NodeRoutes
 
 /// Reads whose JSON body is encoded on the thread that delivers the data.
 extension ReadService {
@@ -173,18 +174,9 @@ extension ReadResult.Outcome {
     init(_ failure: QueryFailure) {
         switch failure {
         case .read(let failure): self = .failed(failure)
-        case .malformed(let field, let reason):
-            self = .refused(.invalid(field == "text" ? "q" : field, reason))
-        case .itemNotFound: self = .refused(HTTPProblem(.itemNotFound))
-        case .locationNotFound: self = .refused(HTTPProblem(.locationNotFound))
         case .ahead(let applied): self = .failed(.sessionAhead(applied: applied))
-        case .notKept: self = .refused(HTTPProblem(.notKept))
-        case .summing(let percent):
-            var problem = HTTPProblem(.notReady, detail: Problem.summingText(percent: percent))
-            problem.members = [.init(name: "progress", value: .number(UInt64(percent)))]
-            self = .refused(problem)
-        case .store: self = .refused(HTTPProblem(.storeFailed))
         case .cancelled: self = .failed(.notReady)
+        default: self = .refused(HTTPProblem(failure))
         }
     }
 }

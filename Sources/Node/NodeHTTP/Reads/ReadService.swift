@@ -5,6 +5,7 @@ import LedgerAPI
 import NIOCore
 import NIOPosix
 import NodeInterface
+import NodeRoutes
 import Synchronization
 
 /// Answers reads, at once from the in-memory view if possible, and otherwise through the node.

@@ -3,6 +3,7 @@ import HTTPSupport
 import Ledger
 import NIOCore
 import NodeInterface
+import NodeRoutes
 
 extension ReadRequest {
     /// Parses and validates a read request; only `batchGet` uses the body.
@@ -13,7 +14,7 @@ extension ReadRequest {
         case .movements: self = try .movements(target, limits)
         case .stores, .conflicts: self = try .storeTable(target, limits)
         default:
-            guard target.route.isRead else { throw .notFound }
+            guard target.route.kind == .read else { throw .notFound }
             let query = try ReadQuery(target, limits)
             consistency = try query.consistency()
             resource = try Self.resource(target, query, body, limits)
@@ -52,7 +53,7 @@ extension ReadRequest {
         guard try query.consistency() == .stale else {
             throw .invalid("consistency", "can't be used with as_of")
         }
-        return .stockAsOf(location, sku, try moment(text))
+        return .stockAsOf(location, sku, try Parameter.moment(text))
     }
 
     private static func itemLocations(

@@ -1,6 +1,7 @@
 import HTTPCommon
 import Ledger
 import LedgerQueries
+import NodeRoutes
 
 /// Parses the requests that the database answers: search, lists and history.
 extension ReadRequest {
@@ -67,15 +68,6 @@ extension ReadRequest {
         return try databaseQuery(.storeTable(table, pageSize: size, token: token), query)
     }
 
-    /// Parses the `as_of` parameter, which is a position or a time.
-    static func moment(_ text: String) throws(HTTPProblem) -> AsOf {
-        if let position = UInt64(text), text.utf8.allSatisfy({ (0x30...0x39).contains($0) }) {
-            return .position(Position(position))
-        }
-        if let time = LogTime(rfc3339: text) { return .time(time) }
-        throw .invalid("as_of", "must be a position, or a time like 2026-11-25T18:00:00Z")
-    }
-
     private static func databaseQuery(
         _ resource: Resource,
         _ query: ReadQuery
@@ -88,7 +80,7 @@ extension ReadRequest {
     }
 
     private static func subject(_ query: ReadQuery) throws(HTTPProblem) -> HistoryQuery.Subject {
-        let given = Route.subjects.filter { query.others[$0] != nil }
+        let given = Route.subjects.map(\.name).filter { query.others[$0] != nil }
         guard let name = given.first, let text = query.others[name] else {
             switch (query.skus.first, query.location) {
             case (let sku?, let location?): return .level(sku, location)

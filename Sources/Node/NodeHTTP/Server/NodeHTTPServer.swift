@@ -7,7 +7,9 @@ package import NIOCore
 import NIOHTTP1
 import NetSupport
 package import NodeInterface
+package import NodeRoutes
 import ServiceLifecycle
+import StaffHTTP
 import WebAssets
 
 /// Serves one node's reads, writes, pages, health probes and metrics over HTTP/1.1.

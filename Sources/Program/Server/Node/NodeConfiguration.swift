@@ -10,6 +10,7 @@ import LedgerDatabase
 import Node
 import NodeHTTP
 import NodeInterface
+import NodeRoutes
 import ProcessSupport
 package import Raft
 package import RaftTransport

@@ -15,12 +15,14 @@ import Node
 import NodeHTTP
 import NodeInterface
 import NodeRPC
+import NodeRoutes
 import ProcessSupport
 import RaftTransport
 import Replica
 import Reports
 import SecureWire
 import ServiceLifecycle
+import StaffHTTP
 import UnixSignals
 
 /// The process of one node.

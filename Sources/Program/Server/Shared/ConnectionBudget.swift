@@ -3,6 +3,7 @@ import GRPCWire
 import HTTPCommon
 import Logging
 import NodeHTTP
+import NodeRoutes
 import ProcessSupport
 
 /// The connection limits of a process's servers, reduced so that the process has file descriptors left for itself.

@@ -5,6 +5,7 @@ import LedgerAPI
 import NIOCore
 import NodeHTTP
 import ProcessSupport
+import StaffHTTP
 import Threads
 
 /// Runs the imports that staff upload, each in a directory with its file, options and results.

@@ -1,6 +1,7 @@
 import Foundation
 import JSON
 import NodeHTTP
+import StaffHTTP
 import Tabular
 
 /// Reads the file that `estoque import --rejects` writes.

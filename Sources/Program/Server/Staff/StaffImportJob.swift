@@ -1,5 +1,6 @@
 import Foundation
 import NodeHTTP
+import StaffHTTP
 
 /// An import that staff have uploaded, as saved in its `order.json`.
 struct StaffImportJob: Codable, Equatable, Sendable {

@@ -1,6 +1,7 @@
 import CZlib
 import NIOCore
 import NodeHTTP
+import NodeRoutes
 import Testing
 
 @testable import NodeHTTP

@@ -1,5 +1,6 @@
 import NIOCore
 import NodeHTTP
+import NodeRoutes
 import TestSupport
 import Testing
 

@@ -8,46 +8,52 @@ import NIOCore
 import NIOHTTP1
 import Node
 import NodeInterface
+import NodeRoutes
 import Testing
 
 @testable import LedgerQueries
 @testable import NodeHTTP
+@testable import StaffHTTP
 
 @Suite struct `the OpenAPI description` {
-    @Test func `every route has exactly one documented operation`() {
-        let described = APIOperation.all.map(\.route.index)
-        let routes = Route.allCases.filter { $0 != .other }.map(\.index)
-        #expect(described.sorted() == routes.sorted())
-        #expect(Set(APIOperation.all.map(\.id)).count == APIOperation.all.count)
-        #expect(Set(APIOperation.all.map { $0.method + $0.path }).count == APIOperation.all.count)
-        #expect(Set(Route.allCases.map(\.label)).count == Route.allCases.count)
+    @Test func `no two routes have the same id, label, or method and path`() {
+        #expect(Set(Route.all.map(\.id)).count == Route.all.count)
+        #expect(Set(Route.all.map { $0.methodName + $0.path }).count == Route.all.count)
+        #expect(Set(Route.measured.map(\.label)).count == Route.measured.count)
     }
 
-    @Test(arguments: APIOperation.all)
-    func `each documented path and method matches its route`(operation: APIOperation) {
-        let segments = operation.path.split(separator: "/").map {
+    @Test(arguments: Route.all)
+    func `each documented path and method matches its route`(route: Route) {
+        let segments = route.path.split(separator: "/").map {
             $0.hasPrefix("{") ? "x" : String($0)
         }
-        let method = HTTPMethod(rawValue: operation.method.uppercased())
-        let target = RequestTarget("/" + segments.joined(separator: "/"), method: method)
-        #expect(target.route == operation.route)
-        #expect(target.segments.count >= operation.pathParameters.count)
-        #expect(RequestTarget(operation.example, method: method).route == operation.route)
-        let methods = operation.route.allow.split(separator: ", ").map { $0.lowercased() }
-        let described = APIOperation.all.filter { $0.path == operation.path }.map(\.method)
+        let target = RequestTarget("/" + segments.joined(separator: "/"), method: route.method)
+        #expect(target.route == route)
+        #expect(target.segments.count == route.pathParameters.count || route == .page)
+        #expect(RequestTarget(route.example, method: route.method).route == route)
+        let methods = route.allow.split(separator: ", ").map { $0.lowercased() }
+        let described = Route.all.filter { $0.path == route.path }.map(\.methodName)
         #expect(methods.filter { $0 != "head" && $0 != "options" } == described.sorted())
+    }
+
+    @Test(arguments: [
+        "/v1/items/", "/v1/items//locations", "/v1/items/a/b", "/v1/stock/a", "/v1/stock/a/b/",
+        "/v1/availability/", "/v1/availabilit", "/v1//items", "v1/items", "",
+    ])
+    func `a path with a missing, empty or surplus part has no route`(path: String) {
+        #expect(RequestTarget(path).route == .other)
     }
 
     @Test func `the server accepts every documented query parameter and rejects an unknown one`()
         async throws
     {
         try await withServer(FakeNode()) { server in
-            for operation in APIOperation.all where operation.isRead {
-                let described = OpenAPI.document["paths"]?[operation.path]?[operation.method]
+            for route in Route.all where route.kind == .read {
+                let described = OpenAPI.document["paths"]?[route.path]?[route.methodName]
                 let names = (described?["parameters"]?.elements ?? [])
                     .filter { $0["in"]?.text == "query" }.compactMap { $0["name"]?.text }
-                let path = operation.example.split(separator: "?").first.map(String.init) ?? ""
-                let method = operation.method.uppercased()
+                let path = route.example.split(separator: "?").first.map(String.init) ?? ""
+                let method = route.method.rawValue
                 for name in names + ["unheard_of"] {
                     let response = try await server.get(
                         "\(path)?\(name)=%20",
@@ -55,7 +61,7 @@ import Testing
                         body: method == "POST" ? "{\"skus\":[\"a\"]}" : ""
                     )
                     let isUnknown = response.body.contains("is not a parameter of this resource")
-                    #expect(isUnknown == (name == "unheard_of"), "\(operation.id) \(name)")
+                    #expect(isUnknown == (name == "unheard_of"), "\(route.id) \(name)")
                 }
             }
         }
@@ -68,19 +74,19 @@ import Testing
         ClusterEndpointTests.join(node)
         var check = SchemaCheck()
         try await withServer(node) { server in
-            for operation in APIOperation.all
-            where !operation.route.isWrite && operation.route.declaration == nil {
+            for route in Route.all
+            where !route.isWrite && route.kind != .staff {
                 let schema: String
-                switch operation.content {
+                switch route.content {
                 case .json(let name), .textOrJSON(let name), .jsonOrCSV(let name): schema = name
                 case .other: continue
                 }
-                for target in FakeNode.targets[operation.route] ?? [operation.example] {
+                for target in FakeNode.targets[route] ?? [route.example] {
                     let response = try await server.get(
                         target,
-                        method: operation.method.uppercased(),
+                        method: route.method.rawValue,
                         headers: ["Accept: application/json"],
-                        body: operation.body == nil ? "" : "{\"skus\":[\"tea\"]}"
+                        body: route.body == nil ? "" : "{\"skus\":[\"tea\"]}"
                     )
                     #expect(response.status == 200, "\(target) \(response.body)")
                     check.check(try parse(response.body), by: schema)
@@ -170,8 +176,7 @@ import Testing
     private func checkMeasured(_ check: inout SchemaCheck) async throws {
         try await withServer(MeasuredItemTests.deli()) { server in
             for read in MeasuredItemTests.reads {
-                let operation = APIOperation.all.first { $0.route == read.route }
-                guard case .json(let schema)? = operation?.content else { continue }
+                guard case .json(let schema) = read.route.content else { continue }
                 check.check(try parse(try await read.send(to: server).body), by: schema)
             }
         }
@@ -250,9 +255,7 @@ import Testing
         #expect(
             Set(calls.map { RequestTarget($0.target).route })
                 == Set(
-                    APIOperation.all.filter { $0.group == .orders || $0.id == "getSettings" }.map(
-                        \.route
-                    )
+                    Route.all.filter { $0.group == .orders || $0.id == "getSettings" }
                 )
         )
         try await withServer(FakeNode.withOrders(), authorizer: staff.authorizer) { server in
@@ -300,14 +303,15 @@ import Testing
         let samples = WriteSample.all()
         #expect(
             Set(samples.map(\.route))
-                == Set(APIOperation.all.filter { $0.group == .shops }.map(\.route))
+                == Set(Route.all.filter { $0.group == .shops })
         )
         try await withServer(node, authorizer: staff.authorizer) { server in
             for sample in samples {
-                let operation = APIOperation.all.first { $0.route == sample.route }
-                check.check(try parse(sample.body), by: operation?.body ?? "")
+                let route = sample.route
+                check.check(try parse(sample.body), by: route.body ?? "")
                 #expect(
-                    CommandRoute.all.first { $0.id == operation?.id }?.kind == sample.command.kind
+                    StaffHandler.all.first { $0.route == route }?.command?.kind
+                        == sample.command.kind
                 )
                 node.with { $0.submitResult = .answered(HoldTests.answer(sample.outcome)) }
                 let answer = try await server.get(
@@ -329,10 +333,10 @@ import Testing
     }
 
     @Test func `each operation documents the HTTP status of every error that it can return`() {
-        for operation in APIOperation.all {
-            let described = OpenAPI.document["paths"]?[operation.path]?[operation.method]
+        for route in Route.all {
+            let described = OpenAPI.document["paths"]?[route.path]?[route.methodName]
             let statuses = Set((described?["responses"]?.members ?? []).map(\.name))
-            for reason in OpenAPI.problems(of: operation) {
+            for reason in OpenAPI.problems(of: route) {
                 #expect(statuses.contains("\(reason.status)"))
             }
         }
@@ -382,9 +386,9 @@ import Testing
             #expect(
                 page.headers["content-security-policy"]?.hasPrefix("default-src 'none';") == true
             )
-            for operation in APIOperation.all {
-                #expect(page.body.contains("id=\"\(operation.id)\""))
-                #expect(page.body.contains(DocsPage.text(operation.path)))
+            for route in Route.all {
+                #expect(page.body.contains("id=\"\(route.id)\""))
+                #expect(page.body.contains(DocsPage.text(route.path)))
             }
             for schema in OpenAPI.schemas.members {
                 #expect(page.body.contains("id=\"schema-\(schema.name)\""))

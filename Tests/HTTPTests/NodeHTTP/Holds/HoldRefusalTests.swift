@@ -2,6 +2,7 @@ import Ledger
 import LedgerAPI
 import Node
 import NodeInterface
+import NodeRoutes
 import Testing
 
 @testable import NodeHTTP

@@ -4,6 +4,7 @@ import Ledger
 import Logging
 import NIOCore
 import NodeInterface
+import NodeRoutes
 import Synchronization
 import TestSupport
 import Testing

@@ -9,6 +9,7 @@ import Testing
 
 @testable import Node
 @testable import NodeHTTP
+@testable import StaffHTTP
 
 /// Tests the staff's import server, with and without access control.
 @Suite struct ImportPageTests {

@@ -3,6 +3,7 @@ import Ledger
 import NIOCore
 import Node
 import NodeInterface
+import NodeRoutes
 import Raft
 import TestSupport
 import Testing

@@ -3,6 +3,7 @@ import NIOCore
 import Node
 import NodeHTTP
 import NodeInterface
+import NodeRoutes
 import TestSupport
 import Testing
 

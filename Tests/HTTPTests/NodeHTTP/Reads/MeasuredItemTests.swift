@@ -5,6 +5,7 @@ import LedgerDatabase
 import NIOCore
 import NIOHTTP1
 import NodeInterface
+import NodeRoutes
 import Testing
 
 @testable import LedgerQueries

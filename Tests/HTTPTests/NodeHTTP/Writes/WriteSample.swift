@@ -2,6 +2,7 @@ import Ledger
 import NIOHTTP1
 import Node
 import NodeInterface
+import NodeRoutes
 
 @testable import NodeHTTP
 

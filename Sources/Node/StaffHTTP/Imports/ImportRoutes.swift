@@ -1,0 +1,297 @@
+import HTTPCommon
+import HTTPSupport
+import JSON
+import Ledger
+import LedgerAPI
+import NIOCore
+import NIOHTTP1
+import NodeRoutes
+
+/// The routes with which staff upload, check and import files.
+extension StaffHandler {
+    private static let importProblems: [Reason] = [
+        .malformed, .staffOnly, .crossOrigin, .overloaded, .storeFailed, .idempotencyKeyReused,
+    ]
+
+    static let imports: [StaffHandler] = [
+        Route(
+            path: "/v1/imports",
+            id: "listImports",
+            summary: "The caller's imports, newest first",
+            description: "An admin sees everybody's imports. Each node has its own.",
+            ignoresUnknownParameters: true,
+            content: .json("ImportList")
+        ).served { call throws(HTTPProblem) in
+            try await call.importing { service, caller in .json(await service.list(for: caller)) }
+        },
+        Route(
+            path: "/v1/imports",
+            method: .POST,
+            id: "uploadImport",
+            summary: "Uploads a CSV file or a workbook, and starts to check it",
+            description: "Nothing changes until the import is run.",
+            example: "/v1/imports?name=stock.csv&kind=stock",
+            parameters: [
+                .init("name", "The name of a file.", ["type": "string"], isRequired: true),
+                .init("kind", "What the file contains.", ["type": "string"], isRequired: true),
+                .init(
+                    "time_zone",
+                    "The uploader's time zone, which new locations get if the file and the settings name none.",
+                    ["type": "string"]
+                ),
+            ],
+            ignoresUnknownParameters: true,
+            takesFile: true,
+            key: .optional,
+            status: 201,
+            content: .json("Import"),
+            problems: importProblems + [.bodyTooLarge]
+        ).served { call throws(HTTPProblem) in try await call.upload() },
+        Route(
+            path: "/v1/imports/{import}",
+            id: "getImport",
+            summary: "An import's phase, progress and report",
+            example: "/v1/imports/1",
+            ignoresUnknownParameters: true,
+            content: .json("Import")
+        ).served { call throws(HTTPProblem) in
+            try await call.importing { service, caller in
+                .json(try await service.state(of: call.pathText("import"), for: caller))
+            }
+        },
+        Route(
+            path: "/v1/imports/{import}/check",
+            method: .POST,
+            id: "checkImport",
+            summary: "Checks a file again, with other options",
+            example: "/v1/imports/1/check",
+            parameters: importOptions,
+            key: .optional,
+            content: .json("Import"),
+            problems: importProblems
+        ).served { call throws(HTTPProblem) in
+            try await call.importing { service, caller in
+                .json(
+                    try await service.check(
+                        call.pathText("import"),
+                        call.query.others,
+                        key: call.key(),
+                        by: caller
+                    )
+                )
+            }
+        },
+        Route(
+            path: "/v1/imports/{import}/run",
+            method: .POST,
+            id: "runImport",
+            summary: "Starts or resumes the import of a checked file",
+            description: "Each line is applied only once, however often the import is resumed.",
+            example: "/v1/imports/1/run",
+            ignoresUnknownParameters: true,
+            key: .optional,
+            content: .json("Import"),
+            problems: importProblems
+        ).served { call throws(HTTPProblem) in
+            try await call.importing { service, caller in
+                .json(try await service.run(call.pathText("import"), key: call.key(), by: caller))
+            }
+        },
+        Route(
+            path: "/v1/imports/{import}/refused.csv",
+            id: "getRefusedRows",
+            summary: "The refused rows of a file, to be corrected and uploaded again",
+            example: "/v1/imports/1/refused.csv",
+            ignoresUnknownParameters: true,
+            content: .other("text/csv")
+        ).served { call throws(HTTPProblem) in
+            try await call.importing { service, caller in
+                .csv(
+                    try await service.refusedRows(of: call.pathText("import"), for: caller),
+                    named: "refused.csv"
+                )
+            }
+        },
+        Route(
+            path: "/v1/imports/{import}/preview",
+            id: "previewImport",
+            summary: "A file's first rows, and how its columns are matched",
+            description:
+                "It exists once a check has read the file, even if a required column is missing.",
+            example: "/v1/imports/1/preview",
+            content: .json("ImportPreview")
+        ).served { call throws(HTTPProblem) in
+            try await call.importing { service, caller in
+                .json(try await service.preview(of: call.pathText("import"), for: caller))
+            }
+        },
+        Route(
+            path: "/v1/imports/{import}/refusals",
+            id: "listImportRefusals",
+            summary: "The first 200 refused lines of a file, each with its reason",
+            example: "/v1/imports/1/refusals",
+            content: .json("ImportRefusals")
+        ).served { call throws(HTTPProblem) in
+            try await call.importing { service, caller in
+                .json(try await service.refusals(of: call.pathText("import"), for: caller))
+            }
+        },
+        Route(
+            path: "/v1/import-templates/{kind}",
+            id: "getImportTemplate",
+            summary: "A CSV file to fill in, with the usual columns and an example row",
+            example: "/v1/import-templates/stock",
+            content: .other("text/csv")
+        ).served { call throws(HTTPProblem) in
+            let kind = try call.pathText("kind")
+            guard let template = templates[kind] ?? purchasingTemplates[kind] else {
+                throw .notFound
+            }
+            return .csv(ByteBuffer(string: template), named: "\(kind).csv")
+        },
+    ]
+
+    private static let templates = [
+        "items":
+            "sku,title,price,currency,barcodes,image_url,attribute:colour,unit,product,product_title,options\r\n"
+            + "example-mug,Example mug,6.90,EUR,,,white,piece,example-mugs,Example mugs,Size=Large\r\n",
+        "locations":
+            "id,name,kind,sells_online,address,time_zone\r\nexample-store,Example store,store,yes,,Europe/Lisbon\r\n",
+        "offers": "sku,location,price,currency\r\nexample-mug,example-store,7.50,EUR\r\n",
+        "stock": "sku,location,receive,document\r\nexample-mug,example-store,12,delivery-1\r\n",
+        "reservations":
+            "reservation,owner,sku,location,quantity,ttl\r\nexample-hold,customer:ana,example-mug,example-store,1,1d\r\n",
+    ]
+
+    private static let importOptions: [RouteParameter] =
+        [
+            (
+                "columns",
+                "One line of the form `name in the file=column` for each column to match. An empty `column` ignores it."
+            ),
+            ("decimal", "The decimal separator, if the file doesn't show it."),
+            ("currency", "The currency of prices that have none."),
+            ("sheet", "The sheet of a workbook."),
+            ("at", "The location of all lines, for a file that names none."),
+            ("perStore", "What the numbers mean in a file with a column for each store."),
+            ("perSize", "What the numbers mean in a file with a column for each size."),
+            (
+                "delivery",
+                "A name that makes this a new import, even if the same file was imported before."
+            ),
+        ].map { RouteParameter($0, $1, ["type": "string"]) }
+        + [
+            ("continue", "Continues an earlier import of the same file."),
+            ("clearEmpty", "An empty cell clears its value."),
+            ("place", "Places the purchase orders that have no state."),
+            (
+                "newCodes",
+                "Accepts SKUs that look like existing ones that a spreadsheet has changed."
+            ),
+            (
+                "acceptShortHistory",
+                "Imports even if the history is too short to rule out an earlier import."
+            ),
+        ].map { RouteParameter($0, $1, OpenAPI.oneOf(["true"])) }
+}
+
+extension StaffCall {
+    /// Runs `body` for a caller who may import, and converts its errors.
+    fileprivate func importing(
+        _ body: (any ImportService, ImportCaller?) async throws -> HTTPResponse
+    ) async throws(HTTPProblem) -> HTTPResponse {
+        let caller = try importCaller()
+        guard let service = services.imports else { throw HTTPProblem(.notReady) }
+        do {
+            return try await body(service, caller)
+        } catch {
+            if let refusal = error as? ImportRefusal { throw HTTPProblem(refusal) }
+            throw error as? HTTPProblem
+                ?? HTTPProblem(.malformedRequest, detail: "the body is incomplete")
+        }
+    }
+
+    /// Returns the idempotency key, which is optional because released programs send none.
+    fileprivate func key() throws(HTTPProblem) -> String? {
+        request[header: "idempotency-key"] == nil ? nil : try request.idempotencyKey().text
+    }
+
+    fileprivate func upload() async throws(HTTPProblem) -> HTTPResponse {
+        try await importing { service, caller in
+            guard let name = query.others["name"], let kind = query.others["kind"] else {
+                throw HTTPProblem.invalidQuery("the query parameters name and kind are required")
+            }
+            guard request.announcedBytes <= UploadLimit.bytesMax else {
+                throw ImportRefusal.tooLong
+            }
+            let upload = try await service.take(
+                name,
+                kind: kind,
+                timeZone: query.others["time_zone"].flatMap(TimeZones.usableDefault),
+                key: key(),
+                by: caller
+            )
+            do {
+                while let chunk = try await request.nextBodyChunk() {
+                    try await upload.write(chunk)
+                }
+                return .json(try await upload.finish(), status: 201)
+            } catch {
+                await upload.abandon()
+                throw error
+            }
+        }
+    }
+}
+
+extension HTTPResponse {
+    /// Returns a response with JSON that is already rendered.
+    fileprivate static func json(_ text: String, status: Int = 200) -> HTTPResponse {
+        Reply(status: status, contentType: "application/json", body: ByteBuffer(string: text))
+            .response(isShared: false)
+    }
+}
+
+extension OpenAPI {
+    static let imports: JSONValue = [
+        "Import": closed(
+            [
+                "id": ref("Identifier"), "name": ["type": "string"], "kind": ["type": "string"],
+                "phase": oneOf(["checking", "checked", "asks", "importing", "imported", "stopped"]),
+                "takenAt": count("The time of the upload, in seconds since 1970."),
+                "wishes": typed("object", "The options of the last check."),
+                "owner": ["type": "string"], "bytes": ["type": "integer"],
+                "bytesTotal": ["type": "integer"], "lines": ["type": "integer"],
+                "message": typed("string", "Why the check or the import stopped."),
+                "report": typed("object", "What `estoque import --output json` prints."),
+            ],
+            optional: ["owner", "bytes", "bytesTotal", "lines", "message", "report"]
+        ),
+        "ImportPreview": closed([
+            "fields": [
+                "type": "array",
+                "items": closed(["name": ["type": "string"], "required": ["type": "boolean"]]),
+            ],
+            "prefix": nullable(
+                "string",
+                "The prefix of further columns with free names, such as `attribute:`."
+            ),
+            "columns": [
+                "type": "array",
+                "items": closed(["name": ["type": "string"], "field": optionalText]),
+            ],
+            "rows": ["type": "array", "items": ["type": "array", "items": ["type": "string"]]],
+        ]),
+        "ImportRefusals": closed([
+            "refusals": [
+                "type": "array",
+                "items": closed([
+                    "line": ["type": "integer"], "reason": ["type": "string"],
+                    "message": ["type": "string"],
+                ]),
+            ],
+            "more": ["type": "boolean"],
+        ]),
+        "ImportList": closed(["imports": list(of: "Import")]),
+    ]
+}

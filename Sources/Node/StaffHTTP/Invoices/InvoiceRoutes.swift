@@ -1,0 +1,143 @@
+import Base64Text
+import HTTPCommon
+import HTTPSupport
+import Invoices
+import JSON
+import Ledger
+import LedgerAPI
+import NFe
+import NIOCore
+import NIOHTTP1
+import NodeInterface
+import NodeRoutes
+
+/// The routes that take a supplier's invoice as an NF-e file.
+extension StaffHandler {
+    private static let invoiceProblems =
+        Reason.ofQueries + [.crossOrigin, .unsupportedMediaType, .bodyTooLarge]
+
+    static let invoiceFiles: [StaffHandler] = [
+        Route(
+            path: "/v1/invoices:check",
+            method: .POST,
+            id: "checkInvoiceFile",
+            summary: "Reads an NF-e, and matches its lines to items",
+            description:
+                "For admins and managers. Nothing changes. Repeat the request with answers until `ready` is true.",
+            body: "InvoiceFile",
+            takesFile: true,
+            content: .json("InvoiceCheck"),
+            problems: invoiceProblems
+        ).served { call throws(HTTPProblem) in
+            switch try await call.reviewInvoice() {
+            case .success(let review): .json(["invoice": review.json, "refusal": .null])
+            case .failure(let error):
+                .json([
+                    "invoice": .null,
+                    "refusal": [
+                        "reason": .string(error.reason.rawValue),
+                        "message": .string(error.description),
+                    ],
+                ])
+            }
+        },
+        Route(
+            path: "/v1/invoices:import",
+            method: .POST,
+            id: "importInvoiceFile",
+            summary: "Books an NF-e whose check is ready",
+            description:
+                "For admins and managers. The request is safe to repeat, because an invoice is booked only once.",
+            body: "InvoiceFile",
+            takesFile: true,
+            content: .json("InvoiceImport"),
+            problems: invoiceProblems + Reason.of(.bookInvoice)
+                + Reason.of(.setSupplier)
+        ).served { call throws(HTTPProblem) in try await call.importInvoice() },
+    ]
+}
+
+extension StaffCall {
+    /// The size of the largest file in base64, with space for an answer to each line.
+    private static let invoiceBodyBytesMax = NFe.bytesMax * 3 / 2
+
+    /// Runs on the concurrent pool, because parsing megabytes would stall an event loop.
+    @concurrent
+    fileprivate func reviewInvoice() async throws(HTTPProblem) -> Result<
+        InvoiceReview, InvoiceError
+    > {
+        try checkAllows(.purchasing)
+        try request.checkSendsJSON()
+        let members = try BodyMembers(
+            try BodyValue.read(try await request.body(upTo: Self.invoiceBodyBytesMax)),
+            allowing: ["xml", "supplier", "location", "order", "answers", "final"]
+        )
+        guard let xml = Base64.decode(try members.text("xml")) else {
+            throw members.problem("xml", "must be the file in base64")
+        }
+        let choices = try InvoiceChoices(members)
+        let source = try await NodeInvoiceSource(self)
+        do {
+            return .success(try await InvoiceReview.of(try NFe(xml: xml), choices, in: source))
+        } catch {
+            guard let refusal = error as? InvoiceError else {
+                throw error as? HTTPProblem ?? HTTPProblem(.overloaded)
+            }
+            return .failure(refusal)
+        }
+    }
+
+    fileprivate func importInvoice() async throws(HTTPProblem) -> HTTPResponse {
+        let review = try await reviewInvoice().mapError {
+            HTTPProblem.invalid("xml", "can't be booked: \($0)")
+        }.get()
+        func bookedBefore(to order: PurchaseOrderID) -> HTTPResponse {
+            .json(["order": .string(order.description), "bookedBefore": true, "position": .null])
+        }
+        if let order = review.bookedTo { return bookedBefore(to: order) }
+        guard let command = review.command else {
+            throw .invalid("answers", "are incomplete; send the same body to /v1/invoices:check")
+        }
+        let booking = Ledger.Request(id: .random(), actor: actor, command: command)
+        try booking.check()
+        let result = await node.submit(booking, .now() + limits.writeTimeout)
+        if case .answered(let answer) = result, case .refused(var refusal) = answer.outcome {
+            if case .batchRefused(_, let cause) = refusal { refusal = cause }
+            // A repeated request can overtake the first one between the review and the write.
+            if case .invoiceExists(_, let order) = refusal { return bookedBefore(to: order) }
+            throw HTTPProblem(refusal)
+        }
+        let answer = try result.acceptedAnswer()
+        return .json([
+            "order": .text(answer.outcome.invoicedOrder?.id.description), "bookedBefore": false,
+            "position": .number(answer.position.rawValue),
+        ])
+    }
+}
+
+extension InvoiceReview {
+    fileprivate var json: JSONValue { json { quantity, _ in .integer(quantity) } }
+}
+
+extension InvoiceChoices {
+    fileprivate init(_ members: BodyMembers) throws(HTTPProblem) {
+        self.init()
+        supplier = try members.identifier(ifAny: "supplier")
+        location = try members.identifier(ifAny: "location")
+        isFinal = try members.flag("final")
+        if let text = try members.text(ifAny: "order") {
+            order = Order(text)
+            guard order != nil else {
+                throw members.problem("order", "must be a number such as PO12, or new")
+            }
+        }
+        let names: Set = ["line", "sku", "packSize", "skip"]
+        for answer in try members.objects(ifAny: "answers", allowing: names) ?? [] {
+            answers[Int(try answer.integer("line"))] = Answer(
+                sku: try answer.identifier(ifAny: "sku"),
+                pack: try answer.integer(ifAny: "packSize").map(Pack.steps),
+                isSkipped: try answer.flag("skip")
+            )
+        }
+    }
+}

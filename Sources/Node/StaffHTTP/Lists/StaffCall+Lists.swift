@@ -1,0 +1,123 @@
+import CSVText
+import HTTPCommon
+import HTTPSupport
+import JSON
+import Ledger
+import LedgerAPI
+import LedgerQueries
+import NIOCore
+import NodeInterface
+import NodeRoutes
+
+/// Answers the routes of lists, always within the caller's locations.
+extension StaffCall {
+    /// The number of rows that an export reads at a time.
+    private static let exportRows = 500
+    /// The number of rows up to which each part of `GET /v1/attention` counts, and the number that it shows.
+    private static let attentionRows = (counted: 100, shown: 5)
+
+    /// Returns a page of a list as JSON, or the whole list as a CSV file.
+    func list<Query: ListQuery>(
+        _ list: Query,
+        as table: ListTable<Query.Row>
+    ) async throws(HTTPProblem) -> HTTPResponse {
+        let (size, wantsCSV) = (try query.pageSize(limits), try wantsCSV)
+        // An export reads its first page before it responds, so that a bad request gets a proper error.
+        let first = try await page(
+            of: list,
+            size: wantsCSV ? Self.exportRows : size,
+            token: query.others["page_token"],
+            minPosition: try await minPosition()
+        )
+        if wantsCSV { return export(list, from: first.value, as: table) }
+        var body = ByteBuffer()
+        body.writeJSON([
+            table.name: .array(first.value.rows.map(table.json)),
+            "nextPageToken": .text(first.value.nextPageToken),
+            "time": .string(first.value.time.rfc3339),
+        ])
+        return .json(body, stamp: first.stamp)
+    }
+
+    /// Returns the first rows of each list of things that need attention.
+    func attention() async throws(HTTPProblem) -> HTTPResponse {
+        let minPosition = try await minPosition()
+        // The first read is the oldest, so its stamp holds for all.
+        var oldest: (stamp: ReadStamp, time: LogTime)?
+        func part<Query: ListQuery>(
+            _ list: Query,
+            _ table: ListTable<Query.Row>
+        ) async throws(HTTPProblem) -> JSONValue {
+            let read = try await page(
+                of: list,
+                size: Self.attentionRows.counted,
+                token: nil,
+                minPosition: minPosition
+            )
+            oldest = oldest ?? (read.stamp, read.value.time)
+            return [
+                "count": .integer(Int64(read.value.rows.count)),
+                "more": .bool(read.value.nextPageToken != nil),
+                "first": .array(read.value.rows.prefix(Self.attentionRows.shown).map(table.json)),
+            ]
+        }
+        let parts: JSONValue = [
+            "conflicts": try await part(ConflictList(), .conflicts),
+            "silentStores": try await part(LocationList(isSilentOnly: true), .locations),
+            "orders": try await part(OrderList(.open), .orders),
+            "overdueTransfers": try await part(TransferList(.overdue), .transfers),
+            "atMinimum": try await part(LevelList(filter: .atMinimum), .levels),
+            "soldOut": try await part(LevelList(filter: .soldOut), .levels),
+        ]
+        var body = ByteBuffer()
+        body.writeJSON(parts + ["time": .text(oldest?.time.rfc3339)])
+        return .json(body, stamp: oldest?.stamp)
+    }
+
+    private func export<Query: ListQuery>(
+        _ list: Query,
+        from first: ListPage<Query.Row>,
+        as table: ListTable<Query.Row>
+    ) -> HTTPResponse {
+        csv(named: table.name + ".csv") { send in
+            var bytes = CSVRecord.byteOrderMark
+            CSVRecord.append(table.headings, to: &bytes)
+            var current = first
+            while true {
+                for record in current.rows.lazy.flatMap(table.records) {
+                    CSVRecord.append(record, to: &bytes)
+                }
+                if !bytes.isEmpty { try await send(ByteBuffer(bytes: bytes)) }
+                bytes.removeAll(keepingCapacity: true)
+                guard let token = current.nextPageToken else { return }
+                try Task.checkCancellation()
+                current = try await page(
+                    of: list,
+                    size: Self.exportRows,
+                    token: token,
+                    minPosition: nil
+                ).value
+            }
+        }
+    }
+
+    func page<Query: ListQuery>(
+        of list: Query,
+        size: Int,
+        token: String?,
+        minPosition: Position?
+    ) async throws(HTTPProblem) -> Stamped<ListPage<Query.Row>> {
+        if let location = query.location { try checkReaches(location) }
+        guard let service = node as? any ListService else { throw HTTPProblem(.notReady) }
+        let request = PageRequest(scope: scope, location: query.location, size: size, token: token)
+        // Staff would rather wait behind other queries than retry, and a refusal would cut off an export.
+        let deadline = NIODeadline.now() + limits.clientTimeout
+        return try await service.page(
+            of: list,
+            request,
+            minPosition: minPosition,
+            deadline: deadline
+        )
+        .mapError { HTTPProblem($0) }.get()
+    }
+}

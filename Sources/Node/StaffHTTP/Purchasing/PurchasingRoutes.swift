@@ -1,0 +1,117 @@
+import HTTPCommon
+import HTTPSupport
+import JSON
+import Ledger
+import LedgerAPI
+import LedgerQueries
+import NodeRoutes
+
+/// The routes that list suppliers, purchase orders, invoices and reorder points.
+extension StaffHandler {
+    static let purchasing: [StaffHandler] = [
+        purchasingList(
+            "/v1/suppliers",
+            id: "listSuppliers",
+            summary: "Suppliers, in the order of their creation",
+            parameters: [supplierParameter],
+            as: .suppliers
+        ) { query throws(HTTPProblem) in SupplierList(id: try query.optionalIdentifier("supplier"))
+        },
+        purchasingList(
+            "/v1/supplier-items",
+            id: "listSupplierItems",
+            summary: "The codes, packs and costs of suppliers' items",
+            parameters: [supplierParameter],
+            as: .supplierItems
+        ) { query throws(HTTPProblem) in
+            SupplierItemList(supplier: try query.optionalIdentifier("supplier"))
+        },
+        purchasingList(
+            "/v1/purchase-orders",
+            id: "listPurchaseOrders",
+            summary: "Purchase orders, newest first",
+            parameters: [
+                RouteParameter(
+                    "state",
+                    "Which documents to list. The default is `open`.",
+                    OpenAPI.oneOf(PurchaseOrderFilter.allCases.map(\.rawValue))
+                ),
+                supplierParameter, orderParameter, "location",
+            ],
+            as: .purchaseOrders
+        ) { query throws(HTTPProblem) in
+            PurchaseOrderList(
+                state: try query.choice("state") ?? .open,
+                supplier: try query.optionalIdentifier("supplier"),
+                id: try query.purchaseOrder()
+            )
+        },
+        purchasingList(
+            "/v1/invoices",
+            id: "listInvoices",
+            summary: "The invoices that were booked, newest first",
+            parameters: [
+                RouteParameter("key", "An invoice's key.", OpenAPI.ref("Identifier")),
+                orderParameter, "location",
+            ],
+            as: .invoices
+        ) { query throws(HTTPProblem) in
+            InvoiceList(key: try query.optionalIdentifier("key"), order: try query.purchaseOrder())
+        },
+        purchasingList(
+            "/v1/reorder-points",
+            id: "listReorderPoints",
+            summary: "The minimums and maximums of stock levels",
+            parameters: ["sku", "location"],
+            as: .reorderPoints
+        ) { ReorderPointList(sku: $0.skus.first) },
+    ]
+
+    private static let supplierParameter = RouteParameter(
+        "supplier",
+        "A supplier's id.",
+        OpenAPI.ref("Identifier")
+    )
+    private static let orderParameter = RouteParameter(
+        "order",
+        "A purchase order's number. It is found in any state.",
+        OpenAPI.purchaseOrderNumber
+    )
+
+    private static func purchasingList<Query: ListQuery>(
+        _ path: String,
+        id: String,
+        summary: String,
+        parameters: [RouteParameter],
+        as table: ListTable<Query.Row>,
+        _ parse: @escaping @Sendable (ReadQuery) throws(HTTPProblem) -> Query
+    ) -> StaffHandler {
+        let names = parameters.map(\.name)
+        return Route(
+            path: path,
+            id: id,
+            summary: summary,
+            parameters: parameters + ["page_size", "page_token", .format]
+                + RouteParameter.consistency,
+            content: .jsonOrCSV(table.pageSchemaName),
+            problems: (names.contains("location") ? [.locationNotFound] : [])
+                + (names.contains("sku") ? [.itemNotFound] : [])
+        ).served { call throws(HTTPProblem) in try await call.list(try parse(call.query), as: table)
+        }
+    }
+}
+
+extension ReadQuery {
+    fileprivate func optionalIdentifier<ID: ClientIdentifier>(
+        _ name: String
+    ) throws(HTTPProblem) -> ID? {
+        guard let text = others[name] else { return nil }
+        return try Parameter.identifier(text, name) as ID
+    }
+
+    fileprivate func purchaseOrder() throws(HTTPProblem) -> PurchaseOrderID? {
+        guard let text = others["order"] else { return nil }
+        guard let id = PurchaseOrderID(text) else { throw .invalid("order", PurchaseOrderID.form) }
+        return id
+    }
+}

@@ -1,0 +1,175 @@
+import HTTPCommon
+import HTTPSupport
+import JSON
+import Ledger
+import LedgerAPI
+import NodeRoutes
+
+extension StaffHandler {
+    static let costs: [StaffHandler] = [
+        Route(
+            path: "/v1/reports/stock-value",
+            id: "reportStockValue",
+            summary: "The value of stock, now or at a past moment",
+            description:
+                "Stock is valued at its moving average cost. The largest value comes first.",
+            example: "/v1/reports/stock-value?by=product",
+            parameters: [
+                grouping(CostHandlers.valueGroupings),
+                .init(
+                    "as_of",
+                    "A past log position, a time (RFC 3339), or a day, which means its end at each location.",
+                    ["type": "string"]
+                ),
+                .init(
+                    "filter",
+                    "Only the stock levels that have uncosted units, with the most units first.",
+                    OpenAPI.oneOf(["uncosted"])
+                ),
+            ] + ranking,
+            content: .jsonOrCSV("StockValueReport"),
+            problems: [.itemNotFound, .locationNotFound]
+        ).served { call throws(HTTPProblem) in try await CostHandlers.stockValue(call) },
+        Route(
+            path: "/v1/reports/costs",
+            id: "reportCosts",
+            summary: "Cost of sales, margin and shrinkage",
+            description:
+                "Each change of value counts on the day on which the ledger booked it. The largest margin comes first.",
+            example: "/v1/reports/costs?by=product&days=7",
+            parameters: [
+                grouping(CostGrouping.allCases),
+                .init(
+                    "filter",
+                    "Only the rows that have shrinkage, with the largest first.",
+                    OpenAPI.oneOf(["shrinkage"])
+                ),
+            ] + period + ranking,
+            content: .jsonOrCSV("CostReport"),
+            problems: [.itemNotFound, .locationNotFound]
+        ).served { call throws(HTTPProblem) in try await CostHandlers.costs(call) },
+    ]
+
+    private static func grouping(_ choices: [CostGrouping]) -> RouteParameter {
+        RouteParameter(
+            "by",
+            "What each row sums up; a `level` is one product at one store. The default is `store`.",
+            OpenAPI.oneOf(choices.map { "\($0)" })
+        )
+    }
+}
+
+extension StaffHandler {
+    static let openingCosts = command(
+        .setOpeningCost,
+        path: "/v1/opening-costs",
+        need: .books,
+        label: "opening_costs",
+        id: "setOpeningCost",
+        summary: "Gives a cost to uncosted stock",
+        description: """
+            For admins and managers. The answer has the levels that changed. With `revalue`, units that have a cost \
+            get the new one too.
+            """,
+        body: "OpeningCostRequest",
+        read: { body, _ throws(HTTPProblem) in
+            let members = try BodyMembers(body, allowing: ["lines", "revalue", "document"])
+            let lines = try members.objects(
+                ifAny: "lines",
+                allowing: ["sku", "location", "cost", "per"]
+            )
+            let command = SetOpeningCost(
+                lines: try (lines ?? []).map { line throws(HTTPProblem) in
+                    guard let cost = try line.price("cost") else {
+                        throw line.problem("cost", "is required")
+                    }
+                    return SetOpeningCost.Line(
+                        sku: try line.identifier("sku"),
+                        location: try line.identifier("location"),
+                        cost: cost,
+                        per: try line.integer(ifAny: "per") ?? 1
+                    )
+                },
+                revalues: try members.flag("revalue"),
+                document: try members.identifier(ifAny: "document")
+            )
+            return .setOpeningCost(command)
+        }
+    )
+}
+
+/// The schemas of costs.
+extension OpenAPI {
+    static let costs: JSONValue = [
+        "OpeningCostRequest": closed(
+            [
+                "lines": [
+                    "type": "array", "minItems": 1,
+                    "items": closed(
+                        [
+                            "sku": ref("SKU"), "location": ref("Identifier"), "cost": ref("Price"),
+                            "per": typed(
+                                "integer",
+                                "The number of whole units that `cost` buys. The default is 1."
+                            ),
+                        ],
+                        optional: ["per"]
+                    ),
+                ],
+                "revalue": ["type": "boolean"], "document": ref("Identifier"),
+            ],
+            optional: ["revalue", "document"]
+        ),
+        "StockValueReport": costReport(StockWorth.self, [:]),
+        "CostReport": costReport(
+            CostFigures.self,
+            [
+                "from": day, "to": day,
+                "valueBefore": typed(
+                    "integer",
+                    "The value on hand and in transit before the period."
+                ),
+                "valueAfter": typed(
+                    "integer",
+                    "The value on hand and in transit at the period's end."
+                ),
+            ]
+        ),
+    ]
+
+    /// Returns a report's schema, in which a row's members are optional because they depend on `by`.
+    private static func costReport<Figures: CostCells>(
+        _: Figures.Type,
+        _ members: JSONValue
+    ) -> JSONValue {
+        var cells: [CostCell] = []
+        for cell in CostGrouping.allCases.flatMap(CostRow(Figures()).cells(by:))
+        where !cells.contains(where: { $0.key == cell.key }) {
+            cells.append(cell)
+        }
+        let row =
+            schemas(of: cells) + ["unit": ["type": "string"], "decimals": ["type": "integer"]]
+        let common: JSONValue = [
+            "by": oneOf(CostGrouping.allCases.map { "\($0)" }),
+            "currency": nullable(
+                "string",
+                "The currency of all amounts. Null until the ledger has a cost."
+            ),
+            "total": closed(schemas(of: Figures().cells(nil))),
+        ]
+        return report(members + common, of: closed(row, optional: row.members.map { $0.name }))
+    }
+
+    private static func schemas(of cells: [CostCell]) -> JSONValue {
+        .object(
+            cells.map { cell in
+                switch cell.value {
+                case .text: .init(name: cell.key, value: ["type": "string"])
+                case .amount(nil): .init(name: cell.key, value: ["type": ["integer", "null"]])
+                case .count, .quantity, .amount:
+                    .init(name: cell.key, value: ["type": "integer", "format": "int64"])
+                }
+            }
+        )
+    }
+}

@@ -1,0 +1,168 @@
+import CSVText
+import HTTPCommon
+import HTTPSupport
+import JSON
+import Ledger
+import LedgerAPI
+import NIOCore
+import NodeInterface
+import NodeRoutes
+import Reports
+import SQLiteSupport
+
+extension StaffHandler {
+    static let reordering: [StaffHandler] = [
+        Route(
+            path: "/v1/reorder-suggestions",
+            id: "listReorderSuggestions",
+            summary: "Suggested minimums, maximums, transfers and purchases",
+            description:
+                "The rows are ordered by item and then by location. A short or empty page need not be the last.",
+            parameters: [
+                .init(
+                    "filter",
+                    "Which levels to list: those that need a refill (the default), those whose suggested minimum or maximum differs from the stored one, or all.",
+                    OpenAPI.oneOf(ReorderSuggestion.Filter.allCases.map(\.rawValue))
+                ),
+                .init(
+                    "service_level",
+                    "The intended chance, in percent, that a suggested minimum lasts until the delivery. The default is 95.",
+                    [
+                        "type": "integer",
+                        "enum": .array(ReorderQuery.serviceLevels.map { .integer(Int64($0)) }),
+                    ]
+                ),
+                .init(
+                    "cover_days",
+                    "The days of demand between a suggested minimum and maximum. The default is 14.",
+                    [
+                        "type": "integer", "minimum": 1,
+                        "maximum": .integer(ReorderQuery.coverRange.upperBound),
+                    ]
+                ),
+                "sku", "location", "page_size", "page_token", .format,
+            ] + RouteParameter.consistency,
+            content: .jsonOrCSV("ReorderSuggestionPage"),
+            problems: [.itemNotFound, .locationNotFound]
+        ).served { call throws(HTTPProblem) in try await call.suggestions() }
+    ]
+}
+
+extension StaffCall {
+    /// The number of rows that an export reads at a time, which is large because each page reads all open drafts.
+    private static let exportedSuggestions = 20_000
+
+    /// Returns a page of suggestions as JSON, or all of them as a CSV file.
+    fileprivate func suggestions() async throws(HTTPProblem) -> HTTPResponse {
+        let (size, wantsCSV) = (try query.pageSize(limits), try wantsCSV)
+        // An export reads its first page before it responds, so that a bad request gets a proper error.
+        let first = try await suggestions(
+            size: wantsCSV ? Self.exportedSuggestions : size,
+            token: query.others["page_token"]
+        )
+        guard wantsCSV else {
+            return .json(
+                [
+                    "suggestions": .array(first.value.rows.map(\.json)),
+                    "nextPageToken": .text(first.value.nextPageToken),
+                    "position": .number(first.progress.position.rawValue),
+                ] + first.waitingFor.json
+            )
+        }
+        return csv(named: "reorder-suggestions.csv") { send in
+            var bytes = CSVRecord.byteOrderMark
+            CSVRecord.append(ReorderSuggestion.columns, to: &bytes)
+            var page = first.value
+            while true {
+                for row in page.rows {
+                    CSVRecord.append(row.cells { FormulaGuard.cell($0) }, to: &bytes)
+                }
+                if !bytes.isEmpty { try await send(ByteBuffer(bytes: bytes)) }
+                bytes.removeAll(keepingCapacity: true)
+                guard let token = page.nextPageToken else { return }
+                try Task.checkCancellation()
+                page = try await suggestions(size: Self.exportedSuggestions, token: token).value
+            }
+        }
+    }
+
+    private func suggestions(
+        size: Int,
+        token: String?
+    ) async throws(HTTPProblem) -> Report<ReorderPage> {
+        let filter: ReorderSuggestion.Filter = try query.choice("filter") ?? .needed
+        let reorder: ReorderQuery
+        do {
+            // Text that is no number becomes 0, which gets the same message as a number out of range.
+            reorder = try ReorderQuery(
+                filter,
+                serviceLevel: query.others["service_level"].map { Int($0) ?? 0 },
+                coverDays: query.others["cover_days"].map { Int64($0) ?? 0 },
+                size: size,
+                token: token
+            )
+        } catch {
+            throw HTTPProblem(error)
+        }
+        return try await report { (reader) throws(DatabaseError) in
+            try reader.suggestions(reorder)
+        }
+    }
+}
+
+extension ReorderSuggestion {
+    fileprivate var json: JSONValue {
+        func json(_ bounds: Bounds?) -> JSONValue {
+            bounds.map { ["minimum": .integer($0.minimum), "maximum": .integer($0.maximum)] }
+                ?? .null
+        }
+        let unit: JSONValue =
+            measure.isMeasured
+            ? ["unit": .string(measure.unit), "decimals": .integer(Int64(measure.decimals))] : [:]
+        let transfers: [JSONValue] = transfers.map {
+            ["from": .string($0.from.text), "quantity": .integer($0.quantity)]
+        }
+        let members: JSONValue = [
+            "sku": .string(sku.text), "title": .string(title), "location": .string(location.text),
+            "sellable": .integer(sellable), "incoming": .integer(incoming),
+            "drafted": .integer(drafted), "stored": json(stored), "suggested": json(suggested),
+            "sold": .integer(sold), "daysInStock": .integer(daysInStock),
+            "leadDays": .integer(leadDays), "transfers": .array(transfers),
+            "purchase": .integer(purchase), "supplier": .text(supplier?.text),
+            "packSize": .integer(packSize), "reason": .string(reason),
+        ]
+        return members + unit
+    }
+}
+
+extension OpenAPI {
+    static let reordering: JSONValue = {
+        let string: JSONValue = ["type": "string"]
+        let number: JSONValue = ["type": "integer", "format": "int64"]
+        let bounds: JSONValue = ["oneOf": [ref("ReorderBounds"), ["type": "null"]]]
+        let transfer = closed(["from": string, "quantity": number])
+        let suggestion: JSONValue = [
+            "sku": string, "title": string, "location": string, "sellable": number,
+            "incoming": number,
+            "drafted": typed(
+                "integer",
+                "The units that drafts and unshipped transfers will bring, less those that they will take away."
+            ),
+            "stored": bounds, "suggested": bounds,
+            "sold": count("The units that were sold in `daysInStock` days with stock."),
+            "daysInStock": number, "leadDays": number,
+            "transfers": ["type": "array", "items": transfer],
+            "purchase": count("The units to buy, in whole packs."), "supplier": optionalText,
+            "packSize": number, "reason": typed("string", "Why, in one English sentence."),
+            "unit": string, "decimals": number,
+        ]
+        return [
+            "ReorderBounds": closed(["minimum": number, "maximum": number]),
+            "ReorderSuggestion": closed(suggestion, optional: ["unit", "decimals"]),
+            "ReorderSuggestionPage": closed([
+                "suggestions": list(of: "ReorderSuggestion"), "nextPageToken": ref("PageToken"),
+                "position": number, "waitingFor": list(of: "LateStore"),
+            ]),
+        ]
+    }()
+}

@@ -1,0 +1,188 @@
+import CSVText
+import HTTPCommon
+import HTTPSupport
+import JSON
+import Ledger
+import LedgerAPI
+import LedgerQueries
+import NIOCore
+import NodeInterface
+import NodeRoutes
+import Reports
+import SQLiteSupport
+
+/// The steps that all report routes share.
+extension StaffCall {
+    /// Computes a report for the locations, the item and the period that the request names.
+    func report<Value: Sendable>(
+        including position: Position? = nil,
+        _ compute: @escaping @Sendable (ReportReader) throws(DatabaseError) -> Value
+    ) async throws(HTTPProblem) -> Report<Value> {
+        var selection = ReportQuery(now: LogTime(microseconds: 0))
+        selection.locations = try locations()
+        selection.sku = query.skus.first
+        selection.from = try day("from")
+        selection.to = try day("to")
+        if let text = query.others["days"] {
+            guard let days = Int64(text), (1...ReportQuery.daysMax).contains(days) else {
+                throw .invalid("days", "must be 1 to \(ReportQuery.daysMax)")
+            }
+            guard selection.from == nil else { throw .invalid("days", "can't be used with from") }
+            selection.days = days
+        }
+        let service = try reportService
+        // Read the agents first, so that the report has at least the sales that they are said to have sent.
+        try await addAgents(to: &selection, including: position)
+        do { return try await service.report(selection, compute) } catch {
+            throw HTTPProblem(error)
+        }
+    }
+
+    /// Returns a report as JSON, or its rows as a CSV file.
+    func respond(
+        _ report: Report<some Sendable>,
+        _ members: JSONValue,
+        named name: String,
+        columns: [String],
+        rows: [ReportRow]
+    ) throws(HTTPProblem) -> HTTPResponse {
+        guard try wantsCSV else {
+            return report.response(members, rows: rows, of: rows.count)
+        }
+        return .csv(ByteBuffer(bytes: header(columns) + rows.csv), named: "\(name).csv")
+    }
+
+    /// Returns the first rows of a ranking as JSON, or all of them as a CSV file.
+    func respond<Value>(
+        _ report: Report<some Sendable>,
+        _ members: JSONValue,
+        named name: String,
+        columns: [String],
+        ranking: [Ranked<Value>],
+        row: @escaping @Sendable (RowLabel, Value) -> ReportRow
+    ) async throws(HTTPProblem) -> HTTPResponse {
+        let (service, size) = (try reportService, try query.pageSize(limits))
+        @Sendable func rows(
+            _ part: ArraySlice<Ranked<Value>>
+        ) async throws(HTTPProblem) -> [ReportRow] {
+            do {
+                let labels = try await service.labels(of: part.map { $0.key })
+                return zip(labels, part).map { row($0, $1.value) }
+            } catch {
+                throw HTTPProblem(error)
+            }
+        }
+        guard try wantsCSV else {
+            return report.response(
+                members,
+                rows: try await rows(ranking.prefix(size)),
+                of: ranking.count
+            )
+        }
+        return csv(named: "\(name).csv") {
+            [chunk = limits.pageSizeMax, header = header(columns)] send in
+            try await send(ByteBuffer(bytes: header))
+            for start in stride(from: 0, to: ranking.count, by: chunk) {
+                try await send(
+                    ByteBuffer(bytes: try await rows(ranking[start...].prefix(chunk)).csv)
+                )
+            }
+        }
+    }
+
+    /// The measure of the one item to which the report is narrowed; a report about all items counts only units.
+    var reportMeasure: Measure { query.skus.first.map { measures[$0] } ?? .piece }
+
+    func header(_ columns: [String]) -> [UInt8] {
+        var bytes = CSVRecord.byteOrderMark
+        CSVRecord.append(columns, to: &bytes)
+        return bytes
+    }
+
+    var reportService: ReportService {
+        get throws(HTTPProblem) {
+            guard let reports = services.reports else { throw HTTPProblem(.notReady) }
+            return reports
+        }
+    }
+
+    private func day(_ name: String) throws(HTTPProblem) -> Day? {
+        guard let text = query.others[name] else { return nil }
+        guard let midnight = LogTime(rfc3339: text + "T00:00:00Z") else {
+            throw .invalid(name, "must be a day such as 2026-11-25, in 1970 or later")
+        }
+        return midnight.seconds / Day.seconds
+    }
+
+    /// Sets the ledger's time and how far each agent has reported, once the database has the requested position.
+    private func addAgents(
+        to selection: inout ReportQuery,
+        including wanted: Position?
+    ) async throws(HTTPProblem) {
+        let (queries, position) = (
+            try queries, [try await minPosition(), wanted].compactMap { $0 }.max()
+        )
+        var token: String?
+        repeat {
+            let result = await withCheckedContinuation { continuation in
+                queries.list(
+                    StoreTable.stores(nil),
+                    pageSize: limits.pageSizeMax,
+                    pageToken: token,
+                    minPosition: position,
+                    deadline: .now() + limits.readTimeout
+                ) { continuation.resume(returning: $0) }
+            }
+            let page = try result.mapError { HTTPProblem($0) }.get().value
+            if case .stores(let stores) = page.rows {
+                for store in stores {
+                    selection.knownThrough[store.agent.location] = store.agent.knownThrough
+                }
+            }
+            selection.now = page.logTime
+            token = page.nextPageToken
+        } while token != nil
+    }
+}
+
+extension Report {
+    func response(
+        _ members: JSONValue,
+        rows: [ReportRow],
+        of count: Int
+    ) -> HTTPResponse {
+        let common: JSONValue = [
+            "rowCount": .integer(Int64(count)), "rows": .array(rows.map { $0.json }),
+            "position": .number(progress.position.rawValue),
+            "progress": .integer(Int64(progress.percent)),
+            "historyStart": .text(progress.historyStart?.rfc3339),
+        ]
+        return .json(ByteBuffer(string: (members + common).rendered))
+    }
+
+    var periodJSON: JSONValue {
+        ["from": .text(period.lowerBound.dayText), "to": .text(period.upperBound.dayText)]
+    }
+
+    /// Whether any store may lack sales on one of these days.
+    func isIncomplete(_ days: ClosedRange<Day>) -> Bool {
+        waitingFor.contains { $0.days.overlaps(days) }
+    }
+}
+
+extension [LateStore] {
+    var json: JSONValue {
+        let stores: [JSONValue] = map { store in
+            [
+                "location": .text(store.location.id.text), "name": .text(store.location.name),
+                "knownThrough": .text(store.knownThrough?.rfc3339),
+            ]
+        }
+        return ["waitingFor": .array(stores)]
+    }
+}
+
+extension Day {
+    /// The day as `YYYY-MM-DD`.
+    var dayText: String { String(LogTime(seconds: self * Day.seconds).rfc3339.prefix(10)) }
+}

@@ -1,0 +1,220 @@
+import HTTPCommon
+import Ledger
+import LedgerAPI
+import NodeRoutes
+
+extension StaffHandler {
+    static let shops: [StaffHandler] = [
+        command(
+            .sell,
+            path: "/v1/sales",
+            label: "sales",
+            id: "sell",
+            summary: "Records a sale, for all lines or for none",
+            description: """
+                Set `sale` to the id on the receipt, so that goods can be returned later. Sale prices are not \
+                recorded.
+                """,
+            body: "SaleRequest",
+            read: shop { _ in .sale }
+        ),
+        command(
+            .receive,
+            path: "/v1/receipts",
+            label: "receipts",
+            id: "receiveGoods",
+            summary: "Records a delivery of goods",
+            body: "ReceiptRequest",
+            read: shop { _ in .receipt }
+        ),
+        command(
+            .returnGoods,
+            path: "/v1/returns",
+            label: "returns",
+            id: "takeBack",
+            summary: "Records a return of goods from a sale or a reservation",
+            description:
+                """
+                Give either `sale` or `reservation`. Set `soldAt` if a line was sold at another location. A `refund` is \
+                refused if it exceeds what is left of the payment.
+                """,
+            body: "ReturnRequest",
+            problems: [.volumeMissing],
+            read: shop { _ in .returnGoods }
+        ),
+        command(
+            .count,
+            path: "/v1/counts",
+            label: "counts",
+            id: "count",
+            summary: "Records a stock count",
+            description:
+                """
+                `book` is the stock on hand that was shown when counting began. The stock changes by the difference, \
+                so sales during the count are preserved.
+                """,
+            body: "CountRequest",
+            read: shop { _ in .count }
+        ),
+        command(
+            .markUnavailable,
+            path: "/v1/damage",
+            label: "damage",
+            id: "markDamaged",
+            summary: "Marks goods as damaged, so that they can't be sold",
+            description: "The goods stay on hand until they are written off.",
+            body: "StockRequest",
+            read: shop { _ in .damage }
+        ),
+        command(
+            .writeOff,
+            path: "/v1/write-offs",
+            label: "write_offs",
+            id: "writeOff",
+            summary: "Writes off goods that are marked as damaged",
+            body: "StockRequest",
+            read: shop { _ in .writeOff }
+        ),
+        command(
+            .adjust,
+            path: "/v1/adjustments",
+            label: "adjustments",
+            id: "adjust",
+            summary: "Corrects stock by a difference, up or down",
+            description: "`reason` is required.",
+            body: "AdjustmentRequest",
+            read: shop { _ in .adjustment }
+        ),
+        command(
+            .setOffer,
+            path: "/v1/prices",
+            label: "prices",
+            id: "setPrice",
+            summary: "Sets an item's price at a location",
+            description: "A null `price` restores the item's catalogue price there.",
+            body: "PriceRequest",
+            read: shop { _ in .price }
+        ),
+        command(
+            .fulfill,
+            path: "/v1/pickups/{reservation}/fulfill",
+            label: "pickup",
+            id: "handOver",
+            summary: "Hands over reserved goods",
+            description:
+                """
+                Without `lines`, everything that is still open is handed over, at any location. Give `location` only \
+                together with `lines`. With `releasesRest`, the units that are not handed over are cancelled.
+                """,
+            example: "/v1/pickups/2c80e766-d348-43e6-847c-fe45112c746e/fulfill",
+            body: "PickUpRequest",
+            read: shop { target throws(HTTPProblem) in .pickUp(try target.name()) }
+        ),
+        command(
+            .markPaid,
+            path: "/v1/reservations/{reservation}/mark-paid",
+            label: "mark_paid",
+            id: "markPaid",
+            summary: "Records that an order has been paid",
+            description:
+                "The reservation must be confirmed or fulfilled. `payment` is the payment's id in your system.",
+            example: "/v1/reservations/2c80e766-d348-43e6-847c-fe45112c746e/mark-paid",
+            body: "MarkPaidRequest",
+            read: { body, target throws(HTTPProblem) in
+                let reservation: ReservationID = try target.name()
+                let payment: Reference = try BodyMembers(body, allowing: ["payment"]).identifier(
+                    "payment"
+                )
+                return .markPaid(MarkPaid(reservation: reservation, payment: payment))
+            }
+        ),
+        command(
+            .bookPaidOrder,
+            path: "/v1/orders",
+            label: "paid_order",
+            id: "bookPaidOrder",
+            summary: "Books an order that was paid elsewhere, such as on a marketplace",
+            description: """
+                The order is never refused for lack of stock: missing units open a conflict. The same `source` and \
+                `number` are booked only once, and get RESERVATION_EXISTS afterwards.
+                """,
+            body: "PaidOrderRequest",
+            read: { body, _ throws(HTTPProblem) in .bookPaidOrder(try BookPaidOrder(body)) }
+        ),
+        command(
+            .setOrderPolicy,
+            path: "/v1/order-policy:set",
+            label: "set_order_policy",
+            id: "setOrderPolicy",
+            summary: "Sets when unpaid orders expire, and when recipients are erased",
+            description: "For admins. Existing orders keep their `payBy`.",
+            body: "OrderPolicy",
+            read: { body, _ throws(HTTPProblem) in .setOrderPolicy(try SetOrderPolicy(body)) }
+        ),
+        setSettings,
+        command(
+            .createTransfer,
+            path: "/v1/transfers",
+            label: "new_transfer",
+            id: "createTransfer",
+            summary: "Creates a transfer of goods to another location",
+            description: "No stock moves until the transfer is shipped.",
+            body: "TransferRequest",
+            read: shop { _ in .transfer }
+        ),
+        command(
+            .shipTransfer,
+            path: "/v1/transfers/{transfer}/ship",
+            label: "shipment",
+            id: "shipTransfer",
+            summary: "Ships the goods of a transfer",
+            description: "Without `lines`, everything that has not been shipped yet is shipped.",
+            example: "/v1/transfers/t-1/ship",
+            body: "ShipmentRequest",
+            read: shop { target throws(HTTPProblem) in .ship(try target.name()) }
+        ),
+        command(
+            .receiveTransfer,
+            path: "/v1/transfers/{transfer}/arrive",
+            label: "arrival",
+            id: "receiveTransfer",
+            summary: "Receives the goods of a transfer",
+            description:
+                "Without `lines`, everything in transit is received in saleable condition.",
+            example: "/v1/transfers/t-1/arrive",
+            body: "ArrivalRequest",
+            read: shop { target throws(HTTPProblem) in .arrive(try target.name()) }
+        ),
+        command(
+            .upsertItem,
+            path: "/v1/items:upsert",
+            label: "item_upsert",
+            id: "upsertItem",
+            summary: "Creates or replaces an item",
+            description:
+                """
+                For admins and managers. Omitted members are cleared, except the barcodes and the image, and the state defaults to \
+                ACTIVE. To update only some members, use `only`.
+                """,
+            body: "ItemRequest",
+            read: { body, _ throws(HTTPProblem) in try Item.command(of: body) }
+        ),
+        command(
+            .upsertLocation,
+            path: "/v1/locations:upsert",
+            label: "location_upsert",
+            id: "upsertLocation",
+            summary: "Creates or replaces a location",
+            description:
+                "For admins and managers. By default, a location is an ACTIVE STORE that sells online, with priority 100.",
+            body: "LocationRequest",
+            read: { body, _ throws(HTTPProblem) in
+                try Location.command(of: body, alsoAllowing: ["defaultTimeZone"]) {
+                    edit,
+                    members throws(HTTPProblem) in
+                    edit.defaultTimeZone = try members.text(ifAny: "defaultTimeZone") ?? ""
+                }
+            }
+        ),
+    ]
+}
