@@ -136,34 +136,3 @@ extension ProtoBatchRefused {
         self.problem = ProtoProblem(problem)
     }
 }
-
-extension ProtoShortage {
-    init(_ shortage: Shortage) {
-        self.init()
-        sku = shortage.sku.text
-        locationID = shortage.location?.text ?? ""
-        requested = shortage.requested
-        available = shortage.available
-        unreachable = shortage.unreachable
-        unit = shortage.measure.unit
-        decimals = Int32(shortage.measure.decimals)
-    }
-}
-
-extension Shortage {
-    /// Returns nil if the SKU or the location id is invalid.
-    init?(_ proto: ProtoShortage) {
-        let location = LocationID(proto.locationID)
-        guard let sku = SKU(proto.sku), location != nil || proto.locationID.isEmpty else {
-            return nil
-        }
-        self.init(
-            sku: sku,
-            location: location,
-            requested: proto.requested,
-            available: proto.available
-        )
-        unreachable = proto.unreachable
-        measure = Measure(unit: proto.unit, decimals: Int(proto.decimals))
-    }
-}

@@ -23,7 +23,7 @@ struct ProblemMetadata {
     }
     /// The unit and the decimal places of ``limit``.
     var limitMeasure: Measure {
-        Measure(sentUnit: metadata["unit"] ?? "", decimals: number("decimals") ?? 0)
+        Measure(unit: metadata["unit"] ?? "", decimals: number("decimals") ?? 0)
     }
     var limit: Int? { metadata[MetadataName.limit].flatMap { Int($0) } }
     var latestExpireTime: LogTime? {

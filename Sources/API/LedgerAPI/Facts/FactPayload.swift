@@ -74,7 +74,7 @@ public enum FactPayload {
             rightsEpoch: proto.rightsEpoch,
             rights: proto.rights,
             prices: proto.prices.map(Money.init),
-            payment: Payment(proto.payment)
+            payment: proto.hasPayment ? Payment(proto.payment) : nil
         )
         (fact.handlesMeasured, fact.totals) = (proto.measured, proto.totals)
         return fact
@@ -118,10 +118,7 @@ extension ProtoFactPayload.OneOf_What {
         case .shipTransfer(let inner): self = .shipTransfer(.init(inner))
         case .receiveTransfer(let inner): self = .receiveTransfer(.init(inner))
         case .receivePurchase(let inner): self = .receivePurchase(.init(inner))
-        case .returnAllotment(let inner):
-            self = .returnAllotment(
-                ProtoReturnAllotment.with { $0.lines = inner.lines.map(ProtoStockLine.init) }
-            )
+        case .returnAllotment(let inner): self = .returnAllotment(.init(inner))
         default: return nil
         }
     }
@@ -157,7 +154,7 @@ extension ProtoFactPayload.OneOf_What {
         var reader = FieldReader()
         let command: Command
         if case .returnAllotment(let message) = self {
-            command = .returnAllotment(ReturnAllotment(lines: reader.lines(message.lines)))
+            command = .returnAllotment(ReturnAllotment(message, &reader, at: ""))
         } else if let request {
             command = request.command(&reader)
         } else {

@@ -7,14 +7,13 @@ import Ledger
 extension ProtoSubmitFactsRequest: CommandMessage {
     func payload(_ reader: inout FieldReader) -> SubmitFacts {
         let location: LocationID = reader.identifier(locationID, "location_id")
-        let first = FactHash(bytes: previousHash)
-        if first == nil { reader.refuse("previous_hash", "must be 32 bytes") }
-        let facts = submittedFacts(at: location, after: first ?? .start, &reader)
+        let first = reader.hash(previousHash, "previous_hash")
+        let facts = submittedFacts(at: location, after: first, &reader)
         return SubmitFacts(
             location: location,
             epoch: epoch,
             firstSequence: firstSequence,
-            previousHash: first ?? .start,
+            previousHash: first,
             facts: facts,
             completeThrough: hasCompleteThroughUs
                 ? LogTime(microseconds: completeThroughUs) : nil,

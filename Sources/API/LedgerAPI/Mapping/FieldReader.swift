@@ -1,9 +1,10 @@
+import Foundation
 import Ledger
 
-/// Parses the fields of a request message and collects format violations; the ledger validates the values.
+/// Parses the fields of a message and collects format violations; the ledger validates the values.
 ///
-/// An invalid field yields a placeholder, which is never used because ``finish(_:)`` throws first. Field paths are
-/// autoclosures, so they cost nothing for a valid request.
+/// An invalid field yields a placeholder, which is never used because the caller checks ``finish(_:)`` or ``isClean``
+/// first. Field paths are autoclosures, so they cost nothing for a valid message.
 struct FieldReader {
     private var violations: [FieldViolation] = []
     /// The prefix of field paths while a command inside a batch is being read, such as `commands[2].`.
@@ -131,8 +132,35 @@ extension FieldReader {
         return placeholder
     }
 
+    mutating func date(_ text: String, _ path: @autoclosure () -> String) -> CalendarDate {
+        if let date = CalendarDate(text) { return date }
+        refuse(path(), text.isEmpty ? ViolationText.missing : CalendarDate.form)
+        return .latest
+    }
+
+    mutating func purchaseOrder(
+        _ text: String,
+        _ path: @autoclosure () -> String
+    ) -> PurchaseOrderID {
+        if let id = PurchaseOrderID(text) { return id }
+        refuse(path(), text.isEmpty ? ViolationText.missing : PurchaseOrderID.form)
+        return PurchaseOrderID(number: 0)
+    }
+
+    mutating func conflict(_ text: String, _ path: @autoclosure () -> String) -> StoreRecordKey {
+        if let key = StoreRecordKey(text) { return key }
+        refuse(path(), text.isEmpty ? ViolationText.missing : ViolationText.notAConflict)
+        return .fork(LocationKey(0))
+    }
+
+    mutating func hash(_ bytes: Data, _ path: @autoclosure () -> String) -> FactHash {
+        if let hash = FactHash(bytes: bytes) { return hash }
+        refuse(path(), "must be 32 bytes")
+        return .start
+    }
+
     mutating func lines(_ protos: [ProtoStockLine]) -> [StockLine] {
-        protos.enumerated().map { line($1, $0) }
+        protos.enumerated().map { StockLine($1, &self, at: "lines[\($0)].") }
     }
 
     /// Splits lines into those with a location and those for which the ledger must choose one.
@@ -147,20 +175,12 @@ extension FieldReader {
                 lines.unplaced.append(ItemLine(sku: sku, quantity: proto.quantity))
                 lineIndices.unplaced.append(index)
             } else {
-                lines.placed.append(line(proto, index))
+                lines.placed.append(StockLine(proto, &self, at: "lines[\(index)]."))
                 lineIndices.placed.append(index)
             }
         }
         if !lineIndices.unplaced.isEmpty { mixedLines[prefix] = lineIndices }
         return lines
-    }
-
-    private mutating func line(_ proto: ProtoStockLine, _ index: Int) -> StockLine {
-        StockLine(
-            sku: identifier(proto.sku, "lines[\(index)].sku"),
-            location: identifier(proto.locationID, "lines[\(index)].location_id"),
-            quantity: proto.quantity
-        )
     }
 }
 
@@ -168,5 +188,6 @@ extension FieldReader {
 enum ViolationText {
     static let missing = "is required"
     static let ofTheBatch = "must be left out inside a batch; set it on the batch itself"
+    static let notAConflict = "must be a conflict id, as shown in the list of conflicts"
     static let unknownChoice = "is not a value that this node knows"
 }

@@ -34,6 +34,26 @@ extension ProtoSetOpeningCostRequest: CommandMessage {
     }
 }
 
+/// Converts a delivery to and from its message, which lists only the lines that have a cost.
+extension ProtoReceiveRequest: CommandMessage {
+    func payload(_ reader: inout FieldReader) -> Receive {
+        Receive(
+            lines: reader.lines(lines),
+            document: reader.optionalIdentifier(document, "document"),
+            really: really,
+            costs: reader.costs(costs, lineCount: lines.count)
+        )
+    }
+
+    init(_ command: Receive) {
+        self.init()
+        really = command.really
+        costs = command.costs.enumerated().compactMap(ProtoLineCost.init)
+        lines = command.lines.map(ProtoStockLine.init)
+        document = command.document?.text ?? ""
+    }
+}
+
 extension ProtoLineCost {
     init?(_ index: Int, _ cost: Money?) {
         guard let cost else { return nil }

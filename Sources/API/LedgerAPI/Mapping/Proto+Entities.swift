@@ -15,32 +15,8 @@ extension [String: String] {
 }
 
 extension ProtoStockLevel {
-    package init(_ view: LevelView) {
-        self.init(sku: view.sku, location: view.location, level: view.level)
-    }
-
     package init(sku: SKU, location: LocationID, level: StockLevel) {
-        self.init()
-        self.sku = sku.text
-        locationID = location.text
-        onHand = level.onHand
-        reserved = level.reserved
-        allotted = level.allotted
-        unavailable = level.unavailable
-        incoming = level.incoming
-        safetyStock = level.safetyStock
-        backorderLimit = level.backorderLimit
-        version = level.version
-        available = level.available
-        availableOnline = level.availableOnline
-    }
-}
-
-extension ProtoOwner {
-    package init(_ owner: Owner) {
-        self.init()
-        kind = .init(matching: owner.kind)
-        reference = owner.reference.text
+        self.init(LevelView(sku: sku, location: location, level: level))
     }
 }
 
@@ -59,49 +35,11 @@ extension ProtoReservation {
     }
 }
 
-extension ProtoReservationLine {
-    package init(_ line: ReservationLine) {
-        self.init()
-        sku = line.sku.text
-        locationID = line.location.text
-        requested = line.requested
-        fulfilled = line.fulfilled
-        released = line.released
-        returned = line.returned
-    }
-}
-
-extension ProtoMoney {
-    package init(_ price: Money) {
-        self.init()
-        amount = price.amount
-        currency = price.currency
-    }
-}
-
-extension ProtoOffer {
-    package init(_ offer: Offer) {
-        self.init()
-        sku = offer.sku.text
-        locationID = offer.location.text
-        if let price = offer.price { self.price = ProtoMoney(price) }
-        attributes = [String: String](attributes: offer.attributes)
-        version = offer.version
-    }
-}
-
 extension ProtoSale {
     package init(_ sale: Sale) {
         self.init()
         saleID = sale.id.text
-        lines = sale.lines.map { line in
-            var proto = ProtoSaleLine()
-            proto.sku = line.sku.text
-            proto.locationID = line.location.text
-            proto.sold = line.sold
-            proto.returned = line.returned
-            return proto
-        }
+        lines = sale.lines.map(ProtoSaleLine.init)
         for (index, price) in zip(lines.indices, sale.receipt?.prices ?? []) {
             lines[index].price = ProtoMoney(price)
         }
@@ -111,27 +49,5 @@ extension ProtoSale {
         version = sale.version
         if let payment = sale.receipt?.payment { receipt = ProtoReceipt(payment) }
         refunds = sale.refunds.map(ProtoRefund.init)
-    }
-}
-
-extension ProtoTransfer {
-    package init(_ transfer: Transfer) {
-        self.init()
-        transferID = transfer.id.text
-        fromLocationID = transfer.from.text
-        toLocationID = transfer.to.text
-        lines = transfer.lines.map { line in
-            var proto = ProtoTransferLine()
-            proto.sku = line.sku.text
-            proto.requested = line.requested
-            proto.shipped = line.shipped
-            proto.received = line.received
-            proto.rejected = line.rejected
-            proto.lost = line.lost
-            return proto
-        }
-        state = .init(matching: transfer.state)
-        document = transfer.document?.text ?? ""
-        version = transfer.version
     }
 }

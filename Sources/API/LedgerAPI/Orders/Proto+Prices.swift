@@ -4,10 +4,7 @@ import SwiftProtobuf
 /// Converts the prices, payments and refunds of an order to protobuf.
 extension ProtoReservation {
     mutating func setAmounts(of order: Reservation) {
-        if let paid = order.payment {
-            payment.reference = paid.reference.text
-            payment.timeUs = paid.time.microseconds
-        }
+        if let paid = order.payment { payment = ProtoOrderPayment(paid) }
         tillPayments = order.tillPayments.map(ProtoTillPayment.init)
         refunds = order.refunds.map(ProtoRefund.init)
         guard let agreed = order.terms else { return }
@@ -30,9 +27,8 @@ extension Reservation {
     func withAmounts(of proto: ProtoReservation) -> Reservation? {
         var order = self
         if proto.hasPayment {
-            guard let reference = Reference(proto.payment.reference) else { return nil }
-            let time = LogTime(microseconds: proto.payment.timeUs)
-            order.payment = OrderPayment(reference: reference, time: time)
+            guard let payment = OrderPayment(proto.payment) else { return nil }
+            order.payment = payment
         }
         if proto.hasTerms {
             order.terms = OrderTerms(
@@ -59,59 +55,6 @@ extension Reservation {
     }
 }
 
-extension ProtoTillPayment {
-    init(_ payment: TillPayment) {
-        self.init()
-        receipt = payment.receipt.text
-        amount = ProtoMoney(payment.amount)
-        listAmount = payment.listAmount
-    }
-}
-
-extension TillPayment {
-    init?(_ proto: ProtoTillPayment) {
-        guard let receipt = Reference(proto.receipt) else { return nil }
-        self.init(receipt: receipt, amount: Money(proto.amount), listAmount: proto.listAmount)
-    }
-}
-
-extension ProtoRefund {
-    init(_ refund: Refund) {
-        self.init()
-        returnID = refund.id?.text ?? ""
-        if let payment = refund.payment { receipt = ProtoReceipt(payment) }
-        version = refund.version
-    }
-}
-
-extension Refund {
-    init?(_ proto: ProtoRefund) {
-        let (id, payment) = (Reference(proto.returnID), Payment(proto.receipt))
-        guard id != nil || proto.returnID.isEmpty, payment != nil || !proto.hasReceipt else {
-            return nil
-        }
-        self.init(id: id, payment: payment, version: proto.version)
-    }
-}
-
-extension ProtoLinePrice {
-    init(_ line: LinePrice) {
-        self.init()
-        sku = line.sku.text
-        locationID = line.location.text
-        if let value = line.price { price = ProtoMoney(value) }
-    }
-
-    /// Parses the price in the request's field `path`.
-    func value(_ reader: inout FieldReader, _ path: @autoclosure () -> String) -> LinePrice {
-        LinePrice(
-            sku: reader.identifier(sku, "\(path()).sku"),
-            location: reader.identifier(locationID, "\(path()).location_id"),
-            price: hasPrice ? Money(price) : nil
-        )
-    }
-}
-
 extension ProtoPriceChanged {
     init(_ lines: [LinePrice]) {
         self.init()
@@ -119,11 +62,5 @@ extension ProtoPriceChanged {
     }
 
     /// The lines whose SKU and location are valid.
-    var values: [LinePrice] {
-        prices.compactMap { proto in
-            var reader = FieldReader()
-            let line = proto.value(&reader, "prices")
-            return reader.isClean ? line : nil
-        }
-    }
+    var values: [LinePrice] { prices.compactMap(LinePrice.init) }
 }

@@ -1,44 +1,6 @@
 import Foundation
 package import Ledger
 
-/// Converts the ledger's records about stores to protobuf messages.
-extension ProtoStoreSettings {
-    package init(_ settings: StoreSettings) {
-        self.init()
-        onlineShare = UInt32(settings.onlineShare)
-        releasesHolds = settings.releasesHolds
-    }
-}
-
-extension ProtoStoreAgent {
-    package init(_ agent: StoreAgent) {
-        self.init()
-        locationID = agent.location.text
-        epoch = agent.epoch
-        instance = agent.instance.text
-        state = .init(matching: agent.state)
-        settings = ProtoStoreSettings(agent.settings)
-        lastSequence = agent.lastSequence
-        lastHash = Data(agent.lastHash.bytes)
-        lastSeenUs = agent.lastSeen.microseconds
-        knownThroughUs = agent.knownThrough.microseconds
-        allottedUnits = agent.allottedUnits
-        factCount = agent.factCount
-        conflictCount = agent.conflictCount
-        quarantineCount = agent.quarantineCount
-        version = agent.version
-    }
-}
-
-extension ProtoFactMark {
-    package init(_ mark: FactMark) {
-        self.init()
-        locationID = mark.location.text
-        epoch = mark.epoch
-        sequence = mark.sequence
-    }
-}
-
 extension ProtoFactFate {
     package init(_ fate: FactFate) {
         self.init()
@@ -52,45 +14,20 @@ extension ProtoFactFate {
     ]
 }
 
-extension ProtoFactsReceipt {
-    package init(_ receipt: FactsReceipt) {
-        self.init()
-        locationID = receipt.location.text
-        epoch = receipt.epoch
-        lastSequence = receipt.lastSequence
-        lastHash = Data(receipt.lastHash.bytes)
-        fates = receipt.fates.map(ProtoFactFate.init)
-    }
-}
-
-extension ProtoAllotment {
-    package init(_ view: AllotmentView) {
-        self.init()
-        sku = view.sku.text
-        epoch = view.allotment.epoch
-        granted = view.allotment.granted
-        used = view.allotment.used
-        recalled = view.allotment.recalled
-        frozen = view.allotment.frozen
-        open = view.allotment.open
+extension FactFate {
+    /// Ignores notes that only a newer release knows.
+    package init(_ proto: ProtoFactFate) {
+        self = []
+        for (note, fate) in ProtoFactFate.allNotes where proto.notes.contains(note) {
+            insert(fate)
+        }
     }
 }
 
 extension ProtoConflict {
     package init(_ key: StoreRecordKey, _ conflict: Conflict) {
-        self.init()
+        self.init(conflict)
         conflictID = key.description
-        kind = .init(matching: conflict.kind)
-        locationID = conflict.location.text
-        sku = conflict.sku?.text ?? ""
-        openedPosition = conflict.openedAt.rawValue
-        openedTimeUs = conflict.openedTime.microseconds
-        if let cause = conflict.cause { self.cause = ProtoFactMark(cause) }
-        quantity = conflict.quantity
-        damaged = conflict.damaged
-        promises = conflict.promises.map(\.text)
-        mismatch = conflict.mismatch?.word ?? ""
-        if let wanted = conflict.wanted { self.wanted = ProtoMoney(wanted) }
     }
 }
 
@@ -108,17 +45,25 @@ extension ProtoQuarantinedFact {
     }
 }
 
-extension ProtoFactTrace {
-    package init(_ trace: FactTrace) {
-        self.init()
-        mark = ProtoFactMark(trace.mark)
-        hash = Data(trace.hash.bytes)
-        claimedTimeUs = trace.claimedTime.microseconds
-        prices = trace.prices.map(ProtoMoney.init)
-        totals = trace.totals
-        if let paid = trace.payment { payment = ProtoPayment(paid) }
-        fate = ProtoFactFate(trace.fate)
-        reason = trace.reason?.text ?? ""
-        document = trace.document?.text ?? ""
+extension QuarantinedFact {
+    package init?(_ proto: ProtoQuarantinedFact) {
+        guard let mark = FactMark(proto.mark), let hash = FactHash(bytes: proto.hash) else {
+            return nil
+        }
+        // Quarantined facts are listed only for people to inspect, so the payload stays undecoded.
+        let unread = UnreadFact(
+            kind: proto.kind,
+            version: proto.version,
+            payload: [UInt8](proto.payload)
+        )
+        self.init(
+            mark: mark,
+            fact: SubmittedFact(
+                hash: hash,
+                claimedTime: LogTime(microseconds: proto.claimedTimeUs),
+                content: .unknown(unread)
+            ),
+            since: LogTime(microseconds: proto.sinceUs)
+        )
     }
 }
