@@ -1,25 +1,40 @@
-#!/usr/bin/env python3
-"""Holds a WireEcho server to the standard with gRPC's C core.
-
-Usage: wire_conformance.py HOST:PORT [--reflection]
-Needs grpcio, grpcio-health-checking and grpcio-reflection. Exits with 1 if a check fails.
-"""
+"""Holds a WireEcho server to the standard with gRPC's C core."""
 import concurrent.futures
 import socket
-import sys
+import subprocess
 import threading
 import time
 
 import grpc
+import pytest
+from google.protobuf import descriptor_pb2
 from grpc_health.v1 import health_pb2, health_pb2_grpc
 
+from checking import check, missing
+
 UNLIMITED = [("grpc.max_receive_message_length", -1), ("grpc.max_send_message_length", -1)]
-CHECKS = []
 
 
-def check(function):
-    CHECKS.append(function)
-    return function
+@pytest.fixture(scope="module")
+def address(program, work):
+    echo = program.with_name("WireEcho")
+    if not echo.exists():
+        missing("WireEcho is not built")
+    described = descriptor_pb2.FileDescriptorSet()
+    health_pb2.DESCRIPTOR.CopyToProto(described.file.add())
+    described.file.add(name="echo.proto", package="wire").service.add(name="Echo")
+    (work / "echo.binpb").write_bytes(described.SerializeToString())
+    with subprocess.Popen([echo, "0", work / "echo.binpb"], stdout=subprocess.PIPE, text=True) as server:
+        try:
+            yield f"127.0.0.1:{server.stdout.readline().split()[-1]}"
+        finally:
+            server.kill()
+
+
+@pytest.fixture
+def channel(address):
+    with grpc.insecure_channel(address, options=UNLIMITED) as opened:
+        yield opened
 
 
 def unary(channel, name):
@@ -35,21 +50,21 @@ def failure(call):
 
 
 @check
-def messages_of_all_sizes_come_back(channel, _):
+def messages_of_all_sizes_come_back(channel):
     for size in [0, 1, 5, 100, 16383, 16384, 65535, 65536, 1 << 20, 4 << 20]:
         message = bytes(i * 7 & 0xFF for i in range(min(size, 997))) * (size // 997 + 1)
         assert unary(channel, "Unary")(message[:size], timeout=20) == message[:size], size
 
 
 @check
-def too_large_is_resource_exhausted_and_the_connection_lives(channel, _):
+def too_large_is_resource_exhausted_and_the_connection_lives(channel):
     error = failure(lambda: unary(channel, "Unary")(b"x" * ((4 << 20) + 1), timeout=20))
     assert error.code() == grpc.StatusCode.RESOURCE_EXHAUSTED, error
     assert unary(channel, "Unary")(b"y", timeout=5) == b"y"
 
 
 @check
-def status_message_and_details_arrive(channel, _):
+def status_message_and_details_arrive(channel):
     error = failure(lambda: unary(channel, "Fail")(bytes(range(256)), timeout=5))
     assert error.code() == grpc.StatusCode.ABORTED, error
     assert error.details() == "não 100%", error.details()
@@ -57,7 +72,7 @@ def status_message_and_details_arrive(channel, _):
 
 
 @check
-def metadata_travels_both_ways(channel, _):
+def metadata_travels_both_ways(channel):
     sent = (("x-text", "a b"), ("x-data-bin", bytes(range(256))))
     _, call = unary(channel, "Metadata").with_call(b"", metadata=sent, timeout=5)
     for received in (dict(call.initial_metadata()), dict(call.trailing_metadata())):
@@ -66,7 +81,7 @@ def metadata_travels_both_ways(channel, _):
 
 
 @check
-def unknown_methods_and_compression_are_unimplemented(channel, _):
+def unknown_methods_and_compression_are_unimplemented(channel):
     error = failure(lambda: unary(channel, "Nothing")(b"", timeout=5))
     assert error.code() == grpc.StatusCode.UNIMPLEMENTED, error
     error = failure(
@@ -75,7 +90,7 @@ def unknown_methods_and_compression_are_unimplemented(channel, _):
 
 
 @check
-def deadlines_end_calls_in_time(channel, _):
+def deadlines_end_calls_in_time(channel):
     begun = time.monotonic()
     error = failure(lambda: unary(channel, "Never")(b"", timeout=0.2))
     assert error.code() == grpc.StatusCode.DEADLINE_EXCEEDED, error
@@ -83,7 +98,7 @@ def deadlines_end_calls_in_time(channel, _):
 
 
 @check
-def a_cancelled_call_is_cancelled(channel, _):
+def a_cancelled_call_is_cancelled(channel):
     future = unary(channel, "Never").future(b"")
     time.sleep(0.05)
     future.cancel()
@@ -92,7 +107,7 @@ def a_cancelled_call_is_cancelled(channel, _):
 
 
 @check
-def a_thousand_cancels_at_once_leave_the_connection_alone(channel, _):
+def a_thousand_cancels_at_once_leave_the_connection_alone(channel):
     futures = [unary(channel, "Never").future(b"", timeout=60) for _ in range(1000)]
     time.sleep(0.3)
     for future in futures:
@@ -101,14 +116,14 @@ def a_thousand_cancels_at_once_leave_the_connection_alone(channel, _):
 
 
 @check
-def server_streams_obey_flow_control(channel, _):
+def server_streams_obey_flow_control(channel):
     total = 64 << 20
     received = sum(map(len, channel.unary_stream("/wire.Echo/Produce")(str(total).encode(), timeout=60)))
     assert received == total, received
 
 
 @check
-def a_slow_reader_gets_everything(channel, _):
+def a_slow_reader_gets_everything(channel):
     total, received = 8 << 20, 0
     for part in channel.unary_stream("/wire.Echo/Produce")(str(total).encode(), timeout=60):
         received += len(part)
@@ -117,20 +132,20 @@ def a_slow_reader_gets_everything(channel, _):
 
 
 @check
-def client_streams_obey_flow_control(channel, _):
+def client_streams_obey_flow_control(channel):
     parts = (b"c" * 65536 for _ in range(512))
     answer = channel.stream_unary("/wire.Echo/Consume")(parts, timeout=60)
     assert answer == str(512 * 65536).encode(), answer
 
 
 @check
-def a_conversation_keeps_its_order(channel, _):
+def a_conversation_keeps_its_order(channel):
     sent = [str(i).encode() for i in range(2000)]
     assert list(channel.stream_stream("/wire.Echo/Chat")(iter(sent), timeout=60)) == sent
 
 
 @check
-def an_open_conversation_is_answered_at_once(channel, _):
+def an_open_conversation_is_answered_at_once(channel):
     gate = threading.Semaphore(1)
 
     def requests():
@@ -146,7 +161,7 @@ def an_open_conversation_is_answered_at_once(channel, _):
 
 
 @check
-def several_requests_for_a_unary_method_fail(channel, _):
+def several_requests_for_a_unary_method_fail(channel):
     call = channel.stream_unary("/wire.Echo/Unary")
     for requests in ([b"a", b"b"], []):
         error = failure(lambda: call(iter(requests), timeout=5))
@@ -154,7 +169,7 @@ def several_requests_for_a_unary_method_fail(channel, _):
 
 
 @check
-def two_thousand_calls_at_once_are_all_answered(channel, _):
+def two_thousand_calls_at_once_are_all_answered(channel):
     call = unary(channel, "Unary")
     futures = [call.future(b"%d" % i, timeout=60) for i in range(2000)]
     for i, future in enumerate(futures):
@@ -165,7 +180,7 @@ def two_thousand_calls_at_once_are_all_answered(channel, _):
 
 
 @check
-def many_threads_share_a_channel(channel, _):
+def many_threads_share_a_channel(channel):
     call = unary(channel, "Unary")
     with concurrent.futures.ThreadPoolExecutor(32) as pool:
         results = pool.map(lambda i: call(b"%d" % i, timeout=30) == b"%d" % i, range(3000))
@@ -189,7 +204,7 @@ def garbage_is_dropped_and_harms_nobody(channel, address):
 
 
 @check
-def health_is_told_and_watched(channel, _):
+def health_is_told_and_watched(channel):
     stub = health_pb2_grpc.HealthStub(channel)
     serving = health_pb2.HealthCheckResponse.SERVING
     for service in ("", "wire.Echo"):
@@ -205,7 +220,8 @@ def health_is_told_and_watched(channel, _):
     watch.cancel()
 
 
-def reflection_describes_the_services(channel, _):
+@check
+def reflection_describes_the_services(channel):
     from google.protobuf.descriptor_pool import DescriptorPool
     from grpc_reflection.v1alpha import reflection_pb2, reflection_pb2_grpc
     from grpc_reflection.v1alpha.proto_reflection_descriptor_database import (
@@ -226,25 +242,3 @@ def reflection_describes_the_services(channel, _):
     raw = next(v1(iter([request.SerializeToString()]), timeout=5))
     listed = reflection_pb2.ServerReflectionResponse.FromString(raw).list_services_response
     assert "wire.Echo" in [service.name for service in listed.service]
-
-
-def main():
-    address = sys.argv[1]
-    checks = CHECKS + ([reflection_describes_the_services] if "--reflection" in sys.argv else [])
-    failed = 0
-    for function in checks:
-        begun = time.monotonic()
-        with grpc.insecure_channel(address, options=UNLIMITED) as channel:
-            try:
-                function(channel, address)
-                verdict = "ok"
-            except Exception as error:  # each check reports, none stops the others
-                failed += 1
-                verdict = f"FAILED: {type(error).__name__}: {error}"
-        name = function.__name__.replace("_", " ")
-        print(f"{time.monotonic() - begun:6.2f} s  {name}: {verdict}", flush=True)
-    sys.exit(1 if failed else 0)
-
-
-if __name__ == "__main__":
-    main()

@@ -2,7 +2,7 @@
 from playwright.sync_api import expect
 
 from checks import asking
-from checks.runner import check
+from checks.harness import check
 from estoque.v1 import commands_pb2
 from pages.carts import check_out, hold
 from pages.shop import ready

@@ -4,7 +4,7 @@ import time
 
 from playwright.sync_api import expect
 
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 from pages.shop import intercept, ready, stock_of
 
 #: Keeps the page's streams, and each state of its age.

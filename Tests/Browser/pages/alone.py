@@ -10,7 +10,7 @@ import urllib.request
 
 from checks.apart import Folders
 from checks.cluster import NO_VISITOR_LIMITS, reserve_ports
-from checks.runner import eventually
+from checks.harness import eventually
 
 
 class Alone:

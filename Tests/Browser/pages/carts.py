@@ -5,7 +5,7 @@ import re
 from playwright.sync_api import expect
 
 from checks import asking
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 from estoque.v1 import reads_pb2
 from pages.shop import intercept, ready, stock_of
 

@@ -9,7 +9,7 @@ from playwright.sync_api import expect
 
 from checks import asking
 from checks.asking import line
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 from pages.till import Scanner, agree, till_at
 from pages.tillday import DONE, REFUSED, quantity
 from pages.tillorders import assert_readable, card_of, takings

@@ -3,7 +3,7 @@ import subprocess
 
 from playwright.sync_api import expect
 
-from checks.runner import check
+from checks.harness import check
 
 
 def _try(page, name):

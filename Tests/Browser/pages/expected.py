@@ -2,7 +2,7 @@
 from playwright.sync_api import expect
 
 from checks import asking
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 from estoque.v1 import purchasing_types_pb2
 
 

@@ -5,7 +5,7 @@ from playwright.sync_api import expect
 
 from checks import asking
 from checks.cluster import NO_VISITOR_LIMITS
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 from pages.accessible import assert_accessible
 from pages.ages import WATCH_AGE
 from pages.carts import hold

@@ -5,7 +5,7 @@ import pathlib
 
 from playwright.sync_api import expect
 
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 from pages.accessible import assert_accessible
 from pages.alone import alone
 from pages.shop import intercept

@@ -3,7 +3,7 @@ import re
 
 from playwright.sync_api import expect
 
-from checks.runner import check
+from checks.harness import check
 from pages.shop import ready, stock_of
 
 

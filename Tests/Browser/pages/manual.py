@@ -1,12 +1,13 @@
-"""Takes the screenshots for docs/images. It does nothing unless cluster/screenshots sets MANUAL_IMAGES."""
+"""Takes the screenshots for docs/images. It is skipped unless cluster/screenshots sets MANUAL_IMAGES."""
 import os
 import pathlib
 import random
 
+import pytest
 from playwright.sync_api import expect
 
 from checks import asking
-from checks.runner import check
+from checks.harness import check
 from pages.office import office
 from pages.offline import agent_at
 from pages.shots import fill
@@ -81,9 +82,8 @@ def take_office(shop, path):
 
 
 @check
+@pytest.mark.skipif("MANUAL_IMAGES" not in os.environ, reason="runs only for cluster/screenshots")
 def screenshots_for_the_manual_are_taken_on_request(shop):
-    if "MANUAL_IMAGES" not in os.environ:
-        return
     folder = pathlib.Path(os.environ["MANUAL_IMAGES"])
     take_office(shop, folder / "office.png")
     fill(shop)

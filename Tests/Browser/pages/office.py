@@ -8,7 +8,7 @@ import uuid
 
 from playwright.sync_api import expect
 
-from checks.runner import eventually
+from checks.harness import eventually
 from pages.accessible import assert_accessible, narrow_enough
 from pages.alone import alone
 from pages.window import SHIFT

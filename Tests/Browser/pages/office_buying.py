@@ -2,7 +2,7 @@
 from playwright.sync_api import expect
 
 from checks.invoice_files import BUYER, SUPPLIER, Line, invoice
-from checks.runner import check
+from checks.harness import check
 from pages.office import PHONE, cell, loaded, office, row, submit
 from pages.office_transfers import book_units, enter, open_screen, press
 

@@ -6,7 +6,7 @@ import grpc
 from playwright.sync_api import expect
 
 from checks.asking import TIMEOUT, line, make, make_store
-from checks.runner import check
+from checks.harness import check
 from checks.stores import Outbox, sale
 from estoque.v1 import commands_pb2, ledger_pb2_grpc, stores_pb2, stores_pb2_grpc, types_pb2
 from pages.office import PHONE, cell, office, row, submit

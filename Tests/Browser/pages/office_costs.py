@@ -3,7 +3,7 @@ from typing import Any
 
 from playwright.sync_api import expect
 
-from checks.runner import check
+from checks.harness import check
 from pages.office import cell, office, row, submit
 from pages.office_desk import download, figure, go_to, records, sell
 

@@ -7,7 +7,7 @@ import urllib.parse
 
 from playwright.sync_api import expect
 
-from checks.runner import check
+from checks.harness import check
 from pages.office import cell, loaded, office, row, submit
 from pages.shop import intercept
 

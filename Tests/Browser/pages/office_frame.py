@@ -1,7 +1,7 @@
 """The back office's frame and its screen Today: signing in, navigation, languages, and writes whose answer is lost."""
 from playwright.sync_api import expect
 
-from checks.runner import check
+from checks.harness import check
 from pages.office import PHONE, cell, loaded, office
 from pages.office_stock import fill_update
 from pages.shop import intercept

@@ -1,7 +1,7 @@
 """Goods by weight and variants in the back office."""
 from playwright.sync_api import expect
 
-from checks.runner import check
+from checks.harness import check
 from pages.office import PHONE, cell, loaded, office, row, submit
 from pages.office_desk import download, figure, go_to, records, reservation_of, sell
 

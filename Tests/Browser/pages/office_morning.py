@@ -11,7 +11,7 @@ import grpc
 from playwright.sync_api import expect
 
 from checks.cluster import Cluster, reserve_ports
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 from checks.store_agent import StoreAgent
 from pages.office import Office, cell, loaded, row, submit
 from pages.office_conflicts import conflict, remedy

@@ -1,7 +1,7 @@
 """The back office's screen Orders."""
 from playwright.sync_api import expect
 
-from checks.runner import check
+from checks.harness import check
 from pages.office import PHONE, PRODUCTS, cell, office, row, submit
 from pages.office_transfers import book_units, enter, levels, open_screen, press
 

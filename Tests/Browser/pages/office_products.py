@@ -1,7 +1,7 @@
 """The back office's screen Products: searching, editing, prices by store, and changing many at once."""
 from playwright.sync_api import expect
 
-from checks.runner import check
+from checks.harness import check
 from pages.office import PHONE, cell, loaded, office, row, submit
 
 

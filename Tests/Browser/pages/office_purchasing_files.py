@@ -1,7 +1,7 @@
 """The files about purchasing on the back office's screen Files."""
 from playwright.sync_api import expect
 
-from checks.runner import check
+from checks.harness import check
 from pages.office import office, row
 from pages.office_desk import check_again, download, go_to, import_file, records, run_import, upload
 

@@ -5,7 +5,7 @@ import grpc
 from playwright.sync_api import expect
 
 from checks.past_sales import noon_zone, sell_daily
-from checks.runner import check
+from checks.harness import check
 from estoque.v1 import stores_pb2_grpc
 from pages.office import PHONE, cell, loaded, office, row, submit
 from pages.office_transfers import enter

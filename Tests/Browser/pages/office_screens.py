@@ -6,7 +6,7 @@ import re
 from axe_playwright_python.base import AXE_SCRIPT
 from playwright.sync_api import expect
 
-from checks.runner import check
+from checks.harness import check
 from pages.office import LAPTOP, PHONE, TABLET, Office, loaded, office
 from pages.office_desk import reservation_of, run_import, sell, upload
 from pages.shop import intercept

@@ -4,7 +4,7 @@ import pathlib
 
 from playwright.sync_api import expect
 
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 from pages.office import PHONE, cell, office, row, submit
 
 

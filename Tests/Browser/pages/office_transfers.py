@@ -3,7 +3,7 @@ import json
 
 from playwright.sync_api import expect
 
-from checks.runner import check
+from checks.harness import check
 from pages.office import PHONE, cell, loaded, office, row, submit
 from pages.shop import intercept
 

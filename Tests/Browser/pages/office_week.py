@@ -4,7 +4,7 @@ import json
 from playwright.sync_api import expect
 
 from checks.invoice_files import BUYER, SUPPLIER, Line, invoice, key_of
-from checks.runner import check
+from checks.harness import check
 from checks.store_agent import Link
 from pages.office import cell, loaded, office, row, submit
 from pages.office_buying import add_supplier, add_supplier_item, answer_line, book_invoice, drop_invoice, status, stock

@@ -12,7 +12,7 @@ from playwright.sync_api import expect
 
 from checks import asking
 from checks.cluster import reserve_ports
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 from pages.accessible import assert_accessible, narrow_enough
 from pages.carts import hold, reservation
 from pages.shop import intercept, ready, stock_of

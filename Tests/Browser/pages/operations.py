@@ -6,7 +6,7 @@ import grpc
 from playwright.sync_api import expect
 
 from checks import asking
-from checks.runner import check
+from checks.harness import check
 from estoque.v1 import commands_pb2
 
 SOME_A_SECOND = re.compile(r"at most [1-9][0-9.,]+ / s")

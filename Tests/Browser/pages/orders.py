@@ -4,7 +4,7 @@ import json
 from playwright.sync_api import expect
 
 from checks import asking
-from checks.runner import check
+from checks.harness import check
 from pages.accessible import assert_accessible
 from pages.carts import check_out, hold, kept, reservation
 from pages.shop import ready

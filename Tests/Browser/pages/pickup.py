@@ -4,7 +4,7 @@ import datetime
 from playwright.sync_api import expect
 
 from checks import asking
-from checks.runner import check
+from checks.harness import check
 from pages.accessible import assert_accessible, narrow_enough
 from pages.carts import hold
 from pages.prices import fill_in, to_cart

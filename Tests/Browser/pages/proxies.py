@@ -6,7 +6,7 @@ from playwright.sync_api import expect
 
 from checks.cluster import reserve_ports
 from checks.proxying import installed, running
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 from pages.carts import check_out, hold, reservation
 from pages.faults import CANT_CONFIRM
 from pages.shop import ready, stock_of
@@ -36,8 +36,7 @@ def proxy(program, node, more):
 
 
 def buys_follows_and_sees_true_ages(shop, name, more=""):
-    if not (program := installed(name)):
-        return
+    program = installed(name)
     sku, lisboa = shop.item("Cork coaster", Lisboa=9)
     node = shop.node
     with proxy(program, node, more) as base, shop.visitor_at(base) as visitor:

@@ -4,7 +4,7 @@ import urllib.parse
 from playwright.sync_api import expect
 
 from checks import asking
-from checks.runner import check
+from checks.harness import check
 from pages.shop import ready, stock_of
 
 

@@ -5,7 +5,7 @@ from playwright.sync_api import expect
 
 from checks import asking
 from checks.asking import line
-from checks.runner import eventually
+from checks.harness import eventually
 
 #: How long a page may take until it shows what it should.
 PATIENCE_MS = 10_000
@@ -49,18 +49,12 @@ class Visitor:
 
 
 class Shop:
-    """What checks get; it stands in for the cluster with the runner."""
+    """What checks get."""
 
     def __init__(self, cluster, browser, shots):
         self.cluster = cluster
         self.browser = browser
         self.shots = shots
-
-    def assert_healthy(self):
-        self.cluster.assert_healthy()
-
-    def logged_since(self, moment):
-        return self.cluster.logged_since(moment)
 
     def resume_all(self):
         self.cluster.resume_all()

@@ -1,15 +1,18 @@
 """Pictures of every page for people to look at, where they are asked for; nothing is compared."""
 import csv
+import os
 import pathlib
 
+import pytest
 from playwright.sync_api import expect
 
 from checks import asking
-from checks.runner import check
+from checks.harness import check
 from pages.carts import kept
 from pages.shop import ready
 
 SAMPLE = pathlib.Path(__file__).parents[3] / "cluster" / "sample"
+pytestmark = pytest.mark.skipif(not os.environ.get("BROWSER_SHOTS"), reason="runs only if BROWSER_SHOTS names a directory")
 
 
 def _rows(name):
@@ -64,8 +67,6 @@ def take_order(shop, visitor, take):
 
 @check
 def pictures_of_an_order_are_taken_where_they_are_asked_for(shop):
-    if not shop.shots:
-        return
     folder = pathlib.Path(shop.shots)
     folder.mkdir(parents=True, exist_ok=True)
     fill(shop)
@@ -79,8 +80,6 @@ def pictures_of_an_order_are_taken_where_they_are_asked_for(shop):
 
 @check
 def pictures_are_taken_where_they_are_asked_for(shop):
-    if not shop.shots:
-        return
     folder = pathlib.Path(shop.shots)
     folder.mkdir(parents=True, exist_ok=True)
     fill(shop)

@@ -3,7 +3,7 @@ import pathlib
 
 from playwright.sync_api import expect
 
-from checks.runner import check
+from checks.harness import check
 from pages.accessible import assert_accessible, narrow_enough
 from pages.alone import alone
 from pages.carts import hold

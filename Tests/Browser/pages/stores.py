@@ -6,7 +6,7 @@ import grpc
 from playwright.sync_api import expect
 
 from checks.asking import TIMEOUT, line, make_store, new_name
-from checks.runner import check
+from checks.harness import check
 from estoque.v1 import commands_pb2, stores_pb2, stores_pb2_grpc
 from pages.alone import alone
 from pages.shop import ready, stock_of

@@ -15,7 +15,7 @@ from checks import asking
 from checks.apart import apart
 from checks.asking import line
 from checks.cluster import reserve_ports
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 from estoque.v1 import commands_pb2
 from pages.accessible import assert_accessible
 from pages.ages import WATCH_AGE

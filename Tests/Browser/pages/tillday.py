@@ -14,7 +14,7 @@ from playwright.sync_api import expect
 
 from checks import asking
 from checks.asking import line
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 from pages.accessible import assert_accessible
 from pages.shop import intercept
 from pages.till import NOTICED_MS, Scanner, _picture, till, till_at

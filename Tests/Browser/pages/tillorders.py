@@ -5,7 +5,7 @@ import re
 from playwright.sync_api import expect
 
 from checks import asking
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 from pages.accessible import assert_accessible, narrow_enough
 from pages.shop import intercept
 from pages.till import Scanner, agree, till

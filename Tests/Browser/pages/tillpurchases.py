@@ -5,7 +5,7 @@ from playwright.sync_api import expect
 
 from checks import asking
 from checks.invoice_files import key_of
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 from estoque.v1 import purchasing_pb2, purchasing_pb2_grpc, purchasing_types_pb2
 from pages.deli import counter, type_weight
 from pages.shop import intercept

@@ -6,7 +6,7 @@ import re
 from playwright.sync_api import expect
 
 from checks import asking
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 from pages.shop import intercept
 from pages.till import Scanner, agree, till, till_at
 from pages.tillday import DONE, REFUSED, goods, item, ledger_rows

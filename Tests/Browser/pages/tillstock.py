@@ -2,7 +2,7 @@
 from playwright.sync_api import expect
 
 from checks import asking
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 from pages.till import NOTICED_MS, Scanner, agree, till
 from pages.tillday import DONE, REFUSED, goods, item
 from pages.tilltransfers import assert_fits_wide_and_narrow, ledger_level

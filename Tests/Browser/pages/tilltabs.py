@@ -1,7 +1,7 @@
 """Each tab of the till has its own basket, and no quantity field books a number that nobody meant."""
 from playwright.sync_api import expect
 
-from checks.runner import check
+from checks.harness import check
 from pages.till import Scanner, till
 from pages.tillday import DONE, REFUSED, goods, ledger_rows, new_code, quantity
 from pages.tilltransfers import assert_fits_wide_and_narrow, record_writes, send_to

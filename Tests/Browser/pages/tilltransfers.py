@@ -3,7 +3,7 @@ from playwright.sync_api import expect
 
 from checks import asking
 from checks.asking import line
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 from estoque.v1 import commands_pb2
 from pages.accessible import assert_accessible, narrow_enough
 from pages.shop import intercept

@@ -7,7 +7,7 @@ import urllib.request
 from playwright.sync_api import expect
 
 from checks import asking
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 from checks.store_agent import Link
 from pages.carts import check_out, hold
 from pages.shop import ready

@@ -1,7 +1,7 @@
 """Products that come in variants."""
 from playwright.sync_api import expect
 
-from checks.runner import check
+from checks.harness import check
 from pages.office import office
 from pages.weights import assert_well_made, storefront
 

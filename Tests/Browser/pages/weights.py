@@ -5,7 +5,7 @@ import random
 
 from playwright.sync_api import expect
 
-from checks.runner import check
+from checks.harness import check
 from pages.accessible import assert_accessible, narrow_enough
 from pages.carts import check_out, kept
 from pages.office import LAPTOP, PHONE, office

@@ -8,7 +8,7 @@ import threading
 from playwright.sync_api import expect
 
 from checks import asking
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 from pages.accessible import assert_accessible, narrow_enough
 from pages.alone import alone
 from pages.shop import ready

@@ -5,7 +5,7 @@ import re
 
 from playwright.sync_api import expect
 
-from checks.runner import check
+from checks.harness import check
 from pages.accessible import assert_accessible, narrow_enough
 from pages.imports import bring, desk, do
 from pages.operations import _refused

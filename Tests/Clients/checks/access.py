@@ -15,7 +15,7 @@ from estoque.v1 import (access_pb2, access_pb2_grpc, books_pb2, cluster_pb2, com
 from estoque.v1 import cost_pb2, measures_pb2, reordering_pb2
 from checks.apart import Folders, apart, fetch
 from checks.asking import ask, line, make, make_store, new_id, new_item, new_location, taken_apart
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 
 #: In the order of their numbers in the API.
 ROLES = ("admin", "operator", "store", "channel", "reader", "manager")

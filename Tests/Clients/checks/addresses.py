@@ -9,7 +9,7 @@ from checks.asking import ask, level, line, stocked
 from checks.cluster import preloaded, reserve_ports
 from checks.ports import run
 from checks.relay import relay
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 
 
 @check

@@ -7,7 +7,7 @@ import types
 from checks.asking import new_id
 from checks.cluster import listens, reserve_ports
 from checks.http_reads import http_ask
-from checks.runner import eventually
+from checks.harness import eventually
 
 
 @contextlib.contextmanager

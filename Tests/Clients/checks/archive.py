@@ -11,7 +11,7 @@ from checks.backup import founded, kill, killed_later, run
 from checks.cluster import preloaded
 from checks.http_reads import http_ask
 from checks.metrics import exposition, samples
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 
 
 def new_folder(cluster, name):

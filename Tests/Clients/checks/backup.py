@@ -14,7 +14,7 @@ import grpc
 from checks.asking import ask, level, line, make, new_id, stocked
 from checks.cluster import Cluster, Node, reserve_ports
 from checks.relay import relay
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 from estoque.v1 import books_pb2
 
 

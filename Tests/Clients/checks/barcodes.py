@@ -3,7 +3,7 @@ from checks import agents
 from checks.asking import stocked
 from checks.backup import exported, killed_later, run
 from checks.http_reads import http_ask
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 
 UPC, EAN, IMAGE = "036000291452", "5012345678900", "https://shop.example/chá.jpg"
 

@@ -4,7 +4,7 @@ import grpc
 from checks.asking import (
     TIMEOUT, ask, failing, level, line, make, new_id, new_item, new_location, new_name, stocked)
 from checks.documents import books
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 from estoque.v1 import books_pb2, commands_pb2, reads_pb2, types_pb2
 
 LINEARIZABLE = reads_pb2.Consistency(level=reads_pb2.Consistency.LEVEL_LINEARIZABLE)

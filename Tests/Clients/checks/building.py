@@ -4,7 +4,7 @@ import pathlib
 import shutil
 import subprocess
 
-from checks.runner import check
+from checks.harness import check
 
 ROOT = pathlib.Path(__file__).parents[3]
 

@@ -4,7 +4,7 @@ import time
 import grpc
 
 from checks.asking import failing, level, line, make, new_id, stocked, taken_apart, until_answered
-from checks.runner import check
+from checks.harness import check
 from estoque.v1 import cluster_pb2, commands_pb2, reads_pb2
 
 Code = grpc.StatusCode

@@ -5,7 +5,7 @@ from checks.agents import agent
 from checks.asking import ask, new_name
 from checks.cluster import reserve_ports
 from checks.http_reads import http_ask
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 
 
 def cause(till):

@@ -11,7 +11,7 @@ import types
 
 from checks.apart import Folders, fetch
 from checks.cluster import Cluster, reserve_ports
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 
 AUTHORITY = """
 [ca]

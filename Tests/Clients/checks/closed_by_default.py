@@ -14,7 +14,7 @@ from checks.asking import failing, new_id
 from checks.cluster import listens, reserve_ports
 from checks.http_reads import http_ask
 from checks.parity import bearer, with_roles
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 from checks.store_agent import StoreAgent
 
 ADMIN, STORE = 1, 3

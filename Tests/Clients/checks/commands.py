@@ -4,7 +4,7 @@ import time
 
 from checks.asking import (ask, batch, failing, level, line, make, new_id, new_name,
                            reserve, stocked)
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 from estoque.v1 import commands_pb2, reads_pb2, types_pb2
 
 HELD, CONFIRMED, FULFILLED, RELEASED, EXPIRED = 1, 2, 3, 4, 5

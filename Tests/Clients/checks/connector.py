@@ -8,7 +8,7 @@ import urllib.error
 import urllib.request
 
 from checks.cluster import listens, reserve_ports
-from checks.runner import eventually
+from checks.harness import eventually
 
 FILES = {
     "locations": "id,name,kind\nnorth,North shop,store\nsouth,South shop,store\ndepot,Depot,warehouse\n",

@@ -11,7 +11,7 @@ import yaml
 from checks.apart import Folders
 from checks.cluster import listens
 from checks.http_reads import http_ask
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 
 CONTAINERS = pathlib.Path(__file__).parents[3] / "cluster" / "containers"
 IMAGE = (CONTAINERS / "Containerfile").read_text()

@@ -20,7 +20,7 @@ from checks.cost_movements import euros
 from checks.http_reads import http_ask
 from checks.lists import FORMULA, Caller
 from checks.parity import bearer, with_roles
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 from checks.stores import Outbox, sale, tell
 from estoque.v1 import cost_pb2, cost_pb2_grpc
 

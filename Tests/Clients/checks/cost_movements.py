@@ -10,7 +10,7 @@ from checks.backup import run
 from checks.cluster import Cluster
 from checks.cost_model import Goods, Level
 from checks.http_reads import http_ask
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 from checks.stores import Outbox, sale, tell
 from estoque.v1 import commands_pb2
 

@@ -9,10 +9,12 @@ import subprocess
 import time
 from unittest import mock
 
+import pytest
+
 from checks.asking import ask, level, line, new_id, reserve, stocked
 from checks.backup import killed_later
 from checks.feed import metric
-from checks.runner import check
+from checks.harness import check
 from checks.sessions import session, tagged
 from estoque.v1 import reads_pb2, types_pb2
 
@@ -142,8 +144,7 @@ def the_writer_of_the_log_goes_first_and_that_of_the_database_last(cluster):
     process = cluster.nodes[0].process.pid
     in_order = [threads(process)["log-writer"], process, threads(process)["store-writer"]]
     if os.sched_getscheduler(0) != os.SCHED_OTHER or tuple(map(int, re.findall(r"\d+", os.uname().release)[:2])) < (6, 15):
-        print("        not looked at: it takes the usual policy, and Linux 6.15 to show the length of turns", flush=True)
-        return
+        pytest.skip("needs the usual scheduling policy, and Linux 6.15 to show the length of turns")
     assert [os.sched_getscheduler(thread) for thread in in_order] == [os.SCHED_OTHER, os.SCHED_OTHER, os.SCHED_BATCH]
     log, usual, database = (int(re.search(r"se\.slice +: +(\d+)", pathlib.Path(f"/proc/{thread}/sched").read_text())[1])
                             for thread in in_order)

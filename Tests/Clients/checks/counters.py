@@ -9,7 +9,7 @@ from checks.access import closed, places
 from checks.asking import level, new_id, stocked
 from checks.backup import exported, kill, killed_later, run
 from checks.http_reads import http_ask
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 from checks.tills import people, running
 
 

@@ -10,7 +10,7 @@ from checks.asking import ask, batch, line, make, reserve, stocked
 from checks.backup import founded, killed_later, run
 from checks.http_reads import http_ask
 from checks.metrics import exposition, samples
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 from estoque.v1 import books_pb2, commands_pb2, types_pb2
 
 # The time within which docs/privacy.md promises that an erased customer has left the live files.

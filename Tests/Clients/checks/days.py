@@ -10,7 +10,7 @@ import grpc
 from checks.apart import apart
 from checks.backup import run
 from checks.http_reads import http_ask
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 from checks.store_agent import StoreAgent
 
 # At any moment, the date in at least one of these zones differs from that in UTC.

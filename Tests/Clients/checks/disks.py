@@ -6,13 +6,14 @@ import signal
 import subprocess
 
 import grpc
+import pytest
 
 from checks.asking import ASK_AGAIN, ask, level, line, make, stocked
 from checks.backup import kill, killed_later
 from checks.cluster import preloaded
 from checks.http_reads import http_ask
 from checks.rot import flip, stop
-from checks.runner import check, eventually
+from checks.harness import check, eventually, missing
 from estoque.v1 import reads_pb2
 
 
@@ -57,11 +58,12 @@ def fill(ballast):
 
 @check
 def a_node_on_a_full_btrfs_serves_reads_and_sells_again_once_there_is_space(cluster):
+    if os.geteuid() == 0 and not shutil.which("mkfs.btrfs"):
+        missing("btrfs-progs is not installed")
     data = cluster.nodes[0].directory / "cow"
     with btrfs(data) as is_mounted:
         if not is_mounted:
-            print("SKIP: mounting btrfs takes root and btrfs-progs")
-            return
+            pytest.skip("mounting btrfs needs root and a kernel that has it")
         with killed_later(cluster, ("cow",)) as own:
             (node,) = own.nodes
             sku, location = stocked(node, 1_000)

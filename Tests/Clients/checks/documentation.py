@@ -17,7 +17,7 @@ import sys
 import tempfile
 import urllib.request
 
-from checks.runner import check, eventually
+from checks.harness import check, eventually, missing
 from checks.tour import free_base
 
 ROOT = pathlib.Path(__file__).parents[3]
@@ -94,7 +94,7 @@ def is_broken(link, source, folder):
 
 
 @check
-def the_docs_have_no_broken_link(_):
+def the_docs_have_no_broken_link():
     broken = []
     for page in tracked("*.md"):
         prose = re.sub(r"`[^`\n]*`", "", FENCE.sub("", read(page)))
@@ -243,8 +243,8 @@ class Terminal:
         command = self.localized(command)
         program = re.match(r"node|sqlite3", command)
         if program and not shutil.which(program[0]):
-            print(f"        {program[0]} is not installed, so this is not run: {command}", flush=True)
-        elif command.startswith("cluster/local"):
+            missing(f"{program[0]} is not installed")
+        if command.startswith("cluster/local"):
             self.start_cluster(command)
         elif command.endswith("&"):
             self.start_server(command.removesuffix("&"))
@@ -306,5 +306,8 @@ def the_docs_commands_run_as_written(cluster):
         bases.add(free_base())
     with concurrent.futures.ThreadPoolExecutor(2) as pool:
         runs = {page: pool.submit(run_page, cluster.binary, page, base) for page, base in zip(pages, bases, strict=True)}
-    failures = [f"{page}: {run.exception()!r}" for page, run in runs.items() if run.exception()]
+    failures = [f"{page}: {run.exception()!r}" for page, run in runs.items() if isinstance(run.exception(), Exception)]
     assert not failures, "\n".join(failures)
+    # This raises the skip of a page whose tool is missing.
+    for run in runs.values():
+        run.result()

@@ -1,7 +1,7 @@
 """Counts, returns, transfers, offers and whole batches; the books and the stream of changes."""
 from checks.asking import (
     TIMEOUT, ask, failing, level, line, make, new_id, new_location, stocked)
-from checks.runner import check
+from checks.harness import check
 from estoque.v1 import books_pb2, books_pb2_grpc, commands_pb2
 
 

@@ -7,7 +7,7 @@ import time
 import grpc
 
 from checks.asking import line, stocked
-from checks.runner import check
+from checks.harness import check
 from checks.sessions import tagged
 from estoque.v1 import commands_pb2
 

@@ -10,7 +10,7 @@ import sys
 from checks.asking import TIMEOUT, level, stocked
 from checks.cluster import reserve_ports
 from checks.failing import by_grpc, by_http, failing_nodes
-from checks.runner import check
+from checks.harness import check, missing
 from estoque.v1 import books_pb2
 
 EXAMPLES = pathlib.Path(__file__).parents[3] / "cluster" / "examples"
@@ -57,8 +57,7 @@ def the_example_in_python_holds_once_and_misses_nothing(cluster):
 def the_example_in_swift_holds_once_and_misses_nothing(cluster):
     example = pathlib.Path(cluster.binary).with_name("StockExample")
     if not example.exists():
-        print("        StockExample is not built: it is not tried", flush=True)
-        return
+        missing("StockExample is not built")
     holds_once_and_misses_nothing(cluster, example)
 
 
@@ -67,8 +66,7 @@ def the_example_in_go_holds_once_and_misses_nothing(cluster):
     tools = ("go", "protoc", "protoc-gen-go", "protoc-gen-go-grpc")
     packages = ("google.golang.org/grpc", "google.golang.org/protobuf")
     if not all(map(shutil.which, tools)) or not all((GO_PACKAGES / "src" / p).exists() for p in packages):
-        print("        Go or its gRPC packages are not installed: its example is not tried", flush=True)
-        return
+        missing("Go or its gRPC packages are not installed")
     # Beside the Python packages, so that the next run finds what Go has built already.
     stubs = pathlib.Path(sys.prefix) / "go"
     subprocess.run([EXAMPLES / "stubs", "go", stubs / "src"], check=True, timeout=60)
@@ -81,8 +79,7 @@ def the_example_in_go_holds_once_and_misses_nothing(cluster):
 @check
 def the_example_in_javascript_holds_once_and_misses_nothing(cluster):
     if not shutil.which("node"):
-        print("        Node.js is not installed: its example is not tried", flush=True)
-        return
+        missing("Node.js is not installed")
     sku, location = stocked(cluster.nodes[0], 5)
     with failing_nodes(cluster, by_http) as failing:
         addresses = [*failing, *(f"http://127.0.0.1:{node.http_port}" for node in cluster.nodes)]

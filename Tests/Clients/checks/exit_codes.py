@@ -9,7 +9,7 @@ import subprocess
 
 from checks.cluster import Cluster, listens, reserve_ports
 from checks.http_reads import http_ask
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 
 FILES = {
     "junk": "junk\n",

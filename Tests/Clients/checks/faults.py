@@ -6,7 +6,7 @@ import grpc
 
 from checks.asking import TIMEOUT, ask, batch, failing, level, line, make, stocked
 from checks.http_reads import http_ask, is_problem, is_stamped
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 from checks.sessions import sell_in_many_sessions, tagged
 from estoque.v1 import commands_pb2, reads_pb2
 

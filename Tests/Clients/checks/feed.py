@@ -10,7 +10,7 @@ from estoque.v1 import commands_pb2
 
 from checks.asking import ask, batch, line, make, new_item, new_location, stocked
 from checks.http_reads import http_ask, is_problem
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 
 
 class Event:

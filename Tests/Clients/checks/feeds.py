@@ -5,7 +5,7 @@ import datetime
 import json
 
 from checks.connector import Connector, chain
-from checks.runner import check
+from checks.harness import check
 
 
 @check

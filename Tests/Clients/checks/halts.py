@@ -6,7 +6,7 @@ import grpc
 from checks.asking import ASK_AGAIN, level, line, make, stocked
 from checks.backup import killed_later
 from checks.cluster import preloaded
-from checks.runner import check
+from checks.harness import check
 
 
 @check

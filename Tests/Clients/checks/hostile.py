@@ -9,7 +9,7 @@ import time
 
 from checks.asking import ask, level, line, stocked
 from checks.http_reads import http_ask
-from checks.runner import check
+from checks.harness import check
 
 PREFACE = b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"
 DATA, HEADERS, RST, SETTINGS, PING, WINDOW, CONTINUATION = 0, 1, 3, 4, 6, 8, 9

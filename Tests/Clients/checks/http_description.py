@@ -8,7 +8,7 @@ import openapi_spec_validator
 
 from checks.asking import ask, line, new_name
 from checks.http_reads import http_ask
-from checks.runner import check
+from checks.harness import check
 from checks.stores import tell
 from estoque.v1 import commands_pb2, types_pb2
 

@@ -3,7 +3,7 @@ import urllib.parse
 
 from checks.asking import ask, level, line, new_id, new_location, new_name, reserve, stocked
 from checks.http_reads import http_ask, is_problem
-from checks.runner import check
+from checks.harness import check
 from estoque.v1 import commands_pb2, types_pb2
 
 

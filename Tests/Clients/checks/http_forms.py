@@ -4,7 +4,7 @@ import json
 
 from checks.asking import TIMEOUT, ask, line, new_location, new_name, stocked
 from checks.http_reads import http_ask, is_problem
-from checks.runner import check
+from checks.harness import check
 from estoque.v1 import reads_pb2, types_pb2
 
 

@@ -13,7 +13,7 @@ from checks.cluster import FILES, ended
 from checks.feed import metric
 from checks.hostile import others_unharmed, throw
 from checks.http_reads import http_ask, is_problem
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 
 HOST = b"Host: localhost\r\n"
 POST = b"POST /v1/availability:batchGet HTTP/1.1\r\n" + HOST

@@ -9,7 +9,7 @@ import sys
 from checks.asking import level
 from checks.cluster import listens, reserve_ports
 from checks.http_reads import http_ask
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 
 
 @contextlib.contextmanager

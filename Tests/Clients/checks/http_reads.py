@@ -6,7 +6,7 @@ import shutil
 import subprocess
 
 from checks.asking import ask, line, new_location, new_name, stocked
-from checks.runner import check
+from checks.harness import check, missing
 
 
 class Answer:
@@ -175,8 +175,7 @@ def a_read_that_cannot_be_so_fresh_is_refused(cluster):
 def curl_reads_all_of_it(cluster):
     curl = shutil.which("curl")
     if not curl:
-        print("       (there is no curl here)", flush=True)
-        return
+        missing("curl is not installed")
     leader = cluster.leader()
     sku, location = stocked(leader, 7)
     position = ask(leader, "Sell", lines=[line(sku, location, 1)]).position

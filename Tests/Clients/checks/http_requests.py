@@ -5,7 +5,7 @@ import re
 
 from checks.asking import line, make, new_name, stocked
 from checks.http_reads import http_ask, is_problem
-from checks.runner import check
+from checks.harness import check
 
 
 @check

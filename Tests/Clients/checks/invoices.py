@@ -8,7 +8,7 @@ import sys
 
 from checks.invoice_files import BUYER, SUPPLIER, Line, invoice, key_of
 from checks.office_api import office
-from checks.runner import check
+from checks.harness import check
 
 ROOT = pathlib.Path(__file__).parents[3]
 COFFEE = "7891000100103"

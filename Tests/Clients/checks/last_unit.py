@@ -14,7 +14,7 @@ from checks.backup import run
 from checks.cluster import NO_VISITOR_LIMITS
 from checks.http_reads import http_ask
 from checks.recalls import availability, hold, node_flag
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 from checks.store_agent import Link, StoreAgent, current_level
 
 ROUNDS = int(os.environ.get("CLIENTS_RACES", "120"))

@@ -3,7 +3,7 @@ import grpc
 
 from checks.asking import ask, new_item, new_location
 from checks.backup import killed_later
-from checks.runner import check
+from checks.harness import check
 from estoque.v1 import books_pb2, books_pb2_grpc
 
 LONGEST = {f"property-{n}": "x" * 1_024 for n in range(64)}

@@ -11,7 +11,7 @@ import jsonschema
 
 from checks.access import closed, grant
 from checks.asking import ask, line, reserve
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 from checks.stores import Outbox, sale, tell
 from estoque.v1 import commands_pb2, types_pb2
 

@@ -5,7 +5,7 @@ import subprocess
 
 from checks.asking import ask, line, stocked
 from checks.backup import killed_later
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 
 
 @contextlib.contextmanager

@@ -2,7 +2,7 @@
 import grpc
 
 from checks.asking import failing, level, line, make, new_id, new_name, stocked
-from checks.runner import check
+from checks.harness import check
 from estoque.v1 import cluster_pb2, commands_pb2, reads_pb2, types_pb2
 
 Code = grpc.StatusCode

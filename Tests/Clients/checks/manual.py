@@ -4,7 +4,7 @@ import re
 import subprocess
 import tempfile
 
-from checks.runner import check
+from checks.harness import check
 
 ROOT = pathlib.Path(__file__).parents[3]
 

@@ -9,7 +9,7 @@ from estoque.v1 import books_pb2, commands_pb2, ledger_pb2_grpc, orders_pb2, ord
 from checks.asking import line, make
 from checks.backup import run
 from checks.customers import at
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 from checks.store_agent import StoreAgent
 from checks.stores import tell
 

@@ -7,7 +7,7 @@ import openpyxl
 
 from checks.backup import run
 from checks.measured import deli, make_documents, open_deli, table
-from checks.runner import check
+from checks.harness import check
 from checks.workbooks import saved
 
 

@@ -6,7 +6,7 @@ import grpc
 from checks.asking import ask, failing, level, line, stocked
 from checks.cluster import reserve_ports
 from checks.http_reads import http_ask
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 from estoque.v1 import cluster_pb2, reads_pb2
 
 Code = grpc.StatusCode

@@ -9,7 +9,7 @@ import subprocess
 from checks.asking import ask, level, line, new_id, refused, reserve, stocked
 from checks.feed import Stream, known
 from checks.http_reads import http_ask
-from checks.runner import check, eventually
+from checks.harness import check, eventually, missing
 import grpc
 
 MONITORING = pathlib.Path(__file__).resolve().parents[3] / "cluster" / "monitoring"
@@ -34,8 +34,8 @@ def samples(text):
 
 
 def promtool():
-    """The program, if it is installed; PROMTOOL names another."""
-    return os.environ.get("PROMTOOL") or shutil.which("promtool")
+    """The program, without which the rest of the check is skipped; PROMTOOL names another."""
+    return os.environ.get("PROMTOOL") or shutil.which("promtool") or missing("promtool is not installed")
 
 
 def exercised(cluster):
@@ -93,19 +93,12 @@ def metrics_have_help_a_type_and_base_units(cluster):
     assert len(families) == len(set(families)), sorted(name for name in families if families.count(name) > 1)
     assert {name for name, kind in types.items() if kind == "untyped"} == {
         "estoque_http_connections_total", "estoque_feed_watchers_total"}
-    if promtool():
-        done = subprocess.run([promtool(), "check", "metrics"], input=text, text=True,
-                              capture_output=True, timeout=30)
-        assert done.returncode == 0 and not done.stderr and not done.stdout, done
-    else:
-        print("        promtool is not installed: its own checks are left out", flush=True)
+    done = subprocess.run([promtool(), "check", "metrics"], input=text, text=True, capture_output=True, timeout=30)
+    assert done.returncode == 0 and not done.stderr and not done.stdout, done
 
 
 @check
 def metrics_alert_rules_pass_their_tests(cluster):
-    if not promtool():
-        print("        promtool is not installed: the rules are not tried", flush=True)
-        return
     done = subprocess.run([promtool(), "test", "rules", "alerts_test.yml"], cwd=MONITORING,
                           capture_output=True, text=True, timeout=60)
     assert done.returncode == 0, done.stdout + done.stderr
@@ -117,9 +110,6 @@ def metrics_dashboard_and_scrape_example_are_valid(cluster):
     expressions = [target["expr"] for panel in panels for target in panel.get("targets", [])]
     for name in ("backup_timestamp", "archive_lag", "archive_gaps", "volumes_missing", "access_denied"):
         assert any(f"estoque_{name}" in expression for expression in expressions), name
-    if not promtool():
-        print("        promtool is not installed: the queries and the example are not parsed", flush=True)
-        return
     folder = shutil.copytree(MONITORING, cluster.nodes[0].directory / "monitoring")
     (folder / "estoque").mkdir()
     for name in ("authority.pem", "token"):

@@ -12,7 +12,7 @@ from checks.asking import ask, level, line, stocked
 from checks.backup import founded, joined, kill, run
 from checks.cluster import NO_VISITOR_LIMITS
 from checks.recalls import availability, hold, node_flag
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 from checks.store_agent import StoreAgent
 
 RELEASED = os.environ.get("CLIENTS_RELEASED")

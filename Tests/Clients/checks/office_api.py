@@ -15,7 +15,7 @@ from checks.cluster import listens, reserve_ports
 from checks.http_description import fill_in_examples, fuzz
 from checks.http_reads import http_ask
 from checks.parity import DENIALS, bearer, logged, with_roles
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 from estoque.v1 import commands_pb2, stores_pb2_grpc, types_pb2
 
 

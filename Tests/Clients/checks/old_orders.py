@@ -7,7 +7,7 @@ from checks.archive import back_up, new_folder, restore
 from checks.asking import ask, level, line, stocked
 from checks.backup import founded, kill, killed_later, run
 from checks.customers import at, customer, files_with, order, recipients
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 from checks.volumes import days_ago
 
 

@@ -9,7 +9,7 @@ from checks.archive import archived, restore
 from checks.backup import founded, kill, killed_later, run
 from checks.cluster import Cluster
 from checks.http_reads import http_ask
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 from checks.upgrades import CLUSTER_ID_OF_0_2_0, OPEN, RELEASES
 from checks.volumes import days_ago
 

@@ -12,7 +12,7 @@ from checks.asking import ask, failing, line, make, new_id, new_item, new_locati
 from checks.backup import run
 from checks.cluster import Cluster
 from checks.parity import CHANNEL, post, with_roles
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 from checks.store_agent import StoreAgent
 from estoque.v1 import (books_pb2, books_pb2_grpc, commands_pb2, orders_pb2, orders_pb2_grpc, reads_pb2, stores_pb2,
                         stores_pb2_grpc)

@@ -13,7 +13,7 @@ from checks.access import METHODS, ROLES, ROUTES, SERVICES, WRITES, called, gran
 from checks.asking import ask, failing, line, make, new_id, stocked, taken_apart
 from checks.cluster import listens
 from checks.http_reads import http_ask
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 
 # The method that shows or does the same as a route, with its request if the table of methods has another one.
 TWINS = {

@@ -10,7 +10,7 @@ from checks.backup import founded, killed_later, run
 from checks.cluster import Cluster
 from checks.http_reads import http_ask
 from checks.parity import CHANNEL, SECRET, bearer, by_grpc, post, with_roles
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 from checks.store_agent import StoreAgent
 from checks.volumes import Shop, days_ago
 from estoque.v1 import commands_pb2, reads_pb2

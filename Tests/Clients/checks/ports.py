@@ -8,7 +8,7 @@ import threading
 import time
 
 from checks.cluster import reserve_ports
-from checks.runner import check
+from checks.harness import check
 
 
 def run(cluster, *arguments):

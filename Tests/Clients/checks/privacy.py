@@ -4,9 +4,11 @@ import pathlib
 import re
 import subprocess
 
+import pytest
+
 from checks.asking import stocked
 from checks.backup import kill, killed_later
-from checks.runner import check
+from checks.harness import check
 
 CLUSTER = pathlib.Path(__file__).parents[3] / "cluster"
 
@@ -62,8 +64,7 @@ def the_package_has_a_fixed_user_id_private_directories_and_a_complete_purge(clu
     for unit in ("estoque.service", "estoque-store.service"):
         assert {"StateDirectoryMode=0750", "UMask=0027"} <= set((CLUSTER / unit).read_text().splitlines()), unit
     if subprocess.run(["sh", "-c", "command -v adduser && unshare --mount true"], capture_output=True).returncode:
-        print("SKIP: the package's scripts need root on Debian")
-        return
+        pytest.skip("the package's scripts need root on Debian")
     work = cluster.nodes[0].directory
     image_id = re.search(r"--uid (\d+)", (CLUSTER / "containers" / "Containerfile").read_text())[1]
     assert on_a_blank_machine(work, """

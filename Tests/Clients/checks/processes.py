@@ -12,7 +12,7 @@ import urllib.request
 from checks.asking import new_location, stocked
 from checks.backup import killed_later
 from checks.cluster import listens, reserve_ports
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 from checks.store_agent import StoreAgent
 
 

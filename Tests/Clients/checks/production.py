@@ -3,13 +3,13 @@ import contextlib
 import os
 import pathlib
 import re
-import shutil
 import signal
 import subprocess
 
 import yaml
 
-from checks.runner import check
+from checks.harness import check
+from checks.metrics import promtool
 
 ROOT = pathlib.Path(__file__).parents[3]
 MARK = "=== a command of the last step"
@@ -67,8 +67,7 @@ def going_to_production_works_as_written(cluster):
             server = machines / host
             assert "estoque_backup_timestamp_seconds" in (server / "var/lib/prometheus/node-exporter/estoque.prom").read_text()
             assert all(file.read_bytes() != authority_key for file in server.rglob("*.pem"))
-        if promtool := os.environ.get("PROMTOOL") or shutil.which("promtool"):
-            subprocess.run([promtool, "check", "config", prometheus / "prometheus.yml"], stdout=subprocess.DEVNULL, check=True, timeout=60)
+        subprocess.run([promtool(), "check", "config", prometheus / "prometheus.yml"], stdout=subprocess.DEVNULL, check=True, timeout=60)
     finally:
         for file in work.glob("production-*.pid"):
             with contextlib.suppress(ProcessLookupError):

@@ -16,7 +16,7 @@ from checks.failing import leaderless
 from checks.feed import Stream
 from checks.http_reads import http_ask
 from checks.proxying import installed, running
-from checks.runner import check
+from checks.harness import check
 from estoque.v1 import cluster_pb2, cluster_pb2_grpc, reads_pb2, reads_pb2_grpc
 
 SETTINGS = pathlib.Path(__file__).parents[3] / "cluster" / "proxies"
@@ -38,8 +38,7 @@ def proxy(program, file, nodes, first_http_port, edit=lambda settings: settings)
 
 
 def hides_a_node_without_a_leader(cluster, name, file):
-    if not (program := installed(name)):
-        return
+    program = installed(name)
     sku, location = stocked(cluster.nodes[0], 50)
     with leaderless() as (port, asked), proxy(program, file, cluster.nodes, port) as (http, rpc):
         for _ in range(9):
@@ -70,8 +69,7 @@ def the_settings_for_haproxy_hide_a_node_without_a_leader(cluster):
 def the_settings_for_proxies_carry_hundreds_of_open_storefronts(cluster):
     sku, _ = stocked(cluster.nodes[0], 5)
     for name, file in FILES.items():
-        if not (program := installed(name)):
-            continue
+        program = installed(name)
         with proxy(program, file, cluster.nodes, cluster.nodes[0].http_port) as (http, _), contextlib.ExitStack() as stack:
             front = types.SimpleNamespace(http_port=http)
             with concurrent.futures.ThreadPoolExecutor(100) as pool:
@@ -114,8 +112,7 @@ def the_settings_for_proxies_verify_nodes_with_tls(cluster):
     try:
         secure.start(lambda _: ("--certificates", str(folders.directory / "certificates")))
         for name, file in FILES.items():
-            if not (program := installed(name)):
-                continue
+            program = installed(name)
             trusting = with_tls(name, folders.directory / "ca" / "authority.pem")
             with proxy(program, file, [node] * 3, node.http_port, trusting) as (http, rpc):
                 assert http_ask(types.SimpleNamespace(http_port=http), "/readyz").status == 200, name

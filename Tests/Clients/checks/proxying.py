@@ -5,7 +5,7 @@ import shutil
 import subprocess
 
 from checks.cluster import FILES, limited, listens
-from checks.runner import eventually
+from checks.harness import eventually, missing
 
 FLAGS = {"nginx": ("-p", ".", "-e", "stderr", "-g", "daemon off; master_process off; pid nginx.id;", "-c"),
          "haproxy": ("-f",)}
@@ -13,10 +13,10 @@ OWN_FOLDERS = "access_log off; client_body_temp_path t; proxy_temp_path t; fastc
 
 
 def installed(name):
-    """Its program; says so if there is none."""
+    """Its program; skips the check if there is none."""
     program = shutil.which(name, path=os.environ["PATH"] + ":/usr/sbin")
     if not program:
-        print(f"        {name} is not installed: it is not tried", flush=True)
+        missing(f"{name} is not installed")
     return program
 
 

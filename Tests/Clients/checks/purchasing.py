@@ -14,7 +14,7 @@ from checks.cluster import Cluster
 from checks.http_reads import http_ask
 from checks.order_commands import STORE, Program
 from checks.parity import AsAdmin, bearer, post, with_roles
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 from checks.store_agent import Link, StoreAgent
 from estoque.v1 import books_pb2, books_pb2_grpc, purchasing_pb2, purchasing_pb2_grpc
 

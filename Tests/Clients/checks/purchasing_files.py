@@ -11,7 +11,7 @@ import openpyxl
 from checks.access import grant
 from checks.asking import ask
 from checks.office_api import office
-from checks.runner import check
+from checks.harness import check
 
 KINDS = ("suppliers", "supplier-items", "minmax", "purchase-orders", "opening-costs")
 DOWNLOADS = ("suppliers?", "supplier-items?", "reorder-points?", "purchase-orders?state=all&", "reports/stock-value?by=level&")

@@ -3,7 +3,7 @@ import grpc
 
 from checks.asking import (TIMEOUT, ask, failing, level, line, new_item, new_location, new_name,
                            reserve, stocked)
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 from estoque.v1 import cluster_pb2, reads_pb2, stores_pb2, types_pb2
 from google.protobuf.descriptor_pool import DescriptorPool
 from grpc_health.v1 import health_pb2, health_pb2_grpc

@@ -16,7 +16,7 @@ from checks.backup import run
 from checks.cluster import NO_VISITOR_LIMITS
 from checks.feed import Stream
 from checks.http_reads import http_ask
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 from checks.store_agent import StoreAgent
 
 SAMPLE = pathlib.Path(__file__).parents[3] / "cluster/sample"

@@ -3,7 +3,7 @@ import grpc
 
 from checks.asking import (ask, failing, level, line, make, new_id, new_item, new_location, new_name,
                            refused, reserve, stocked)
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 from estoque.v1 import reads_pb2, types_pb2
 
 Code = grpc.StatusCode

@@ -11,7 +11,7 @@ from checks.asking import ask, failing, line
 from checks.connector import chain
 from checks.lists import FORMULA, Caller
 from checks.past_sales import noon_zone, sell_daily
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 from checks.webhooks import Receiver, connected
 from estoque.v1 import reordering_pb2, reordering_pb2_grpc
 

@@ -8,7 +8,7 @@ import zoneinfo
 from checks.access import closed, grant
 from checks.asking import ask, failing, line
 from checks.lists import FORMULA, Caller
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 from checks.stores import Outbox, fact, sale, tell
 from estoque.v1 import commands_pb2, types_pb2
 

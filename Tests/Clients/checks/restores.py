@@ -15,7 +15,7 @@ from checks.archive import archived, back_up, new_folder, restore
 from checks.asking import ask, level, line, make, stocked
 from checks.backup import founded, kill, killed_later, run
 from checks.http_reads import http_ask
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 
 
 def address(node):

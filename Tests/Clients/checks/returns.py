@@ -7,7 +7,7 @@ from checks.asking import ask, new_id, reserve, stocked
 from checks.backup import run
 from checks.cluster import Cluster
 from checks.http_reads import http_ask
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 from checks.store_agent import Link, StoreAgent
 from checks.tills import people, running
 

@@ -6,7 +6,7 @@ import time
 
 from checks.asking import ask, level, line, stocked
 from checks.backup import kill, killed_later, run
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 
 ROUNDS = int(os.environ.get("CLIENTS_REWINDS", 2))
 

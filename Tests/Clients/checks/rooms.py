@@ -13,7 +13,7 @@ from checks.asking import level, line, make, stocked
 from checks.backup import kill, killed_later, run
 from checks.cluster import ended, limited, listens, reserve_ports
 from checks.feed import metric
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 from estoque.v1 import cluster_pb2, cluster_pb2_grpc, ledger_pb2_grpc
 
 

@@ -4,7 +4,7 @@ import subprocess
 from checks.asking import ask, level, line, stocked
 from checks.backup import kill, killed_later, run
 from checks.metrics import exposition, samples
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 
 
 def database(node):

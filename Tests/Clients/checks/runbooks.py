@@ -8,7 +8,7 @@ from checks.archive import archived, back_up, new_folder
 from checks.asking import ask, level, line, stocked
 from checks.backup import kill
 from checks.cluster import Cluster
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 
 PAGE = pathlib.Path(__file__).parents[3] / "docs/runbooks.md"
 

@@ -12,7 +12,7 @@ import biip
 from checks.apart import apart
 from checks.asking import new_id, new_item, new_location, new_name
 from checks.http_reads import http_ask
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 from checks.store_agent import StoreAgent
 
 SCALE_CODE = "4217"

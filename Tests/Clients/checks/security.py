@@ -10,7 +10,7 @@ import grpc
 from checks.apart import NAMES, Folders, apart, fetch
 from checks.asking import level, line, make, stocked, until_answered
 from checks.cluster import ended
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 
 
 @contextlib.contextmanager

@@ -8,7 +8,7 @@ import grpc
 
 from checks.asking import batch, failing, level, line, make, new_id, stocked
 from checks.cluster import CHANNEL_OPTIONS
-from checks.runner import check
+from checks.harness import check
 from estoque.v1 import commands_pb2, ledger_pb2_grpc
 
 Code = grpc.StatusCode

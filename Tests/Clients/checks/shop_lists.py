@@ -1,7 +1,7 @@
 """Shops' own lists are imported with the options that say which stores they are for."""
 from checks.asking import level, new_location, stocked
 from checks.backup import run
-from checks.runner import check
+from checks.harness import check
 
 
 @check

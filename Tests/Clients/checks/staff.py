@@ -7,7 +7,7 @@ from estoque.v1 import books_pb2
 from checks.access import closed, grant, places
 from checks.apart import fetch
 from checks.cluster import reserve_ports
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 from checks.workbooks import damaged, saved
 
 

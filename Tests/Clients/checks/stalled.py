@@ -8,7 +8,7 @@ from checks.asking import new_item
 from checks.feed import metric
 from checks.hostile import DATA, END_STREAM, PREFACE, SETTINGS, WINDOW, frame, literal, message, opened
 from checks.http_reads import http_ask
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 from estoque.v1 import books_pb2, books_pb2_grpc
 
 BOUND = 1 << 20

@@ -10,7 +10,7 @@ import grpc
 from checks.asking import level, new_id, new_name
 from checks.cluster import listens, reserve_ports
 from checks.http_reads import http_ask
-from checks.runner import eventually
+from checks.harness import eventually
 
 
 def current_level(node, sku, location):

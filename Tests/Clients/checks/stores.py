@@ -6,7 +6,7 @@ import grpc
 
 from checks.asking import (ASK_AGAIN, TIMEOUT, ask, failing, level, line, make_store, new_id,
                            new_item, new_location, new_name, reserve, stocked)
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 from estoque.v1 import books_pb2, commands_pb2, store_types_pb2, stores_pb2, types_pb2
 
 Code = grpc.StatusCode

@@ -14,7 +14,7 @@ from checks.access import closed, grant, places
 from checks.asking import TIMEOUT, ask, failing, line, make, new_id, taken_apart
 from checks.cluster import reserve_ports
 from checks.http_reads import http_ask
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 
 STORE = 3
 

@@ -9,7 +9,7 @@ import socket
 import subprocess
 import tempfile
 
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 
 ROOT = pathlib.Path(__file__).parents[3]
 UUID = re.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")

@@ -16,7 +16,7 @@ from checks.backup import exported, founded, kill, run
 from checks.cluster import Cluster
 from checks.http_reads import http_ask
 from checks.metrics import exposition, samples
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 
 RELEASES = pathlib.Path(__file__).parents[2] / "Released"
 RELEASE = os.environ.get("CLIENTS_RELEASE")

@@ -8,7 +8,7 @@ from checks.apart import apart
 from checks.asking import new_id, stocked
 from checks.http_reads import http_ask, is_problem
 from checks.metrics import exposition, samples
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 
 FLAGS = ("--visitor-holds", "2", "--visitor-share", "50", "--trusted-proxies", "127.0.0.0/8")
 CART = "a-secret-of-a-cart-that-nobody-guesses"

@@ -9,7 +9,7 @@ import grpc
 from checks.archive import new_folder, restore
 from checks.backup import founded, kill, killed_later, run
 from checks.cluster import preloaded
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 from estoque.v1 import books_pb2
 
 

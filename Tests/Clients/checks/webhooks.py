@@ -12,7 +12,7 @@ import standardwebhooks
 from checks.cluster import NO_VISITOR_LIMITS, reserve_ports
 from checks.connector import Connector, chain, fetch
 from checks.returns import cash, post, waiting
-from checks.runner import check, eventually
+from checks.harness import check, eventually
 from checks.store_agent import StoreAgent
 from checks.volumes import days_ago
 

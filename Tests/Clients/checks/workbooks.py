@@ -6,7 +6,7 @@ import openpyxl
 
 from checks.asking import level, new_item, stocked
 from checks.backup import run
-from checks.runner import check
+from checks.harness import check
 
 
 def saved(path, *rows):

@@ -9,7 +9,8 @@ import subprocess
 
 import pyodbc
 
-from checks.harness import Server, Skip, eventually, free_port
+from checking import missing
+from checks.harness import Server, eventually, free_port
 
 SYSTEMS = "PostgreSQL", "MariaDB", "SQLite"
 ERRORS = pyodbc.Error, sqlite3.Error
@@ -27,7 +28,7 @@ _servers = {}
 
 def require(driver, *programs):
     if driver not in pyodbc.drivers() or not all(programs):
-        raise Skip(f"the ODBC driver {driver}, or its database, is not installed")
+        missing(f"the ODBC driver {driver}, or its database, is not installed")
 
 
 def start_postgresql(directory, cleanup):

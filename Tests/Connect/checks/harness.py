@@ -1,7 +1,6 @@
 """What every check gets: a directory, a node, and a connector that it configures and starts."""
 import contextlib
 import csv
-import functools
 import io
 import json
 import os
@@ -13,30 +12,20 @@ import time
 import urllib.error
 import urllib.request
 
-CHECKS = []
+import pytest
+
+from checking import check
+
 FULL = bool(os.environ.get("CONNECT_FULL"))
 MEASURED_ROWS = int(os.environ.get("CONNECT_MEASURE", 0))
-# Set when the run is interrupted, so that the checks end and stop their servers.
-STOPPING = threading.Event()
-
-
-class Skip(Exception):
-    """The check needs a program that isn't installed."""
-
-
-def check(function):
-    """Registers a check, which takes a `Site`; its name says what holds."""
-    CHECKS.append((function.__name__.replace("_", " "), function))
-    return function
 
 
 def check_each(*variants):
-    """Registers a check once for each variant, which is its second argument."""
-    def register(function):
-        for variant in variants:
-            name = f"{function.__name__.replace('_', ' ')} ({variant})"
-            CHECKS.append((name, functools.partial(lambda variant, site: function(site, variant), variant)))
-    return register
+    """Runs a check once for each variant, which is its second parameter. Checks of one database server share a process."""
+    def declare(function):
+        values = [pytest.param(one, marks=[pytest.mark.xdist_group(one)] if one in ("PostgreSQL", "MariaDB") else []) for one in variants]
+        return check(pytest.mark.parametrize(function.__code__.co_varnames[1], values)(function))
+    return declare
 
 
 def eventually(condition, what, seconds=90):
@@ -44,7 +33,7 @@ def eventually(condition, what, seconds=90):
     deadline = time.monotonic() + seconds
     while not (value := condition()):
         assert time.monotonic() < deadline, f"not within {seconds} s: {what() if callable(what) else what}"
-        assert not STOPPING.wait(0.1), "the run was interrupted"
+        time.sleep(0.1)
     return value
 
 

@@ -2,13 +2,17 @@
 import random
 import time
 
+import pytest
+
 from checks.databases import SYSTEMS
 from checks.harness import MEASURED_ROWS as ROWS
 from checks.harness import check_each, eventually
 from checks.sources import await_levels, level, open_database, peak_megabytes, store
 
+pytestmark = pytest.mark.skipif(not ROWS, reason="runs only if CONNECT_MEASURE is set")
 
-@check_each(*SYSTEMS if ROWS else [])
+
+@check_each(*SYSTEMS)
 def measure_a_backlog_and_single_sales(site, system):
     database = read_backlog(site, system, ROWS)
     def shown():
@@ -28,7 +32,7 @@ def measure_a_backlog_and_single_sales(site, system):
     print(f"{system}: from a commit to the storefront, p50 {delays[49]:.2f} s and p99 {delays[98]:.2f} s of 100 sales, polled every 0.1 s")
 
 
-@check_each(*["SQLite"] if ROWS else [])
+@check_each("SQLite")
 def measure_ten_times_the_backlog(site, system):
     read_backlog(site, system, 10 * ROWS)
 
