@@ -10,19 +10,7 @@ struct NumberedFieldsTests {
         var text: String?
         var isUrgent = false
 
-        var numberedFields: NumberedFields {
-            var fields = NumberedFields()
-            if let text { fields.add(1) { $0.append(text: text) } }
-            if isUrgent { fields.add(2) }
-            return fields
-        }
-
-        mutating func read(_ fields: NumberedFields) throws(LedgerCodecError) {
-            text = try fields.value(1) { cursor, bytes throws(LedgerCodecError) in
-                try cursor.text(bytes)
-            }
-            isUrgent = fields.has(2)
-        }
+        static let numbered: [NumberedField<Self>] = [.init(1, \.text), .init(2, flag: \.isUrgent)]
     }
 
     /// The byte that stands for the older layout behind the fields.

@@ -1,5 +1,3 @@
-import Bytes
-
 /// Grants a role to a name, changes that role, or revokes all of the name's access.
 public struct SetAccess: Equatable, Sendable {
     /// The caller whose access changes.
@@ -87,13 +85,7 @@ extension SetAccess: LedgerCommand {
         )
     }
 
-    var numberedFields: NumberedFields {
-        var fields = NumberedFields()
-        if rotates { fields.add(1) }
-        return fields
-    }
-
-    mutating func read(_ fields: NumberedFields) { rotates = fields.has(1) }
+    static let numbered: [NumberedField<Self>] = [.init(1, flag: \.rotates)]
 }
 
 extension SetAccess {

@@ -76,15 +76,7 @@ extension UpsertLocation: LedgerCommand {
     var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote(document: Reference(to: values.id)) }
 
-    var numberedFields: NumberedFields {
-        var fields = NumberedFields()
-        if !defaultTimeZone.isEmpty { fields.add(1) { $0.append(text: defaultTimeZone) } }
-        return fields
-    }
-
-    mutating func read(_ fields: NumberedFields) throws(LedgerCodecError) {
-        defaultTimeZone = try fields.text(1) ?? ""
-    }
+    static let numbered: [NumberedField<Self>] = [.init(1, \.defaultTimeZone, default: "")]
 
     func validate(_ validation: inout Validation) {
         validation.check(name: values.name, "name")

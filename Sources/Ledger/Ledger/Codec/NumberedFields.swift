@@ -21,30 +21,18 @@ struct NumberedFields: Equatable {
 
     private var fields: [Field] = []
 
-    init() {}
-
     var isEmpty: Bool { fields.isEmpty }
 
-    /// Adds the field `number`, with the bytes that `write` appends.
-    /// - Precondition: The fields are added in ascending order.
-    mutating func add(_ number: UInt8, _ write: (inout [UInt8]) -> Void = { _ in }) {
-        precondition(number > fields.last?.number ?? 0, "fields are numbered upwards from 1")
-        var bytes: [UInt8] = []
-        write(&bytes)
-        fields.append(Field(number: number, bytes: bytes))
-    }
-
-    /// Returns whether the field is present, which is all that a flag needs.
-    func has(_ number: UInt8) -> Bool { fields.contains { $0.number == number } }
-
-    /// Decodes the field `number`, or returns nil if it is absent.
-    func value<Value>(
-        _ number: UInt8,
-        _ read: (inout ByteCursor, RawSpan) throws(LedgerCodecError) -> Value
-    ) throws(LedgerCodecError) -> Value? {
-        guard let bytes = fields.first(where: { $0.number == number })?.bytes else { return nil }
-        var cursor = ByteCursor()
-        return try read(&cursor, bytes.span.bytes)
+    /// Encodes the fields of `record` that don't have their default value.
+    init<Record: HasNumberedFields>(of record: Record) {
+        for field in Record.numbered {
+            guard let bytes = field.encode(record) else { continue }
+            precondition(
+                field.number > fields.last?.number ?? 0,
+                "fields are numbered upwards from 1"
+            )
+            fields.append(Field(number: field.number, bytes: bytes))
+        }
     }
 
     /// Appends the fields as the whole body of a record.
@@ -84,27 +72,31 @@ struct NumberedFields: Equatable {
         cursor = ahead
     }
 
-    /// Throws unless these are exactly the fields that this release would write for the value that they gave.
-    fileprivate func expect(_ written: NumberedFields) throws(LedgerCodecError) {
-        guard self != written else { return }
-        let unknown = fields.first { !written.has($0.number) }
-        throw unknown.map { .unknownField($0.number) } ?? .notCanonical
+    /// Sets the properties of `record`, which must have their default values, from the fields.
+    ///
+    /// An unknown field is an error, because skipping it would apply another command than the other nodes apply.
+    func load<Record: HasNumberedFields>(into record: inout Record) throws(LedgerCodecError) {
+        for field in fields {
+            guard let known = Record.numbered.first(where: { $0.number == field.number }) else {
+                throw .unknownField(field.number)
+            }
+            var cursor = ByteCursor()
+            try known.decode(&record, &cursor, field.bytes.span.bytes)
+        }
+        guard self == NumberedFields(of: record) else { throw .notCanonical }
     }
 }
 
 /// A record or command that stores some or all of its properties as ``NumberedFields``.
 protocol HasNumberedFields {
-    var numberedFields: NumberedFields { get }
-    /// Sets the properties from the fields that are present; decoders call ``load(_:)``, which also checks them.
-    mutating func read(_ fields: NumberedFields) throws(LedgerCodecError)
+    /// The fields, in the order of their numbers.
+    static var numbered: [NumberedField<Self>] { get }
 }
 
 extension HasNumberedFields {
-    /// Sets the properties from decoded fields.
-    ///
-    /// An unknown field is an error, because skipping it would apply another command than the other nodes apply.
+    var numberedFields: NumberedFields { NumberedFields(of: self) }
+
     mutating func load(_ fields: NumberedFields) throws(LedgerCodecError) {
-        try read(fields)
-        try fields.expect(numberedFields)
+        try fields.load(into: &self)
     }
 }

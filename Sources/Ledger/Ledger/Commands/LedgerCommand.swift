@@ -11,7 +11,7 @@ package protocol CommandPayload {
 /// is harmless, or makes the command's first test fail.
 ///
 /// The layouts that releases have stored are in `Codec/Frozen/Commands`, and never change. A field that is added to a
-/// command is one of its ``HasNumberedFields/numberedFields``, which precede its tag.
+/// command is one of its ``HasNumberedFields/numbered`` fields, which precede its tag.
 protocol LedgerCommand: CommandPayload, HasNumberedFields {
     /// The kind of the command's journal rows, which is also the command's tag in the log.
     static var journalKind: JournalRow.Kind { get }
@@ -56,8 +56,7 @@ protocol LedgerCommand: CommandPayload, HasNumberedFields {
 extension LedgerCommand {
     var featureVersion: FeatureVersion { .oldestWritten }
     var hasOptions: Bool { false }
-    var numberedFields: NumberedFields { NumberedFields() }
-    mutating func read(_ fields: NumberedFields) throws(LedgerCodecError) {}
+    static var numbered: [NumberedField<Self>] { [] }
     static func allows(_ move: Movement) -> Bool { false }
     var obeysQuantityBound: Bool { false }
     static var isPhysical: Bool { false }

@@ -1,5 +1,3 @@
-import Bytes
-
 /// Books a supplier's invoice, which says what is coming and what it costs, but puts nothing on hand.
 ///
 /// The ledger remembers the key for good, and the supplier's code, pack size and cost of each line.
@@ -107,7 +105,5 @@ extension BookInvoice: LedgerCommand, PlacesOrder {
         }
     }
 
-    var numberedFields: NumberedFields { offsetFields }
-
-    mutating func read(_ fields: NumberedFields) throws(LedgerCodecError) { try readOffset(fields) }
+    static let numbered: [NumberedField<Self>] = [.init(1, \.utcOffset, default: 0)]
 }

@@ -1,5 +1,3 @@
-import Bytes
-
 /// Creates a purchase order with the next number, as a draft or already placed.
 public struct CreatePurchaseOrder: Equatable, Sendable {
     public var supplier: SupplierID
@@ -61,9 +59,7 @@ extension CreatePurchaseOrder: LedgerCommand, PlacesOrder {
         validation.check(name: note, "note")
     }
 
-    var numberedFields: NumberedFields { offsetFields }
-
-    mutating func read(_ fields: NumberedFields) throws(LedgerCodecError) { try readOffset(fields) }
+    static let numbered: [NumberedField<Self>] = [.init(1, \.utcOffset, default: 0)]
 }
 
 extension Movement {

@@ -1,5 +1,3 @@
-import Bytes
-
 /// Edits, places or ends an open purchase order; a field that is nil keeps its value.
 public struct UpdatePurchaseOrder: Equatable, Sendable {
     /// A change of the order's state, which follows the edits.
@@ -60,9 +58,7 @@ extension UpdatePurchaseOrder: LedgerCommand, PlacesOrder {
         )
     }
 
-    var numberedFields: NumberedFields { offsetFields }
-
-    mutating func read(_ fields: NumberedFields) throws(LedgerCodecError) { try readOffset(fields) }
+    static let numbered: [NumberedField<Self>] = [.init(1, \.utcOffset, default: 0)]
 }
 
 extension Reference {

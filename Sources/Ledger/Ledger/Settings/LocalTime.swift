@@ -59,25 +59,6 @@ protocol PlacesOrder {
 }
 
 extension PlacesOrder {
-    var offsetFields: NumberedFields {
-        var fields = NumberedFields()
-        if utcOffset != 0 { fields.add(1) { $0.append(signed: Int64(utcOffset)) } }
-        return fields
-    }
-
-    mutating func readOffset(_ fields: NumberedFields) throws(LedgerCodecError) {
-        utcOffset =
-            try fields.value(1) { cursor, bytes throws(LedgerCodecError) in
-                try cursor.signed32(bytes)
-            } ?? 0
-    }
-
     /// Returns the day at the order's location.
     func day(of time: LogTime) -> CalendarDate { CalendarDate(time, utcOffset: utcOffset) }
-}
-
-extension NumberedFields {
-    func text(_ number: UInt8) throws(LedgerCodecError) -> String? {
-        try value(number) { cursor, bytes throws(LedgerCodecError) in try cursor.text(bytes) }
-    }
 }

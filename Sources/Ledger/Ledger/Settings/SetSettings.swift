@@ -23,17 +23,9 @@ public struct SetSettings: Equatable, Sendable {
 }
 
 extension LedgerSettings: HasNumberedFields {
-    var numberedFields: NumberedFields {
-        var fields = NumberedFields()
-        if !timeZone.isEmpty { fields.add(1) { $0.append(text: timeZone) } }
-        if !currency.isEmpty { fields.add(2) { $0.append(text: currency) } }
-        return fields
-    }
-
-    mutating func read(_ fields: NumberedFields) throws(LedgerCodecError) {
-        timeZone = try fields.text(1) ?? ""
-        currency = try fields.text(2) ?? ""
-    }
+    static let numbered: [NumberedField<Self>] = [
+        .init(1, \.timeZone, default: ""), .init(2, \.currency, default: ""),
+    ]
 }
 
 extension SetSettings: LedgerCommand {
@@ -56,17 +48,7 @@ extension SetSettings: LedgerCommand {
         if let currency, !currency.isEmpty { validation.check(costCurrency: currency) }
     }
 
-    var numberedFields: NumberedFields {
-        var fields = NumberedFields()
-        if let timeZone { fields.add(1) { $0.append(text: timeZone) } }
-        if let currency { fields.add(2) { $0.append(text: currency) } }
-        return fields
-    }
-
-    mutating func read(_ fields: NumberedFields) throws(LedgerCodecError) {
-        timeZone = try fields.text(1)
-        currency = try fields.text(2)
-    }
+    static let numbered: [NumberedField<Self>] = [.init(1, \.timeZone), .init(2, \.currency)]
 
     func write(to bytes: inout [UInt8]) {}
 

@@ -76,3 +76,9 @@ public struct QuarantinedFact: Equatable, Sendable {
         self.since = since
     }
 }
+
+extension Conflict: HasNumberedFields {
+    static let numbered: [NumberedField<Self>] = [
+        .init(1, \.damaged, default: 0), .init(2, \.cost), .init(3, \.sale),
+    ]
+}

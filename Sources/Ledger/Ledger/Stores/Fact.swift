@@ -160,3 +160,7 @@ public struct FactFate: OptionSet, Hashable, Sendable {
         !isDisjoint(with: [.unknownItem, .unmatched, .oversold, .negativeOnHand])
     }
 }
+
+extension FactTrace: HasNumberedFields {
+    static let numbered: [NumberedField<Self>] = [.init(1, \.reason), .init(2, \.document)]
+}

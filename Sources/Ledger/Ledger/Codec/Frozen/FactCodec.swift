@@ -208,21 +208,3 @@ extension ByteCursor {
         return trace
     }
 }
-
-extension FactTrace: HasNumberedFields {
-    var numberedFields: NumberedFields {
-        var fields = NumberedFields()
-        if let reason { fields.add(1) { $0.append(identifier: reason) } }
-        if let document { fields.add(2) { $0.append(identifier: document) } }
-        return fields
-    }
-
-    mutating func read(_ fields: NumberedFields) throws(LedgerCodecError) {
-        func reference(_ number: UInt8) throws(LedgerCodecError) -> Reference? {
-            try fields.value(number) { cursor, bytes throws(LedgerCodecError) -> Reference in
-                try cursor.identifier(bytes)
-            }
-        }
-        (reason, document) = (try reference(1), try reference(2))
-    }
-}
