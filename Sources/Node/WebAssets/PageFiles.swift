@@ -21,6 +21,9 @@ package struct PageFiles: Sendable {
     /// All files, by name.
     package let files: [String: File]
 
+    /// The languages for which the storefront has a catalogue of texts.
+    let languages: [String]
+
     package static let shared = PageFiles(EmbeddedFile.all)
 
     init(_ embedded: [EmbeddedFile]) {
@@ -29,6 +32,20 @@ package struct PageFiles: Sendable {
             let name = "\(one.name)"
             files[name] = File(name, ByteBuffer(staticString: one.text))
         }
+        func texts(_ folder: String, _ language: String) -> String {
+            files["\(folder)/texts/\(language).json"].map { String(buffer: $0.body) } ?? "{}"
+        }
+        let catalogues = "shop/texts/"
+        languages = files.keys.filter { $0.hasPrefix(catalogues) }
+            .map { String($0.dropFirst(catalogues.count).prefix { $0 != "." }) }.sorted()
+        let words = languages.map {
+            "\"\($0)\": {\n...\(texts("shared", $0)), ...\(texts("shop", $0))},\n"
+        }
+        // A shop reads here which texts it can replace. No page loads this file.
+        files["words.js"] = File(
+            "words.js",
+            ByteBuffer(string: "export const words = {\n\(words.joined())};\n")
+        )
         self.files = files
     }
 
@@ -59,6 +76,7 @@ package struct PageFiles: Sendable {
         case "html": "text/html; charset=utf-8"
         case "css": "text/css; charset=utf-8"
         case "js": "text/javascript; charset=utf-8"
+        case "json": "application/json"
         case "svg": "image/svg+xml"
         case "png": "image/png"
         case "jpg": "image/jpeg"

@@ -116,8 +116,9 @@ package struct Storefront: Sendable {
             throw settings.problem("paymentUrl", "must begin with https://")
         }
         add("paymentUrl", payment.map(JSONValue.string))
-        let keys = Self.text(of: "words.js").matches(of: #/\n {4}(\w+): /#).map { String($0.1) }
-        add("texts", try Self.table(settings, "texts", of: ["en", "pt-BR"], Set(keys)))
+        let keys = Self.text(of: "words.js").matches(of: #/\n  "(\w+)": /#).map { String($0.1) }
+        let languages = Set(PageFiles.shared.languages)
+        add("texts", try Self.table(settings, "texts", of: languages, Set(keys)))
         var body = ByteBuffer(string: "export const brand = ")
         body.writeJSON(.object(members))
         body.writeStaticString(";\n")

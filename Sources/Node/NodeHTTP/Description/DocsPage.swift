@@ -10,7 +10,7 @@ struct DocsPage {
     init() {
         html += """
             <!doctype html>
-            <html lang="en">
+            <html lang="en" data-page="docs">
             <head>
             <meta charset="utf-8">
             <meta name="viewport" content="width=device-width, initial-scale=1">
@@ -18,17 +18,14 @@ struct DocsPage {
             <link rel="icon" href="/assets/icon.svg" type="image/svg+xml">
             <link rel="stylesheet" href="/assets/base.css">
             <link rel="stylesheet" href="/docs/style.css">
-            \(Self.script)
+            <script type="module" src="/assets/docs/main.js"></script>
             </head>
             <body>
             <a class="skip" href="#main" data-text="skip">Skip to the content</a>
             <header class="bar"><div class="bar-inner">
             <a class="brand" href="/docs">Estoque</a>
             <a class="elsewhere" href="/ops">\(Self.words("Operations"))</a>
-            <div class="language" role="group" aria-label="Language" data-label="language">
-            <button type="button" lang="en" data-language="en" aria-label="English">EN</button>
-            <button type="button" lang="pt-BR" data-language="pt-BR" aria-label="Português">PT</button>
-            </div></div></header>
+            <div class="language" role="group" aria-label="Language" data-label="language"></div></div></header>
             <div class="manual">
             <nav aria-labelledby="title">
             <label class="find">\(Self.words("Search"))<input type="search" id="find"></label>
@@ -49,10 +46,6 @@ struct DocsPage {
         schemas()
         html += "</main>\n</div>\n</body>\n</html>\n"
     }
-
-    /// The script blocks rendering, so that the layout doesn't jump when the text is translated.
-    private static let script =
-        #"<script type="module" blocking="render" src="/assets/docs/main.js"></script>"#
 
     private static func name(_ route: Route) -> String {
         "<span class=\"method \(route.methodName)\">\(route.method.rawValue)</span> \(text(route.path))"

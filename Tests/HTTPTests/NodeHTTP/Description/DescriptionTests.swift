@@ -394,7 +394,7 @@ import Testing
                 #expect(page.body.contains("id=\"schema-\(schema.name)\""))
             }
             let own =
-                #"<script type="module" blocking="render" src="/assets/docs/main.js"></script>"#
+                #"<script type="module" src="/assets/docs/main.js"></script>"#
             for word in ["<script", "http://", "https://", "style=", "<img"] {
                 #expect(!page.body.replacing(own, with: "").contains(word), "\(word)")
             }

@@ -1,8 +1,7 @@
 // The description of the API, which the node writes in English: translated, searched, and with examples to try.
 import { tryOut } from "./try.js";
-import { portuguese } from "./words.js";
 import { h, say } from "../shared/dom.js";
-import { currentLanguage, onLanguage, startLanguage, t } from "../shared/text.js";
+import { currentLanguage, entry, onLanguage, startLanguage, t } from "../shared/text.js";
 
 const find = document.getElementById("find");
 const articles = [...document.querySelectorAll("article")];
@@ -12,7 +11,8 @@ export const originals = new Map([...document.querySelectorAll("[data-words]")].
 
 function translate() {
   for (const [node, english] of originals) {
-    const text = currentLanguage() === "en" ? english : node.dataset.words || portuguese[english] || english;
+    // The key is the English text, so that a text that changes loses its translation. The node translates error titles itself.
+    const text = (currentLanguage() === "pt-BR" && node.dataset.words) || entry("descriptions")[english] || english;
     node.replaceChildren(...text.split("`").map((part, index) => (index % 2 ? h("code", {}, part) : part)));
   }
 }

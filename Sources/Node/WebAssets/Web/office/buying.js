@@ -1,5 +1,4 @@
 // What the screens "Purchases", "Suppliers" and "Invoices" share: fields for amounts, and links to their records.
-import "./buying-words.js";
 import { segment } from "../shared/api.js";
 import { readRows } from "./data.js";
 import { link } from "./parts.js";

@@ -1,5 +1,4 @@
 // The back office's screen "Conflicts": each conflict in a sentence, with the remedies of docs/runbooks.md as buttons.
-import "./conflicts-words.js";
 import { unitPrice } from "../shared/amounts.js";
 import { segment } from "../shared/api.js";
 import { h } from "../shared/dom.js";

@@ -1,6 +1,4 @@
 // The back office's screen "Costs": the stock's value, margin, shrinkage, and the stock that has no cost yet.
-import "./costs-words.js";
-import "./products-words.js";
 import { unitPrice } from "../shared/amounts.js";
 import { h } from "../shared/dom.js";
 import { formatQuantity, unitSymbol } from "../shared/measure.js";

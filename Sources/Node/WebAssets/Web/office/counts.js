@@ -1,5 +1,4 @@
 // The back office's screen "Counts": the booked counts, the sheet on which a count is entered, and its review.
-import "./counts-words.js";
 import { segment } from "../shared/api.js";
 import { h, say } from "../shared/dom.js";
 import { isMeasured } from "../shared/measure.js";

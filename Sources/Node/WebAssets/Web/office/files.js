@@ -1,6 +1,4 @@
 // The back office's screen "Files": uploads, templates, recent imports and the exports of all lists.
-import "./files-words.js";
-import "./files-purchasing-words.js";
 import { segment } from "../shared/api.js";
 import { h } from "../shared/dom.js";
 import { may, read, url } from "./data.js";

@@ -1,5 +1,4 @@
 // The back office's screen "Invoices": the place to drop an NF-e file, and the list of booked invoices.
-import "./invoices-words.js";
 import { h } from "../shared/dom.js";
 import { costText, dayText, orderLink, readSuppliers, supplierLink } from "./buying.js";
 import { locationName, may } from "./data.js";

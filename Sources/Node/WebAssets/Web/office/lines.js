@@ -4,20 +4,10 @@ import { formatQuantity } from "../shared/measure.js";
 import { checkbox, input, Invalid } from "./forms.js";
 import { table } from "./parts.js";
 import { labelIn, quantityField } from "./quantities.js";
-import { addWords } from "./words.js";
 import { t } from "../shared/text.js";
 
 /** One request to the HTTP API books at most this many lines. */
 export const LINES_MAX = 200;
-
-addWords({
-  linesField: ["{column}: {title}", "{column}: {title}"],
-  linesNothing: ["Enter at least one unit.", "Informe pelo menos uma unidade."],
-  linesTooMany: ["Enter at most {count} products at a time.", "Informe no máximo {count} produtos de cada vez."],
-  linesAboveLimit: ["{title}: enter at most {count} in total.", "{title}: informe no máximo {count} no total."],
-  linesReally: ["These unusually large numbers are right", "Estes números, maiores que o normal, estão certos"],
-  linesReferenceRule: ["Use no spaces or accents.", "Não use espaços nem acentos."],
-});
 
 /** @param {{ sku: string, title?: string | null }} product */
 export const titleOf = ({ sku, title }) => title || sku;

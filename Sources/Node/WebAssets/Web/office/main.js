@@ -1,5 +1,4 @@
 // The back office's frame: it signs the user in, shows the screen that the URL names, and reports the connection's state.
-import "./words.js";
 import { h, s, say } from "../shared/dom.js";
 import { loadLocations, loadSession, may, session, watchLedger } from "./data.js";
 import { emptyState, failureText, link, notice } from "./parts.js";

@@ -1,5 +1,4 @@
 // The back office's screen "Orders": the list, the picking list, and one order.
-import "./orders-words.js";
 import { unitPrice } from "../shared/amounts.js";
 import { segment } from "../shared/api.js";
 import { h } from "../shared/dom.js";

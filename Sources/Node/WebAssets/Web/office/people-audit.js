@@ -1,5 +1,4 @@
 // The audit trail on the screen "People": who changed what, newest first.
-import "../ops/words.js";
 import { field, filter, input, toolbar } from "./forms.js";
 import { badge, card, emptyState, when } from "./parts.js";
 import { named, t } from "../shared/text.js";

@@ -1,5 +1,4 @@
 // The back office's screen "People": who has which role, and the audit trail.
-import "./people-words.js";
 import { post, uuid } from "../shared/api.js";
 import { h } from "../shared/dom.js";
 import { allLocations, locationName, may, read, session } from "./data.js";

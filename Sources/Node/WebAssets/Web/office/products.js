@@ -1,5 +1,4 @@
 // The screen "Products": the catalogue as a list, from which one product or many are changed.
-import "./products-words.js";
 import { unitPrice } from "../shared/amounts.js";
 import { segment } from "../shared/api.js";
 import { h } from "../shared/dom.js";

@@ -1,5 +1,4 @@
 // The buttons of a purchase order: place, receive, close and cancel.
-import "./buying-words.js";
 import { segment } from "../shared/api.js";
 import { formatQuantity, measureOf } from "../shared/measure.js";
 import { isMine, locationName, may, url } from "./data.js";

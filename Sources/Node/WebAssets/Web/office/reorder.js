@@ -1,5 +1,4 @@
 // The screen "Reordering": what is low, the drafts that would refill it, and each level's minimum and maximum.
-import "./reorder-words.js";
 import { h } from "../shared/dom.js";
 import { formatQuantity } from "../shared/measure.js";
 import { locationName, may, read, readReport, url } from "./data.js";

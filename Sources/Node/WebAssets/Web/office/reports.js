@@ -1,5 +1,4 @@
 // The back office's screen "Reports": the choice of a report, its filters, and the notices that all reports share.
-import "./reports-words.js";
 import { h } from "../shared/dom.js";
 import { readReport, today, url } from "./data.js";
 import { field, filter, input, locationFilter, productPicker, toolbar } from "./forms.js";

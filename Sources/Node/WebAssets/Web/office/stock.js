@@ -1,5 +1,4 @@
 // The screen "Stock": the levels of a store or of the chain, one product across stores, and the movements behind them.
-import "./stock-words.js";
 import { segment } from "../shared/api.js";
 import { h } from "../shared/dom.js";
 import { formatQuantity } from "../shared/measure.js";

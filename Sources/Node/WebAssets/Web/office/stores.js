@@ -1,5 +1,4 @@
 // The back office's screen "Stores": each location's connection and backlog, and what to do about them.
-import "./stores-words.js";
 import { h } from "../shared/dom.js";
 import { loadLocations, locationName, may, url } from "./data.js";
 import { dialog, field, filter, input, Invalid, locationFilter, toolbar } from "./forms.js";

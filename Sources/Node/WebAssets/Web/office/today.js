@@ -1,6 +1,4 @@
 // The screen "Today": what needs attention, each with its next step, and today's sales by store.
-import "./conflicts-words.js";
-import "./today-words.js";
 import { segment } from "../shared/api.js";
 import { h } from "../shared/dom.js";
 import { formatQuantity } from "../shared/measure.js";

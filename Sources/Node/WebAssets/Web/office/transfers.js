@@ -1,5 +1,4 @@
 // The back office's screen "Transfers": the list, and one transfer with its shipment, arrival and cancellation.
-import "./transfers-words.js";
 import { segment } from "../shared/api.js";
 import { h } from "../shared/dom.js";
 import { isMine, locationName, may, read } from "./data.js";

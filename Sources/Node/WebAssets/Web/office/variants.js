@@ -5,19 +5,9 @@ import { h } from "../shared/dom.js";
 import { may, readRows, url } from "./data.js";
 import { card, link, productCell, table } from "./parts.js";
 import { quantityColumn } from "./quantities.js";
-import { addWords } from "./words.js";
 import { t } from "../shared/text.js";
 
 const VARIANTS_MAX = 250;
-
-addWords({
-  variantsOf: ["Variants of {title}", "Variantes de {title}"],
-  variantsName: ["Variant", "Variante"],
-  variantsAdd: ["Add variant", "Adicionar variante"],
-  variantsPrice: ["Price", "Preço"],
-  variantsSellable: ["For sale", "À venda"],
-  variantsCount: [{ one: "{count} variant", other: "{count} variants" }, { one: "{count} variante", other: "{count} variantes" }],
-});
 
 /** @param {{ product: string, productTitle?: string }} variant */
 export const productTitleOf = ({ product, productTitle }) => productTitle || product;

@@ -1,5 +1,4 @@
 // The operations page: asks its node once a second, and only looks.
-import "./words.js";
 import { refreshStores, storeProblems } from "./agents.js";
 import { get, moment, since } from "../shared/api.js";
 import { announce, h, say } from "../shared/dom.js";

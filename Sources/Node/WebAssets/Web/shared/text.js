@@ -1,8 +1,10 @@
 // The reader's language: words, plurals, money, numbers and times.
-import { words } from "../words.js";
+import { h } from "./dom.js";
 
 const KEY = "estoque.language";
-const LANGUAGES = ["en", "pt-BR"];
+/** Each language has a catalogue in the folder `texts` of `shared` and of every page. */
+const LANGUAGES = new Map([["en", "English"], ["pt-BR", "Português"]]);
+const primary = (tag) => tag.split("-")[0].toLowerCase();
 
 function remembered() {
   try { return localStorage.getItem(KEY); } catch { return null; }
@@ -10,13 +12,25 @@ function remembered() {
 
 function preferred() {
   for (const tag of navigator.languages ?? []) {
-    if (/^pt\b/i.test(tag)) return "pt-BR";
-    if (/^en\b/i.test(tag)) return "en";
+    for (const known of LANGUAGES.keys()) if (primary(known) === primary(tag)) return known;
   }
   return "en";
 }
 
-let language = LANGUAGES.includes(remembered()) ? remembered() : preferred();
+/** Returns the page's texts in a language. Its own catalogue takes precedence over the shared one. */
+async function load(tag) {
+  const folders = ["shared", document.documentElement.dataset.page];
+  return Object.assign({}, ...await Promise.all(folders.map(async (folder) => (await fetch(`/assets/${folder}/texts/${tag}.json`)).json())));
+}
+
+let language = LANGUAGES.has(remembered()) ? remembered() : preferred();
+const catalogues = { [language]: await load(language) };
+let replaced = {};
+/** Takes a shop's own texts, by language and key. */
+export function replaceTexts(texts) { replaced = texts; }
+/** Returns an entry of the catalogue as it is written. */
+export const entry = (key) => replaced[language]?.[key] ?? catalogues[language][key];
+
 /** English as it is written where the reader is: dates and numbers differ. */
 const english = (navigator.languages ?? []).find((tag) => /^en\b/i.test(tag)) ?? "en";
 const locale = () => (language === "en" ? english : language);
@@ -30,7 +44,7 @@ function format(kind, options) {
 
 /** The words for a key, with `{name}` filled in; with `count`, the plural that fits. */
 export function t(key, values = {}) {
-  let text = words[language][key];
+  let text = entry(key);
   // Nothing is many in both languages, whatever Portuguese's rules for numbers say.
   if (typeof text === "object") text = text[values.count === 0 ? "other" : format(Intl.PluralRules, {}).select(values.count)] ?? text.other;
   return text.replace(/\{(\w+)\}/g, (_, name) => {
@@ -39,7 +53,7 @@ export function t(key, values = {}) {
   });
 }
 
-export const hasText = (key) => Object.hasOwn(words[language], key);
+export const hasText = (key) => Object.hasOwn(catalogues[language], key);
 
 /** Returns the text for a key that comes from a server, or the text of `fallback` if the page doesn't know the key. */
 export const named = (key, fallback = "unknownValue") => t(hasText(key) ? key : fallback);
@@ -148,16 +162,24 @@ function translateDocument() {
   }
 }
 
-/** Takes up the language and listens to its switch. */
-export function startLanguage() {
+let chosen = language;
+
+/** Changes the language once its texts have arrived. Without a connection, the page stays as it is. */
+async function switchTo(tag) {
+  chosen = tag;
+  try { catalogues[tag] ??= await load(tag); } catch { return; }
+  if (chosen !== tag) return;
+  language = tag;
+  try { localStorage.setItem(KEY, language); } catch { /* it lasts as long as the page then */ }
+  formats = new Map();
   translateDocument();
-  for (const button of document.querySelectorAll("[data-language]")) {
-    button.addEventListener("click", () => {
-      language = button.dataset.language;
-      try { localStorage.setItem(KEY, language); } catch { /* it lasts as long as the page then */ }
-      formats = new Map();
-      translateDocument();
-      for (const listener of listeners) listener();
-    });
-  }
+  for (const listener of listeners) listener();
+}
+
+/** Translates the page, and fills the switch with a button for each language. */
+export function startLanguage() {
+  document.querySelector(".language").append(...[...LANGUAGES].map(([tag, name]) => h("button", {
+    type: "button", lang: tag, "data-language": tag, "aria-label": name, onclick: () => switchTo(tag),
+  }, primary(tag).toUpperCase())));
+  translateDocument();
 }

@@ -1,5 +1,4 @@
 // The till of one store: what is on its shelves, what is done with it, and how it stands with the cluster.
-import "./words.js";
 import { offerSignOut } from "../shared/signin.js";
 import { onLanguage, startLanguage, t } from "../shared/text.js";
 import { dismiss, home } from "./ask.js";
