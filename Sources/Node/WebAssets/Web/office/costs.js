@@ -3,7 +3,7 @@ import { unitPrice } from "../shared/amounts.js";
 import { h } from "../shared/dom.js";
 import { formatQuantity, unitSymbol } from "../shared/measure.js";
 import { locationName, may, readReport, url } from "./data.js";
-import { dialog, field, filter, input, Invalid, locationFilter, productPicker, quantityInput, toolbar } from "./forms.js";
+import { dialog, field, filter, input, Invalid, locationFilter, productPicker, numberInput, toolbar } from "./forms.js";
 import { button, card, emptyState, exportLink, figures, link, locationCell, notice, productCell, table, tabs } from "./parts.js";
 import { priceEditor } from "./products-fields.js";
 import { caveats, period, periodFilter } from "./reports.js";
@@ -50,7 +50,7 @@ function amounts(answer, names) {
  */
 function editCost(view, row, currency, revalue) {
   const cost = priceEditor(currency ?? "", t("costsCost"));
-  const per = quantityInput("per", { value: 1 });
+  const per = numberInput("per", { value: 1 });
   dialog({
     title: t(revalue ? "costsCorrect" : "costsSet"), submit: t("officeSave"),
     lead: `${row.title || row.sku} · ${locationName(row.location)}. ${t(revalue ? "costsCorrectLead" : "costsSetLead")}`,

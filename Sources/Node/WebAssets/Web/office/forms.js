@@ -1,10 +1,11 @@
 // Fields, filters, forms and dialogs of the back office.
 import { Failure, segment } from "../shared/api.js";
+import { openDialog } from "../shared/dialog.js";
 import { h } from "../shared/dom.js";
+import { t } from "../shared/text.js";
 import { myLocations, read } from "./data.js";
 import { button, failureText, notice, toast } from "./parts.js";
 import { UnknownOutcome } from "./write.js";
-import { t } from "../shared/text.js";
 
 /**
  * @typedef {import("./view.js").View} View
@@ -52,11 +53,11 @@ export function field(label, control, hint) {
 export const input = (name, attributes) => h("input", { name, type: "text", autocomplete: "off", ...attributes });
 
 /**
- * Returns a field for a whole number of units, which is required and at least 1 unless `attributes` say otherwise.
+ * Returns a field for a whole number, which is required and at least 1 unless `attributes` say otherwise.
  * @param {string} name
  * @param {Record<string, unknown>} [attributes]
  */
-export const quantityInput = (name, attributes) => input(name, { type: "number", inputmode: "numeric", min: 1, max: 1_000_000_000, step: 1, required: true, ...attributes });
+export const numberInput = (name, attributes) => input(name, { type: "number", inputmode: "numeric", min: 1, max: 1_000_000_000, step: 1, required: true, ...attributes });
 
 /**
  * @param {string} name
@@ -238,21 +239,16 @@ export function form({ body, submit, action, isDangerous, actions }, onDone) {
  * @returns {HTMLDialogElement}
  */
 export function dialog({ title, lead, isWide, body, submit, action, isDangerous, actions, dismiss = t("officeCancel") }) {
-  const id = `dialog-${++lastID}`;
   const opener = document.activeElement;
   const region = opener?.closest(".region");
   const close = () => node.close();
   const onclose = () => {
-    node.remove();
     // A live region may have replaced the button that opened the dialog.
     if (!opener?.isConnected && region instanceof HTMLElement) region.focus({ preventScroll: true });
   };
-  const node = h("dialog", { class: `dialog ${isWide ? "wide" : ""}`, "aria-labelledby": id, onclose },
-    h("h2", { id }, title), lead ? h("p", { class: "muted" }, lead) : null,
+  const node = openDialog({ title, lead, kind: isWide ? "wide" : "", onclose },
     action
       ? form({ body, submit, action, isDangerous, actions: [actions, button(dismiss, close, { kind: "quiet" })] }, close)
       : [body, h("div", { class: "actions" }, actions, button(t("officeClose"), close))]);
-  document.body.append(node);
-  node.showModal();
   return node;
 }

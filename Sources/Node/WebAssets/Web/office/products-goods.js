@@ -1,7 +1,7 @@
 // The fields of a product that say how it is measured, and of which product it is a variant.
 import { h } from "../shared/dom.js";
 import { unitSymbol } from "../shared/measure.js";
-import { field, input, Invalid, quantityInput, select } from "./forms.js";
+import { field, input, Invalid, numberInput, select } from "./forms.js";
 import { button } from "./parts.js";
 import { t } from "../shared/text.js";
 
@@ -45,8 +45,8 @@ const numberEditor = (member, control) => ({
  * @returns {Record<string, Editor>}
  */
 export function measureEditors(onUnit) {
-  const decimals = numberEditor("decimals", quantityInput("", { min: 0, max: 4 }));
-  const tolerance = numberEditor("tolerance", quantityInput("", { min: 0, max: 100 }));
+  const decimals = numberEditor("decimals", numberInput("", { min: 0, max: 4 }));
+  const tolerance = numberEditor("tolerance", numberInput("", { min: 0, max: 100 }));
   const reveal = () => {
     for (const { node } of [decimals, tolerance]) node.hidden = !control.value;
     onUnit(control.value);

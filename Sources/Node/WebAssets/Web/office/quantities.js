@@ -1,8 +1,9 @@
 // Quantities in the back office, of pieces or of goods that are sold by measure: their fields, columns and totals.
 import { h } from "../shared/dom.js";
-import { formatQuantity, isMeasured, parseQuantity, quantityText, unitSymbol } from "../shared/measure.js";
-import { input, Invalid, quantityInput } from "./forms.js";
+import { formatQuantity, isMeasured, quantityText, unitSymbol } from "../shared/measure.js";
+import { quantityField as plainField } from "../shared/quantity.js";
 import { t } from "../shared/text.js";
+import { Invalid } from "./forms.js";
 
 /** @typedef {import("../shared/measure.js").Measured} Measured */
 
@@ -10,46 +11,36 @@ import { t } from "../shared/text.js";
 const QUANTITY_MAX = 1_000_000_000;
 
 /**
- * Returns a field for a number with a fixed number of decimals, such as a weight or a cost.
- * `get` returns it in its smallest step, or null if the field is empty, or throws `Invalid`.
- * @param {number | null | undefined} value
+ * Returns a field with its unit beside it, whose `get` throws `Invalid` for a text that is no quantity.
  * @param {Measured} measure
- * @param {Record<string, unknown>} [attributes]
+ * @param {Parameters<typeof plainField>[1]} options
  */
-export function decimalField(value, measure, attributes) {
-  const control = input("", { inputmode: measure?.decimals ? "decimal" : "numeric", class: "decimal", ...attributes });
-  /** @param {number | null | undefined} next */
-  const set = (next) => { control.value = next === null || next === undefined ? "" : quantityText(next, measure); };
+function withUnit(measure, options) {
+  const { control, get: read, set } = plainField(measure, options);
+  if (control.type === "text") control.classList.add("decimal");
   const get = () => {
-    if (!control.value.trim()) return null;
-    const parsed = parseQuantity(control.value, measure);
-    if (Number.isNaN(parsed)) throw new Invalid(t("officeBadNumber", { example: quantityText(1250, measure) }), control);
-    return parsed;
+    if (Number.isNaN(read())) throw new Invalid(t("officeBadNumber", { example: quantityText(1250, measure) }), control);
+    return read();
   };
-  set(value);
   return { control, get, set, node: isMeasured(measure) ? h("span", { class: "with-unit" }, control, unitSymbol(measure)) : control };
 }
 
 /**
+ * Returns a field for a number with a fixed number of decimals, such as a weight or a cost.
+ * @param {number | null | undefined} value
+ * @param {Measured} measure
+ * @param {Record<string, unknown>} [attributes]
+ */
+export const decimalField = (value, measure, attributes) => withUnit(measure, { value, isText: true, ...attributes });
+
+/**
  * Returns a field for a product's quantity, which the browser validates. It is required and above zero by default.
  * @param {Measured} measure
- * @param {{ value?: number | null, min?: number, max?: number, [attribute: string]: unknown }} options The numbers count steps.
- * @returns {ReturnType<typeof decimalField>}
+ * @param {Parameters<typeof plainField>[1]} options
  */
-export function quantityField(measure, { value, min = 1, max = QUANTITY_MAX, ...attributes } = {}) {
-  if (!isMeasured(measure)) {
-    const control = quantityInput("", { value, min, max, ...attributes });
-    return { control, node: control, get: () => (control.value === "" ? null : control.valueAsNumber), set: (next) => { control.value = String(next ?? ""); } };
-  }
-  // A field of type "number" accepts only the decimal mark of the browser's language.
-  const result = decimalField(value, measure, { required: true, ...attributes });
-  const { control } = result;
-  control.addEventListener("input", () => {
-    const quantity = parseQuantity(control.value, measure);
-    control.setCustomValidity(!control.value.trim() || (quantity >= min && quantity <= max) ? ""
-      : t("officeQuantityRange", { least: formatQuantity(min, measure), most: `${quantityText(max, measure)}\u00a0${unitSymbol(measure)}` }));
-  });
-  return result;
+export function quantityField(measure, { min = 1, max = QUANTITY_MAX, ...options } = {}) {
+  const hint = t("officeQuantityRange", { least: formatQuantity(min, measure), most: `${quantityText(max, measure)}\u00a0${unitSymbol(measure)}` });
+  return withUnit(measure, { min, max, hint, required: true, ...options });
 }
 
 /**

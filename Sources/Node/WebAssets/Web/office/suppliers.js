@@ -4,7 +4,7 @@ import { h } from "../shared/dom.js";
 import { formatQuantity, wholeUnit } from "../shared/measure.js";
 import { costField, costText, supplierLink } from "./buying.js";
 import { may, read, readRows, url } from "./data.js";
-import { dialog, field, input, Invalid, productPicker, quantityInput } from "./forms.js";
+import { dialog, field, input, Invalid, productPicker, numberInput } from "./forms.js";
 import { productName, titleOf } from "./lines.js";
 import { button, card, emptyState, facts, link, productCell } from "./parts.js";
 import { decimalField } from "./quantities.js";
@@ -29,8 +29,8 @@ function editSupplier(known) {
       field(t("supplierContact"), input("contact", { maxlength: 200, value: known?.contact })),
       h("div", { class: "row" },
         field(t("supplierCurrency"), input("currency", { required: true, pattern: "[A-Za-z]{3}", maxlength: 3, placeholder: "BRL", value: known?.currency })),
-        field(t("supplierLeadDays"), quantityInput("leadDays", { min: 0, max: 730, value: known?.leadDays ?? 7 }))),
-      field(t("supplierTolerance"), quantityInput("tolerance", { min: 0, max: 100, value: known?.tolerance ?? 0 }), t("supplierToleranceHint")),
+        field(t("supplierLeadDays"), numberInput("leadDays", { min: 0, max: 730, value: known?.leadDays ?? 7 }))),
+      field(t("supplierTolerance"), numberInput("tolerance", { min: 0, max: 100, value: known?.tolerance ?? 0 }), t("supplierToleranceHint")),
     ],
     action: async ({ name, taxId, contact, currency, leadDays, tolerance }) => {
       await write("/v1/suppliers:upsert", {

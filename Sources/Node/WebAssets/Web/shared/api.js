@@ -22,14 +22,11 @@ export const since = (then) => Math.max(performance.now() - then.steady, Date.no
 /** Returns a path with one more query parameter, such as `page_size=10`. */
 const withParameter = (path, parameter) => `${path}${path.includes("?") ? "&" : "?"}${parameter}`;
 
-/** Returns the path with the parameter without which a node of release 0.3.0 leaves out goods that are sold by measure. */
-export const measuredPath = (path) => (/^\/v1\/(?!cluster|session|locations(\/|\?|$))/.test(path) ? withParameter(path, "measured=true") : path);
-
 export async function ask(path, options, patience) {
   const asked = moment();
   let response;
   try {
-    response = await fetch(measuredPath(path), {
+    response = await fetch(path, {
       cache: "no-store", credentials: "same-origin", referrerPolicy: "no-referrer",
       signal: AbortSignal.timeout(patience), ...options,
     });

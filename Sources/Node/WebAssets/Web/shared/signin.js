@@ -1,4 +1,5 @@
 // Signing in where a node wants to know who asks: the token goes into a cookie that no script can read.
+import { openDialog } from "./dialog.js";
 import { h, say } from "./dom.js";
 import { t } from "./text.js";
 
@@ -54,19 +55,15 @@ export function signIn({ isWanted = false } = {}) {
     field.select();
   };
   const decline = () => {
-    dialog.remove();
     dialog = null;
     isDeclined = true;
     offer("signIn", () => signIn({ isWanted: true }));
   };
-  dialog = h("dialog", { class: "signin", "aria-labelledby": "signin-title", onclose: decline },
-    h("form", { onsubmit: submit },
-      h("h2", { id: "signin-title" }, t("signIn")), h("p", { class: "muted" }, t("signInHint")), field, complaint,
+  dialog = openDialog({ title: t("signIn"), lead: t("signInHint"), kind: "signin", onclose: decline },
+    h("form", { onsubmit: submit }, field, complaint,
       h("div", { class: "signin-buttons" },
         h("button", { type: "submit", class: "button primary" }, t("signIn")),
         h("button", { type: "button", class: "button quiet", onclick: () => dialog.close() }, t("notNow")))));
-  document.body.append(dialog);
-  dialog.showModal();
 }
 
 /**

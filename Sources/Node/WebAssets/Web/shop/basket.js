@@ -1,14 +1,14 @@
 // The cart's page: what is held and for how long, and every end that a hold can have.
-import { stepper } from "../shared/amounts.js";
-import { TTL, cart } from "./cart.js";
-import { checkout } from "./checkout.js";
 import { announce, h, say } from "../shared/dom.js";
+import { clock, t } from "../shared/text.js";
+import { cart, TTL } from "./cart.js";
+import { checkout } from "./checkout.js";
 import { showFreshness } from "./freshness.js";
 import { lineList, sum, titleOf, toleranceNote } from "./lines.js";
 import { OfflineNotice } from "./offline.js";
 import { problem } from "./problem.js";
 import { Quote } from "./quote.js";
-import { clock, t } from "../shared/text.js";
+import { stepper } from "./stepper.js";
 
 /** Shows the cart in `root`; returns what ends it. */
 export function basket(root, navigate) {

@@ -1,38 +1,18 @@
 // The shelves: a search, and a card for each product.
 import { unitPrice } from "../shared/amounts.js";
 import { get, segment } from "../shared/api.js";
-import { announce, glow, h, say } from "../shared/dom.js";
-import { signIn } from "../shared/signin.js";
-import { availability, canWatch, gathered, needsLocations, shelf, watch, withReservable } from "./stock.js";
-import { certify, showFreshness } from "./freshness.js";
-import { filters, itemsPath } from "./filters.js";
+import { announce, h, say } from "../shared/dom.js";
 import { hasPicture, picture } from "../shared/picture.js";
-import { locationsOf } from "./places.js";
+import { signIn } from "../shared/signin.js";
 import { t } from "../shared/text.js";
+import { filters, itemsPath } from "./filters.js";
+import { certify, showFreshness } from "./freshness.js";
+import { locationsOf } from "./places.js";
+import { availability, canWatch, gathered, needsLocations, shelf, stockLine, watch, withReservable } from "./stock.js";
 import { isOnOffer, productTitle } from "./variants.js";
 
 const PAGE = 24;
 const PAGE_MAX = 500;
-
-/** The line of a product's availability; keeps itself when nothing has changed. */
-export function stockLine(className = "stock", describe = shelf) {
-  const words = h("span");
-  const node = h("p", { class: className, "data-kind": "unknown" }, h("span", { class: "stock-mark", "aria-hidden": "true" }), words);
-  let last;
-  return {
-    node,
-    show(entry, isLive) {
-      const { kind, key, values } = describe(entry);
-      const text = t(key, values);
-      node.dataset.kind = kind;
-      say(words, text);
-      const hasChanged = last !== undefined && last !== JSON.stringify([kind, values]);
-      last = JSON.stringify([kind, values]);
-      if (hasChanged && isLive) glow(node);
-      return hasChanged;
-    },
-  };
-}
 
 /** Returns the words and the kind for the stock of a product's variants, given the availability of each. */
 function variantsShelf(entries) {

@@ -1,12 +1,11 @@
 // Where a product is: the picker of shops, and what is said when the chosen one has none.
 import { unitPrice } from "../shared/amounts.js";
 import { list, segment } from "../shared/api.js";
-import { stockLine } from "./catalogue.js";
 import { h, say } from "../shared/dom.js";
+import { calendarDay, money, t } from "../shared/text.js";
 import { earliest } from "./freshness.js";
 import { Nearby } from "./nearby.js";
-import { reservable } from "./stock.js";
-import { calendarDay, money, t } from "../shared/text.js";
+import { reservable, stockLine } from "./stock.js";
 
 /** Shops that a note names; the picker has all. */
 const NAMED = 3;

@@ -1,17 +1,17 @@
 // One product: its picture, price and details, where it is, and a hold on it.
-import { amount, firstQuantity, stepper, unitPrice } from "../shared/amounts.js";
+import { amount, unitPrice } from "../shared/amounts.js";
 import { get, including, segment } from "../shared/api.js";
-import { cart } from "./cart.js";
-import { stockLine } from "./catalogue.js";
 import { announce, glow, h, say } from "../shared/dom.js";
-import { certify, earliest, showFreshness } from "./freshness.js";
 import { isMeasured, linePrice } from "../shared/measure.js";
 import { hasPicture, picture } from "../shared/picture.js";
+import { entitle } from "../shared/settings.js";
+import { money, t } from "../shared/text.js";
+import { cart } from "./cart.js";
+import { certify, earliest, showFreshness } from "./freshness.js";
 import { locationsOf, picker, priceText, prospects } from "./places.js";
 import { problem } from "./problem.js";
-import { entitle } from "../shared/settings.js";
-import { availability, canWatch, gathered, reservable, shelf, watch, withReservable } from "./stock.js";
-import { money, t } from "../shared/text.js";
+import { firstQuantity, stepper } from "./stepper.js";
+import { availability, canWatch, gathered, reservable, shelf, stockLine, watch, withReservable } from "./stock.js";
 import { productTitle, variantPicker, variantsOf } from "./variants.js";
 
 /** How often the shops are listed again. The stream doesn't cover a shop that gets the product for the first time. */

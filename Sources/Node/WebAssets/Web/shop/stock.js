@@ -1,8 +1,9 @@
 // What is available of some SKUs, and how that changes: by the stream of events, or by asking while there is none.
 import { amount } from "../shared/amounts.js";
-import { get, including, measuredPath, moment, segment } from "../shared/api.js";
-import { OLD, certify, earliest } from "./freshness.js";
+import { get, including, moment, segment } from "../shared/api.js";
+import { glow, h, say } from "../shared/dom.js";
 import { shortDay, t, time } from "../shared/text.js";
+import { certify, earliest, OLD } from "./freshness.js";
 
 /** SKUs in one question; the node takes no more. */
 const BATCH = 100;
@@ -32,7 +33,7 @@ const QUERY_MAX = 14000;
 /** A stream follows at most this many pairs of a SKU and a location. */
 const PAIRS_MAX = 1000;
 
-const streamPath = (skus, locations) => measuredPath(`/v1/changes?mode=latest&${query(skus)}${locations.map((id) => `&location=${segment(id)}`).join("")}`);
+const streamPath = (skus, locations) => `/v1/changes?mode=latest&${query(skus)}${locations.map((id) => `&location=${segment(id)}`).join("")}`;
 
 /** Whether one stream can follow these SKUs, at these locations or over all of them. */
 export const canWatch = (skus, locations = []) => skus.length * Math.max(locations.length, 1) <= PAIRS_MAX && streamPath(skus, locations).length <= QUERY_MAX;
@@ -171,4 +172,24 @@ export function shelf(entry) {
     case "OUT_OF_STOCK": return { kind: "out", key: "outOfStock", values };
     default: return { kind: "out", key: "notSold", values };
   }
+}
+
+/** The line of a product's availability; keeps itself when nothing has changed. */
+export function stockLine(className = "stock", describe = shelf) {
+  const words = h("span");
+  const node = h("p", { class: className, "data-kind": "unknown" }, h("span", { class: "stock-mark", "aria-hidden": "true" }), words);
+  let last;
+  return {
+    node,
+    show(entry, isLive) {
+      const { kind, key, values } = describe(entry);
+      const text = t(key, values);
+      node.dataset.kind = kind;
+      say(words, text);
+      const hasChanged = last !== undefined && last !== JSON.stringify([kind, values]);
+      last = JSON.stringify([kind, values]);
+      if (hasChanged && isLive) glow(node);
+      return hasChanged;
+    },
+  };
 }

@@ -3,11 +3,10 @@ import { Failure } from "../shared/api.js";
 import { h } from "../shared/dom.js";
 import { named, t } from "../shared/text.js";
 import { home } from "./ask.js";
+import { titleOf } from "./items.js";
 import { quantified } from "./measure.js";
 import { paidRows, printReceipt } from "./paper.js";
-import { caution } from "./return-view.js";
 import { beep } from "./scanner.js";
-import { titleOf } from "./shelf.js";
 import { isLocked, slip, tell } from "./state.js";
 import { shelfNote, shortageText } from "./stock.js";
 
@@ -32,6 +31,8 @@ export function failureText({ reason, problem }) {
   if (problem?.state && reason === "STORE_FROZEN") return t("tillFrozen", { reason: named(problem.state, "STORE_FROZEN") });
   return named(SHARED_TEXTS.get(reason) ?? `tillWhy_${reason}`, "tillWhyOther");
 }
+
+export const caution = (key) => h("p", { class: "caution" }, t(key));
 
 /** The one thing that an answer offers to do. */
 export const offer = (name, act) => h("button", {

@@ -1,4 +1,5 @@
 // Questions to the person at the till, and the place to which the keyboard goes back.
+import { openDialog } from "../shared/dialog.js";
 import { h } from "../shared/dom.js";
 import { wholeUnit } from "../shared/measure.js";
 import { t } from "../shared/text.js";
@@ -21,14 +22,12 @@ export function question(title, yes, ...parts) {
   dismiss();
   return new Promise((resolve) => {
     const onsubmit = (event) => { event.preventDefault(); end(Object.fromEntries(new FormData(event.target))); };
-    const dialog = h("dialog", { class: "question", "aria-label": title, oncancel: dismiss },
-      h("form", { onsubmit, autocomplete: "off" }, h("h2", {}, title), parts,
+    const dialog = openDialog({ title, kind: "question", oncancel: dismiss },
+      h("form", { onsubmit, autocomplete: "off" }, parts,
         h("div", { class: "buttons" },
           h("button", { type: "button", class: "button", onclick: dismiss }, t("tillCancel")),
           h("button", { class: "button primary" }, t(yes)))));
     end = (answer) => { end = null; dialog.remove(); home(); resolve(answer); };
-    document.body.append(dialog);
-    dialog.showModal();
   });
 }
 

@@ -6,9 +6,8 @@ import { t } from "../shared/text.js";
 import { complain, done, failed } from "./answer.js";
 import { areMeant, question } from "./ask.js";
 import { quantified } from "./measure.js";
-import { now, tell } from "./state.js";
+import { LINES_MAX, now, tell } from "./state.js";
 
-export const LINES_MAX = 200;
 /** Never renewed behind the reader's back: what is shown is what is booked. */
 export let counted = [];
 

@@ -1,18 +1,20 @@
 // Puts scanned or chosen goods on the slip, after asking for a missing weight and warning about an expiry date.
 import { get, segment } from "../shared/api.js";
-import { h } from "../shared/dom.js";
+import { announce, h } from "../shared/dom.js";
 import { isMeasured, unitSymbol } from "../shared/measure.js";
 import { calendarDay, t } from "../shared/text.js";
 import { refuse } from "./answer.js";
 import { quantityMax, question } from "./ask.js";
+import { known, titleOf } from "./items.js";
 import { today } from "./money.js";
 import { boundedQuantityInput, readQuantity } from "./quantity.js";
 import { beep } from "./scanner.js";
-import { known, titleOf } from "./shelf.js";
-import { choose } from "./slip.js";
-import { isLocked, slip } from "./state.js";
+import { send, settled } from "./send.js";
+import { fits, newLine } from "./slip.js";
+import { change, hasBasket, isLocked, isTransferOpen, LINES_MAX, slip, switchTo } from "./state.js";
+import { addToTransfer } from "./transfer.js";
 
-/** @typedef {import("./shelf.js").Item} Item */
+/** @typedef {import("./items.js").Item} Item */
 
 /**
  * @typedef {object} Scan The answer of `GET /v1/scans`.
@@ -66,6 +68,40 @@ async function acceptsExpired(item, expiry) {
   beep();
   const values = { title: titleOf(item.sku), date: calendarDay(new Date(`${expiry}T12:00`)) };
   return Boolean(await question(t("tillExpired", values), "tillAddAnyway", h("p", { class: "summary-end" }, t("tillExpiredHint"))));
+}
+
+/**
+ * Puts a quantity of an item on the slip. In a sale, a `total` that a scale printed is charged as it is.
+ * @param {Item} item
+ * @param {number} units
+ * @param {number} [total]
+ */
+async function choose(item, units, total) {
+  if (isTransferOpen()) return addToTransfer(item, units);
+  if (!hasBasket()) change(() => switchTo("sell"));
+  const { condition } = slip;
+  const field = slip.mode === "count" && condition === "damaged" ? "damaged" : "quantity";
+  // Each package that a customer buys is a line of its own, which shows the amount on its label.
+  const isPackage = slip.mode === "sell" && (isMeasured(item) || total !== undefined);
+  const existing = () => (isPackage ? undefined : slip.lines.find((line) => line.sku === item.sku && line.total === undefined));
+  const isFull = () => !existing() && slip.lines.length >= LINES_MAX;
+  if (isFull() && slip.mode === "count") {
+    send();
+    await settled();
+    slip.condition = condition;
+  }
+  const line = existing() ?? { ...newLine(item.sku), ...isPackage && { total } };
+  // An order's line starts at the weight that was ordered, which the first real weight replaces.
+  const quantity = units + (slip.order && isMeasured(item) && !line.isWeighed ? 0 : line[field]);
+  if (isFull()) refuse("tillSlipFull", { count: LINES_MAX });
+  else if (fits(line, quantity)) {
+    change(() => {
+      if (!slip.lines.includes(line)) slip.lines.push(line);
+      Object.assign(line, { [field]: quantity, isWeighed: true });
+      slip.last = line.sku;
+      announce(t("tillAdded", line));
+    });
+  }
 }
 
 /**

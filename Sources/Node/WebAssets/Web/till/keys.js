@@ -1,18 +1,13 @@
 // What the slip's buttons and fields do, and the keys for them.
-import { complain } from "./answer.js";
 import { home } from "./ask.js";
 import { discardCount } from "./count.js";
 import { askDiscount, methods } from "./money.js";
 import { nameReceipt, openSale, startExchange } from "./return.js";
-import { isReady, isReviewing, send } from "./send.js";
+import { inTurn, isReady, isReviewing, send } from "./send.js";
 import { pick } from "./slip.js";
-import { change, empty, MODES, slip } from "./state.js";
-import { closeTransfer, isTransferOpen } from "./transfer.js";
+import { change, empty, isTransferOpen, MODES, slip } from "./state.js";
+import { closeTransfer } from "./transfer.js";
 import { part } from "./view.js";
-
-let turn = Promise.resolve();
-/** In the order in which it was asked for: Sell mustn't overtake the last scan. */
-export function inTurn(work) { turn = turn.then(work).catch(complain); }
 
 const beside = (list, one, step) => list.at((list.indexOf(one) + step) % list.length);
 

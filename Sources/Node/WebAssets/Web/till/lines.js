@@ -1,12 +1,13 @@
 // The lines of the slip. They are changed in place: a field that was replaced would lose what is being typed or scanned.
+import { unitPrice } from "../shared/amounts.js";
 import { h, say } from "../shared/dom.js";
 import { isMeasured, quantityText, unitSymbol, wholeUnit } from "../shared/measure.js";
 import { money, t } from "../shared/text.js";
 import { bound, home } from "./ask.js";
+import { known } from "./items.js";
 import { quantified, worthOf } from "./measure.js";
 import { priceOf } from "./money.js";
 import { quantityInput, readQuantity } from "./quantity.js";
-import { known, priceText } from "./shelf.js";
 import { least, most, ordered, remove, set, unitsOf } from "./slip.js";
 import { isPaying, slip, soldLine } from "./state.js";
 import { isOffline, saleText, sellable, stockText } from "./stock.js";
@@ -38,7 +39,7 @@ function note(line) {
   // Who counts isn't told what to find.
   if (!item || slip.mode === "count") return ["", false];
   if (slip.mode !== "sell") return [stockText(item), false];
-  return [(isMeasured(line) && line.price ? `${priceText(line)} · ` : "") + saleText(item),  unitsOf(line.sku) > sellable(item) || item.state === "ARCHIVED"];
+  return [(isMeasured(line) && line.price ? `${unitPrice(line.price, line)} · ` : "") + saleText(item),  unitsOf(line.sku) > sellable(item) || item.state === "ARCHIVED"];
 }
 
 /** @type {Editor} */
@@ -125,9 +126,6 @@ function makeRow(line, editor) {
   list.append(node);
   return { node, draw, hasDamaged };
 }
-
-/** @returns {HTMLInputElement | null} The first field that still shows a refused quantity. */
-export const refusedField = () => list.querySelector('input[aria-invalid="true"]');
 
 /**
  * @param {Line[]} lines

@@ -3,8 +3,7 @@ import { h } from "../shared/dom.js";
 import { money, t, todayIn } from "../shared/text.js";
 import { field, question } from "./ask.js";
 import { worthOf } from "./measure.js";
-import { exchanged, refundOf } from "./return.js";
-import { change, filled, isPaying, slip, soldLine } from "./state.js";
+import { change, exchanged, filled, isPaying, refundOf, slip, soldLine } from "./state.js";
 import { agent } from "./status.js";
 
 /** What the ledger is told, and how it is called here. */

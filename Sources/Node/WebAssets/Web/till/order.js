@@ -3,11 +3,10 @@ import { h } from "../shared/dom.js";
 import { isMeasured, measureOf } from "../shared/measure.js";
 import { money, t } from "../shared/text.js";
 import { field, question } from "./ask.js";
-import { LINES_MAX } from "./count.js";
+import { known, lookAll } from "./items.js";
 import { lineText, totalText, worthOf } from "./measure.js";
-import { known, lookAll } from "./shelf.js";
 import { allowance, newLine } from "./slip.js";
-import { change, empty, filled, slip } from "./state.js";
+import { change, empty, filled, LINES_MAX, slip } from "./state.js";
 
 /** @typedef {{sku: string, quantity: number, requested: number, price: import("./return.js").Money | null, unit?: string, decimals?: number}} OpenLine */
 /** @typedef {{id: string, title: string, isPaid: boolean, lines: OpenLine[]}} Card An order's units that wait at this store. */

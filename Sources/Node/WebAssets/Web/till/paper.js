@@ -1,12 +1,13 @@
 // Receipts, on the screen and on a roll of 58 or 80 mm.
+import { unitPrice } from "../shared/amounts.js";
 import { h } from "../shared/dom.js";
 import { isMeasured } from "../shared/measure.js";
 import { currentLanguage, knownZone, money, t } from "../shared/text.js";
 import { field } from "./ask.js";
 import { barcode, codeOf } from "./bars.js";
+import { titleOf } from "./items.js";
 import { lineText, worthOf } from "./measure.js";
 import { EXCHANGE, labelled, sum } from "./money.js";
-import { priceText, titleOf } from "./shelf.js";
 import { agent, shopName } from "./status.js";
 
 const KEY = "estoque.till.paper";
@@ -51,7 +52,7 @@ export function paidRows(receipt) {
 /** A returned line has no amount, because its refund can be less than its price. */
 const lineRows = ({ lines, kind }) => lines.map((line) => {
   const text = lineText(line, titleOf(line.sku));
-  const rate = isMeasured(line) && line.price ? ` (${priceText(line)})` : "";
+  const rate = isMeasured(line) && line.price ? ` (${unitPrice(line.price, line)})` : "";
   return kind === "RETURN" ? row(`${t("tillReturn")}: ${text}`, "") : row(text + rate, money(worthOf(line)));
 });
 

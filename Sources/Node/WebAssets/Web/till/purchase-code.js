@@ -3,7 +3,7 @@ import { refuse } from "./answer.js";
 import { pick } from "./slip.js";
 import { slip } from "./state.js";
 import { openTransfer } from "./transfer.js";
-import { askWaiting, purchaseCards } from "./waiting.js";
+import { askWaiting, cards } from "./waiting.js";
 
 const ORDER_NUMBER = /^PO[1-9]\d*$/;
 /** The access key of an NF-e, in which the supplier's CNPJ may have letters. */
@@ -31,7 +31,7 @@ export async function takePurchaseCode(text) {
   if (!isPurchaseCode(text)) return false;
   await askWaiting(true);
   const code = normalized(text);
-  const card = purchaseCards().find((one) => one.id === code || one.invoices.includes(code));
+  const card = cards.receive.find((one) => one.id === code || one.invoices.includes(code));
   if (!card) return false;
   pick("receive");
   const draft = slip.transfer;

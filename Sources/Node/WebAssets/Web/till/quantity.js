@@ -1,6 +1,6 @@
-// The till's quantity fields. They are text fields, because a browser's number field drops the comma of "0,350" and reports 350.
-import { h } from "../shared/dom.js";
-import { isMeasured, parseQuantity, quantityText } from "../shared/measure.js";
+// The till's quantity fields. They are text fields, for pieces too, and select their text when they get the focus.
+import { isMeasured, parseQuantity } from "../shared/measure.js";
+import { quantityField } from "../shared/quantity.js";
 import { quantified } from "./measure.js";
 
 /** @typedef {import("../shared/measure.js").Measured} Measured */
@@ -15,14 +15,12 @@ import { quantified } from "./measure.js";
 export const readQuantity = (text, measure) => (/^0\d/.test(text.trim()) ? NaN : parseQuantity(text, measure));
 
 /**
- * @param {Record<string, unknown>} attributes
+ * @param {Parameters<typeof quantityField>[1]} options
  * @param {Measured} [measure]
- * @returns {HTMLInputElement}
  */
-export function quantityInput(attributes, measure) {
-  const inputmode = isMeasured(measure) ? "decimal" : "numeric";
-  const input = h("input", { type: "text", inputmode, autocomplete: "off", onfocus: () => input.select(), ...attributes });
-  return input;
+export function quantityInput(options, measure) {
+  const { control } = quantityField(measure, { isText: true, parse: readQuantity, onfocus: () => control.select(), ...options });
+  return control;
 }
 
 /**
@@ -34,11 +32,9 @@ export function quantityInput(attributes, measure) {
  * @returns {HTMLInputElement}
  */
 export function boundedQuantityInput(name, least, most, measure) {
-  const input = quantityInput({ name, value: quantityText(least, measure), required: true }, measure);
-  input.addEventListener("input", () => {
-    const units = readQuantity(input.value, measure);
-    const hint = quantified(isMeasured(measure) ? "tillDecimalNumber" : "tillWholeNumber", { least, most }, measure);
-    input.setCustomValidity(units >= least && units <= most ? "" : hint);
-  });
-  return input;
+  const hint = quantified(isMeasured(measure) ? "tillDecimalNumber" : "tillWholeNumber", { least, most }, measure);
+  return quantityInput({ name, value: least, min: least, max: most, hint, required: true }, measure);
 }
+
+/** @returns {HTMLInputElement | null} The first field of the slip that still shows a refused quantity. */
+export const refusedField = () => document.querySelector('#lines input[aria-invalid="true"]');

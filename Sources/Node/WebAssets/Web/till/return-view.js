@@ -1,23 +1,18 @@
 // Shows what a return refers to, and what the till could not check.
 import { h } from "../shared/dom.js";
 import { dateFormat, knownZone, money, t } from "../shared/text.js";
+import { caution } from "./answer.js";
 import { home } from "./ask.js";
-import { inTurn } from "./keys.js";
 import { lineText } from "./measure.js";
 import { sum } from "./money.js";
 import { paidRows, printReceipt, row } from "./paper.js";
-import { refundOf } from "./return.js";
+import { inTurn } from "./send.js";
 import { pick } from "./slip.js";
+import { refundOf } from "./state.js";
 import { agent } from "./status.js";
 
 /** @typedef {import("./return.js").Purchase} Purchase */
 /** @typedef {import("./state.js").Basket} Basket */
-
-/**
- * @param {string} key
- * @returns {HTMLElement}
- */
-export const caution = (key) => h("p", { class: "caution" }, t(key));
 
 /**
  * Returns the key of the text that staff must read before they accept a return, or null.

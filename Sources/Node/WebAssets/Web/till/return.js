@@ -5,12 +5,12 @@ import { t } from "../shared/text.js";
 import { complain, failed, refuse } from "./answer.js";
 import { field, question } from "./ask.js";
 import { SHORT_NUMBER } from "./bars.js";
+import { lookAll } from "./items.js";
 import { totalText } from "./measure.js";
 import { amountField, amountOf, methods } from "./money.js";
 import { beep } from "./scanner.js";
-import { lookAll } from "./shelf.js";
 import { newLine } from "./slip.js";
-import { basketOf, change, now, slip, switchTo, tell } from "./state.js";
+import { change, now, refundOf, returnedLines, slip, switchTo, tell, whileLocked } from "./state.js";
 
 /** @typedef {{amount: number, currency: string}} Money */
 /** @typedef {{sku: string, quantity: number, returned: number, price: Money | null}} SoldLine */
@@ -103,25 +103,6 @@ export async function openSale(number) {
 }
 
 /**
- * @param {Basket} basket
- * @returns {{sku: string, quantity: number}[]}
- */
-const returnedLines = (basket) => basket.lines.filter((line) => line.quantity > 0).map(({ sku, quantity }) => ({ sku, quantity }));
-
-/**
- * Returns the refund for exactly the units in the basket, or null if it isn't known.
- * @param {Basket} basket
- * @returns {Money | null}
- */
-export const refundOf = (basket) => (basket.quote?.units === JSON.stringify(returnedLines(basket)) ? basket.quote.refund : null);
-
-/**
- * Returns the return that the open sale is an exchange for, or null.
- * @returns {Basket | null}
- */
-export const exchanged = () => (slip.mode === "sell" && basketOf("return").isExchange ? basketOf("return") : null);
-
-/**
  * Returns the body of `POST /v1/returns`, without its payment.
  * @param {Basket} basket
  * @returns {object}
@@ -175,23 +156,6 @@ async function askStaff(explanation) {
   const refund = currency ? { amount: amountOf(answer.amount, currency), currency } : null;
   change(() => { slip.quote = { units: JSON.stringify(returnedLines(slip)), refund, isTyped: true }; });
   return true;
-}
-
-/**
- * Locks the till while it waits for the agent, so that the basket stays as it was asked about.
- * @template T
- * @param {() => Promise<T>} work
- * @returns {Promise<T>}
- */
-async function whileLocked(work) {
-  now.isSending = true;
-  tell(null);
-  try {
-    return await work();
-  } finally {
-    now.isSending = false;
-    tell(null);
-  }
 }
 
 /**

@@ -2,22 +2,29 @@
 import { post, segment, uuid } from "../shared/api.js";
 import { announce } from "../shared/dom.js";
 import { t } from "../shared/text.js";
-import { done, failed, offer, refuse, staysUnknown } from "./answer.js";
+import { complain, done, failed, offer, refuse, staysUnknown } from "./answer.js";
 import { areMeant } from "./ask.js";
 import { askCount, bookCount, counted } from "./count.js";
-import { refusedField } from "./lines.js";
+import { lookAll } from "./items.js";
 import { askPrice, bill, exchangePayments, payment } from "./money.js";
 import { askHandOver, handedOverLines, restOfOrder } from "./order.js";
-import { exchanged, openSale, returnBody, settleRefund } from "./return.js";
+import { refusedField } from "./quantity.js";
+import { openSale, returnBody, settleRefund } from "./return.js";
 import { beep } from "./scanner.js";
-import { lookAll } from "./shelf.js";
-import { empty, filled, hasBasket, isLocked, isPaying, MODES, now, slip, switchTo, tell } from "./state.js";
-import { isTransferOpen } from "./transfer.js";
+import { empty, exchanged, filled, hasBasket, isLocked, isPaying, isTransferOpen, MODES, now, slip, switchTo, tell } from "./state.js";
 import { bookTransfer, canBookTransfer, sendSteps } from "./transfer-send.js";
 import { askWaiting } from "./waiting.js";
 
 /** The refusals of a sale that `inHand` overrides. */
 const OVERRIDABLE = ["INSUFFICIENT_STOCK", "ITEM_ARCHIVED", "LOCATION_CLOSED"];
+
+/** @type {Promise<unknown>} */
+let turn = Promise.resolve();
+/**
+ * Queues work, so that Sell can't overtake the last scan.
+ * @param {() => unknown} work
+ */
+export function inTurn(work) { turn = turn.then(work).catch(complain); }
 
 let sending = Promise.resolve();
 /** Waits until what is being sent has come to its end. */
@@ -101,7 +108,7 @@ async function deliver(more) {
 }
 
 /** @param {object} [more] */
-function start(more) { if (!now.isSending) sending = isTransferOpen() ? sendSteps(true) : deliver(more); }
+function start(more) { if (!now.isSending) sending = isTransferOpen() ? sendSteps({ send, unknownView }, true) : deliver(more); }
 
 export const unknownView = () => failed({ isUncertain: true }, () => start());
 
@@ -130,4 +137,4 @@ export function isReady() {
 }
 
 /** @param {import("./transfer-ask.js").Shortage} [refusal] The shortage of a shipment that staff want to override. */
-export function send(refusal) { if (isReady()) sending = isTransferOpen() ? bookTransfer(refusal) : checkAndDeliver(); }
+export function send(refusal) { if (isReady()) sending = isTransferOpen() ? bookTransfer({ send, unknownView }, refusal) : checkAndDeliver(); }

@@ -1,14 +1,11 @@
 // The items of the store: found by words or by their number, with how many are in stock.
+import { unitPrice } from "../shared/amounts.js";
 import { get, segment } from "../shared/api.js";
 import { h } from "../shared/dom.js";
-import { isMeasured, unitSymbol, wholeUnit } from "../shared/measure.js";
-import { money, t } from "../shared/text.js";
+import { wholeUnit } from "../shared/measure.js";
+import { t } from "../shared/text.js";
+import { inStock, known, titleOf } from "./items.js";
 import { isOffline, saleText, stockText } from "./stock.js";
-
-/**
- * @typedef {import("./stock.js").Stock & {sku: string, title: string, price: import("./return.js").Money | null,
- *   tolerance?: number, productTitle?: string, options?: {name: string, value: string}[], variants?: Item[]}} Item
- */
 
 const list = document.getElementById("items");
 const note = document.getElementById("items-note");
@@ -16,45 +13,15 @@ const query = document.getElementById("query");
 const LIMIT = 24;
 const LOW = 3;
 
-/** Items that were seen, by SKU. */
-export const known = new Map();
 /** What is shown, and for which words. */
 let shown = [];
 let asked = 0;
 
-/** An item as it is now; nil when there is none. */
-export async function look(sku) {
-  try {
-    const { data } = await get(`/v1/items/${segment(sku)}`);
-    known.set(data.sku, data);
-    return data;
-  } catch (failure) {
-    // What can't be a number of an item (400) isn't one's.
-    if (failure.status === 404 || failure.status === 400) return null;
-    throw failure;
-  }
-}
-
-/** Looks up many items, a few at a time, so that no request times out in the browser's queue. */
-export async function lookAll(skus) {
-  for (let first = 0; first < skus.length; first += 4) await Promise.all(skus.slice(first, first + 4).map(look));
-}
-
 const level = (item) => (inStock(item) <= 0 ? "none" : inStock(item) <= LOW * wholeUnit(item) ? "low" : "enough");
 
-/** The one number: what is here, fit for sale, and not put by for anybody. */
-export const inStock = (item) => item.onHand - item.unavailable - item.reserved;
 const optionsText = (item) => (item.options ?? []).map((option) => option.value).join(" · ");
 
-/** Returns an item's title, with those of its options that the title doesn't have, so that variants differ on a receipt. */
-export function titleOf(sku) {
-  const { title, options = [] } = known.get(sku) ?? {};
-  const words = (text) => ` ${text.toLowerCase().replace(/[^\p{L}\p{N}]+/gu, " ").trim()} `;
-  return [title || sku, ...options.map((option) => option.value).filter((value) => !words(title ?? "").includes(words(value)))].join(" · ");
-}
-
-/** Returns a unit price, such as "€24.90/kg". */
-export const priceText = (item) => money(item.price) + (item.price && isMeasured(item) ? `/${unitSymbol(item)}` : "");
+const priceText = (item) => unitPrice(item.price, item);
 
 function card(item, choose) {
   return h("li", {}, h("button", { type: "button", class: "item", "data-sku": item.sku, onclick: () => choose(item) },

@@ -1,14 +1,10 @@
 // What people do to the slip: lines come and go, and it becomes a sale, a return, a count.
-import { announce } from "../shared/dom.js";
 import { isMeasured, measureOf } from "../shared/measure.js";
-import { t } from "../shared/text.js";
 import { refuse } from "./answer.js";
 import { quantityMax } from "./ask.js";
-import { askCount, LINES_MAX } from "./count.js";
-import { send, settled } from "./send.js";
-import { known, titleOf } from "./shelf.js";
-import { change, hasBasket, slip, soldLine, switchTo } from "./state.js";
-import { addToTransfer, isTransferOpen } from "./transfer.js";
+import { askCount } from "./count.js";
+import { known, titleOf } from "./items.js";
+import { change, slip, soldLine, switchTo } from "./state.js";
 import { askWaiting } from "./waiting.js";
 
 /** @typedef {import("./state.js").Line} Line */
@@ -59,7 +55,7 @@ export function most(sku) {
  * @param {Line} line
  * @param {number} quantity
  */
-function fits(line, quantity) {
+export function fits(line, quantity) {
   const { sku, title, quantity: before } = line;
   // A line that was scanned before its receipt can be over the limit, and may then be reduced step by step.
   if (quantity >= least() && quantity <= Math.max(most(sku), before)) return true;
@@ -87,40 +83,6 @@ export const remove = (line) => change(() => {
   if (slip.order) line.quantity = 0;
   else slip.lines = slip.lines.filter((one) => one !== line);
 });
-
-/**
- * Puts a quantity of an item on the slip. In a sale, a `total` that a scale printed is charged as it is.
- * @param {import("./shelf.js").Item} item
- * @param {number} units
- * @param {number} [total]
- */
-export async function choose(item, units, total) {
-  if (isTransferOpen()) return addToTransfer(item, units);
-  if (!hasBasket()) change(() => switchTo("sell"));
-  const { condition } = slip;
-  const field = slip.mode === "count" && condition === "damaged" ? "damaged" : "quantity";
-  // Each package that a customer buys is a line of its own, which shows the amount on its label.
-  const isPackage = slip.mode === "sell" && (isMeasured(item) || total !== undefined);
-  const existing = () => (isPackage ? undefined : slip.lines.find((line) => line.sku === item.sku && line.total === undefined));
-  const isFull = () => !existing() && slip.lines.length >= LINES_MAX;
-  if (isFull() && slip.mode === "count") {
-    send();
-    await settled();
-    slip.condition = condition;
-  }
-  const line = existing() ?? { ...newLine(item.sku), ...isPackage && { total } };
-  // An order's line starts at the weight that was ordered, which the first real weight replaces.
-  const quantity = units + (slip.order && isMeasured(item) && !line.isWeighed ? 0 : line[field]);
-  if (isFull()) refuse("tillSlipFull", { count: LINES_MAX });
-  else if (fits(line, quantity)) {
-    change(() => {
-      if (!slip.lines.includes(line)) slip.lines.push(line);
-      Object.assign(line, { [field]: quantity, isWeighed: true });
-      slip.last = line.sku;
-      announce(t("tillAdded", line));
-    });
-  }
-}
 
 /** @param {string} mode */
 export function pick(mode) {

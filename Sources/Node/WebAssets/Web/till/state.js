@@ -54,8 +54,6 @@ export const now = { isSending: false, told: null };
 try {
   const kept = JSON.parse(sessionStorage.getItem(KEY));
   if (MODES[kept.mode] && Array.isArray(kept.lines)) Object.assign(slip, kept);
-  // A slip that an earlier release stored has no damaged units.
-  for (const line of slip.lines) line.damaged ??= 0;
 } catch { /* a new one then */ }
 
 let draw = () => {};
@@ -100,3 +98,44 @@ export const isPaying = () => slip.mode === "sell" || Boolean(slip.order?.takesP
 export const soldLine = (sku) => slip.sale?.lines.find((line) => line.sku === sku);
 /** The lines that are sent: that none is there is news only in a count. */
 export const filled = () => slip.lines.filter((line) => line.quantity > 0 || slip.mode === "count");
+
+/** The most lines that one request may have. */
+export const LINES_MAX = 200;
+
+export const isTransferOpen = () => slip.transfer !== null;
+
+/**
+ * @param {Basket} basket
+ * @returns {{sku: string, quantity: number}[]}
+ */
+export const returnedLines = (basket) => basket.lines.filter((line) => line.quantity > 0).map(({ sku, quantity }) => ({ sku, quantity }));
+
+/**
+ * Returns the refund for exactly the units in the basket, or null if it isn't known.
+ * @param {Basket} basket
+ * @returns {Money | null}
+ */
+export const refundOf = (basket) => (basket.quote?.units === JSON.stringify(returnedLines(basket)) ? basket.quote.refund : null);
+
+/**
+ * Returns the return that the open sale is an exchange for, or null.
+ * @returns {Basket | null}
+ */
+export const exchanged = () => (slip.mode === "sell" && basketOf("return").isExchange ? basketOf("return") : null);
+
+/**
+ * Locks the till while it waits for the agent, so that the basket stays as it was asked about.
+ * @template T
+ * @param {() => Promise<T>} work
+ * @returns {Promise<T>}
+ */
+export async function whileLocked(work) {
+  now.isSending = true;
+  tell(null);
+  try {
+    return await work();
+  } finally {
+    now.isSending = false;
+    tell(null);
+  }
+}

@@ -2,8 +2,8 @@
 // on the shelf = in stock + damaged + reserved, and while offline, in stock = set aside + open to online orders.
 import { h, say } from "../shared/dom.js";
 import { t } from "../shared/text.js";
+import { inStock, known } from "./items.js";
 import { quantified } from "./measure.js";
-import { inStock, known } from "./shelf.js";
 import { agent } from "./status.js";
 
 /** @typedef {{onHand: number, unavailable: number, reserved: number, allotted: number, state: string, unit?: string, decimals?: number}} Stock */

@@ -3,9 +3,9 @@ import { h } from "../shared/dom.js";
 import { isMeasured, measureOf } from "../shared/measure.js";
 import { number, t } from "../shared/text.js";
 import { areMeant, question } from "./ask.js";
+import { inStock, known } from "./items.js";
 import { lineText, quantified } from "./measure.js";
 import { boundedQuantityInput, readQuantity } from "./quantity.js";
-import { inStock, known } from "./shelf.js";
 import { shortageText, stockText } from "./stock.js";
 import { planArrival, planShipment, splitArrival } from "./transfer-plan.js";
 

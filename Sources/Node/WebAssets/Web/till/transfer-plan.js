@@ -1,6 +1,6 @@
 // Turns the numbers that staff entered for a transfer into requests to the agent.
 import { segment, uuid } from "../shared/api.js";
-import { LINES_MAX } from "./count.js";
+import { LINES_MAX } from "./state.js";
 
 /**
  * @typedef {object} TransferLine

@@ -4,16 +4,16 @@ import { post } from "../shared/api.js";
 import { announce, h } from "../shared/dom.js";
 import { t } from "../shared/text.js";
 import { complain, done, failed, offer, refuse, staysUnknown } from "./answer.js";
+import { lookAll } from "./items.js";
 import { askDelivery } from "./purchase.js";
 import { beep } from "./scanner.js";
-import { send, unknownView } from "./send.js";
-import { lookAll } from "./shelf.js";
-import { now, slip, tell } from "./state.js";
+import { now, slip, tell, whileLocked } from "./state.js";
 import { closeTransfer, currentDraft, updateExpected } from "./transfer.js";
 import { askArrival, askShipment } from "./transfer-ask.js";
 import { askWaiting, fetchOpenLines } from "./waiting.js";
 
 /** @typedef {import("./transfer-ask.js").Shortage} Shortage */
+/** @typedef {{send: (refusal: Shortage) => void, unknownView: () => HTMLElement}} Retry How staff try again after a failure. */
 
 /**
  * Returns whether the large button is enabled. A transfer's arrival can be booked without units, because all of them may be lost.
@@ -26,25 +26,19 @@ export const canBookTransfer = () => currentDraft().act === "arrive" || currentD
  * they would otherwise be received a second time as surplus.
  * @returns {Promise<boolean>} Whether the transfer is still as staff saw it.
  */
-async function isCurrent() {
+const isCurrent = () => whileLocked(async () => {
   const { act, id, lines } = currentDraft();
-  now.isSending = true;
-  tell(null);
-  try {
-    if (act === "ship") await lookAll(lines.filter((line) => line.quantity > 0).map((line) => line.sku));
-    return !updateExpected(await fetchOpenLines(id, act));
-  } finally {
-    now.isSending = false;
-    tell(null);
-  }
-}
+  if (act === "ship") await lookAll(lines.filter((line) => line.quantity > 0).map((line) => line.sku));
+  return !updateExpected(await fetchOpenLines(id, act));
+});
 
 /**
  * Asks for confirmation, then books what staff entered.
+ * @param {Retry} retry
  * @param {Shortage} [refusal] The INSUFFICIENT_STOCK problem that staff want to override.
  * @returns {Promise<void>}
  */
-export async function bookTransfer(refusal = {}) {
+export async function bookTransfer(retry, refusal = {}) {
   const draft = currentDraft();
   const { isWhole } = draft;
   draft.isWhole = false;
@@ -58,7 +52,7 @@ export async function bookTransfer(refusal = {}) {
   const steps = await { ship: askShipment, arrive: askArrival, deliver: askDelivery }[draft.act](draft, refusal);
   if (steps?.length) {
     Object.assign(draft, { steps, booked: [] });
-    await sendSteps(false);
+    await sendSteps(retry, false);
   } else if (steps) refuse("tillNothingEntered");
   // Later scans must not be added to numbers that nobody counted.
   else if (isWhole) closeTransfer();
@@ -82,9 +76,10 @@ function completeStep(replyLines) {
 /**
  * Drops the remaining steps after a refusal, and leaves their units in the draft for staff to correct.
  * @param {import("../shared/api.js").Failure} failure
+ * @param {Retry} retry
  * @returns {Promise<() => HTMLElement>} The view of the refusal.
  */
-async function abandonSteps(failure) {
+async function abandonSteps(failure, retry) {
   const draft = currentDraft();
   const isPartlyBooked = draft.booked.length > 0;
   draft.steps = [];
@@ -95,16 +90,17 @@ async function abandonSteps(failure) {
   if (isShort) await lookAll(shortage.lines.map((line) => line.sku)).catch(() => {});
   return () => failed(failure, null, [
     isPartlyBooked && h("p", {}, t("tillPartlyBooked")),
-    isShort && offer("tillShipInHand", () => send(shortage)),
+    isShort && offer("tillShipInHand", () => retry.send(shortage)),
   ]);
 }
 
 /**
  * Sends the stored steps in order.
+ * @param {Retry} retry
  * @param {boolean} isRetry Whether the first step may have reached the agent before.
  * @returns {Promise<void>}
  */
-export async function sendSteps(isRetry) {
+export async function sendSteps(retry, isRetry) {
   const draft = currentDraft();
   const retried = isRetry ? draft.steps[0] : null;
   const heading = draft.act === "ship" ? "tillShipped" : "tillArrived";
@@ -127,7 +123,7 @@ export async function sendSteps(isRetry) {
     beep();
     // A temporary refusal in the middle keeps the remaining steps too, so that the booking can be completed.
     const isStarted = draft.steps[0] === retried || draft.booked.length > 0;
-    view = staysUnknown(failure, isStarted) ? unknownView : await abandonSteps(failure);
+    view = staysUnknown(failure, isStarted) ? retry.unknownView : await abandonSteps(failure, retry);
   }
   now.isSending = false;
   tell(view);

@@ -4,9 +4,9 @@ import { isMeasured, measureOf } from "../shared/measure.js";
 import { t } from "../shared/text.js";
 import { refuse } from "./answer.js";
 import { quantityMax } from "./ask.js";
+import { inStock, known, lookAll, titleOf } from "./items.js";
 import { quantified } from "./measure.js";
 import { deliveryNote } from "./purchase.js";
-import { inStock, known, lookAll, titleOf } from "./shelf.js";
 import { change, slip } from "./state.js";
 import { stockText } from "./stock.js";
 import { splitArrival } from "./transfer-plan.js";
@@ -28,9 +28,6 @@ import { splitArrival } from "./transfer-plan.js";
 
 /** @returns {Draft} */
 export const currentDraft = () => slip.transfer;
-
-/** @returns {boolean} */
-export const isTransferOpen = () => slip.transfer !== null;
 
 /** @returns {boolean} */
 const isShipment = () => currentDraft().act === "ship";

@@ -1,6 +1,7 @@
 // Shows the slip. Its fields and buttons stand in the page for good, so that the keyboard stays where it is.
 import { h, say } from "../shared/dom.js";
 import { currentLanguage, money, number, t } from "../shared/text.js";
+import { caution } from "./answer.js";
 import { home } from "./ask.js";
 import { counted, countView } from "./count.js";
 import { dayView } from "./day.js";
@@ -8,13 +9,13 @@ import { drawLines } from "./lines.js";
 import { totalText } from "./measure.js";
 import { bill } from "./money.js";
 import { orderGuide, paymentText } from "./order.js";
-import { exchanged } from "./return.js";
-import { caution, cautionFor, exchangeView, purchaseView } from "./return-view.js";
+import { cautionFor, exchangeView, purchaseView } from "./return-view.js";
 import { canSend, isReviewing } from "./send.js";
-import { basketOf, hasBasket, isLocked, isPaying, MODES, now, slip } from "./state.js";
+import { basketOf, exchanged, hasBasket, isLocked, isPaying, isTransferOpen, MODES, now, slip } from "./state.js";
 import { drawShelfNotes } from "./stock.js";
-import { isTransferOpen, transferEditor } from "./transfer.js";
-import { drawWaiting, waitingCount } from "./waiting.js";
+import { transferEditor } from "./transfer.js";
+import { waitingCount } from "./waiting.js";
+import { drawWaiting } from "./waiting-view.js";
 
 export const part = (id) => document.getElementById(id);
 

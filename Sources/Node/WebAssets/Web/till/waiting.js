@@ -1,18 +1,11 @@
 // What waits at the store: orders to hand over, goods that come from or go to other stores, and purchase orders.
 import { get, segment } from "../shared/api.js";
-import { h } from "../shared/dom.js";
-import { formatQuantity, isMeasured, measureOf } from "../shared/measure.js";
-import { calendarDay, t } from "../shared/text.js";
-import { home } from "./ask.js";
-import { inTurn } from "./keys.js";
-import { seeOrders, tellOrders } from "./news.js";
-import { openOrder, paymentText } from "./order.js";
+import { measureOf } from "../shared/measure.js";
+import { known, look, lookAll } from "./items.js";
+import { tellOrders } from "./news.js";
 import { receivableLines } from "./purchase.js";
-import { send } from "./send.js";
-import { known, look, lookAll, titleOf } from "./shelf.js";
 import { slip } from "./state.js";
 import { agent } from "./status.js";
-import { isTransferOpen, openTransfer } from "./transfer.js";
 
 /** @typedef {import("./transfer.js").OpenLine} OpenLine */
 /** @typedef {import("./transfer.js").Draft["act"]} Act */
@@ -27,15 +20,8 @@ const PAGE = 100;
 /** The number of lines that a purchase order's card lists. An order can have a thousand. */
 const PREVIEW = 5;
 
-/** The texts of a transfer's buttons. */
-const ACTS = {
-  ship: { go: "tillDoShip", scan: "tillScanShipment" },
-  arrive: { go: "tillDoArrive", scan: "tillScanArrival" },
-  deliver: { go: "tillDoArrive", scan: "tillScanArrival" },
-};
-
 /** @type {{pickups: OrderCard[], deliveries: TransferCard[], receive: PurchaseCard[]}} The cards of each tab. */
-let cards = { pickups: [], deliveries: [], receive: [] };
+export let cards = { pickups: [], deliveries: [], receive: [] };
 let redraw = () => {};
 
 /**
@@ -150,82 +136,11 @@ export async function askWaiting(needsPurchases = slip.mode === "receive") {
   } catch { /* the strip above says that the agent doesn't answer */ }
 }
 
-export const purchaseCards = () => cards.receive;
-
 /**
  * Returns the number of cards in a tab.
  * @param {keyof typeof cards} list
  */
 export const waitingCount = (list) => cards[list].length;
-
-/**
- * Makes a card's button, which opens the card and sends it at once if `open` returns true.
- * @param {Card} card
- * @param {string} label
- * @param {string} kind
- * @param {() => Promise<boolean>} open
- */
-const cardButton = (card, label, kind, open) => h("button", {
-  type: "button", class: kind, "data-key": `${label} ${card.id}`, "aria-label": `${t(label)}: ${card.act === "deliver" ? t("tillDeliverTitle", card) : `${t(card.about)} ${card.title}`}`,
-  onclick: () => { home(); inTurn(async () => { if (await open()) send(); }); },
-}, t(label));
-
-/**
- * A transfer or a delivery is booked only after a question, whether staff scan its units or accept all of them.
- * @param {TransferCard | PurchaseCard} card
- */
-function transferButtons(card) {
-  const open = (/** @type {boolean} */ isWhole) => async () => { await openTransfer(card, isWhole); return isWhole && isTransferOpen(); };
-  return [cardButton(card, ACTS[card.act].scan, "button primary", open(false)), cardButton(card, ACTS[card.act].go, "button", open(true))];
-}
-
-/**
- * Only a paid order with nothing to weigh leaves with one click.
- * @param {OrderCard} card
- */
-function orderButtons(card) {
-  /** @type {(takesPayment: boolean, isWhole: boolean) => () => Promise<boolean>} */
-  const open = (takesPayment, isWhole) => async () => { await openOrder(card, takesPayment); return isWhole && slip.order?.id === card.id; };
-  if (card.isPaid && card.lines.some(isMeasured)) return cardButton(card, "tillWeigh", "button primary", open(false, false));
-  return card.isPaid
-    ? [cardButton(card, card.isDelivery ? "tillDoShip" : "tillDoHandOver", "button primary", open(false, true)),
-      cardButton(card, "tillChooseUnits", "button", open(false, false))]
-    : [cardButton(card, "tillTakePayment", "button primary", open(true, false)), cardButton(card, "tillSkipPayment", "button", open(false, false))];
-}
-
-/** @param {PurchaseCard} card */
-function purchaseHead(card) {
-  const date = calendarDay(new Date(`${card.day}T12:00`));
-  return [h("h3", {}, t("tillDeliverTitle", card)), " ", h("p", { class: "muted" }, t(card.open[0].isInvoiced ? "tillInvoicedFor" : "tillExpectedOn", { date }))];
-}
-
-/** @param {Card} card */
-function cardView(card) {
-  const isOrder = card.act === "handOver";
-  const recipient = isOrder && card.recipient;
-  return h("li", { class: "waiting", "data-id": card.id, "data-act": card.act },
-    h("div", { class: "waiting-head" }, card.act === "deliver" ? purchaseHead(card) : [
-      h("h3", {}, t(card.about), " ", h("span", { class: "receipt" }, card.title)), " ",
-      isOrder && h("p", { class: "payment", "data-paid": card.isPaid }, paymentText(card))]),
-    recipient && [
-      h("p", {}, h("strong", {}, recipient.name), ` · ${recipient.contact}`),
-      h("p", {}, t(recipient.address ? "sendTo" : "comesBy", recipient)),
-    ],
-    h("ul", {}, card.lines.map((line) => h("li", {}, h("b", {}, formatQuantity(line.quantity, line)), `${isMeasured(line) ? "" : " ×"} ${titleOf(line.sku)}`)),
-      card.act === "deliver" && card.unlisted > 0 && h("li", {}, t("tillMoreProducts", { count: card.unlisted }))),
-    h("div", { class: "buttons" }, isOrder ? orderButtons(card) : transferButtons(card)));
-}
-
-/**
- * Returns a tab's list of cards.
- * @param {keyof typeof cards} list
- */
-export function drawWaiting(list) {
-  if (list === "pickups") seeOrders(cards.pickups);
-  return cards[list].length === 0
-    ? h("p", { class: "slip-hint" }, t(list === "pickups" ? "tillNoPickups" : "tillNoDeliveries"))
-    : h("ul", { class: "waitings" }, cards[list].map(cardView));
-}
 
 /** @param {() => void} draw Is called when there is something new. */
 export function startWaiting(draw) { redraw = draw; }

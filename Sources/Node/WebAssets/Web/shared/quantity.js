@@ -1,0 +1,42 @@
+// The field in which people enter a quantity, of pieces or of goods that are sold by measure.
+import { h } from "./dom.js";
+import { isMeasured, parseQuantity, quantityText } from "./measure.js";
+
+/** @typedef {import("./measure.js").Measured} Measured */
+
+/**
+ * @typedef {object} Options The numbers count the item's smallest steps.
+ * @property {number | null} [value]
+ * @property {number} [min]
+ * @property {number} [max]
+ * @property {string} [hint] With a hint, the browser refuses a text that is out of range, and shows the hint.
+ * @property {boolean} [isText] Makes a text field for pieces too, because a number field drops the comma of "0,350" and reports 350.
+ * @property {typeof parseQuantity} [parse]
+ */
+
+/**
+ * Returns a field with functions to read and fill it. `get` returns null if it is empty, and NaN if its text is no quantity.
+ * @param {Measured} measure
+ * @param {Options & Record<string, unknown>} options Other members become attributes.
+ */
+export function quantityField(measure, { value, min, max, hint, isText = isMeasured(measure), parse = parseQuantity, ...attributes }) {
+  /** @type {HTMLInputElement} */
+  const control = h("input", {
+    ...(isText ? { type: "text" } : { type: "number", min, max }),
+    inputmode: measure?.decimals ? "decimal" : "numeric", autocomplete: "off", ...attributes,
+  });
+  const get = () => (!control.value.trim() ? null : isText ? parse(control.value, measure) : control.valueAsNumber);
+  /** @param {number | null | undefined} next */
+  const set = (next) => {
+    control.value = next === null || next === undefined ? "" : quantityText(next, measure);
+    control.setCustomValidity("");
+  };
+  if (isText && hint) {
+    control.addEventListener("input", () => {
+      const quantity = get();
+      control.setCustomValidity((quantity === null ? !control.required : quantity >= min && quantity <= max) ? "" : hint);
+    });
+  }
+  set(value);
+  return { control, get, set };
+}
