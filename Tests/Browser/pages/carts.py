@@ -104,7 +104,7 @@ def the_last_unit_goes_to_one_visitor_and_the_other_is_told(shop):
         expect(stock_of(second)).to_have_text("Only 1 left")
         # The second has pressed while it was there, and the request is on its way.
         waiting = []
-        intercept(second, "**/v1/holds?*", lambda route: waiting.append(route), times=1)
+        intercept(second, "**/v1/holds*", lambda route: waiting.append(route), times=1)
         hold(second)
         hold(first)
         expect(first.locator(".held-note")).to_contain_text("1 item is reserved for you.")
@@ -203,7 +203,7 @@ def a_second_tab_that_asks_too_early_does_not_empty_a_cart(shop):
         second.goto(f"{visitor.base}/cart")
         first = ready(visitor.go(f"/item/{sku}"))
         holds, questions = [], []
-        intercept(first, "**/v1/holds?*", lambda route: holds.append(route))
+        intercept(first, "**/v1/holds*", lambda route: holds.append(route))
         intercept(second, "**/v1/reservations/*", lambda route: questions.append((route, route.fetch())), times=1)
         hold(first)
         # Its answer is from before the hold, and comes after it.
@@ -235,10 +235,10 @@ def adding_while_it_is_not_known_does_not_empty_a_cart(shop):
 
 def lose_answers(page, press):
     """The ledger does what `press` asks for, and the page never hears of it."""
-    intercept(page, "**/v1/holds?*", lambda route: (route.fetch(), route.abort()))
+    intercept(page, "**/v1/holds*", lambda route: (route.fetch(), route.abort()))
     press()
     expect(page.locator('.problem[data-reason="UNREACHABLE"]')).to_be_visible()
-    page.unroute("**/v1/holds?*")
+    page.unroute("**/v1/holds*")
 
 
 @check
@@ -273,8 +273,8 @@ def a_hold_that_is_answered_late_shows_no_more_time_than_it_has(shop):
     sku, _ = shop.item("Egg timer", Lisboa=9)
     with shop.visitor() as visitor:
         page = ready(visitor.go(f"/item/{sku}"))
-        intercept(page, "**/v1/holds?*", lambda route: (route.fetch(), route.abort()), times=3)
+        intercept(page, "**/v1/holds*", lambda route: (route.fetch(), route.abort()), times=3)
         hold(page)
         expect(page.locator(".held-note")).to_be_visible()
         # The pauses between four attempts take 2.8 s.
-        assert page.evaluate("import('/assets/cart.js').then(({ cart, TTL }) => TTL - cart.left)") >= 2_800
+        assert page.evaluate("import('/assets/shop/cart.js').then(({ cart, TTL }) => TTL - cart.left)") >= 2_800

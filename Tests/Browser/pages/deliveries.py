@@ -19,7 +19,7 @@ def a_long_delivery_arrives_whole_at_the_till_though_an_answer_is_lost(shop):
                    lines=[commands_pb2.ItemLine(sku=sku, quantity=3) for sku in skus])
         asking.ask(shop.node, "ShipTransfer", transfer_id=transfer)
         page.get_by_role("radio", name="Transfers 1").click()
-        intercept(page, "**/arrive?*", lambda route: (route.fetch(), route.abort()), times=1)
+        intercept(page, "**/arrive*", lambda route: (route.fetch(), route.abort()), times=1)
         page.get_by_role("button", name="Receive all").click()
         agree(page, "Confirm arrival")
         page.get_by_role("button", name="Try again").click()

@@ -4,6 +4,7 @@ import subprocess
 from playwright.sync_api import expect
 
 from checks.harness import check
+from pages.sources import catalogue
 
 
 def _try(page, name):
@@ -17,9 +18,9 @@ def _try(page, name):
 def the_description_is_whole_in_portuguese_and_is_searched_in_it(shop):
     with shop.visitor(locale="pt-BR") as visitor:
         page = visitor.go("/docs")
-        english = set(page.evaluate("""import('/assets/docs.js').then(
+        english = set(page.evaluate("""import('/assets/docs/main.js').then(
             (docs) => [...docs.originals].filter(([node]) => !node.dataset.words).map(([, text]) => text))"""))
-        translated = set(page.evaluate("import('/assets/docswords.js').then((words) => words.portuguese)"))
+        translated = set(catalogue("docs", "pt-BR")["descriptions"])
         assert english == translated, f"not translated: {english - translated}; not needed: {translated - english}"
         page.get_by_label("Buscar").fill("ULTIMA hora ponto")
         expect(page.locator("nav a:visible")).to_have_text(["GET /v1/cluster/history"])

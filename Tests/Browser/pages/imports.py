@@ -1,13 +1,15 @@
-"""The page on which staff bring in files: a node of its own, with a port for it."""
+"""The import screen at the root of the staff address, on a node of its own."""
 import contextlib
 import json
-import pathlib
+import re
 
 from playwright.sync_api import expect
 
 from checks.harness import check, eventually
 from pages.accessible import assert_accessible
 from pages.alone import alone
+from pages.office import loaded, row
+from pages.office_desk import check_again, download, figure, go_to, reaches, upload
 from pages.shop import intercept
 from pages.signin import assert_asks_for_a_token_once, question, sign_in, stock_up
 
@@ -29,66 +31,53 @@ def _opens(visitor):
         return False
 
 
-def bring(page, kind, name, text):
-    """Gives a file to the page, and waits until it is checked."""
-    page.locator(f'input[name="kind"][value="{kind}"]').check()
-    page.locator("#file").set_input_files({"name": name, "mimeType": "text/csv", "buffer": text.encode()})
-    expect(page.locator("#h-current")).to_have_text(name)
-    expect(page.locator('[data-phase="checked"], [data-phase="asks"]')).to_be_visible(timeout=90_000)
+def import_button(page):
+    return page.get_by_role("button", name=re.compile(r"^(Import|Importar) \d"))
 
 
 def do(page):
-    page.locator("#run").click()
-    expect(page.locator('[data-phase="imported"]')).to_be_visible(timeout=30_000)
+    import_button(page).click()
+    reaches(page, "imported")
 
 
 @check
 def staff_bring_in_files_see_what_would_change_and_then_do_it(shop):
     with desk(shop) as (visitor, _):
-        page = visitor.page
+        page = loaded(visitor.page)
+        expect(page.get_by_role("heading", level=1)).to_have_text("Files")
         assert_accessible(page, "import")
-        bring(page, "locations", "lojas.csv", "id;nome\nlisbon;Lisboa\n")
+        upload(page, "locations", "lojas.csv", "id;nome\nlisbon;Lisboa\n")
         do(page)
         # A price that may be two things: nobody guesses.
-        bring(page, "items", "precos.csv", "sku;title;price\ntea;Tea;12.900\ncup;Cup;8.500\n")
+        upload(page, "items", "precos.csv", "sku;title;price\ntea;Tea;12.900\ncup;Cup;8.500\n")
         expect(page.locator(".notice")).to_contain_text("Choose the decimal separator below")
         assert_accessible(page, "import")
         page.locator('[name="decimal"]').select_option("comma")
         page.locator('[name="currency"]').fill("BRL")
-        page.get_by_role("button", name="Check again").click()
-        expect(page.locator('[data-phase="checked"]')).to_be_visible(timeout=30_000)
-        expect(page.locator(".effects")).to_contain_text("tea")
-        expect(page.locator("#run")).to_have_text("Import 2 lines")
+        check_again(page, {})
+        expect(page.locator("table").last).to_contain_text("tea")
+        expect(import_button(page)).to_have_text("Import 2 lines")
         assert_accessible(page, "import")
         do(page)
-        bring(page, "stock", "delivery.csv", "sku,location,receive,document\ntea,lisbon,5,NF 1\nnone,lisbon,5,NF 1\n")
-        expect(page.locator('[data-count="importRefused"] td')).to_have_text("1")
-        with page.expect_download() as download:
-            page.get_by_role("link", name="Download the rejected lines").click()
-        rows = pathlib.Path(download.value.path()).read_text()
-        assert "none,lisbon,5,NF 1,ITEM_NOT_FOUND" in rows, rows
+        upload(page, "stock", "delivery.csv", "sku,location,receive,document\ntea,lisbon,5,NF 1\nnone,lisbon,5,NF 1\n")
+        expect(figure(page, "Rejected")).to_have_text("1")
+        assert "none,lisbon,5,NF 1,ITEM_NOT_FOUND" in download(page, "Download these lines")
         do(page)
-        expect(page.locator("#earlier li")).to_have_count(3)
-        if shop.shots:
-            page.screenshot(path=pathlib.Path(shop.shots) / "import.png", full_page=True)
+        expect(go_to(page, "/files").locator("tbody tr")).to_have_count(3)
 
 
 @check
-def the_import_page_takes_one_stores_list_with_a_column_for_each_size(shop):
+def the_import_screen_takes_one_stores_list_with_a_column_for_each_size(shop):
     with desk(shop) as (visitor, node):
         page = visitor.page
         node.run("location", "upsert", "lisbon", "--name", "Lisboa")
         node.run("item", "upsert", "rope-8", "--title", "Rope", "--unit", "m")
-        bring(page, "stock", "sizes.csv", "sku,8\nrope,12.5\n")
+        upload(page, "stock", "sizes.csv", "sku,8\nrope,12.5\n")
         expect(page.locator(".notice")).to_contain_text("Say where these goods are")
-        page.locator('[name="at"]').fill("Lisboa")
+        page.locator('[name="at"]').select_option("Lisboa")
         page.get_by_label("A column for each size").select_option("receive")
-        if shop.shots:
-            for width in (390, 1440):
-                page.set_viewport_size({"width": width, "height": 900})
-                page.screenshot(path=pathlib.Path(shop.shots) / f"import-sizes-{width}.png", full_page=True)
-        page.get_by_role("button", name="Check again").click()
-        expect(page.locator(".effects")).to_contain_text("12.50\u00a0m", timeout=30_000)
+        check_again(page, {})
+        expect(page.locator("table").last).to_contain_text("12.50\u00a0m")
 
 
 @check
@@ -96,8 +85,8 @@ def an_import_goes_on_without_its_page_and_after_the_node_was_ended(shop):
     with desk(shop) as (visitor, node):
         page = visitor.page
         rows = "".join(f"sku-{number},Item {number}\n" for number in range(2_000))
-        bring(page, "items", "many.csv", "sku,title\n" + rows)
-        page.locator("#run").click()
+        upload(page, "items", "many.csv", "sku,title\n" + rows)
+        import_button(page).click()
         expect(page.locator('[data-phase^="import"]')).to_be_visible()
         address = page.url
         page.goto("about:blank")
@@ -107,7 +96,7 @@ def an_import_goes_on_without_its_page_and_after_the_node_was_ended(shop):
         page.goto("about:blank")
         page.goto(address)
         expect(page.locator('[data-phase="imported"]')).to_be_visible(timeout=120_000)
-        expect(page.locator('[data-count="importRead"] td')).to_have_text("2,000")
+        expect(figure(page, "Lines in the file")).to_have_text("2,000")
 
 
 @check
@@ -116,21 +105,26 @@ def a_file_that_arrives_late_does_not_take_the_place_of_the_one_to_import(shop):
         page = visitor.page
         slow = []
         intercept(page, "**/v1/imports?*", lambda route: slow.append(route), times=1)
-        page.locator("#file").set_input_files({"name": "wrong.csv", "mimeType": "text/csv", "buffer": b"id,name\nporto,Porto\n"})
+        page.locator('input[type="file"]').set_input_files({"name": "wrong.csv", "mimeType": "text/csv", "buffer": b"sku\ntea\n"})
         eventually(lambda: page.evaluate("true") and slow, 10, "it is on its way")
-        bring(page, "locations", "right.csv", "id,name\nlisbon,Lisboa\n")
-        slow[0].continue_()
-        expect(page.locator("#earlier li")).to_have_count(2, timeout=30_000)
-        expect(page.locator("#h-current")).to_have_text("right.csv")
+        # The menu changes the screen without loading the page again, so the first upload stays in flight.
+        page.get_by_role("link", name="Files", exact=True).click()
+        loaded(page).locator('[name="kind"]').select_option("locations")
+        page.locator('input[type="file"]').set_input_files({"name": "right.csv", "mimeType": "text/csv", "buffer": b"id,name\nlisbon,Lisboa\n"})
+        reaches(page, "checked")
+        with page.expect_response("**/v1/imports?*"):
+            slow[0].continue_()
+        do(page)
+        expect(page.get_by_role("heading", level=1)).to_have_text("right.csv")
 
 
 @check
-def the_import_page_speaks_portuguese_on_a_phone(shop):
+def the_import_screen_speaks_portuguese_on_a_phone(shop):
     with desk(shop, locale="pt-BR", viewport={"width": 320, "height": 640}) as (visitor, _):
         page = visitor.page
-        expect(page.locator("h1")).to_have_text("Importar um arquivo")
-        bring(page, "locations", "lojas.csv", "id;nome\nlisbon;Lisboa\n")
-        expect(page.locator("#run")).to_have_text("Importar 1 linha")
+        expect(page.locator("h1")).to_have_text("Arquivos")
+        upload(page, "locations", "lojas.csv", "id;nome\nlisbon;Lisboa\n")
+        expect(import_button(page)).to_have_text("Importar 1 linha")
         assert page.evaluate("document.documentElement.scrollWidth <= innerWidth"), "nothing is wider than the phone"
 
 
@@ -141,20 +135,20 @@ def staff_sign_in_and_bring_in_what_the_ledger_lets_them(shop):
         stock_up(node)
         node.run("location", "upsert", "porto", "--name", "Porto")
         lisbon = node.grant("lisbon", "store", "--location", "lisbon")
-        assert_asks_for_a_token_once(page, lisbon, "#drop")
-        bring(page, "stock", "delivery.csv", "sku,location,receive,document\ntea,lisbon,5,N1\ntea,porto,5,N1\n")
-        expect(page.locator('.counts [data-reason="STORE_SCOPE"]')).to_contain_text("You don’t have permission for this store.")
-        expect(page.locator("#run")).to_have_text("Import 1 line")
+        assert_asks_for_a_token_once(page, lisbon, ".dropzone")
+        upload(page, "stock", "delivery.csv", "sku,location,receive,document\ntea,lisbon,5,N1\ntea,porto,5,N1\n")
+        expect(row(page, "line-3")).to_contain_text("You don’t have permission for this store.")
+        expect(import_button(page)).to_have_text("Import 1 line")
         do(page)
-        expect(page.locator('[data-count="importRefused"] td')).to_have_text("1")
+        expect(figure(page, "Rejected")).to_have_text("1")
         history = eventually(lambda: json.loads(node.run("history", "--document", "N1", "--output", "json")).get("entries"),
                              10, "the database has it")
         assert {entry["actor"] for entry in history} == {"lisbon/staff"}, history
         page.get_by_role("button", name="Sign out").click()
         sign_in(page, node.grant("rita", "reader"))
-        expect(page.locator(".notice")).to_contain_text("You don’t have permission for this.")
-        expect(page.locator("#drop")).to_be_hidden()
-        expect(page.locator("#earlier li")).to_have_count(0)
+        expect(page.locator("#caller")).to_contain_text("rita")
+        expect(page.get_by_role("link", name="Files", exact=True)).to_have_count(0)
+        expect(loaded(visitor.go("/")).locator(".dropzone, tbody tr")).to_have_count(0)
 
 
 @check
@@ -162,8 +156,9 @@ def an_import_that_the_nodes_end_cut_off_waits_for_somebody_who_is_signed_in(sho
     with desk(shop, "--access", "roles") as (visitor, node):
         page = visitor.page
         sign_in(page, node.token)
-        bring(page, "locations", "shops.csv", "id,name\nlisbon,Lisboa\n")
-        identity = page.url.partition("#")[2]
+        loaded(page)
+        upload(page, "locations", "shops.csv", "id,name\nlisbon,Lisboa\n")
+        identity = page.url.rpartition("/")[2]
         page.goto("about:blank")
         node.end()
         # As a node leaves it that ends in the middle.
@@ -175,4 +170,5 @@ def an_import_that_the_nodes_end_cut_off_waits_for_somebody_who_is_signed_in(sho
         visitor.go(f"/#{identity}")
         expect(question(page)).to_have_count(0)
         expect(page.locator('[data-phase="stopped"]')).to_have_text("Interrupted")
-        do(page)
+        page.get_by_role("button", name="Resume import").click()
+        reaches(page, "imported")

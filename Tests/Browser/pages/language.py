@@ -4,7 +4,8 @@ import re
 from playwright.sync_api import expect
 
 from checks.harness import check
-from pages.shop import ready, stock_of
+from pages.shop import intercept, ready, speak, stock_of
+from pages.sources import LANGUAGES, catalogue
 
 
 @check
@@ -32,46 +33,24 @@ def the_browsers_language_is_spoken_and_the_switch_is_remembered(shop):
 
 
 @check
-def both_languages_have_the_same_words_with_the_same_holes(shop):
-    with shop.visitor() as visitor:
+def other_languages_get_english_and_a_page_loads_only_its_language(shop):
+    with shop.visitor(locale="de-DE") as visitor:
+        loaded = []
+        visitor.page.on("request", lambda request: loaded.extend(re.findall(r"/assets/(.*\.json)", request.url)))
         page = visitor.go("/")
-        page.evaluate("import('/assets/opswords.js')")
-        words = page.evaluate("import('/assets/words.js').then((module) => module.words)")
-    english, portuguese = words["en"], words["pt-BR"]
-    assert english.keys() == portuguese.keys(), english.keys() ^ portuguese.keys()
-
-    def holes(text):
-        texts = text.values() if isinstance(text, dict) else [text]
-        return set().union(*(re.findall(r"\{(\w+)\}", one) for one in texts))
-
-    for key, text in english.items():
-        assert isinstance(text, dict) == isinstance(portuguese[key], dict), key
-        assert holes(text) == holes(portuguese[key]), key
+        assert page.locator("html").get_attribute("lang") == "en"
+        assert sorted(loaded) == ["shared/texts/en.json", "shop/texts/en.json"]
+        # Without the other language's texts, the page stays as it is, and a later click tries again.
+        intercept(page, "**/shop/texts/pt-BR.json", lambda route: route.abort(), times=1)
+        with page.expect_event("requestfailed", lambda request: request.url.endswith(".json")):
+            page.get_by_role("button", name="Português").click()
+        expect(page.get_by_role("heading", level=1)).to_have_text("Our products")
+        speak(page, "pt-BR")
+        expect(page.get_by_role("heading", level=1)).to_have_text(catalogue("shop", "pt-BR")["catalogue"])
 
 
 @check
-def other_languages_get_english_and_their_words_are_complete(shop):
-    with shop.visitor(locale="de-DE") as visitor:
-        page = visitor.go("/")
-        assert page.locator("html").get_attribute("lang") == "en"
-        # A key without words would show as nothing.
-        missing = page.evaluate("""async (pages) => {
-          const { words } = await import("/assets/words.js");
-          await import("/assets/opswords.js");
-          const found = new Set();
-          for (const name of ["basket", "cart", "catalogue", "freshness", "journal", "nodes", "ops", "problem",
-                              "product", "stock", "store", "agents", "offline", "filters", "places", "lines", "checkout", "order",
-                              "chart", "vitals", "amounts", "variants"]) {
-            const text = await (await fetch(`/assets/${name}.js`)).text();
-            for (const [, key] of text.matchAll(/\\bt\\("(\\w+)"/g)) if (!words.en[key]) found.add(key);
-          }
-          const problems = await (await fetch("/assets/problem.js")).text();
-          for (const [, key] of problems.matchAll(/"([A-Z][A-Z_]+)"/g)) if (!words.en[key]) found.add(key);
-          for (const text of pages) {
-            for (const [, key] of text.matchAll(/data-(?:text|label|placeholder)="(\\w+)"/g)) {
-              if (!words.en[key]) found.add(key);
-            }
-          }
-          return [...found];
-        }""", [page.request.get(url).text() for url in (f"{visitor.base}/", f"{visitor.staff}/ops")])
-        assert missing == [], missing
+def a_shop_finds_the_keys_of_the_storefronts_texts_at_the_documented_address(shop):
+    with shop.visitor() as visitor:
+        words = visitor.go("/").evaluate("import('/assets/words.js').then((module) => module.words)")
+    assert words == {language: catalogue("shared", language) | catalogue("shop", language) for language in LANGUAGES}

@@ -199,7 +199,7 @@ def office_people_get_and_lose_access_and_the_audit_trail_shows_it(shop):
         submit(page, "Cancel")
 
         # The first answer is lost. The token on the screen must be the one that the ledger has.
-        intercept(page, "**/v1/access:grant?*", lambda route: (route.fetch(), route.abort()), times=1)
+        intercept(page, "**/v1/access:grant*", lambda route: (route.fetch(), route.abort()), times=1)
         token = grant_access(page, "rui", "store", ["Porto"])
         assert caller(token) == ("store", ["porto"])
         assert token not in page.content()
@@ -328,7 +328,7 @@ def office_files_take_one_stores_list_without_a_column_of_locations(shop):
         expect(page.locator(".notice")).to_contain_text("Say where these goods are")
         page.get_by_label("Location of all lines").select_option("porto")
         check_again(page, {})
-        intercept(page, "**/run?*", lambda route: (route.fetch(), route.abort()), times=1)
+        intercept(page, "**/run*", lambda route: (route.fetch(), route.abort()), times=1)
         run_import(page)
         assert o.level("porto", "mug")["onHand"] == 3
         assert len(o.get("/v1/imports")["imports"]) == 1

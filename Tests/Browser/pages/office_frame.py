@@ -4,7 +4,7 @@ from playwright.sync_api import expect
 from checks.harness import check
 from pages.office import PHONE, cell, loaded, office
 from pages.office_stock import fill_update
-from pages.shop import intercept
+from pages.shop import intercept, speak
 from pages.signin import assert_asks_for_a_token_once, question
 
 
@@ -39,7 +39,7 @@ def office_asks_for_a_token_and_has_a_menu_in_both_languages(shop):
         menu.get_by_role("link", name="Products").press("Enter")
         expect(page.get_by_role("heading", name="Products", level=1)).to_be_focused()
         expect(menu).to_be_hidden()
-        page.get_by_role("button", name="Português").click()
+        speak(page, "pt-BR")
         expect(page).to_have_title("Produtos · Estoque")
         expect(cell(loaded(page), "tea", "Preço")).to_have_text("€ 3,50")
         one.assert_well_made(page, "products-dark")
@@ -48,7 +48,7 @@ def office_asks_for_a_token_and_has_a_menu_in_both_languages(shop):
         page.get_by_role("button", name="Sair").click()
         expect(page.get_by_role("dialog")).to_be_visible()
         page.keyboard.press("Escape")
-        page.get_by_role("button", name="English").click()
+        speak(page, "en")
         page.get_by_role("button", name="Sign in").click()
         expect(question(page)).to_be_visible()
 
@@ -60,28 +60,28 @@ def office_writes_whose_answers_are_lost_are_applied_once(shop):
         route.abort()
 
     with office(shop) as one, one.visit("/stock/product/tea") as page:
-        intercept(page, "**/v1/receipts?*", lambda route: route.fulfill(status=503, json={"reason": "NO_LEADER"}))
+        intercept(page, "**/v1/receipts*", lambda route: route.fulfill(status=503, json={"reason": "NO_LEADER"}))
         dialog = fill_update(page, "lisbon", "Receive", 5)
         dialog.get_by_role("button", name="Save").click()
         expect(dialog.get_by_role("alert")).to_contain_text("no leader right now, so nothing was changed")
         expect(dialog.get_by_label("Quantity", exact=True)).to_be_enabled()
 
-        intercept(page, "**/v1/receipts?*", lose_answer)
+        intercept(page, "**/v1/receipts*", lose_answer)
         dialog.get_by_role("button", name="Save").click()
         expect(dialog.get_by_role("alert")).to_contain_text("We don’t know whether this was saved")
         expect(dialog.get_by_label("Quantity", exact=True)).to_be_disabled()
-        page.unroute("**/v1/receipts?*")
+        page.unroute("**/v1/receipts*")
         dialog.get_by_role("button", name="Try again").click()
         expect(dialog).to_have_count(0)
         assert one.level("lisbon", "tea")["onHand"] == 45
 
         # The same request again is a new delivery. Its unknown outcome stays on the page after the dialog is closed.
-        intercept(page, "**/v1/receipts?*", lose_answer)
+        intercept(page, "**/v1/receipts*", lose_answer)
         fill_update(page, "lisbon", "Receive", 5).get_by_role("button", name="Save").click()
         expect(dialog.get_by_role("alert")).to_contain_text("We don’t know")
         page.keyboard.press("Escape")
         page.get_by_role("link", name="Products").click()
-        page.unroute("**/v1/receipts?*")
+        page.unroute("**/v1/receipts*")
         expect(page.locator("#unknown")).to_contain_text("whether “Green tea · Lisboa” was saved")
         page.locator("#unknown").get_by_role("button", name="Try again").click()
         expect(page.locator("#unknown")).to_be_empty()

@@ -81,7 +81,7 @@ def settled(page):
 
 def move_to(page, path):
     """Goes to a screen as a link would, which is quicker than loading the page."""
-    page.evaluate("path => import('/assets/office-view.js').then(({ go }) => go(`/office${path}`))", path)
+    page.evaluate("path => import('/assets/office/view.js').then(({ go }) => go(`/office${path}`))", path)
     return settled(page)
 
 

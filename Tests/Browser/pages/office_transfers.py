@@ -154,10 +154,10 @@ def office_books_a_count_once_when_the_answer_is_lost_and_the_page_reloaded(shop
     with office(shop) as chain, chain.visit() as page:
         start_count(page, "Lisboa", {"Green tea": 30})
         page.get_by_role("button", name="Review differences").click()
-        intercept(page, "**/v1/counts?*", lose_answer)
+        intercept(page, "**/v1/counts*", lose_answer)
         page.get_by_role("button", name="Book the count").click()
         expect(page.locator(".complaint")).to_contain_text("We don’t know whether this was saved")
-        page.unroute("**/v1/counts?*")
+        page.unroute("**/v1/counts*")
         page.on("dialog", lambda question: question.accept())
         expect(chain.open(page, "/counts/lisbon").get_by_text("We don’t know whether this count was booked.")).to_be_visible()
         draft = json.loads(page.evaluate("localStorage['estoque.count.lisbon']"))

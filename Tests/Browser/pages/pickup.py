@@ -59,7 +59,7 @@ def opening_hours_cover_nights_ranges_past_sunday_and_later_rules(shop):
         ("sunrise-sunset", "01-04T12:00", None)]
     with shop.visitor() as visitor:
         found = visitor.go("/").evaluate("""async (cases) => {
-          const { isOpen, parseHours } = await import("/assets/hours.js");
+          const { isOpen, parseHours } = await import("/assets/shop/hours.js");
           return cases.map(([text, time]) => parseHours(text) && isOpen(parseHours(text), "Europe/Lisbon", new Date(`2027-${time}Z`)));
         }""", cases)
     wrong = [case for case, result in zip(cases, found, strict=True) if result != case[2]]

@@ -79,7 +79,7 @@ def a_price_change_is_shown_before_the_order_is_placed(shop):
         assert not again.evaluate("(button) => button.dispatchEvent(new MouseEvent('click', { detail: 2, cancelable: true }))")
 
         # This change comes after the page's own check, so only the ledger can notice it.
-        intercept(page, "**/v1/holds/*:confirm?*", lambda route: (set_price(shop, sku, place, 4840), route.continue_()), times=1)
+        intercept(page, "**/v1/holds/*:confirm*", lambda route: (set_price(shop, sku, place, 4840), route.continue_()), times=1)
         again.click()
         expect(notice).to_contain_text("from €43.40 to €48.40.")
         assert not reservation(shop, page).order_reference
@@ -162,8 +162,8 @@ def an_orders_page_says_when_it_has_expired_or_has_no_recorded_price(shop):
     old = {"reservation": "r", "order": "W5", "state": "CONFIRMED", "handover": "PICKUP", "lines": [line], "version": 2}
     expired = {**old, "state": "RELEASED", "expired": True, "lines": [{**line, "released": 2}]}
     with shop.visitor() as visitor:
-        visitor.page.route("**/v1/reservations/old?*", lambda route: route.fulfill(json=old))
-        visitor.page.route("**/v1/reservations/expired?*", lambda route: route.fulfill(json=expired))
+        visitor.page.route("**/v1/reservations/old*", lambda route: route.fulfill(json=old))
+        visitor.page.route("**/v1/reservations/expired*", lambda route: route.fulfill(json=expired))
         page = visitor.go("/order/old")
         expect(page.locator(".unpriced")).to_have_text("This order has no recorded price.")
         expect(page.locator("main")).not_to_contain_text("€")

@@ -40,7 +40,7 @@ class Visitor:
 
     def go(self, path):
         self.page.goto((self.staff if path == "/ops" else self.base) + path)
-        return self.page
+        return started(self.page)
 
     def assert_clean(self):
         """No script failed, and none tried what the policy forbids."""
@@ -98,6 +98,18 @@ class Shop:
     def sell(self, sku, place, quantity):
         """Sold at a till, over gRPC."""
         asking.ask(self.node, "Sell", lines=[line(sku, place, quantity)])
+
+
+def started(page):
+    """Waits until the page has its texts and listens to input, which can be after the browser's load event."""
+    expect(page.locator(".language:empty")).to_have_count(0)
+    return page
+
+
+def speak(page, language):
+    """Changes the page's language, and waits until its texts have arrived."""
+    page.locator(f'[data-language="{language}"]').click()
+    expect(page.locator("html")).to_have_attribute("lang", language)
 
 
 def stock_of(page, place=None):

@@ -16,7 +16,7 @@ from checks import asking
 from checks.asking import line
 from checks.harness import check, eventually
 from pages.accessible import assert_accessible
-from pages.shop import intercept
+from pages.shop import intercept, started
 from pages.till import NOTICED_MS, Scanner, _picture, till, till_at
 
 DONE, REFUSED = '.told[data-kind="done"]', '.told[data-kind="refused"]'
@@ -139,6 +139,7 @@ def a_shops_day_at_the_till(shop):
             # Two people count mugs.
             other = page.context.new_page()
             other.goto(page.url)
+            started(other)
             for counter, codes, found in ((other, [case] * 3, 18), (page, [mug_code] * 2, 20)):
                 counter.get_by_role("radio", name="Count").click()
                 Scanner(counter).read(*codes)
@@ -228,7 +229,7 @@ def a_sale_by_keyboard_whose_answer_is_lost_is_made_once_at_the_till(shop):
         for key in ("F4", "F2"):
             page.keyboard.press(key)
         expect(page.locator(REFUSED)).to_be_visible()
-        intercept(page, "**/v1/sales?*", lambda route: (route.fetch(), route.abort()), times=1)
+        intercept(page, "**/v1/sales*", lambda route: (route.fetch(), route.abort()), times=1)
         page.keyboard.press("F9")
         expect(page.locator('.told[data-kind="unknown"]')).to_be_visible()
         page.reload()

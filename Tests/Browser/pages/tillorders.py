@@ -7,7 +7,7 @@ from playwright.sync_api import expect
 from checks import asking
 from checks.harness import check, eventually
 from pages.accessible import assert_accessible, narrow_enough
-from pages.shop import intercept
+from pages.shop import intercept, speak
 from pages.till import Scanner, agree, till
 from pages.tillday import DONE, REFUSED, goods, item, quantity
 from pages.tilltransfers import ledger_level, record_writes
@@ -19,7 +19,7 @@ def assert_readable(shop, page, name):
     languages = ("pt-BR", "en") if shop.shots and not page.get_by_role("dialog").count() else (None,)
     for language in languages:
         if language:
-            page.locator(f'[data-language="{language}"]').click()
+            speak(page, language)
         for width, height in ((360, 740), (1280, 800)):
             page.set_viewport_size({"width": width, "height": height})
             assert_accessible(page, name)
@@ -64,7 +64,7 @@ def the_till_takes_payment_for_each_part_of_an_order_once_and_cancels_the_rest(s
         Scanner(page).read(jam)
         expect(page.locator(REFUSED)).to_contain_text("Fig jam: this order has 0 to hand over.")
         quantity(page, tea).fill("1")
-        intercept(page, "**/fulfill?*", lambda route: (route.fetch(), route.abort()), times=1)
+        intercept(page, "**/fulfill*", lambda route: (route.fetch(), route.abort()), times=1)
         page.keyboard.press("F2")
         expect(page.get_by_role("dialog")).to_contain_text("3 × Green tea €10.50")
         assert_readable(shop, page, "order-rest")

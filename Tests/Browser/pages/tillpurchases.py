@@ -8,7 +8,7 @@ from checks.invoice_files import key_of
 from checks.harness import check, eventually
 from estoque.v1 import purchasing_pb2, purchasing_pb2_grpc, purchasing_types_pb2
 from pages.deli import counter, type_weight
-from pages.shop import intercept
+from pages.shop import intercept, speak
 from pages.till import Scanner, agree, till
 from pages.tillday import DONE, REFUSED, by_hand, goods, item, new_code
 from pages.tillorders import assert_readable
@@ -67,7 +67,7 @@ def the_till_receives_a_purchase_order_by_its_invoice_in_two_deliveries(shop):
         press("F2")
         expect(page.get_by_label("The rest of the order")).to_have_value("keep")
         assert_readable(shop, page, "purchase-question")
-        intercept(page, "**/receive?*", lambda route: (route.fetch(), route.abort()), times=1)
+        intercept(page, "**/receive*", lambda route: (route.fetch(), route.abort()), times=1)
         agree(page, "Confirm arrival")
         expect(page.locator('.told[data-kind="unknown"]')).to_be_visible()
         page.reload()
@@ -78,7 +78,7 @@ def the_till_receives_a_purchase_order_by_its_invoice_in_two_deliveries(shop):
         assert len(writes) == 2 and writes[0] == writes[1], writes
 
         page.get_by_role("radio", name="Sell").click()
-        page.locator('[data-language="pt-BR"]').click()
+        speak(page, "pt-BR")
         page.locator("#query").focus()
         by_hand(page, order.order.lower())
         read(mug_code)

@@ -136,7 +136,7 @@ def an_exchange_at_the_till_pays_out_only_the_difference_and_only_once(shop):
         page.keyboard.press("F2")
         expect(page.locator(REFUSED)).to_contain_text("Not enough stock")
         assert ledger_level(shop, page, jam, place) == (4, 0, 0), "a refused exchange returns nothing"
-        intercept(page, "**/v1/exchanges?*", lambda route: (route.fetch(), route.abort()), times=1)
+        intercept(page, "**/v1/exchanges*", lambda route: (route.fetch(), route.abort()), times=1)
         page.keyboard.press("F9")
         expect(page.locator('.told[data-kind="unknown"]')).to_be_visible()
         page.reload()

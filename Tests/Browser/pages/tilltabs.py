@@ -2,6 +2,7 @@
 from playwright.sync_api import expect
 
 from checks.harness import check
+from pages.shop import started
 from pages.till import Scanner, till
 from pages.tillday import DONE, REFUSED, goods, ledger_rows, new_code, quantity
 from pages.tilltransfers import assert_fits_wide_and_narrow, record_writes, send_to
@@ -44,7 +45,7 @@ def each_tab_of_the_till_books_only_its_own_basket(shop):
         read(tea)
         expect(quantity(page, tea)).to_have_value("3")
         page.reload()
-        open_tab(page, "Receive 1")
+        open_tab(started(page), "Receive 1")
         assert_fits_wide_and_narrow(shop, page, "receive")
         page.keyboard.press("F2")
         expect(page.locator(DONE)).to_contain_text("Document GR-2026/15")

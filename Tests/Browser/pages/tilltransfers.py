@@ -157,7 +157,7 @@ def the_till_receives_short_damaged_and_surplus_units_once_each(shop):
         expect(page.get_by_label("3 missing. How many are lost and won’t arrive?")).to_be_focused()
         assert_fits_wide_and_narrow(shop, page, "arrival-question")
         assert writes == []
-        intercept(page, "**/v1/receipts?*", lambda route: (route.fetch(), route.abort()), times=1)
+        intercept(page, "**/v1/receipts*", lambda route: (route.fetch(), route.abort()), times=1)
         by_hand(page, "1")
         expect(page.locator('.told[data-kind="unknown"]')).to_be_visible()
         page.reload()

@@ -115,7 +115,7 @@ def the_pages_arithmetic_of_measures_is_exact(shop):
               generator.randrange(5)) for _ in range(2000)] + [(1, 500, 3), (1, 499, 3), (999_999_999, 999_995_000, 4)]
     with shop.visitor(locale="pt-BR") as visitor:
         results = visitor.go("/").evaluate("""async (cases) => {
-          const { lineTotal, parseQuantity, quantityText } = await import("/assets/measure.js");
+          const { lineTotal, parseQuantity, quantityText } = await import("/assets/shared/measure.js");
           return cases.map(([price, quantity, decimals]) => {
             const measure = { unit: "kg", decimals };
             return [lineTotal(price, quantity, measure), parseQuantity(quantityText(quantity, measure), measure)];

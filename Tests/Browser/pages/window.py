@@ -134,7 +134,7 @@ def shelves_are_filtered_and_sorted_and_back_returns_to_the_place(shop):
 def prices_have_the_decimals_of_the_ledger(shop):
     with shop.visitor() as visitor:
         shown = visitor.go("/").evaluate("""async () => {
-          const { money } = await import("/assets/text.js");
+          const { money } = await import("/assets/shared/text.js");
           return ["HUF", "COP", "IDR", "PKR", "IQD", "JPY"].map((currency) => money({ amount: 123456, currency }).replace(/[^\\d.]/g, ""));
         }""")
     assert shown == ["1234.56"] * 4 + ["123.456", "123456"], shown

@@ -7,36 +7,18 @@ from playwright.sync_api import expect
 
 from checks.harness import check
 from pages.accessible import assert_accessible, narrow_enough
-from pages.imports import bring, desk, do
+from pages.imports import desk, do
+from pages.office_desk import go_to, upload
 from pages.operations import _refused
-from pages.shop import intercept, ready
+from pages.shop import intercept, ready, speak
+from pages.sources import FOLDERS, LANGUAGES, SOURCES, forms, texts
 from pages.till import scan, till
 
-SOURCES = pathlib.Path(__file__).parents[3] / "Sources"
 ACRONYMS = "TLS|HTTP|EUR|BRL|CEP|CNPJ|CPF|NIF|XML|PDF|DTD|GTIN|DANFE|NFC"
 FLAG_OR_CODE = re.compile(rf"(?<![\w-])--[a-z]|\b[A-Z]+(?:_[A-Z]+)+\b|\b(?!{ACRONYMS})[A-Z]{{3,}}\b")
 #: Stands for any message of a server.
 ENGLISH = "the server says this in English"
 PHONE = {"width": 320, "height": 720}
-
-
-def all_texts(shop):
-    """Returns the texts of all pages, by language and key."""
-    with shop.visitor() as visitor:
-        return visitor.go("/ops").evaluate("""async (office) => {
-          const { words } = await import("/assets/words.js");
-          // The till replaces some texts of the other pages, so those are copied first.
-          const shared = structuredClone(words);
-          for (const name of ["opswords", "importwords", "tillwords", "reasons", ...office]) await import(`/assets/${name}.js`);
-          for (const language in words) {
-            for (const [key, text] of Object.entries(shared[language])) words[language][`shared ${key}`] = text;
-          }
-          return words;
-        }""", [path.stem for path in SOURCES.glob("Node/WebAssets/Web/office*words.js")])
-
-
-def forms(text):
-    return list(text.values()) if isinstance(text, dict) else [text]
 
 
 def refuse_next(page, url, reason, status=409, **members):
@@ -50,21 +32,16 @@ def assert_no_flag_or_code(locator):
 
 
 @check
-def all_texts_exist_in_both_languages_and_name_no_flag_or_code(shop):
-    texts = all_texts(shop)
-    english, portuguese = texts["en"], texts["pt-BR"]
-    assert english.keys() == portuguese.keys(), english.keys() ^ portuguese.keys()
-    for key in english:
-        both = [forms(english[key]), forms(portuguese[key])]
-        placeholders = [set(re.findall(r"\{\w+\}", " ".join(one))) for one in both]
-        assert len(both[0]) == len(both[1]) and placeholders[0] == placeholders[1], key
-        for text in both[0] + both[1]:
-            assert not FLAG_OR_CODE.search(text), (key, text)
+def no_text_names_a_flag_or_code():
+    for folder in FOLDERS:
+        for language in LANGUAGES:
+            for key, text in texts(folder, language).items():
+                assert not any(map(FLAG_OR_CODE.search, forms(text))), (key, text)
 
 
 @check
-def every_refusal_and_every_rejected_line_has_a_text(shop):
-    english = all_texts(shop)["en"]
+def every_refusal_and_every_rejected_line_has_a_text():
+    english = texts("shared") | texts("office")
     refusals = re.findall(r'refusal\("(\w+)"', next(SOURCES.rglob("ReasonTable.swift")).read_text())
     rejections = re.findall(r'case \w+ = "(\w+)"', next(SOURCES.rglob("Rejection.swift")).read_text())
     assert len(refusals) > 30 and len(rejections) > 10, (refusals, rejections)
@@ -80,7 +57,7 @@ def the_storefront_explains_refusals_in_portuguese(shop):
         page = ready(visitor.go(f"/item/{sku}"))
         for reason, text in (("LOCATION_CLOSED", "Esta loja não está aceitando pedidos. Escolha outra."),
                              ("ADDED_LATER", "Algo deu errado. Tente de novo em instantes e, se o problema continuar, fale conosco.")):
-            refuse_next(page, "**/v1/holds?*", reason)
+            refuse_next(page, "**/v1/holds*", reason)
             page.get_by_role("button", name="Adicionar ao carrinho").click()
             expect(page.locator(".problem")).to_have_text(text)
 
@@ -97,7 +74,7 @@ def the_till_explains_refusals_in_portuguese(shop):
                 ("STORE_FROZEN", 409, {"state": "ADDED_LATER"}, "Este caixa está bloqueado: a central suspendeu esta loja."),
                 # This refusal has a state too, but it is the order's.
                 ("RESERVATION_CLOSED", 409, {"state": "RELEASED"}, "Este pedido já foi entregue ou cancelado.")):
-            refuse_next(page, "**/v1/sales?*", reason, status, **members)
+            refuse_next(page, "**/v1/sales*", reason, status, **members)
             page.keyboard.press("F2")
             expect(explanation).to_contain_text(text)
             expect(page.locator("main")).not_to_contain_text(ENGLISH)
@@ -144,44 +121,44 @@ def the_operations_page_explains_refusals_and_faults_in_portuguese(shop):
         expect(page.locator("#nodes tbody tr").first).to_contain_text("sem conexão")
         expect(page.locator("main")).not_to_contain_text(re.compile(f"{ENGLISH}|ADDED_LATER|INSUFFICIENT_STOCK"))
 
-        page.get_by_role("button", name="English").click()
+        speak(page, "en")
         for part in ("#notices", "#nodes", "#journal"):
             expect(page.locator(part)).to_contain_text(ENGLISH)
         page.unroute_all(behavior="ignoreErrors")
 
 
 @check
-def the_import_page_asks_and_rejects_in_portuguese_and_without_flags(shop):
+def the_import_screen_asks_and_rejects_in_portuguese_and_without_flags(shop):
     with desk(shop, locale="pt-BR", viewport=PHONE) as (visitor, _):
         page = visitor.page
-        state, notice = page.locator("#state"), page.locator(".notice")
-        expect(page).to_have_title("Importar um arquivo · Estoque")
-        bring(page, "locations", "lojas.csv", "id;nome\nlisbon;Lisboa\n")
-        expect(page.locator(".understood")).to_contain_text("O formato do arquivo foi detectado automaticamente.")
+        state, notice = page.locator("main"), page.locator(".notice")
+        expect(page).to_have_title("Arquivos · Estoque")
+        upload(page, "locations", "lojas.csv", "id;nome\nlisbon;Lisboa\n")
+        expect(state).to_contain_text("O formato do arquivo foi detectado automaticamente.")
         do(page)
-        bring(page, "locations", "deposito.csv", "id,kind\nlisbon,warehouse\n")
-        expect(page.locator(".effects td")).to_have_text("Tipo: loja → depósito")
+        upload(page, "locations", "deposito.csv", "id,kind\nlisbon,warehouse\n")
+        expect(state).to_contain_text("Tipo: loja → depósito")
 
         for kind, name, text, in_portuguese, in_english in (
                 ("items", "a.csv", "sku;title;price\ntea;Tea;12.900\n", "Escolha o separador decimal", "Choose the decimal separator"),
-                ("items", "b.csv", "xyz,title\ntea,Tea\n", "Falta a coluna “sku”.", "The column “sku” is missing."),
-                ("stock", "c.csv", "sku,location,Qtd\ntea,lisbon,1\n", "digite Qtd=receive para", "enter Qtd=receive for"),
-                ("stock", "d.csv", "sku,location,adjust\ntea,lisbon,1\n", "Não foi possível conferir", "reason")):
-            bring(page, kind, name, text)
+                ("items", "b.csv", "xyz,title\ntea,Tea\n", "Nenhuma coluna", "No column is imported as “Product code”."),
+                ("stock", "c.csv", "sku,location,Qtd\ntea,lisbon,1\n", "quantidades", "Choose what the quantities mean"),
+                ("stock", "d.csv", "sku,location,adjust\ntea,lisbon,1\n", "Motivo", "Reason")):
+            upload(page, kind, name, text)
             expect(notice).to_contain_text(in_portuguese)
             expect(state).not_to_contain_text(re.compile(r"\b(the|is|column)\b"))
             assert_no_flag_or_code(notice)
-            page.get_by_role("button", name="English").click()
+            speak(page, "en")
             expect(notice).to_contain_text(in_english)
             assert_no_flag_or_code(notice)
-            page.get_by_role("button", name="Português").click()
+            speak(page, "pt-BR")
         assert_accessible(page, "a file that can't be checked")
         narrow_enough(page, "a file that can't be checked")
         with page.expect_download() as download:
             page.get_by_role("link", name="Baixar os detalhes técnicos").click()
         assert "reason" in pathlib.Path(download.value.path()).read_text()
 
-        bring(page, "stock", "entrada.csv", "sku,location,receive,document\nnone,lisbon,5,N1\n")
-        expect(page.locator(".counts .reason th")).to_have_text("Produto não encontrado. Confira o código ou importe o produto primeiro.")
-        page.locator("#file").set_input_files({"name": "vazio.csv", "mimeType": "text/csv", "buffer": b""})
+        upload(page, "stock", "entrada.csv", "sku,location,receive,document\nnone,lisbon,5,N1\n")
+        expect(page.locator('tr[data-key="line-2"]')).to_contain_text("Produto não encontrado. Confira o código ou importe o produto primeiro.")
+        go_to(page, "/files").locator('input[type="file"]').set_input_files({"name": "vazio.csv", "mimeType": "text/csv", "buffer": b""})
         expect(notice).to_contain_text("O arquivo está vazio")
