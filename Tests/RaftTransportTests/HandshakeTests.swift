@@ -10,6 +10,7 @@ import Testing
     struct Mismatch: Sendable, CustomTestStringConvertible {
         let testDescription: String
         let reason: Refusal.Reason
+        var remedy = ""
         var change: @Sendable (inout PeerNetworkConfiguration) -> Void = { _ in }
         var dialledAs: NodeID = "b"
     }
@@ -18,10 +19,10 @@ import Testing
         Mismatch(testDescription: "wrong cluster", reason: .wrongCluster) {
             $0.cluster = ClusterIdentity(high: 1, low: 1)
         },
-        Mismatch(testDescription: "older version", reason: .versionMismatch) {
+        Mismatch(testDescription: "older version", reason: .versionMismatch, remedy: "upgrade a") {
             $0.versions = 2...3
         },
-        Mismatch(testDescription: "newer version", reason: .versionMismatch) {
+        Mismatch(testDescription: "newer version", reason: .versionMismatch, remedy: "upgrade b") {
             $0.versions = 8...9
         },
         Mismatch(testDescription: "wrong node", reason: .wrongNode, dialledAs: "c"),
@@ -45,6 +46,7 @@ import Testing
                 recorder.states[peer, default: []].count { state in
                     if case .waiting(.refused(let refusal)) = state {
                         return refusal.reason == mismatch.reason && !refusal.text.isEmpty
+                            && (mismatch.remedy.isEmpty || refusal.text.contains(mismatch.remedy))
                     }
                     return false
                 } >= 2

@@ -58,7 +58,9 @@ import Testing
     private static func writeReleasedFile(_ path: String, orders: Range<Int>) throws {
         _ = try AgentFile.open(path, location: shop, instance: Reference(unchecked: "0123"))
         let connection = try Connection(path: path, mode: .write, busyMilliseconds: 0)
-        try connection.execute("PRAGMA secure_delete = OFF; DROP TABLE recipient; BEGIN")
+        try connection.execute(
+            "PRAGMA secure_delete = OFF; PRAGMA user_version = 1; DROP TABLE recipient; BEGIN"
+        )
         let insert = try connection.prepare("INSERT INTO record VALUES (5, ?, '', ?)")
         for number in orders {
             insert.bind(1, key(number).name)
@@ -145,23 +147,28 @@ import Testing
     }
 
     @Test(.enabled(if: SmallDisk.isAvailable))
-    func `an earlier release's file opens on a full disk, and is cleaned at a later start`() throws
+    func `on a full disk, an earlier release's file opens only if it has the table of recipients`()
+        throws
     {
         let disk = try SmallDisk(bytes: 4 << 20)
         let path = disk.path + "/agent.sqlite"
+        func order() throws -> AgentRecord? {
+            try AgentFile.open(path, location: Self.shop, instance: Reference(unchecked: "0123"))
+                .record(Self.key(2))
+        }
         try Self.writeReleasedFile(path, orders: 0..<200)
         try disk.fill()
-        do {
-            let rows = try AgentFile.open(
-                path,
-                location: Self.shop,
-                instance: Reference(unchecked: "0123")
-            )
-            #expect(try rows.record(Self.key(2)) == .reservation(Self.order(2)))
-        }
+        let error = #expect(throws: DatabaseError.self) { try order() }
+        #expect(error?.message.contains("make space, and start again") == true)
         try disk.free()
-        _ = try AgentFile.open(path, location: Self.shop, instance: Reference(unchecked: "0123"))
+        #expect(try order() == .reservation(Self.order(2)))
         #expect(try Self.buyers(in: disk.path) == Set(stride(from: 0, to: 200, by: 2)))
+        // Release 0.3.0 has the table, and schema 1.
+        try Connection(path: path, mode: .write, busyMilliseconds: 0).execute(
+            "PRAGMA user_version = 1"
+        )
+        try disk.fill()
+        #expect(try order() == .reservation(Self.order(2)))
     }
 
     @Test

@@ -171,34 +171,4 @@ struct ReprovisioningTests {
         #expect(try instance(in: path) == old)
         #expect(try await reprovision(path).agent.epoch == 2)
     }
-
-    @Test(
-        "A reprovisioning that an earlier release left unfinished is completed without starting another epoch",
-        arguments: [false, true]
-    )
-    func earlierRelease(hasMovedOldDirectory: Bool) async throws {
-        let folder = try TemporaryDirectory()
-        let path = folder.path("store")
-        _ = try instance(in: hasMovedOldDirectory ? path + ".old-1" : path)
-        let registered = registry.takeOver(try instance(in: path + ".next"))
-        #expect(try await reprovision(path).agent == registered)
-        #expect(try instance(in: path) == registered.instance)
-        #expect(!FileManager.default.fileExists(atPath: path + ".next"))
-        #expect(try await reprovision(path).agent.epoch == registered.epoch + 1)
-    }
-
-    @Test("Reprovisioning leaves a sibling .next database alone if an agent has run on it")
-    func usedSibling() async throws {
-        let folder = try TemporaryDirectory()
-        let path = folder.path("store")
-        let used = try instance(in: path + ".next")
-        do {
-            let rows = try SQLiteAgentRows(unchecked: path + ".next/agent.sqlite")
-            var head = try rows.head()
-            head.epoch = 2
-            try rows.put(.head(head), .head)
-        }
-        #expect(try await reprovision(path).agent.instance != used)
-        #expect(try instance(in: path + ".next") == used)
-    }
 }

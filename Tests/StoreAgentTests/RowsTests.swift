@@ -144,11 +144,11 @@ struct RowsTests {
         #expect(program?.message.contains("is not a store agent's database") == true)
 
         try Connection(path: folder.file(), mode: .write, busyMilliseconds: 0)
-            .execute("PRAGMA user_version = 2")
+            .execute("PRAGMA user_version = 3")
         let version = #expect(throws: DatabaseError.self) { _ = try Self.open(folder) }
         #expect(
             version?.message.contains(
-                "has schema version 2, but this release supports only version 1"
+                "has schema version 3, but this release supports only versions up to 2"
             ) == true
         )
     }

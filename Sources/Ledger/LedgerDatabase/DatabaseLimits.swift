@@ -28,7 +28,7 @@ package struct DatabaseLimits: Equatable, Sendable {
     package var identitiesPendingFraction = 8
     /// The minimum limit on identity entries that one write batch merges; a large batch may merge twice what it adds.
     package var identitiesMergedMin = 8_192
-    /// The number of journal rows whose requests one transaction of the ``IndexCompletion`` sorts in memory.
+    /// The number of journal rows whose requests one transaction of the ``Migration`` sorts in memory.
     package var completedRows: UInt64 = 4 << 20
     /// The maximum size of the Bloom filter of known identifiers; at this size, its false positives increase.
     package var filterBytesMax = 512 << 20

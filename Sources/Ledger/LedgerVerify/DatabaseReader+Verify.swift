@@ -21,13 +21,7 @@ extension DatabaseReader {
                 progress: progress,
                 isCancelled: isCancelled
             )
-            // A file that an older release wrote last is sure to index only the requests of its last day.
-            let dayAgo = header.logTime.earlier(by: LedgerLimits.answerRetentionMin)
-            // Finding that day fails if a row is missing, which can be ignored here because the walk reports that row.
-            let unindexed =
-                try IndexedRequests.forgottenRows(in: connection, at: header.position)
-                ?? (try? rows.rows(through: dayAgo, of: header.journalSequence)) ?? 0
-            let forgotten = max(unindexed, walk.cut)
+            let forgotten = max(try IndexedRequests(connection).forgottenRows(), walk.cut)
             // The walk reports an unreadable retention record, so use the default here.
             let horizon = ((try? rows.retention()) ?? Retention()).horizon
             let extractor = try IndexTermExtractor(reader.hasher, rows)

@@ -5,8 +5,6 @@ import SQLiteSupport
 /// Checks the tables of recipients and unpaid orders, which the digest doesn't cover.
 extension VerifyWalk {
     func checkOrderTables(_ check: inout LedgerCheck) throws(DatabaseError) {
-        // An older release's backup lacks the tables.
-        guard try connection.hasTable("unpaid_order") else { return }
         beginPhase()
         let unpaid = try connection.prepare("SELECT reservation, pay_by FROM unpaid_order")
         while try unpaid.step() {

@@ -125,7 +125,7 @@ package final class BackupFile {
 }
 
 extension BackupFile {
-    /// Unpacks the backup into a temporary directory, and checks every invariant of its ledger.
+    /// Unpacks the backup into a temporary directory, migrates it there, and checks every invariant of its ledger.
     ///
     /// Returns the verification report, and the volumes that the database refers to.
     package func check() throws -> (report: VerifyReport, volumes: [Volume]) {
@@ -135,7 +135,8 @@ extension BackupFile {
         try unpack(to: file.path)
         do throws(DatabaseError) {
             _ = try file.verifyImmutable()
-            let reader = try file.openSnapshotReader()
+            try file.prepare()
+            let reader = try file.openReader()
             return (try reader.verify(), try reader.sealedVolumes())
         } catch {
             throw CommandFailure("\(error)")

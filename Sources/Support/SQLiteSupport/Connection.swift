@@ -150,13 +150,6 @@ package final class Connection {
         return statement.integer(0)
     }
 
-    /// Returns whether the database has a table with this name.
-    package func hasTable(_ name: String) throws(DatabaseError) -> Bool {
-        let statement = try prepare("SELECT 1 FROM sqlite_schema WHERE name = ?1")
-        statement.bind(1, name)
-        return try statement.step()
-    }
-
     /// Returns the size of the database, including its free pages.
     package func databaseBytes() throws(DatabaseError) -> Int {
         Int(try integer("PRAGMA page_size") * integer("PRAGMA page_count"))
@@ -183,6 +176,19 @@ package final class Connection {
         guard log?.pointee.pMethods?.pointee.xSync(log, SQLITE_SYNC_NORMAL) == SQLITE_OK else {
             throw FileOperations.failure("fsync", path + "-wal")
         }
+    }
+
+    /// Returns the number of committed frames in the write-ahead log; the caller must be in a write transaction.
+    ///
+    /// It is the field `mxFrame` of the log's index, which https://www.sqlite.org/walformat.html describes.
+    package func logFrames() throws(DatabaseError) -> Int {
+        let (regionBytes, fieldOffset): (Int32, Int) = (32_768, 16)
+        var file: UnsafeMutablePointer<sqlite3_file>?
+        sqlite3_file_control(handle, "main", SQLITE_FCNTL_FILE_POINTER, &file)
+        var index: UnsafeMutableRawPointer?
+        _ = file?.pointee.pMethods?.pointee.xShmMap(file, 0, regionBytes, 0, &index)
+        guard let index else { throw DatabaseError(.io, "\(path)-shm can't be read") }
+        return Int(index.load(fromByteOffset: fieldOffset, as: UInt32.self))
     }
 
     /// Makes SQLite delete the write-ahead log when this connection closes, if it is the database's last connection.

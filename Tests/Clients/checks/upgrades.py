@@ -61,6 +61,8 @@ def has_the_purchasing_costs_and_orders(cluster, work, *at):
 
 def the_data_that_the_release_stored_opens_whole(cluster):
     work = unpacked(cluster, "released")
+    database = [work / "data/n1" / name for name in ("ledger.sqlite", "ledger.sqlite-wal")]
+    stored = [file.read_bytes() for file in database]
     # Of a stopped node, since holds expire as soon as it runs.
     for what in ("items", "locations", "offers", "stock", "reservations", "journal"):
         rows, _ = exported(cluster, what, "--data", work / "data/n1")
@@ -68,11 +70,22 @@ def the_data_that_the_release_stored_opens_whole(cluster):
             # The agent was heard of once more between the exports and the kill.
             assert rows.pop()["kind"] == "SUBMIT_FACTS"
         holds_what(work / f"{what}.csv", rows)
+    assert [file.read_bytes() for file in database] == stored, "an export has changed the node's database"
+    # Without its database, n3 is as far behind as a follower can be: it must apply every old entry again.
+    for file in (work / "data/n3").glob("*ledger.sqlite*"):
+        file.unlink()
     old = Cluster(cluster.binary, work / "data")
+    *early, late = old.nodes
     nodes = ("--node", ",".join(f"127.0.0.1:{node.rpc_port}" for node in old.nodes))
     try:
         cluster_id = json.loads((work / "status.json").read_text())["clusterID"] if RELEASE == "0.1.0" else CLUSTER_ID_OF_0_2_0
-        old.start(lambda node: ("--cluster-id", cluster_id, *OPEN))
+        for node in early:
+            node.start(old.binary, old.members, settings=("--cluster-id", cluster_id, *OPEN))
+        for node in early:
+            old.wait_ready(node, 30)
+        run(old, "location", "upsert", "missed", "--name", "Missed by n3", "--node", f"127.0.0.1:{early[0].rpc_port}")
+        late.start(old.binary, old.members, settings=("--cluster-id", cluster_id, *OPEN))
+        old.wait_ready(late, 30)
         if RELEASE != "0.1.0":
             assert run(old, "access", "list", *nodes)["grants"] == json.loads((work / "access.json").read_text())["grants"]
         has_the_purchasing_costs_and_orders(old, work, *nodes)
@@ -80,9 +93,11 @@ def the_data_that_the_release_stored_opens_whole(cluster):
             eventually(lambda: agents.has_told_all(till), 60, "the agent has told its sales")
         holds_what(work / "stock-after-agent.csv", exported(old, "stock", *nodes)[0], ("sku", "location", "book"))
         assert run(old, "cluster", "verify", *nodes)["isWell"]
+        assert "installed a snapshot" not in late.log
     finally:
         for node in old.nodes:
-            kill(node)
+            if node.process:
+                kill(node)
         for one in old.reserved:
             one.close()
 
@@ -90,6 +105,7 @@ def the_data_that_the_release_stored_opens_whole(cluster):
 def the_backup_and_archive_that_the_release_stored_are_restored(cluster):
     work = unpacked(cluster, "released-backup")
     folder = work / "data/backups"
+    run(cluster, "backup", "verify", next(folder.glob("*.backup")))
     with founded(cluster, folder.parent, "r1", lambda new: restore(cluster, folder, "r1", peer=new.peer), settings=OPEN) as node:
         at = ("--node", f"127.0.0.1:{node.rpc_port}")
         for what in ("items", "locations", "offers", "stock", "reservations"):

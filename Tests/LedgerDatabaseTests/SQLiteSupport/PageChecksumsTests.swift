@@ -149,11 +149,14 @@ import Threads
         #expect(try scrubber()?.isDamage == true)
     }
 
-    @Test func `a checkpoint refuses to copy a damaged page from the write-ahead log`() throws {
+    @Test(arguments: [false, true])
+    func `a checkpoint refuses to copy a damaged page from the write-ahead log`(
+        isFirstTransaction: Bool
+    ) throws {
         try file.prepare()
         // Starts a new log, so that its last bytes belong to a frame that is in use.
         try file.settle()
-        try file.openForWriting().execute("CREATE TABLE earlier (value)")
+        if !isFirstTransaction { try file.openForWriting().execute("CREATE TABLE earlier (value)") }
         let checkpoint = try Checkpoint(file)
         try fill(file)
         try flip(file.logPath, at: try bytes(file.logPath).count - 9)

@@ -157,6 +157,15 @@ struct OrderShop {
         while archiving, try twin.keep(reader) {}
     }
 
+    /// Leaves the file as 0.2.0 would have, without the tables that the migration fills.
+    func forgetMigration() throws {
+        for table in [
+            "indexed_requests", "old_receipt", "recipient", "recipient_text", "recipient_free",
+        ] {
+            try twin.writer.connection.execute("DROP TABLE \(table)")
+        }
+    }
+
     /// Stores the first entry of feature version 9.
     mutating func adoptStoreLinks() throws {
         featureVersion = .newest
@@ -165,15 +174,19 @@ struct OrderShop {
         try twin.settle()
     }
 
-    /// Runs the upgrade of old rows, and stops it after `steps` tasks; returns false if it was stopped.
+    /// Runs the redaction of old rows, and stops it after `steps` tasks; returns false if it was stopped.
     @discardableResult
-    func upgrade(steps: Int = .max) throws -> Bool {
+    func upgrade(steps: Int = .max, areAllMigrated: Bool = true) throws -> Bool {
         var left = steps
-        let upgrade = OldRowUpgrade(reader: reader) { [twin] task throws(DatabaseError) in
-            guard left > 0 else { throw DatabaseError(.cancelled, "the test stops here") }
-            left -= 1
-            try twin.writer.perform(task)
-        }
+        let upgrade = OldRowRedaction(
+            reader: reader,
+            perform: { [twin] task throws(DatabaseError) in
+                guard left > 0 else { throw DatabaseError(.cancelled, "the test stops here") }
+                left -= 1
+                try twin.writer.perform(task)
+            },
+            areAllMigrated: areAllMigrated
+        )
         do {
             try upgrade.run()
             return true

@@ -26,7 +26,7 @@ extension Twin {
     /// Runs one step of ``VolumeManager``'s archiving, and returns false if there was nothing to do.
     @discardableResult
     func keep(_ reader: DatabaseReader) throws -> Bool {
-        if try reader.rows.cut().sequence < reader.rows.volumes?.last()?.end.sequence ?? 0 {
+        if try reader.rows.cut().sequence < reader.rows.volumes.last()?.end.sequence ?? 0 {
             try writer.perform(.cut)
             return true
         }

@@ -82,7 +82,7 @@ public enum FactPayload {
 }
 
 extension ProtoFactPayload {
-    /// The oldest version that has all of the payload's fields, so that older nodes can read as many facts as possible.
+    /// The oldest version that has all of the payload's fields, which the fact's hash covers.
     fileprivate var version: UInt32 {
         switch what {
         case _ where measured: FactPayload.measuredVersion

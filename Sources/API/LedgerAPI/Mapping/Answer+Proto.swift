@@ -51,7 +51,7 @@ extension ProtoAnswer {
             allotments.epoch = epoch
             allotments.allotments = views.map(ProtoAllotment.init)
         case .done: done = ProtoDone()
-        // Clients of 0.2.0 can't read a journal row whose result is unknown, so the result of the next three is `done`.
+        // The next three have fields of their own, beside the result `done`.
         case .erased(let orders):
             done = ProtoDone()
             erasedOrders = orders.map(\.text)

@@ -28,7 +28,7 @@ extension EstoqueClient {
         return ReadResult(settings, answer.stamp)
     }
 
-    /// Returns the settings, or empty ones from a store's agent or a node of 0.3.0, which don't have the method.
+    /// Returns the settings, or empty ones from a server that lacks the method, as a store's agent does.
     package func settingsIfServed(
         _ consistency: ReadConsistency,
         timeout: Duration? = nil

@@ -29,16 +29,19 @@ package struct DatabaseFile: Sendable {
         self.checksumVFS = checksumVFS
     }
 
-    /// Creates the file if necessary, checks that it is this cluster's database, and returns its header.
+    /// Creates the file if necessary, checks that it is this cluster's database, migrates it and returns its header.
     ///
-    /// With `verifying`, SQLite first checks the whole file for corruption. The node replays the Raft log from after
-    /// the header's position.
+    /// With `verifying`, SQLite first checks the whole file for corruption. Without `migrating`, an older release's
+    /// file stays as it is, and may only be copied. The node replays the Raft log from after the header's position.
     @discardableResult
-    package func prepare(verifying: Bool = false) throws(DatabaseError) -> DatabaseHeader {
+    package func prepare(
+        verifying: Bool = false,
+        migrating: Bool = true
+    ) throws(DatabaseError) -> DatabaseHeader {
         let connection = try openForWriting(user: "preparation")
         try check(connection)
         if verifying { try quickCheck(connection) }
-        try IndexCompletion.run(on: connection, of: self)
+        if migrating { try Migration.run(on: connection, of: self) }
         return try DatabaseHeader.read(connection)
     }
 
@@ -60,7 +63,7 @@ package struct DatabaseFile: Sendable {
     /// Opens a read-only connection for queries on another thread.
     package func openReader() throws(DatabaseError) -> DatabaseReader {
         let connection = try openForReading(cacheBytes: limits.readCacheBytes)
-        try check(connection, mayMigrate: false)
+        try check(connection)
         return try DatabaseReader(connection, to: self)
     }
 
@@ -110,11 +113,8 @@ package struct DatabaseFile: Sendable {
         return connection
     }
 
-    /// Creates the tables in an empty file, migrates an older schema, and rejects a file that isn't this cluster's.
-    func check(
-        _ connection: Connection,
-        mayMigrate: Bool = true
-    ) throws(DatabaseError) {
+    /// Creates the tables in an empty file, and rejects a file that isn't this cluster's.
+    func check(_ connection: Connection) throws(DatabaseError) {
         try requireSearch(connection)
         let application = try connection.integer("PRAGMA application_id")
         let version = try connection.integer("PRAGMA user_version")
@@ -125,27 +125,6 @@ package struct DatabaseFile: Sendable {
         }
         try requireLedgerDatabase(connection)
         try requireOwner(try DatabaseHeader.readWithOwner(connection).cluster)
-        if version < Schema.version {
-            guard mayMigrate else { throw unknown(schema: version) }
-            try migrate(connection)
-        }
-        if mayMigrate { try connection.execute(Schema.additions) }
-    }
-
-    /// Migrates an older schema to the current one in a single transaction.
-    private func migrate(_ connection: Connection) throws(DatabaseError) {
-        try connection.transaction { () throws(DatabaseError) in
-            // Check again, because another thread may have migrated the file in the meantime.
-            let version = try connection.integer("PRAGMA user_version")
-            guard version < Schema.version else { return }
-            if version < 4 { try connection.execute(Schema.storeRecords) }
-            try connection.execute(Schema.levelPending)
-            for name in Schema.viewNames {
-                try connection.execute("DROP VIEW IF EXISTS \(name)")
-            }
-            try connection.execute(Schema.views)
-            try connection.execute("PRAGMA user_version = \(Schema.version)")
-        }
     }
 
     /// Throws if the SQLite library lacks FTS5, which item search needs.
@@ -170,19 +149,12 @@ package struct DatabaseFile: Sendable {
             throw DatabaseError(.unrecognizedFile, "\(path) is another program's database")
         }
         let version = try connection.integer("PRAGMA user_version")
-        guard (Schema.oldestVersion...Schema.versionWithVolumes).contains(version) else {
-            throw unknown(schema: version)
+        guard (Schema.oldestVersion...Schema.version).contains(version) else {
+            throw DatabaseError(
+                .unknownSchema,
+                "\(path) has schema \(version), which this release can't use; its newest schema is \(Schema.version)"
+            )
         }
-    }
-
-    private func unknown(schema version: Int64) -> DatabaseError {
-        DatabaseError(
-            .unknownSchema,
-            """
-            \(path) has schema \(version), which this release can't use; its newest schema is \
-            \(Schema.versionWithVolumes)
-            """
-        )
     }
 
     /// Throws if the database belongs to another cluster.

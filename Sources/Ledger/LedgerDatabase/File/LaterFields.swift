@@ -3,7 +3,7 @@ package import SQLiteSupport
 
 /// Stores the item fields that were added after the first feature version, with one row per value.
 ///
-/// A new field therefore needs no migration, and older releases can still open the file.
+/// A new field therefore needs no migration.
 package final class LaterFields {
     static let schema = """
         CREATE TABLE IF NOT EXISTS item_field (
@@ -25,9 +25,7 @@ package final class LaterFields {
     private let insert: Statement
     private let delete: Statement
 
-    /// Returns nil if the table is missing, as in an older release's database that is opened read-only.
-    init?(_ connection: Connection) throws(DatabaseError) {
-        guard try connection.hasTable("item_field") else { return nil }
+    init(_ connection: Connection) throws(DatabaseError) {
         self.connection = connection
         byItem = try connection.prepare(
             "SELECT name, value FROM item_field WHERE item = ?1 ORDER BY name, place"
@@ -117,6 +115,6 @@ package final class LaterFields {
 extension DatabaseReader {
     /// Reads the measures of all items that are not sold by the piece.
     package func measures() throws(DatabaseError) -> Measures {
-        try rows.laterFields?.measures() ?? Measures()
+        try rows.laterFields.measures()
     }
 }

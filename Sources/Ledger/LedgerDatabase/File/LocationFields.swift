@@ -21,15 +21,14 @@ package final class LocationFields {
     private let connection: Connection
     private let select: Statement
 
-    /// Returns nil if the table is missing, as in an older release's database that is opened read-only.
-    package init?(_ connection: Connection) throws(DatabaseError) {
-        guard try connection.hasTable("location_field") else { return nil }
+    package init(_ connection: Connection) throws(DatabaseError) {
         self.connection = connection
-        var query = "SELECT name, value FROM location_field WHERE location = ?1 AND value <> 0"
-        if try connection.hasTable("location_text") {
-            query += " UNION ALL SELECT name, value FROM location_text WHERE location = ?1"
-        }
-        select = try connection.prepare(query)
+        select = try connection.prepare(
+            """
+            SELECT name, value FROM location_field WHERE location = ?1 AND value <> 0
+            UNION ALL SELECT name, value FROM location_text WHERE location = ?1
+            """
+        )
     }
 
     func read(into location: inout Location) throws(DatabaseError) {

@@ -1,7 +1,4 @@
 extension Schema {
-    /// The names of the views, which a migration drops and creates again.
-    static let viewNames = ["stock", "catalogue", "history", "stores", "conflicts"]
-
     /// Views for people who inspect the database with a SQLite tool; Estoque itself never reads them.
     static let views = """
         CREATE VIEW stock AS

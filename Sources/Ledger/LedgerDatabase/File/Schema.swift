@@ -22,7 +22,7 @@ import Ledger
 /// location_text     the same for locations' texts
 /// recipient, …      the text of orders' recipients: see ``RecipientTables``
 /// unpaid_order      the orders that are cancelled at a certain time unless they are paid
-/// old_rows, …       the upgrade of rows from before feature version 9: see ``OldRows``
+/// old_rows, …       the rows from before feature version 9: see ``OldRows``
 /// item_search       the FTS5 index of item titles, maintained by triggers
 /// trace             the journal index: the rows that concern each level, location or identifier. It is
 ///                   sorted within each segment, with one leaf per row
@@ -34,14 +34,13 @@ import Ledger
 package enum Schema {
     /// The SQLite application id, "ESTQ", which distinguishes the file from other programs' databases.
     static let applicationID: Int64 = 0x4553_5451
-    /// The schema version, which must be raised when the tables or their packed formats change.
-    static let version: Int64 = 5
-    /// The schema version of a database that has sealed a volume.
+    /// The schema version, which rises only if the previous release would misread the file.
     ///
-    /// It locks out older releases, which would mistake the archived rows for lost ones.
-    static let versionWithVolumes: Int64 = 6
-    /// The oldest schema version that can be migrated, which happens when the file is opened for writing.
-    static let oldestVersion: Int64 = 3
+    /// Nodes of two releases send each other this file as a snapshot, and a node refuses a version that it doesn't
+    /// know. So a new table or index goes into ``additions`` instead.
+    static let version: Int64 = 6
+    /// The oldest schema version that a release wrote.
+    static let oldestVersion: Int64 = 5
 
     static let tables = """
         CREATE TABLE meta (
@@ -101,7 +100,11 @@ package enum Schema {
             \(levelColumns)
         ) STRICT;
         CREATE INDEX level_item ON level (item);
-        \(levelPending)
+        CREATE TABLE level_pending (
+            number INTEGER PRIMARY KEY,
+            key INTEGER NOT NULL,
+            \(levelColumns)
+        ) STRICT;
         CREATE TABLE journal (
             sequence INTEGER PRIMARY KEY,
             position INTEGER NOT NULL,
@@ -123,7 +126,14 @@ package enum Schema {
             key INTEGER PRIMARY KEY,
             body BLOB NOT NULL
         ) STRICT;
-        \(storeRecords)
+        CREATE TABLE store_record (
+            kind INTEGER NOT NULL,
+            place INTEGER NOT NULL,
+            sequence INTEGER NOT NULL,
+            line INTEGER NOT NULL,
+            body BLOB NOT NULL,
+            PRIMARY KEY (kind, place, sequence, line)
+        ) STRICT, WITHOUT ROWID;
         CREATE TABLE hold (
             chunk INTEGER PRIMARY KEY,
             entries BLOB NOT NULL
@@ -164,28 +174,7 @@ package enum Schema {
         version INTEGER NOT NULL
         """
 
-    /// The table of level changes, added in version 5; appending to it is cheaper than updating scattered rows.
-    static let levelPending = """
-        CREATE TABLE level_pending (
-            number INTEGER PRIMARY KEY,
-            key INTEGER NOT NULL,
-            \(levelColumns)
-        ) STRICT;
-        """
-
-    /// The table of store records, added in version 4; its key keeps one store's records of each kind adjacent.
-    static let storeRecords = """
-        CREATE TABLE store_record (
-            kind INTEGER NOT NULL,
-            place INTEGER NOT NULL,
-            sequence INTEGER NOT NULL,
-            line INTEGER NOT NULL,
-            body BLOB NOT NULL,
-            PRIMARY KEY (kind, place, sequence, line)
-        ) STRICT, WITHOUT ROWID;
-        """
-
-    /// Tables and indexes that older releases don't need, and that are created whenever a file is opened for writing.
+    /// Tables and indexes that a file of an older release may lack, and that the ``Migration`` adds.
     ///
     /// `offer_item` indexes the lower half of an offer's key, which is the item. `journal_transfer` is a partial index
     /// of the few rows that create transfers, and `level_sold_out` is one of the levels that have nothing to sell.

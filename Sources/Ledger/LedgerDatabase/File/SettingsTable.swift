@@ -3,7 +3,7 @@ package import SQLiteSupport
 
 /// The table `settings`, whose one row is the record of the ``LedgerSettings``.
 ///
-/// It is empty until a setting is made. A file of an older release lacks it until it is opened for writing.
+/// It is empty until a setting is made.
 enum SettingsTable {
     static let schema = """
         CREATE TABLE IF NOT EXISTS settings (id INTEGER PRIMARY KEY CHECK (id = 1), body BLOB NOT NULL) STRICT;
@@ -11,7 +11,6 @@ enum SettingsTable {
 
     /// Returns the record, or nil if no setting was ever made.
     static func read(_ connection: Connection) throws(DatabaseError) -> StoreRecord? {
-        guard try connection.hasTable("settings") else { return nil }
         let row = try connection.prepare("SELECT body FROM settings")
         guard try row.step() else { return nil }
         return try StoreRecordColumns.record(row, 0, .settings)
@@ -29,12 +28,13 @@ enum SettingsTable {
 extension StoreRecordColumns {
     /// Returns a query for all store records in the order of their keys, from every table that has some.
     package static func selectAll(_ connection: Connection) throws(DatabaseError) -> Statement {
-        var query = "SELECT \(names) FROM store_record"
-        if try connection.hasTable("settings") {
-            query +=
-                " UNION ALL SELECT \(StoreRecordKey.Kind.settings.rawValue), 0, 0, 0, body FROM settings"
-        }
-        return try connection.prepare(query + " ORDER BY 1, 2, 3, 4")
+        try connection.prepare(
+            """
+            SELECT \(names) FROM store_record
+            UNION ALL SELECT \(StoreRecordKey.Kind.settings.rawValue), 0, 0, 0, body FROM settings
+            ORDER BY 1, 2, 3, 4
+            """
+        )
     }
 }
 

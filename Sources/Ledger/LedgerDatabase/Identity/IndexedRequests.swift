@@ -1,10 +1,10 @@
-package import Ledger
+import Ledger
 package import SQLiteSupport
 
 /// The row of `indexed_requests`, which says for which journal rows the identity index has the request.
 ///
 /// Every transaction copies the header's position into the row. Releases up to 0.3.0 don't, and they drop a request's
-/// entry after a day. So a different position shows that the index must be completed; see ``IndexCompletion``.
+/// entry after a day. So a different position shows that the index must be completed; see ``Migration``.
 package final class IndexedRequests {
     static let schema = """
         CREATE TABLE IF NOT EXISTS indexed_requests (
@@ -18,7 +18,7 @@ package final class IndexedRequests {
     private let read: Statement
     private let move: Statement
 
-    init(_ connection: Connection) throws(DatabaseError) {
+    package init(_ connection: Connection) throws(DatabaseError) {
         self.connection = connection
         read = try connection.prepare("SELECT position, forgotten FROM indexed_requests")
         move = try connection.prepare(
@@ -26,19 +26,13 @@ package final class IndexedRequests {
         )
     }
 
-    /// Returns the last row whose request the index may lack, or nil if an older release wrote the file last.
-    package static func forgottenRows(
-        in connection: Connection,
-        at position: Position
-    ) throws(DatabaseError) -> UInt64? {
-        guard try connection.hasTable("indexed_requests"),
-            let row = try IndexedRequests(connection).row(), row.position == position
-        else { return nil }
-        return row.forgotten
+    /// Whether this release wrote the file last, given the position in the file's header.
+    func isCurrent(at position: Position) throws(DatabaseError) -> Bool {
+        try row()?.position == position
     }
 
     /// Returns the last journal row whose request the index may lack, because its volume is dropped or missing.
-    func forgottenRows() throws(DatabaseError) -> UInt64 { try row()?.forgotten ?? 0 }
+    package func forgottenRows() throws(DatabaseError) -> UInt64 { try row()?.forgotten ?? 0 }
 
     func advance(from previous: Position, to position: Position) throws(DatabaseError) {
         move.bind(1, previous.rawValue)

@@ -28,7 +28,7 @@ extension SQLiteLedgerState {
         case .request, .expiry, .fact, .cure: break
         }
         try indexStore(of: row)
-        // An older release would take these entries for damage, so they begin where a downgrade is ruled out.
+        // The receipts of ``OldRows`` are in a table instead, because the index of an old volume never changes.
         if row.kind != .reserve, lastOldRow != nil, let receipt = row.receipt {
             addTerm(IndexTerm(hash: hasher.hash(receipt)), sequence)
         }

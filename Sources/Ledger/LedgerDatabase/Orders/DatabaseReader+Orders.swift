@@ -1,11 +1,11 @@
 package import Ledger
 package import SQLiteSupport
 
-/// Reads recipients and unpaid orders; the results don't depend on how far the ``OldRowUpgrade`` has come.
+/// Reads recipients and unpaid orders.
 extension DatabaseReader {
     /// Returns an order's entry in the table of recipients.
     package func recipient(of order: ReservationID) throws(DatabaseError) -> RecipientStatus {
-        try rows.recipients?.status(of: order) ?? .unknown
+        try rows.recipients.status(of: order)
     }
 
     /// Returns the recipient to show for an order that was read from the journal, redacted if it was erased.
@@ -25,18 +25,9 @@ extension DatabaseReader {
         whoseRecipient matches: (Recipient) -> Bool
     ) throws(DatabaseError) -> [ReservationID] {
         try snapshot { (reader) throws(DatabaseError) in
-            var found: Set<ReservationID> = []
-            try rows.recipients?.visitAll { if matches($1) { found.insert($0) } }
-            func add(_ row: JournalRow) throws(DatabaseError) {
-                for order in row.ordersWithRecipient {
-                    guard let text = order.recipient, !text.isRedacted, matches(text),
-                        try recipient(of: order.id) == .unknown
-                    else { continue }
-                    found.insert(order.id)
-                }
-            }
-            try forEachUnreadRow(where: { JournalRow.mayHaveRecipient($0) }, add)
-            for volume in try unreadVolumes() { try forEachRow(in: volume, add) }
+            try requireOldRowsListed()
+            var found: [ReservationID] = []
+            try rows.recipients.visitAll { if matches($1) { found.append($0) } }
             return found.sorted { $0.text < $1.text }
         }
     }
@@ -75,8 +66,7 @@ extension DatabaseReader {
     /// Returns some of the orders that are still in the table of recipients, although all their rows were dropped.
     func droppedOrders() throws(DatabaseError) -> [ReservationID] {
         // An unread row may show that its order was reopened later, and must then find the tombstone.
-        guard try rows.oldRows()?.isJournalRead == true else { return [] }
-        let tombstones = try unreadVolumes().isEmpty ? "" : "AND NOT is_erased"
+        let tombstones = try unlistedVolume() == nil ? "" : "AND NOT is_erased"
         return try orders(
             "FROM recipient WHERE closed_at IS NOT NULL AND last_row <= ?1 \(tombstones)",
             min(try archive.dropped(), try rows.cut().sequence),
@@ -89,7 +79,6 @@ extension DatabaseReader {
         _ bound: UInt64,
         limit: Int
     ) throws(DatabaseError) -> [ReservationID] {
-        guard rows.recipients != nil else { return [] }
         let statement = try connection.prepare("SELECT reservation \(clauses) LIMIT ?2")
         statement.bind(1, Int64(clamping: bound))
         statement.bind(2, Int64(limit))

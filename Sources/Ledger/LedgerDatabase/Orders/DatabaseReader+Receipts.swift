@@ -57,19 +57,15 @@ extension DatabaseReader {
 
     /// Searches the rows of older releases, whose receipts the journal index lacks.
     private func oldRows(withReceipt receipt: Reference) throws(DatabaseError) -> [JournalRow] {
-        var found: [UInt64: JournalRow] = [:]
-        func add(_ row: JournalRow) { if row.receipt == receipt { found[row.sequence] = row } }
+        var found: [JournalRow] = []
         for sequence in try oldReceipts(hasher.hash(receipt)) {
             do {
-                add(try anyRow(sequence))
+                if case let row = try anyRow(sequence), row.receipt == receipt { found.append(row) }
             } catch {
                 guard error.code == .notKept else { throw error }
             }
         }
-        // The first byte is the row's format, and only format 2 has a payment.
-        try forEachUnreadRow(where: { $0.byteCount > 0 && $0.unsafeLoad(as: UInt8.self) == 2 }, add)
-        guard found.isEmpty else { return Array(found.values) }
-        for volume in try unreadVolumes() where found.isEmpty { try forEachRow(in: volume, add) }
-        return Array(found.values)
+        if found.isEmpty { try requireOldRowsListed() }
+        return found
     }
 }

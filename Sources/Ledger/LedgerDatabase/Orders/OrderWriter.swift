@@ -46,10 +46,7 @@ final class OrderWriter {
     private let unpaidDelete: Statement
 
     init(_ rows: RowReader) throws(DatabaseError) {
-        guard let tables = rows.recipients else {
-            preconditionFailure("opening a database for writing creates all of its tables")
-        }
-        self.tables = tables
+        tables = rows.recipients
         connection = rows.connection
         entryReplace = try connection.prepare("REPLACE INTO recipient VALUES (?1, ?2, ?3, ?4, ?5)")
         slotAppend = try connection.prepare(

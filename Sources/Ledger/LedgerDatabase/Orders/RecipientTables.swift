@@ -4,7 +4,7 @@ import SQLiteSupport
 
 /// What the database knows about the recipient of an order.
 package enum RecipientStatus: Equatable, Sendable {
-    /// The order has no recipient, its rows were dropped, or its text is still in rows of an older release.
+    /// The order has no recipient, or its rows were dropped.
     case unknown
     case erased
     case stored(Recipient)
@@ -58,9 +58,7 @@ final class RecipientTables {
     private let entryByOrder: Statement
     private let textBySlot: Statement
 
-    /// Returns nil if the tables are missing, as in an older release's database that is opened read-only.
-    init?(_ connection: Connection) throws(DatabaseError) {
-        guard try connection.hasTable("recipient_free") else { return nil }
+    init(_ connection: Connection) throws(DatabaseError) {
         self.connection = connection
         entryByOrder = try connection.prepare(
             "SELECT slot, is_erased, closed_at, last_row FROM recipient WHERE reservation = ?1"

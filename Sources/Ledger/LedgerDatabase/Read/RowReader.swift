@@ -6,10 +6,10 @@ package import SQLiteSupport
 /// Outside a read transaction, each read sees everything that was committed before it began.
 package final class RowReader {
     let connection: Connection
-    package let laterFields: LaterFields?
-    package let locationFields: LocationFields?
-    package let volumes: VolumeTables?
-    let recipients: RecipientTables?
+    package let laterFields: LaterFields
+    package let locationFields: LocationFields
+    package let volumes: VolumeTables
+    let recipients: RecipientTables
     private let begin: Statement
     private let end: Statement
     private let itemKeyBySKU: Statement
@@ -100,20 +100,6 @@ package final class RowReader {
         precondition(!connection.isInTransaction, "rolling back must end the read transaction")
     }
 
-    /// Binary-searches for the last journal row at or before `time`, but returns at least the last archived row.
-    package func rows(through time: LogTime, of last: UInt64) throws(DatabaseError) -> UInt64 {
-        var low = try cut().sequence
-        var high = last
-        while low < high {
-            let middle = low + (high - low + 1) / 2
-            guard let point = try journalPoint(middle) else {
-                throw DatabaseError(.corrupt, "journal row \(middle) is missing")
-            }
-            if point.logTime <= time { low = middle } else { high = middle - 1 }
-        }
-        return low
-    }
-
     // MARK: Catalogue
 
     func itemKey(_ sku: SKU) throws(DatabaseError) -> ItemKey? {
@@ -144,7 +130,7 @@ package final class RowReader {
     /// Builds an item from the statement's current row, and loads its attributes and later fields.
     package func item(_ key: ItemKey, in row: Statement) throws(DatabaseError) -> Item {
         var item = try ItemColumns.item(row, attributes: try attributes(key))
-        try laterFields?.read(into: &item, key)
+        try laterFields.read(into: &item, key)
         return item
     }
 

@@ -1,7 +1,8 @@
+import Ledger
 package import SQLiteSupport
 
 extension DatabaseFile {
-    /// Assigns a closed database to this cluster and rewrites its header, leaving a single file that is synced to disk.
+    /// Migrates a closed database, assigns it to this cluster and rewrites its header, leaving one synced file.
     package func adopt(
         _ change: (inout DatabaseHeader) throws(DatabaseError) -> Void
     ) throws(DatabaseError) {
@@ -16,10 +17,13 @@ extension DatabaseFile {
     ) throws(DatabaseError) {
         let connection = try openForWriting(user: "adoption")
         try requireLedgerDatabase(connection)
+        try Migration.run(on: connection, of: self)
         var header = try DatabaseHeader.read(connection)
+        let previous = header.ledger.position
         try change(&header)
         let statement = try connection.prepare(DatabaseHeader.update)
         header.bind(to: statement, cluster: cluster)
         try statement.run()
+        try IndexedRequests(connection).advance(from: previous, to: header.ledger.position)
     }
 }

@@ -19,7 +19,7 @@ extension DatabaseFile {
     package func openSnapshotReader() throws(DatabaseError) -> DatabaseReader {
         let connection = try Connection(immutable: path)
         try connection.execute("PRAGMA cache_size = -4096")
-        try check(connection, mayMigrate: false)
+        try check(connection)
         return try DatabaseReader(connection, to: self)
     }
 

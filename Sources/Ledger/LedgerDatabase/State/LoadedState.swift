@@ -41,7 +41,7 @@ struct LoadedState {
             )
             let catalogue = (
                 try Self.online(connection), forgotten,
-                try rows.laterFields?.measures() ?? Measures()
+                try rows.laterFields.measures()
             )
             let changed = try Self.changedLevels(connection)
             let bounds = (cut, try rows.oldRows()?.last)

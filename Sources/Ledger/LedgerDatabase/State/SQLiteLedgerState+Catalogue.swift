@@ -14,7 +14,7 @@ extension SQLiteLedgerState {
 
     package mutating func lastHolder(of code: ItemCode) throws(DatabaseError) -> ItemKey? {
         if let key = holders.find(code) { return key }
-        return try reader.laterFields?.holder(of: code)
+        return try reader.laterFields.holder(of: code)
     }
 
     package mutating func item(_ key: ItemKey) throws(DatabaseError) -> Item? {

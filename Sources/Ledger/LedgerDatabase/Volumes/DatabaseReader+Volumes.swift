@@ -32,7 +32,7 @@ extension DatabaseReader {
             report.rowsCut = try rows.cut().sequence
             report.rowsLive = header.journalSequence - report.rowsCut
             report.directory = archive.directory
-            let sealed = try rows.volumes?.all() ?? []
+            let sealed = try rows.volumes.all()
             guard !sealed.isEmpty else { return (report, header.position) }
             let dropped = try archive.dropped()
             let names = try archive.names()
@@ -46,7 +46,7 @@ extension DatabaseReader {
 
     /// Every volume that this database has sealed, oldest first, whether its file exists or not.
     package func sealedVolumes() throws(DatabaseError) -> [Volume] {
-        try rows.volumes?.all().map(\.volume) ?? []
+        try rows.volumes.all().map(\.volume)
     }
 
     /// Returns the final state of a retired document, or nil if none is found or its rows were dropped.
@@ -223,7 +223,7 @@ extension DatabaseReader {
     }
 
     private func sealed(with sequence: UInt64) throws(DatabaseError) -> SealedVolume {
-        guard let sealed = try rows.volumes?.volume(with: sequence) else {
+        guard let sealed = try rows.volumes.volume(with: sequence) else {
             throw DatabaseError(.corrupt, "journal row \(sequence) is missing")
         }
         return sealed

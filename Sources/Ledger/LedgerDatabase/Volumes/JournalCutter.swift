@@ -10,20 +10,19 @@ struct JournalCutter {
 
     /// Records a sealed volume in the database; its file must be durable, or have been dropped on purpose.
     func record(_ sealed: SealedVolume) throws(DatabaseError) {
-        let end = try reader.rows.volumes?.last()?.end.sequence ?? 0
+        let end = try reader.rows.volumes.last()?.end.sequence ?? 0
         precondition(sealed.volume.rows.lowerBound == end + 1, "volumes have no gaps")
         let insert = try connection.prepare("INSERT INTO volume VALUES (?1, ?2, ?3, ?4, ?5)")
         Self.bind(sealed.end, insert)
         insert.bind(4, sealed.volume.rows.lowerBound)
         insert.bind(5, sealed.volume.checksum)
         try insert.run()
-        try connection.execute("PRAGMA user_version = \(Schema.versionWithVolumes)")
     }
 
     /// Deletes the next batch of archived rows and advances the cut, always to the end of a log entry.
     func cut() throws(DatabaseError) {
         let cut = try reader.rows.cut().sequence
-        guard let sealed = try reader.rows.volumes?.last()?.end.sequence, cut < sealed else {
+        guard let sealed = try reader.rows.volumes.last()?.end.sequence, cut < sealed else {
             return
         }
         let about = try reader.point(of: min(sealed, cut + reader.limits.cutRows))

@@ -84,6 +84,16 @@ package struct VolumeArchive: Sendable {
     /// Removes a file without waiting for the disk.
     func remove(_ path: String) { writing.later { unlink(path) } }
 
+    /// Deletes a volume and any damaged copy of it, and waits until the deletion is durable.
+    func removeDurably(_ volume: Volume) throws(DatabaseError) {
+        try writing.call { [path = path(volume)] () throws(DatabaseError) in
+            for path in [path, path + ".damaged"] where unlink(path) != 0 && errno != ENOENT {
+                throw FileOperations.failure("unlink", path)
+            }
+            try FileOperations.sync(containing: path)
+        }
+    }
+
     /// Whether a volume whose last row has the time `end` must still be retained.
     func wants(_ end: LogTime, horizon: LogTime) -> Bool {
         days.map { end >= horizon.earlier(by: .days($0)) } ?? true

@@ -4,7 +4,8 @@ import Threads
 
 /// The thread that moves old journal rows into volumes, drops expired volumes and fetches missing ones.
 ///
-/// It also runs the ``OldRowUpgrade``, so that no volume is sealed while its rows are being redacted. It sleeps for as long as it has worked. A step that fails is retried in the next round, and nothing else waits for it.
+/// It also runs the ``OldRowRedaction``, so that no volume is sealed while its rows are being redacted. It
+/// sleeps for as long as it has worked. A step that fails is retried in the next round, and nothing else waits for it.
 package final class VolumeManager: Sendable {
     /// Another node's reply to a request for a chunk of a volume.
     package enum Chunk: Sendable {
@@ -29,11 +30,15 @@ package final class VolumeManager: Sendable {
     private let isStopping = Monitor(false)
     private let thread: PlatformThread
 
+    /// Says from the database's header whether every member has run the ``Migration``.
+    package typealias MigrationCheck = @Sendable (DatabaseHeader) -> Bool
+
     /// Starts the thread; `turn` is this node's rank among the members, by which they take turns to compact.
     package init(
         _ file: DatabaseFile,
         writer: DatabaseWriter,
         turn: Int = 0,
+        areAllMigrated: @escaping MigrationCheck = { _ in true },
         source: @escaping Source,
         report: @escaping Report
     ) {
@@ -41,7 +46,7 @@ package final class VolumeManager: Sendable {
         thread = PlatformThread(name: "store-volumes", priority: .background) {
             let round = Round(file, writer, turn: turn, source, isStopping)
             repeat {
-                round.run(report)
+                round.run(areAllMigrated, report)
             } while round.sleep(.milliseconds(file.limits.volumeRoundMilliseconds))
         }
     }
@@ -77,15 +82,17 @@ package final class VolumeManager: Sendable {
             (self.source, self.isStopping) = (source, isStopping)
         }
 
-        func run(_ report: Report) {
+        func run(_ areAllMigrated: MigrationCheck, _ report: Report) {
             number += 1
             // Ignore a failure to open the database, because the scrubber reports any damage.
             guard let reader = try? file.openReader() else { return }
             var failures: [DatabaseError] = []
             if !file.archive.isReadOnly, file.archive.isLedgerKnown {
-                do throws(DatabaseError) { try upgrade(reader) } catch { failures.append(error) }
+                do throws(DatabaseError) { try redact(reader, areAllMigrated) } catch {
+                    failures.append(error)
+                }
                 guard !isStopping.current else { return }
-                // An upgrade that can't continue must not keep old rows from being archived.
+                // A redaction that can't continue must not keep old rows from being archived.
                 do throws(DatabaseError) { try maintain(reader, report) } catch {
                     failures.append(error)
                 }
@@ -94,12 +101,16 @@ package final class VolumeManager: Sendable {
             report(try? reader.retentionReport().report, failures.last)
         }
 
-        private func upgrade(_ reader: DatabaseReader) throws(DatabaseError) {
-            try OldRowUpgrade(
+        private func redact(
+            _ reader: DatabaseReader,
+            _ areAllMigrated: MigrationCheck
+        ) throws(DatabaseError) {
+            try OldRowRedaction(
                 reader: reader,
                 perform: perform,
                 pause: pause,
-                waitForTurn: waitForTurn
+                waitForTurn: waitForTurn,
+                areAllMigrated: areAllMigrated(try reader.header())
             ).run()
         }
 
@@ -117,7 +128,7 @@ package final class VolumeManager: Sendable {
         ) throws(DatabaseError) {
             let horizon = try reader.rows.retention().horizon
             guard horizon.microseconds > 0 else { return }
-            let sealed = try reader.rows.volumes?.all() ?? []
+            let sealed = try reader.rows.volumes.all()
             try drop(sealed.prefix { !file.archive.wants($0.end.logTime, horizon: horizon) })
             try dropRecipients(reader)
             try forgetRequests(reader)
@@ -156,7 +167,7 @@ package final class VolumeManager: Sendable {
         }
 
         private func cut(_ reader: DatabaseReader) throws(DatabaseError) {
-            while try reader.rows.cut().sequence < reader.rows.volumes?.last()?.end.sequence ?? 0 {
+            while try reader.rows.cut().sequence < reader.rows.volumes.last()?.end.sequence ?? 0 {
                 try perform(.cut)
                 try dropRecipients(reader)
                 try pause()
@@ -176,13 +187,13 @@ package final class VolumeManager: Sendable {
             try perform(.forgetRequests(through: dropped))
         }
 
-        /// Fetches the redacted version of an old volume, which is all that other nodes have after their upgrade.
+        /// Fetches the redacted version of an old volume, which is all that other nodes have after their redaction.
         private func fetchRedacted(
             _ volume: Volume,
             _ reader: DatabaseReader
         ) throws(DatabaseError) -> Bool {
             guard try reader.rows.oldRows() != nil,
-                let redacted = try reader.rows.volumes?.volume(with: volume.rows.upperBound)?
+                let redacted = try reader.rows.volumes.volume(with: volume.rows.upperBound)?
                     .redacted,
                 redacted != volume
             else { return false }

@@ -56,9 +56,7 @@ package final class VolumeTables {
     private let opening: Statement
     private let reopening: Statement
 
-    /// Returns nil if the tables are missing, as in an older release's database that is opened read-only.
-    init?(_ connection: Connection) throws(DatabaseError) {
-        guard try connection.hasTable("reopened") else { return nil }
+    init(_ connection: Connection) throws(DatabaseError) {
         self.connection = connection
         cutRow = try connection.prepare("SELECT sequence, position, log_time FROM journal_cut")
         next = try connection.prepare("SELECT * FROM volume WHERE last >= ?1 ORDER BY last LIMIT 1")
@@ -135,7 +133,7 @@ extension RowReader {
     ///
     /// Rows up to the cut remain in the database only if their document still needs them.
     package func cut() throws(DatabaseError) -> JournalPoint {
-        try volumes?.cut() ?? JournalPoint()
+        try volumes.cut()
     }
 
     /// Whether a journal row is still in the database, given the current cut.

@@ -78,9 +78,9 @@ final class Checkpoint {
 
     /// Copies the write-ahead log's pages into the database file, and returns true if all were copied.
     private func copyLog(through position: Position) throws(DatabaseError) -> Bool {
-        let log = try WALPrefix(of: file.logPath)
-        if isFirst, try log?.hasTransaction() != true { return true }
-        guard let log else {
+        // Ask SQLite, because on disk a log whose first transaction is damaged looks like an empty one.
+        if isFirst, try holder.logFrames() == 0 { return true }
+        guard let log = try WALPrefix(of: file.logPath) else {
             throw DatabaseError(.io, "\(file.logPath) was removed while the database is in use")
         }
         // Sync before writing the marker, which promises that the log holds this position. That also makes the position

@@ -7,8 +7,8 @@ final class RowWriter {
     private let itemUpsert: BulkInsert
     private let attributesDelete: Statement
     private let attributeInsert: Statement
-    private let laterFields: LaterFields?
-    private let locationFields: LocationFields?
+    private let laterFields: LaterFields
+    private let locationFields: LocationFields
     private let locationUpsert: Statement
     private let levelUpsert: BulkInsert
     private let levelAppend: BulkAppend
@@ -155,7 +155,7 @@ final class RowWriter {
 
     /// Writes an item's attributes and later fields, which have their own tables.
     private func writeParts(of row: WriteBatch.ItemRow) throws(DatabaseError) {
-        try laterFields?.write(row.item, row.key)
+        try laterFields.write(row.item, row.key)
         attributesDelete.bind(1, row.key.rawValue)
         try attributesDelete.run()
         for attribute in row.item.attributes {
@@ -170,7 +170,7 @@ final class RowWriter {
         locationUpsert.bind(1, row.key.rawValue)
         LocationColumns.bind(row.location, locationUpsert)
         try locationUpsert.run()
-        try locationFields?.write(row.location)
+        try locationFields.write(row.location)
     }
 
     func write(_ row: WriteBatch.ReservationRow) throws(DatabaseError) {

@@ -37,11 +37,9 @@ package final class TransactionWriter {
         /// Lets the identity index drop the requests up to a row, because their volumes were dropped.
         case forgetRequests(through: UInt64)
 
-        // The steps of the ``OldRowUpgrade``.
+        // The steps of the ``OldRowRedaction``.
         case redactOldRows
         case compact
-        case adoptOldRows([JournalRow])
-        case markOldVolumeRead(Volume)
         case finishOldVolume(Volume)
     }
 
@@ -50,7 +48,7 @@ package final class TransactionWriter {
         itemEdits = file.itemEdits
         cutter = JournalCutter(reader)
         orders = try OrderWriter(reader.rows)
-        oldRows = OldRowWriter(reader, orders)
+        oldRows = try OldRowWriter(reader, orders)
         // The last process may have stopped between an erasure and the truncation of the write-ahead log.
         otherErasures = try reader.rows.oldRows() == nil ? 0 : 1
         self.file = file
@@ -112,10 +110,6 @@ package final class TransactionWriter {
         case .compact:
             otherErasures += 1
             try oldRows.compact(file)
-        case .markOldVolumeRead:
-            try connection.transaction { () throws(DatabaseError) in try write(task) }
-            // The volume is replaced next, so its recipients must survive a power loss here.
-            try connection.syncLog()
         default: try connection.transaction { () throws(DatabaseError) in try write(task) }
         }
     }
@@ -130,8 +124,6 @@ package final class TransactionWriter {
         case .forgetRequests(let row):
             try indexedRequests.set(forgottenRows: row, at: header.ledger.position)
         case .redactOldRows: try oldRows.redactNextRows()
-        case .adoptOldRows(let rows): try oldRows.adopt(rows)
-        case .markOldVolumeRead(let volume): try oldRows.markRead(volume)
         case .finishOldVolume(let volume): try oldRows.finish(volume)
         case .compact: preconditionFailure("a database can't be compacted within a transaction")
         }
@@ -144,7 +136,7 @@ package final class TransactionWriter {
             try rows.write(batch.items)
             itemEdits.note(batch.items, at: batch.header.ledger.position)
             for row in batch.locations { try rows.write(row) }
-            if let last = batch.lastOldRow { try oldRows.begin(through: last) }
+            try oldRows.note(batch)
             for change in batch.orders { try orders.write(change) }
             for (number, entries) in batch.orderNumbers.sorted(by: { $0.key < $1.key }) {
                 for entry in entries { try orderNumbers.add(entry, numbered: number) }

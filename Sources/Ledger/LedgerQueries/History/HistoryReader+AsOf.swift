@@ -79,7 +79,7 @@ extension HistoryReader {
             $0.movements.contains { $0.key == key }
         }
         if let row { return row.movements.last { $0.key == key }?.after }
-        let opening = try reader.rows.volumes?.openingLevel(key)
+        let opening = try reader.rows.volumes.openingLevel(key)
         guard end <= cut else { return opening }
         // The level moved before the cut, and the dropped volumes may have had a movement before `end`.
         if opening != nil, try reader.archive.dropped() > 0 { throw .dropped }

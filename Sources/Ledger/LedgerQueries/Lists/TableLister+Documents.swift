@@ -43,7 +43,7 @@ extension TableLister {
         _ limit: Int,
         _ header: LedgerHeader
     ) throws -> ([Document], UInt64?) {
-        let sealed = try reader.rows.volumes?.last()?.end.sequence ?? 0
+        let sealed = try reader.rows.volumes.last()?.end.sequence ?? 0
         var first: UInt64 = 1
         switch Bookmark(number) {
         case .archive(let row, let document):
@@ -156,6 +156,6 @@ extension TableLister {
         after sequence: UInt64
     ) throws(DatabaseError) -> Bool {
         guard case .reservation(let reservation) = document else { return false }
-        return try reader.rows.volumes?.isReopened(reservation, after: sequence) == true
+        return try reader.rows.volumes.isReopened(reservation, after: sequence)
     }
 }

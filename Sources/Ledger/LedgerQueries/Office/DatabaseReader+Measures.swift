@@ -8,13 +8,11 @@ extension DatabaseReader {
     static let measuredItemsQuery = "SELECT item FROM item_field WHERE name = 'unit'"
 
     func hasMeasuredItems() throws(DatabaseError) -> Bool {
-        guard rows.laterFields != nil else { return false }
-        return try !prepare(Self.measuredItemsQuery + " LIMIT 1").keys().isEmpty
+        try !prepare(Self.measuredItemsQuery + " LIMIT 1").keys().isEmpty
     }
 
     /// Reads the measures of all items that have a unit.
     package func measuresByKey() throws(DatabaseError) -> [ItemKey: Measure] {
-        guard rows.laterFields != nil else { return [:] }
         let row = try prepare(
             """
             SELECT u.item, u.value, d.value FROM item_field u

@@ -20,8 +20,7 @@ package final class ListContext {
     private let fingerprint: UInt64
     private let refreshed: (StoreAgent) -> StoreAgent
     private let labelByKey: Statement
-    /// The lookup of an item's later fields, which the database of an older release lacks.
-    private let laterLabelByKey: Statement?
+    private let laterLabelByKey: Statement
     private var labels: [ItemKey: ItemLabel] = [:]
     private var sites: [LocationKey: Site] = [:]
 
@@ -42,9 +41,7 @@ package final class ListContext {
         self.refreshed = refreshed
         (scansLeft, decodesLeft) = (limits.scannedMax, limits.decodedMax)
         labelByKey = try reader.prepare("SELECT sku, title, state FROM item WHERE key = ?1")
-        laterLabelByKey =
-            reader.rows.laterFields == nil
-            ? nil : try reader.prepare("SELECT name, value FROM item_field WHERE item = ?1")
+        laterLabelByKey = try reader.prepare("SELECT name, value FROM item_field WHERE item = ?1")
         var selection = request.scope.map(Set.init)
         if let location = request.location {
             _ = try reader.knownLocation(location)
@@ -106,7 +103,7 @@ package final class ListContext {
     }
 
     private func addLaterFields(of key: ItemKey, to label: inout ItemLabel) throws(DatabaseError) {
-        guard let row = laterLabelByKey else { return }
+        let row = laterLabelByKey
         row.bind(1, key.rawValue)
         defer { row.reset() }
         var (unit, decimals) = ("", 0)

@@ -100,7 +100,7 @@ package struct OrderList: ListQuery {
         context.decodesLeft -= order.lines.count
         // A retired order that was reopened for a return is listed under the row that reopened it.
         guard order.isOrder,
-            try context.reader.rows.volumes?.isReopened(order, after: newest.carrier ?? key) != true
+            try !context.reader.rows.volumes.isReopened(order, after: newest.carrier ?? key)
         else { return nil }
         return try row(order, times, context)
     }

@@ -28,8 +28,8 @@ final class CatalogueIndex {
     private var position: Position
     private let itemRows: Statement
     private let attributeRows: Statement
-    /// The units, products and options of items, or nil in an older release's database.
-    private let fieldRows: Statement?
+    /// The products and options of items.
+    private let fieldRows: Statement
 
     /// Loads all items; `position` is that of the current read transaction.
     init(_ reader: DatabaseReader, at position: Position) throws(DatabaseError) {
@@ -43,15 +43,12 @@ final class CatalogueIndex {
         attributeRows = try reader.prepare(
             "SELECT item, name, value FROM item_attribute WHERE item BETWEEN ?1 AND ?2 ORDER BY item"
         )
-        fieldRows =
-            reader.rows.laterFields == nil
-            ? nil
-            : try reader.prepare(
-                """
-                SELECT item, name, value FROM item_field
-                WHERE item BETWEEN ?1 AND ?2 AND name IN ('product', 'options') ORDER BY item
-                """
-            )
+        fieldRows = try reader.prepare(
+            """
+            SELECT item, name, value FROM item_field
+            WHERE item BETWEEN ?1 AND ?2 AND name IN ('product', 'options') ORDER BY item
+            """
+        )
         try read(0...Int.max)
     }
 
@@ -68,18 +65,18 @@ final class CatalogueIndex {
     }
 
     private func read(_ range: ClosedRange<Int>) throws(DatabaseError) {
-        for case let statement? in [itemRows, attributeRows, fieldRows] {
+        for statement in [itemRows, attributeRows, fieldRows] {
             statement.bind(1, Int64(range.lowerBound))
             statement.bind(2, Int64(range.upperBound))
         }
         defer {
             itemRows.reset()
             attributeRows.reset()
-            fieldRows?.reset()
+            fieldRows.reset()
         }
         var (text, run) = ([UInt8](), [UInt32]())
         var hasAttribute = try attributeRows.step()
-        var hasField = try fieldRows?.step() ?? false
+        var hasField = try fieldRows.step()
         while try itemRows.step() {
             let key = Int(itemRows.integer(0))
             try readItem(key, through: &text)
@@ -89,7 +86,7 @@ final class CatalogueIndex {
                 if attributeRows.integer(0) == key { run.append(try readAttribute(through: &text)) }
                 hasAttribute = try attributeRows.step()
             }
-            while hasField, let fieldRows, fieldRows.integer(0) <= key {
+            while hasField, fieldRows.integer(0) <= key {
                 if fieldRows.integer(0) == key { run += readField(fieldRows, of: key) }
                 hasField = try fieldRows.step()
             }

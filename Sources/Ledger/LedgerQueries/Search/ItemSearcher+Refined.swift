@@ -41,7 +41,6 @@ extension ItemSearcher {
     }
 
     private func keys(ofProduct product: String) throws(DatabaseError) -> [Int] {
-        guard reader.rows.laterFields != nil else { return [] }
         let statement = try reader.prepare(
             "SELECT item FROM item_field WHERE name = 'product' AND value = ?1 ORDER BY item"
         )

@@ -51,7 +51,7 @@ package struct ItemSearcher {
     private func item(labelled query: ItemSearch) throws(DatabaseError) -> Item? {
         guard let text = query.text, !query.scaleLabels.isEmpty,
             let label = Barcode(text, layouts: ScaleLayout.list(query.scaleLabels)).scaleLabel,
-            let key = try reader.rows.laterFields?.holder(of: ItemCode(scaleCode: "\(label.item)"))
+            let key = try reader.rows.laterFields.holder(of: ItemCode(scaleCode: "\(label.item)"))
         else { return nil }
         return try reader.rows.item(key)
     }
@@ -59,7 +59,7 @@ package struct ItemSearcher {
     private func item(withCode text: String?) throws(DatabaseError) -> Item? {
         guard let words = text?.split(separator: " "), !words.isEmpty else { return nil }
         for code in Barcode(words.joined(separator: " ")).candidates where !code.contains(" ") {
-            if let key = try reader.rows.laterFields?.holder(of: ItemCode(code)) {
+            if let key = try reader.rows.laterFields.holder(of: ItemCode(code)) {
                 return try reader.rows.item(key)
             }
         }

@@ -24,7 +24,7 @@ package final class SurvivingNode {
     private let log: LogStorage
     private let found: RecoveredFiles
 
-    /// Opens and locks a stopped node's files.
+    /// Opens and locks a stopped node's files; only copies of its database are migrated.
     package init(
         _ expected: NodeID? = nil,
         in directory: DataDirectory,
@@ -50,7 +50,7 @@ package final class SurvivingNode {
         )
         settings.clusterID = ClusterID(identity.cluster)
         settings.isJoining = true
-        (log, found) = try RecoveredFiles.recover(settings, logger: logger)
+        (log, found) = try RecoveredFiles.recover(settings, migrates: false, logger: logger)
         lastPosition = Position(log.lastIndex.rawValue)
     }
 

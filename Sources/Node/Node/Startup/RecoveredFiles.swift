@@ -37,6 +37,7 @@ struct RecoveredFiles: Sendable {
         _ settings: NodeSettings,
         fileSystem: any FileSystem = PosixFileSystem(),
         toleratesDamage: Bool = false,
+        migrates: Bool = true,
         logger: Logger
     ) throws(NodeStartError) -> sending (LogStorage, RecoveredFiles) {
         let clusterID =
@@ -81,7 +82,7 @@ struct RecoveredFiles: Sendable {
             var header = DatabaseHeader()
             var damage: DatabaseError?
             do throws(DatabaseError) {
-                header = try open(databaseFile, logger)
+                header = try open(databaseFile, migrating: migrates, logger)
             } catch {
                 guard mayHeal, error.isDamage else { throw databaseFile.damage ?? error }
                 damage = error
@@ -121,6 +122,7 @@ struct RecoveredFiles: Sendable {
 
     private static func open(
         _ file: DatabaseFile,
+        migrating: Bool,
         _ logger: Logger
     ) throws(DatabaseError) -> DatabaseHeader {
         if let position = try file.dropDamagedLog() {
@@ -130,7 +132,7 @@ struct RecoveredFiles: Sendable {
             )
         }
         try file.beginChecking { $0.log(to: logger) }
-        return try file.prepare()
+        return try file.prepare(migrating: migrating)
     }
 
     /// Creates the directory and any missing parents, and makes the new directory entries durable.

@@ -143,7 +143,11 @@ final class NodeDatabase: Sendable {
             }
             let members = Membership.decode(header.membership)?.configuration.members ?? []
             let turn = members.count { $0 < node }
-            let volumeManager = VolumeManager(file, writer: writer, turn: turn) {
+            // The version rises to this one only after every member has started with a release that migrates.
+            let volumeManager = VolumeManager(file, writer: writer, turn: turn) { header in
+                let version = Membership.decode(header.membership)?.configuration.level ?? 0
+                return version >= FeatureVersion.fourthRelease.rawValue
+            } source: {
                 volume,
                 node,
                 offset,

@@ -193,7 +193,7 @@ struct BackupCreate: AsyncParsableCommand {
         while true {
             // The stream has no deadline, so this request is the one that enforces --timeout.
             _ = try await source.position(at: client)
-            // Ignore errors: 0.1.0 has no volumes, and a node that can't reach its volumes can still supply a backup.
+            // Ignore errors, because a node that can't reach its volumes can still supply a backup.
             let retention: ProtoGetRetentionResponse? =
                 try? await client.ask(ServicePath.getRetention, ProtoGetRetentionRequest())
             let receiver = BackupReceiver(

@@ -99,7 +99,7 @@ struct HistoryCommand: AsyncParsableCommand {
             let consistency = page.minPosition.map(ReadConsistency.session) ?? .stale
             found = try await client.findSale(document, consistency)
         } catch {
-            // The document's own entries are still worth showing, also at a node of 0.2.0 or without a volume.
+            // The document's own entries are still worth showing, also without a volume.
             if error.isUnavailable, error.reason != .volumeMissing { throw error }
             return subject
         }

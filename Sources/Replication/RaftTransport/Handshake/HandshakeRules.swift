@@ -57,7 +57,10 @@ struct HandshakeRules {
         guard versions.contains(version), hello.versions.contains(version) else {
             throw Refusal(
                 .versionMismatch,
-                "this node speaks protocol versions \(versions), not \(hello.versions)"
+                """
+                \(node) speaks protocol versions \(versions), and \(hello.node) speaks \(hello.versions): upgrade \
+                \(hello.versions.upperBound < versions.lowerBound ? hello.node : node), whose release is too old
+                """
             )
         }
         return Welcome(version: version, incarnation: incarnation, cluster: cluster, node: node)

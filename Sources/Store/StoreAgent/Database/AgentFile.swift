@@ -6,7 +6,7 @@ package import SQLiteSupport
 package enum AgentFile {
     /// The SQLite application id ("Esto" in ASCII), which tells this file apart from other programs' databases.
     static let applicationID: Int64 = 0x4573_746F
-    static let schemaVersion: Int64 = 1
+    static let schemaVersion: Int64 = 2
 
     private static let schema = """
         CREATE TABLE outbox (
@@ -46,13 +46,13 @@ package enum AgentFile {
 
     /// Opens a store's database, and creates it if it doesn't exist.
     ///
-    ///
     /// - Parameters:
     ///   - path: The database file.
     ///   - location: The store.
     ///   - instance: The id to give a new database, which is random and has at most 32 bytes.
     ///   - busyMilliseconds: How long to wait for another process that has the file locked.
-    ///   - checksIntegrity: Whether to refuse a damaged database, whose allotments can't be trusted.
+    ///   - checksIntegrity: Whether to refuse a damaged database, whose allotments can't be trusted. Without it,
+    ///     an older schema isn't migrated, and only the head and the facts may be read.
     /// - Returns: The agent's rows.
     /// - Throws: An error if the file is not an agent's, has another schema version, belongs to another store or is damaged.
     package static func open(
@@ -84,11 +84,11 @@ package enum AgentFile {
         guard isNew || application == applicationID else {
             throw DatabaseError(.unrecognizedFile, "\(path) is not a store agent's database")
         }
-        guard isNew || version == schemaVersion else {
+        guard isNew || (1...schemaVersion).contains(version) else {
             throw DatabaseError(
                 .unrecognizedFile,
                 """
-                \(path) has schema version \(version), but this release supports only version \(schemaVersion); run \
+                \(path) has schema version \(version), but this release supports only versions up to \(schemaVersion); run \
                 the release that wrote it
                 """
             )
@@ -113,12 +113,8 @@ package enum AgentFile {
         if checksIntegrity {
             try check(head, rows: rows, path)
             try rows.readCodes()
-            do throws(DatabaseError) {
-                try rows.eraseOldRecipients()
-            } catch {
-                // The agent must start on a full disk too. The next start tries again.
-                guard error.code == .full else { throw error }
-            }
+            if version == 1 { try migrate(rows, path) }
+            try rows.recipients.countErased()
             // Remove what a crash left after the end of the write-ahead log. If the next transaction were torn too,
             // those frames would look like a later transaction. On a full disk this fails, and they stay.
             try? connection.execute("PRAGMA wal_checkpoint(TRUNCATE)")
@@ -140,6 +136,31 @@ package enum AgentFile {
             try rows.put(
                 .head(AgentHead(location: location, instance: instance)),
                 .head
+            )
+        }
+    }
+
+    /// Migrates schema 1, whose records and free space may hold recipients, which schema 2 has only in their table.
+    ///
+    /// Each step can be repeated, and the version rises last.
+    private static func migrate(_ rows: SQLiteAgentRows, _ path: String) throws(DatabaseError) {
+        let (connection, copy) = (rows.connection, path + "-compacted")
+        defer { for suffix in ["", "-journal"] { FileOperations.removeIfThere(copy + suffix) } }
+        do throws(DatabaseError) {
+            try connection.transaction { () throws(DatabaseError) in
+                try connection.execute(RecipientTable.schema)
+                try rows.rewriteOrders()
+            }
+            try connection.compact(through: copy)
+            try connection.execute("PRAGMA user_version = \(schemaVersion)")
+        } catch {
+            guard error.code == .full else { throw error }
+            // With the table, the agent can work, so it starts on a full disk too. The next start tries again.
+            let tables = "SELECT count(*) FROM sqlite_schema WHERE name = 'recipient'"
+            guard try connection.integer(tables) == 0 else { return }
+            throw DatabaseError(
+                .full,
+                "\(path) can't be upgraded, because its disk is full; make space, and start again"
             )
         }
     }

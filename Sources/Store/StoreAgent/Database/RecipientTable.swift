@@ -16,8 +16,6 @@ final class RecipientTable {
         CREATE INDEX IF NOT EXISTS recipient_reservation ON recipient (reservation);
         """
     private static let isLive = "text != zeroblob(length(text))"
-    /// The name of a row that exists while the file's free space may hold recipients that an earlier release stored.
-    private static let unclean = "needs vacuum"
 
     private let connection: Connection
     /// Whether the write-ahead log may still have erased text.
@@ -25,24 +23,9 @@ final class RecipientTable {
     /// The number of erased rows, which a failed commit may leave inexact.
     private var erasedRows = 0
 
-    /// Whether the table exists, which it doesn't in an earlier release's file until there is space to add it.
-    private(set) var exists: Bool
-
     init(_ connection: Connection) throws(DatabaseError) {
         self.connection = connection
         try connection.execute("PRAGMA secure_delete = ON")
-        exists =
-            try connection.integer("SELECT count(*) FROM sqlite_schema WHERE name = 'recipient'")
-            > 0
-    }
-
-    /// Runs `body` in a transaction that first creates the table if necessary.
-    func creating(_ body: () throws(DatabaseError) -> Void) throws(DatabaseError) {
-        try connection.transaction { () throws(DatabaseError) in
-            try connection.execute(Self.schema)
-            try body()
-        }
-        exists = true
     }
 
     func recipient(of order: String) throws(DatabaseError) -> Recipient? {
@@ -82,7 +65,7 @@ final class RecipientTable {
                 reservation \(order == nil ? "!=" : "=") ? AND NOT EXISTS
                 (SELECT 1 FROM record WHERE kind IN (\(list)) AND name = reservation)
                 """,
-            order ?? Self.unclean
+            order ?? ""
         )
     }
 
@@ -122,11 +105,10 @@ final class RecipientTable {
         )
     }
 
-    private func rewrite(without dropped: String = "") throws(DatabaseError) {
+    private func rewrite() throws(DatabaseError) {
         let statement = try connection.prepare(
-            "SELECT reservation, text FROM recipient WHERE \(Self.isLive) AND reservation != ? ORDER BY slot"
+            "SELECT reservation, text FROM recipient WHERE \(Self.isLive) ORDER BY slot"
         )
-        statement.bind(1, dropped)
         var rows: [(order: String, text: [UInt8])] = []
         while try statement.step() { rows.append((statement.text(0), statement.bytes(1))) }
         statement.reset()
@@ -139,21 +121,5 @@ final class RecipientTable {
     func clearLog() {
         guard needsCheckpoint else { return }
         needsCheckpoint = (try? connection.execute("PRAGMA wal_checkpoint(TRUNCATE)")) == nil
-    }
-
-    // MARK: Files of earlier releases
-
-    /// Records that the file's free space may hold recipients.
-    func markUnclean() throws(DatabaseError) { try append([1], of: Self.unclean) }
-
-    /// Rebuilds the file if its free space may hold recipients.
-    func vacuumIfUnclean() throws(DatabaseError) {
-        let marks = "SELECT count(*) FROM recipient WHERE reservation = '\(Self.unclean)'"
-        guard try connection.integer(marks) > 0 else { return }
-        try connection.execute("VACUUM")
-        try connection.transaction { () throws(DatabaseError) in try rewrite(without: Self.unclean)
-        }
-        needsCheckpoint = true
-        clearLog()
     }
 }

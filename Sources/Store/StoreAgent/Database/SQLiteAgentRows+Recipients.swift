@@ -9,7 +9,7 @@ extension SQLiteAgentRows {
 
     func joiningRecipient(_ record: AgentRecord) throws(DatabaseError) -> AgentRecord {
         guard case .reservation(var order) = record, order.recipient?.isRedacted == true,
-            recipients.exists, let recipient = try recipients.recipient(of: order.id.text)
+            let recipient = try recipients.recipient(of: order.id.text)
         else { return record }
         order.recipient = recipient
         return .reservation(order)
@@ -32,32 +32,14 @@ extension SQLiteAgentRows {
         try recipients.compactIfWorthwhile()
     }
 
-    /// Moves the recipients that an earlier release stored within the orders' records to their own table.
-    func moveRecipients() throws(DatabaseError) {
-        let statement = try connection.prepare("SELECT name, value FROM record WHERE kind = ?")
-        var found: [(AgentRecord, AgentKey)] = []
+    /// Stores every order again, which moves a recipient that is within its record into the table.
+    func rewriteOrders() throws(DatabaseError) {
         for kind in Self.kinds {
-            statement.bind(1, Int64(kind.rawValue))
-            while try statement.step() {
-                guard case .reservation(let order) = try Self.record(kind, statement.bytes(1)),
-                    order.recipient?.isRedacted == false
-                else { continue }
-                found.append((.reservation(order), AgentKey(kind, statement.text(0))))
+            var last: String?
+            while let entry = try records(kind, after: last, limit: 1).first {
+                try put(entry.record, AgentKey(kind, entry.name))
+                last = entry.name
             }
-            statement.reset()
         }
-        // The free space of an earlier release's file may hold closed orders, even if no order is open.
-        guard !recipients.exists || !found.isEmpty else { return }
-        try recipients.creating { () throws(DatabaseError) in
-            for (record, key) in found { try put(record, key) }
-            try recipients.markUnclean()
-        }
-    }
-
-    /// Leaves the recipients of an earlier release's file nowhere but in their own table.
-    func eraseOldRecipients() throws(DatabaseError) {
-        try moveRecipients()
-        try recipients.vacuumIfUnclean()
-        try recipients.countErased()
     }
 }

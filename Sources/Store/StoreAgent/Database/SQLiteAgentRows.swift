@@ -206,7 +206,6 @@ package struct SQLiteAgentRows: AgentRows {
     }
 
     private func write(_ writes: AgentWrites) throws(DatabaseError) {
-        if !recipients.exists { try moveRecipients() }
         try connection.transaction { () throws(DatabaseError) in
             for kind in writes.cleared.sorted(by: { $0.rawValue < $1.rawValue }) {
                 try clear(kind)

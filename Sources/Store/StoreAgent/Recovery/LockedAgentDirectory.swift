@@ -27,17 +27,16 @@ package struct LockedAgentDirectory: Sendable {
 
     /// Opens the store's database, and creates it if it doesn't exist.
     ///
-    /// A new database gets the id `instance`, or a random one. With `checksIntegrity`, a damaged database is refused.
+    /// A new database gets a random id. With `checksIntegrity`, a damaged database is refused.
     package func open(
         _ location: LocationID,
-        instance: Reference? = nil,
         checksIntegrity: Bool = true
     ) throws(DatabaseError) -> SQLiteAgentRows {
         var random = SystemRandomNumberGenerator()
         return try AgentFile.open(
             directory.database,
             location: location,
-            instance: instance ?? AgentFile.mintInstance(using: &random),
+            instance: AgentFile.mintInstance(using: &random),
             checksIntegrity: checksIntegrity
         )
     }

@@ -25,6 +25,8 @@ extension AgentDirectory {
         writes.cleared = [.reservation, .nextReservation]
         let rows = try held.open(location)
         try rows.commit(writes)
-        try rows.eraseOldRecipients()
+        guard try rows.connection.integer("PRAGMA user_version") == AgentFile.schemaVersion else {
+            throw DatabaseError(.full, "\(database) can't be migrated, because its disk is full")
+        }
     }
 }

@@ -1,5 +1,4 @@
 import AgentCore
-import Glibc
 package import Ledger
 package import LedgerClient
 import RaftLog
@@ -70,38 +69,6 @@ package struct Reprovisioning: Sendable {
         let next = try swap.next.lock()
         defer { next.release() }
         try translated(swap.checkPermissions)
-        let sibling = AgentDirectory(directory.path + ".next")
-        let inherited = try unusedInstance(in: sibling)
-        let instance = try next.open(location, instance: inherited).head().instance
-        if inherited != nil { try remove(sibling) }
-        return instance
-    }
-
-    /// Returns the instance id of the empty database that an interrupted run of release 0.2.0 or earlier left behind.
-    ///
-    /// Those releases prepared that database beside the agent's directory, and the ledger may already have its id. A
-    /// database on which an agent has run since then may hold sales, and is left alone.
-    private func unusedInstance(in sibling: AgentDirectory) throws(DatabaseError) -> Reference? {
-        guard access(sibling.path, W_OK) == 0, access(sibling.database, W_OK) == 0 else {
-            return nil
-        }
-        let held = try sibling.takeExisting()
-        defer { held.release() }
-        let head = try held.open(location).head()
-        return head.epoch == 0 && head.sequence == 0 ? head.instance : nil
-    }
-
-    /// Removes the empty database durably, so that no later run gives its instance id to another database.
-    private func remove(_ sibling: AgentDirectory) throws(DatabaseError) {
-        let files = PosixFileSystem()
-        try translated { () throws(FileSystemError) in
-            for path in [sibling.database, sibling.database + "-facts", sibling.path + "/lock"]
-            where try files.exists(path) {
-                try files.remove(path)
-            }
-            try files.syncDirectory(sibling.path)
-        }
-        // The parent may be read-only, and an empty directory does no harm.
-        rmdir(sibling.path)
+        return try next.open(location).head().instance
     }
 }

@@ -268,26 +268,4 @@ struct LevelTests {
         }
         #expect(taken > 1_000)
     }
-
-    @Test func `migrating a database from schema 4 keeps its stock levels`() throws {
-        let directory = try TemporaryDirectory()
-        let file = directory.database(limits: Self.limits(1))
-        var twin = try Twin(file)
-        var history = RandomHistory(seed: 65)
-        for entry in history.opening() { try twin.apply(entry) }
-        for _ in 0..<100 { try twin.apply(history.next()) }
-        try twin.settle()
-        let old = try file.openForWriting()
-        #expect(try old.integer("SELECT count(*) FROM level_pending") == 0)
-        try old.execute(
-            "DROP VIEW stock; DROP TABLE level_pending; PRAGMA user_version = 4"
-        )
-        try file.prepare()
-        #expect(try old.integer("PRAGMA user_version") == Schema.version)
-        try twin.crash()
-        for _ in 0..<100 { try twin.apply(history.next()) }
-        try twin.settle()
-        #expect(try file.openReader().digest() == twin.memory.digest())
-        #expect(try old.integer("SELECT count(*) FROM stock") > 0)
-    }
 }

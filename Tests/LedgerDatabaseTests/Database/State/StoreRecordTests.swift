@@ -8,50 +8,40 @@ import Testing
 
 /// Tests how the database migrates, indexes, deletes and caches store records.
 struct StoreRecordTests {
-    @Test func `a database with schema 3 is migrated when it is opened for writing`()
+    @Test
+    func `a database of the first release gets the later tables, unless it is only to be copied`()
         throws
     {
         let directory = try TemporaryDirectory()
-        var limits = DatabaseLimits()
-        limits.levelSweepChanges = 1...1
-        let file = directory.database(limits: limits)
+        let file = directory.database()
         var twin = try Twin(file)
         var history = RandomHistory(seed: 3)
         for entry in history.opening() { try twin.apply(entry) }
         try twin.settle()
-        let digest = try file.openReader().digest()
         let old = try file.openForWriting()
+        let tables = "SELECT count(*) FROM sqlite_schema"
+        let count = try old.integer(tables)
         try old.execute(
             """
-            DROP VIEW stores; DROP VIEW conflicts; DROP TABLE store_record;
-            DROP VIEW stock; DROP TABLE level_pending;
-            PRAGMA user_version = 3;
+            DROP TABLE settings; DROP TABLE indexed_requests; DROP TABLE recipient; DROP TABLE old_rows;
+            DROP TABLE volume; PRAGMA user_version = 5;
             """
         )
-        let error = #expect(throws: DatabaseError.self) { try file.openReader() }
-        #expect(error?.code == .unknownSchema)
-        // A snapshot with the old schema passes verification, and is migrated afterwards.
-        try old.execute("PRAGMA wal_checkpoint(TRUNCATE)")
-        #expect(try file.verifyImmutable().ledger == twin.memory.header)
+        try file.prepare(migrating: false)
+        #expect(try old.integer("PRAGMA user_version") == 5 && old.integer(tables) < count)
 
-        try file.prepare()
-        #expect(try old.integer("PRAGMA user_version") == Schema.version)
-        #expect(try old.integer("SELECT count(*) FROM stores") == 0)
-        #expect(try old.integer("SELECT count(*) FROM conflicts") == 0)
-        #expect(try file.openReader().digest() == digest)
-        // Preparing a database that is already up to date changes nothing.
-        try file.prepare()
         try twin.crash()
+        #expect(try old.integer("PRAGMA user_version") == 6 && old.integer(tables) == count)
         try twin.apply(.store(.register(history.locations[0])))
         try twin.settle()
         #expect(try file.openReader().digest() == twin.memory.digest())
     }
 
-    @Test func `a database with a schema older than 3 is rejected`() throws {
+    @Test func `a database with a schema older than 5 is rejected`() throws {
         let directory = try TemporaryDirectory()
         let file = directory.database()
         try file.prepare()
-        try file.openForWriting().execute("PRAGMA user_version = 2")
+        try file.openForWriting().execute("PRAGMA user_version = 4")
         let error = #expect(throws: DatabaseError.self) { try file.prepare() }
         #expect(error?.code == .unknownSchema)
     }

@@ -250,7 +250,7 @@ struct VolumeTests {
     {
         var shop = try Shop()
         try shop.pass(days: 10)
-        let volume = try #require(try shop.reader.rows.volumes?.all().first?.volume)
+        let volume = try #require(try shop.reader.rows.volumes.all().first?.volume)
         let url = URL(filePath: shop.volumes[0])
         let sound = try Data(contentsOf: url)
         try VolumeFile(volume, at: url.path, by: VolumeIO()).check()

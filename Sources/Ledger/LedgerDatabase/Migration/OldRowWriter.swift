@@ -1,21 +1,38 @@
 import Ledger
 import SQLiteSupport
 
-/// Writes the steps of the ``OldRowUpgrade``, each within a transaction of the writer.
+/// Writes the tables about ``OldRows``, within the caller's transaction.
 struct OldRowWriter {
     private let reader: DatabaseReader
     private let orders: OrderWriter
+    private let receiptInsert: Statement
     private var connection: Connection { reader.connection }
 
-    init(_ reader: DatabaseReader, _ orders: OrderWriter) {
+    init(_ reader: DatabaseReader, _ orders: OrderWriter) throws(DatabaseError) {
         self.reader = reader
         self.orders = orders
+        receiptInsert = try reader.connection.prepare(
+            "INSERT OR IGNORE INTO old_receipt VALUES (?1, ?2)"
+        )
     }
 
-    /// Starts the upgrade of the rows up to `last`.
-    ///
-    /// If rows were ever archived, their bytes may be in any page that SQLite has freed or reused since.
-    func begin(through last: UInt64) throws(DatabaseError) {
+    /// Copies an old row's recipients and receipt number into their tables; repeating it changes nothing.
+    func list(_ row: JournalRow) throws(DatabaseError) {
+        if row.hasRecipientText { try orders.adopt(row) }
+        guard let receipt = row.receipt else { return }
+        receiptInsert.bind(1, reader.hasher.hash(receipt))
+        receiptInsert.bind(2, row.sequence)
+        try receiptInsert.run()
+    }
+
+    /// Lists the rows of old log entries that are applied after the migration, and records where those end.
+    func note(_ batch: WriteBatch) throws(DatabaseError) {
+        guard try reader.rows.oldRows() == nil else { return }
+        for sequence in batch.journal.sequences where sequence <= batch.lastOldRow ?? .max {
+            try list(try batch.journal.row(sequence))
+        }
+        guard let last = batch.lastOldRow else { return }
+        // If rows were ever archived, their bytes may be in any page that SQLite has freed or reused since.
         try connection.execute(
             """
             INSERT INTO old_rows VALUES (1, \(last), 0, EXISTS (SELECT * FROM volume));
@@ -24,7 +41,7 @@ struct OldRowWriter {
         )
     }
 
-    /// Adds a newly sealed volume to the upgrade, if its rows may not have been redacted when it was written.
+    /// Adds a newly sealed volume to the old ones, if its rows may not have been redacted when it was written.
     func note(_ sealed: SealedVolume) throws(DatabaseError) {
         guard let old = try reader.rows.oldRows(), !old.isJournalRead,
             sealed.volume.rows.lowerBound <= old.last
@@ -37,14 +54,13 @@ struct OldRowWriter {
         )
     }
 
-    /// Reads and redacts the next batch of old rows in the `journal` table.
+    /// Redacts the next batch of old rows in the `journal` table.
     func redactNextRows() throws(DatabaseError) {
         guard let old = try reader.rows.oldRows(), !old.isJournalRead else { return }
         let rows = try reader.journal(
             old.lastRead + 1...old.last,
             limit: Int(reader.limits.cutRows)
         )
-        try adopt(rows)
         let update = try connection.prepare("UPDATE journal SET body = ?2 WHERE sequence = ?1")
         let named = rows.filter(\.hasRecipientText)
         for row in named {
@@ -59,24 +75,6 @@ struct OldRowWriter {
             UPDATE old_rows SET last_read = \(rows.last?.sequence ?? old.last),
                 needs_compaction = needs_compaction OR \(!named.isEmpty)
             """
-        )
-    }
-
-    /// Copies the recipients and receipt numbers of old rows into their tables; repeating it changes nothing.
-    func adopt(_ rows: [JournalRow]) throws(DatabaseError) {
-        let insert = try connection.prepare("INSERT OR IGNORE INTO old_receipt VALUES (?1, ?2)")
-        for row in rows {
-            try orders.adopt(row)
-            guard let receipt = row.receipt else { continue }
-            insert.bind(1, reader.hasher.hash(receipt))
-            insert.bind(2, row.sequence)
-            try insert.run()
-        }
-    }
-
-    func markRead(_ volume: Volume) throws(DatabaseError) {
-        try connection.execute(
-            "UPDATE old_volume SET is_read = 1 WHERE last = \(volume.rows.upperBound)"
         )
     }
 

@@ -6,8 +6,8 @@ import Testing
 @testable import LedgerDatabase
 @testable import SQLiteSupport
 
-/// Tests the upgrade of rows from before feature version 9, which contain their recipients.
-struct OldRowUpgradeTests {
+/// Tests the migration and redaction of rows from before feature version 9, which contain their recipients.
+struct OldRowTests {
     private static let customers = 0..<120
 
     /// Returns a shop with 12 days of orders and sales; with `archiving`, the first days are in volumes.
@@ -24,6 +24,11 @@ struct OldRowUpgradeTests {
             guard customer % 10 == 9 else { continue }
             try shop.sell(receipt: "north-\(shop.day)")
             try shop.pass(days: 1)
+            // The later days stand for the log entries that a node applies after its migration.
+            if customer == 99 {
+                try shop.forgetMigration()
+                try shop.twin.crash()
+            }
         }
         return shop
     }
@@ -61,7 +66,6 @@ struct OldRowUpgradeTests {
         #expect(try shop.upgrade(steps: 0))
         #expect(try shop.reader.sealedVolumes() == volumes)
         #expect(try !shop.reader.isMovingRecipients())
-        #expect(try shop.reader.connection.integer("SELECT count(*) FROM recipient") == 0)
         try expectWhole(shop)
     }
 
@@ -79,7 +83,6 @@ struct OldRowUpgradeTests {
         var steps = 0
         while try shop.reader.isMovingRecipients() {
             if steps % 3 == 0 { try expectWhole(shop, erased: erased) }
-            // A volume is read from its start again, which takes up to three steps.
             try shop.upgrade(steps: 1 + steps % 3)
             steps += 1
             try #require(steps < 60)
@@ -146,20 +149,22 @@ struct OldRowUpgradeTests {
     }
 
     @Test
-    func `in a shared directory, volumes keep their recipients until every node has read them`()
+    func `in a shared directory, volumes keep their recipients until every node is migrated`()
         throws
     {
         let shared = try TemporaryDirectory()
         var shops = try ["n1", "n2"].map { name in
             var archive = VolumeArchive(directory: shared.path(""))
             archive.owner = name
-            let shop = try oldShop(archive: archive)
-            try shop.upgrade()
-            return shop
+            return try oldShop(archive: archive)
         }
-        for index in shops.indices { try shops[index].adoptStoreLinks() }
-        let error = #expect(throws: DatabaseError.self) { try shops[0].upgrade() }
-        #expect(error?.message.contains("until the node n2 has read them") == true)
+        try shops[1].forgetMigration()
+        try shops[0].adoptStoreLinks()
+        let error = #expect(throws: DatabaseError.self) {
+            try shops[0].upgrade(areAllMigrated: false)
+        }
+        #expect(error?.message.contains("start every member with this release") == true)
+        try shops[1].adoptStoreLinks()
         #expect(try shops[1].upgrade())
         // The first node's database still has the old names.
         try expectWhole(shops[0])
@@ -180,8 +185,6 @@ struct OldRowUpgradeTests {
         try FileManager.default.removeItem(
             atPath: shop.twin.file.archive.path(try shop.reader.sealedVolumes()[0])
         )
-        let error = #expect(throws: DatabaseError.self) { try shop.orders(ofContact: 1) }
-        #expect(error?.code == .volumeMissing)
         let archive = peer.twin.file.archive
         try await shop.runThreads { volume, node, offset, answer in
             guard node == 0 else { return answer(.nobody) }
@@ -193,6 +196,30 @@ struct OldRowUpgradeTests {
         }
         #expect(try shop.reader.sealedVolumes() == peer.reader.sealedVolumes())
         #expect(try shop.reader.rows(withReceipt: .init(unchecked: "north-0"), limit: 9).count == 1)
+    }
+
+    @Test
+    func
+        `a volume that the migration missed keeps its recipients, and is searched after a restart`()
+        throws
+    {
+        var shop = try oldShop()
+        let path = shop.twin.file.archive.path(try shop.reader.sealedVolumes()[1])
+        try shop.forgetMigration()
+        try FileManager.default.moveItem(atPath: path, toPath: path + ".aside")
+        try shop.adoptStoreLinks()
+        try FileManager.default.moveItem(atPath: path + ".aside", toPath: path)
+        try shop.upgrade()
+        #expect(try shop.reader.isMovingRecipients())
+        let contact = #expect(throws: DatabaseError.self) { try shop.orders(ofContact: 1) }
+        let receipt = #expect(throws: DatabaseError.self) {
+            try shop.reader.rows(withReceipt: .init(unchecked: "north-0"), limit: 9)
+        }
+        #expect(contact?.code == .volumeMissing && receipt == contact)
+        try shop.twin.crash()
+        try shop.upgrade()
+        #expect(try !shop.reader.isMovingRecipients())
+        try expectWhole(shop)
     }
 
     @Test
