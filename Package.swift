@@ -276,7 +276,7 @@ let program: [Target] = [
         in: "Sources/Program",
         imports: [
             "Access", "AgentCore", "Backup", "CLIArguments", "CProgram", "Carts", "ChangeFeed",
-            "GRPCWire", "HTTPCommon", "JSON", "Ledger", "LedgerAPI", "LedgerClient",
+            "GRPCWire", "HTTPCommon", "HTTPSupport", "JSON", "Ledger", "LedgerAPI", "LedgerClient",
             "LedgerDatabase", "Node", "NodeHTTP", "NodeRoutes", "StaffHTTP", "NodeInterface",
             "NodeRPC", "ProcessSupport",
             "Raft", "RaftLog", "RaftTransport", "Replica", "Reports", "SQLiteSupport", "SecureWire",
@@ -420,7 +420,7 @@ let testing: [Target] = [
         "EstoqueTests",
         imports: [
             "AgentCore", "Backup", "CLI", "CLIArguments", "CLIOutput", "CSVText", "FreePorts",
-            "GRPCWire",
+            "GRPCWire", "HTTPSupport",
             "HTTPCommon", "ImportExport", "JSON", "Lab", "Ledger", "LedgerAPI", "LedgerClient",
             "LedgerDatabase", "NodeHTTP", "NodeRoutes", "StaffHTTP", "ProcessSupport", "Raft",
             "SecureWire", "Server",

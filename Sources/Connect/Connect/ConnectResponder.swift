@@ -11,6 +11,9 @@ struct ConnectResponder: HTTPResponder {
     let components: [any Component]
     let hosts: AcceptedHosts
 
+    /// Debezium's batches of events are large, and the store's component limits them.
+    func takesFile(_ head: HTTPRequestHead) -> Bool { true }
+
     func respond(to request: HTTPRequest) async throws -> HTTPResponse {
         if let problem = hosts.problem(with: request[header: "host"]) {
             return problem.reply.response(isShared: false)

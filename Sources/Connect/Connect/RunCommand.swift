@@ -46,7 +46,7 @@ struct RunCommand: AsyncParsableCommand {
             components.append(try StoreComponent(store, logger: logger))
         }
 
-        let server = HTTPListener.small(
+        let server = HTTPListener(
             ConnectResponder(components: components, hosts: settings.hosts),
             host: settings.listen.host,
             port: settings.listen.port,

@@ -59,7 +59,7 @@ package struct TillServer: Service {
         eventLoopGroup: any EventLoopGroup,
         onServerRunning: @escaping @Sendable (SocketAddress) async -> Void = { _ in }
     ) {
-        server = .small(
+        server = HTTPListener(
             TillResponder(
                 agent: agent,
                 limits: limits,

@@ -1,5 +1,6 @@
 import GRPCWire
 import HTTPCommon
+import HTTPSupport
 import NodeHTTP
 import NodeRoutes
 import Testing
@@ -9,7 +10,7 @@ import Testing
 @Suite struct `Connections and the open file limit` {
     private static func node(hasStaff: Bool, visitors: Int = 16_384) -> ConnectionBudget {
         var http = HTTPLimits()
-        http.connectionsMax = visitors
+        http.listener.connectionsMax = visitors
         return ConnectionBudget(http: http, rpc: GRPCLimits(), hasStaff: hasStaff)
     }
 
@@ -20,7 +21,7 @@ import Testing
 
     private func limits(_ budget: ConnectionBudget) -> [Int] {
         [
-            budget.http.heldConnectionsMax, 2 * budget.staffOrTills.connectionsMax,
+            budget.http.listener.heldConnectionsMax, 2 * budget.staffOrTills.connectionsMax,
             budget.rpc.connectionsMax, budget.rpc.overflowConnectionsMax,
         ]
     }

@@ -1,4 +1,5 @@
 import HTTPCommon
+import HTTPSupport
 import NIOCore
 import NodeHTTP
 import NodeRoutes
@@ -16,8 +17,8 @@ struct `idle connections at a server that is full` {
         async throws
     {
         let limits = changed {
-            $0.connectionsMax = 2
-            $0.evictionIdleTime = .milliseconds(20)
+            $0.listener.connectionsMax = 2
+            $0.listener.evictionIdleTime = .milliseconds(20)
         }
         try await withServer(FakeNode(), limits: limits) { server in
             try await server.connect { busy in
@@ -68,7 +69,7 @@ struct `idle connections at a server that is full` {
     {
         var limits = TillLimits()
         limits.listener.connectionsMax = 1
-        limits.listener.idleTimeout = .seconds(1)
+        limits.listener.clientTimeout = .seconds(1)
         try await withTill(limits: limits) { server in
             try await server.connect { deaf in
                 let request = "GET / HTTP/1.1\r\nHost: localhost\r\n\r\n"

@@ -20,7 +20,7 @@ import Testing
         }
 
         func run() async throws {
-            try await HTTPListener.small(
+            try await HTTPListener(
                 self,
                 host: "127.0.0.1",
                 port: 0,

@@ -2,6 +2,7 @@ import HTTPCommon
 import Ledger
 import LedgerAPI
 import NIOCore
+import NIOHTTP1
 import Node
 import NodeInterface
 import Raft
@@ -104,6 +105,6 @@ import Testing
         #expect(Reason.all.filter { $0.type == reason.type } == [reason])
         #expect((400..<600).contains(reason.status))
         #expect([429, 503, 504].contains(reason.status) == (reason.retryAfter != nil))
-        #expect("\(HTTPResponse.phrase(reason.status))" != "Unknown")
+        #expect(!HTTPResponseStatus(statusCode: reason.status).reasonPhrase.isEmpty)
     }
 }

@@ -1,14 +1,12 @@
 import Glibc
 
 /// Formats the `Date` header (RFC 9110, 5.6.7), and caches it for the current second.
-package struct HTTPDate {
+struct HTTPDate {
     private var second = -1
     private var cached = ""
 
-    package init() {}
-
     /// Returns the header value for the system clock's current time, on which no decision depends.
-    package mutating func now() -> String {
+    mutating func now() -> String {
         let current = time(nil)
         if current != second {
             second = current

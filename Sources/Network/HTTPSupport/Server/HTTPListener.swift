@@ -1,38 +1,60 @@
 package import NIOCore
+import NIOHTTP1
 import NIOPosix
 import ServiceLifecycle
 
 /// Sets up a new connection on its event loop, before anything is read.
 package typealias ChannelPreparation = @Sendable (any Channel) throws -> Void
 
-/// A listening socket and the connections that it has accepted.
+/// An HTTP/1.1 server: a listening socket, and an ``HTTPConnection`` for each client that it accepts.
 package struct HTTPListener: Sendable {
-    let host: String
-    let port: Int
-    let backlog: Int
-    /// Beyond this number of open connections, new ones wait in the kernel's backlog.
-    let connectionsMax: Int
-    let eventLoopGroup: any EventLoopGroup
-    let onListening: @Sendable (SocketAddress) async -> Void
+    private let host: String
+    private let port: Int
+    private let limits: ListenerLimits
+    private let eventLoopGroup: any EventLoopGroup
+    private let onListening: @Sendable (SocketAddress) async -> Void
     /// Adds the handlers of a new connection.
-    let setUp: ChannelPreparation
+    private let setUp: ChannelPreparation
 
+    /// Creates the server, which starts listening in `run`.
+    ///
+    /// `prepareChannel` adds what each connection needs below HTTP, such as TLS. `takeHTTP2` takes over the connections
+    /// that speak HTTP/2, if gRPC shares the port.
     package init(
         host: String,
         port: Int,
-        backlog: Int,
-        connectionsMax: Int,
+        capacity: ListenerCapacity,
+        prepareChannel: ChannelPreparation?,
+        takeHTTP2: ChannelPreparation? = nil,
         eventLoopGroup: any EventLoopGroup,
         onListening: @escaping @Sendable (SocketAddress) async -> Void,
-        setUp: @escaping ChannelPreparation
+        makeDelegate: @escaping @Sendable (HTTPConnection) -> any HTTPConnectionDelegate
     ) {
-        self.host = host
-        self.port = port
-        self.backlog = backlog
-        self.connectionsMax = connectionsMax
+        (self.host, self.port, limits) = (host, port, capacity.limits)
         self.eventLoopGroup = eventLoopGroup
         self.onListening = onListening
-        self.setUp = setUp
+        let serveHTTP1: ChannelPreparation = { channel in
+            var limits = NIOHTTPDecoderLimitConfiguration()
+            limits.maxHeaderFieldSize = capacity.limits.headerFieldBytesMax
+            limits.maxHeaderListSize = capacity.limits.headerBytesMax
+            limits.maxHeaderFieldCount = capacity.limits.headerFieldsMax
+            let parser = HTTPRequestDecoder(
+                leftOverBytesStrategy: .dropBytes,
+                limitConfiguration: limits
+            )
+            try channel.pipeline.syncOperations.addHandler(ByteToMessageHandler(parser))
+            let connection = HTTPConnection(channel, capacity)
+            connection.delegate = makeDelegate(connection)
+            try channel.pipeline.syncOperations.addHandler(connection)
+        }
+        setUp = { channel in
+            try prepareChannel?(channel)
+            guard let takeHTTP2 else { return try serveHTTP1(channel) }
+            let timeout = capacity.limits.firstRequestTimeout
+            try channel.pipeline.syncOperations.addHandler(
+                PrefaceReader(timeout: timeout, http1: serveHTTP1, http2: takeHTTP2)
+            )
+        }
     }
 
     /// Serves until it is stopped, and returns when every connection has closed.
@@ -40,12 +62,12 @@ package struct HTTPListener: Sendable {
     /// A graceful shutdown lets the requests in flight finish. Cancellation closes their connections.
     package func run() async throws {
         let listener = try await ServerBootstrap(group: eventLoopGroup)
-            .serverChannelOption(.backlog, value: Int32(clamping: backlog))
+            .serverChannelOption(.backlog, value: Int32(clamping: limits.backlogMax))
             .serverChannelOption(.socketOption(.so_reuseaddr), value: 1)
-            .serverChannelInitializer { [connectionsMax] listener in
+            .serverChannelInitializer { [limits] listener in
                 listener.eventLoop.makeCompletedFuture {
                     try listener.pipeline.syncOperations.addHandler(
-                        OpenConnections(limit: connectionsMax)
+                        OpenConnections(limit: limits.heldConnectionsMax)
                     )
                 }
             }

@@ -5,6 +5,19 @@ package import NIOHTTP1
 package protocol HTTPResponder: Sendable {
     /// Returns the response. An error becomes an empty response with status 500.
     func respond(to request: HTTPRequest) async throws -> HTTPResponse
+    /// Returns whether the request's body is a file, which may exceed ``ListenerLimits/bodyBytesMax``.
+    func takesFile(_ head: HTTPRequestHead) -> Bool
+}
+
+extension HTTPResponder {
+    package func takesFile(_ head: HTTPRequestHead) -> Bool { false }
+}
+
+extension HTTPRequestHead {
+    /// The length of the body according to `Content-Length`, or 0 without that header.
+    var announcedBytes: Int {
+        headers.first(name: "content-length").map { Int($0) ?? .max } ?? 0
+    }
 }
 
 /// A request whose body may still be arriving.
@@ -16,11 +29,7 @@ package struct HTTPRequest: Sendable {
     package let nextBodyChunk: @Sendable () async throws -> ByteBuffer?
 
     package var method: HTTPMethod { head.method }
-
-    /// The length of the body according to `Content-Length`, or 0 without that header.
-    package var announcedBytes: Int {
-        head.headers.first(name: "content-length").map { Int($0) ?? .max } ?? 0
-    }
+    package var announcedBytes: Int { head.announcedBytes }
 
     /// The value of a header, with repeated headers joined by commas.
     package subscript(header name: String) -> String? {
@@ -51,32 +60,10 @@ package struct HTTPResponse: Sendable {
         self.body = body
     }
 
-    /// Returns the standard reason phrase for a status code.
-    package static func phrase(_ status: Int) -> StaticString {
-        switch status {
-        case 200: "OK"
-        case 201: "Created"
-        case 204: "No Content"
-        case 304: "Not Modified"
-        case 400: "Bad Request"
-        case 401: "Unauthorized"
-        case 403: "Forbidden"
-        case 404: "Not Found"
-        case 405: "Method Not Allowed"
-        case 408: "Request Timeout"
-        case 409: "Conflict"
-        case 410: "Gone"
-        case 413: "Content Too Large"
-        case 414: "URI Too Long"
-        case 415: "Unsupported Media Type"
-        case 422: "Unprocessable Content"
-        case 429: "Too Many Requests"
-        case 431: "Request Header Fields Too Large"
-        case 500: "Internal Server Error"
-        case 501: "Not Implemented"
-        case 503: "Service Unavailable"
-        case 504: "Gateway Timeout"
-        default: "Unknown"
+    /// Whether no header has a character with which a client's text could add a header or end the head.
+    var isSafeToSend: Bool {
+        headers.allSatisfy { name, value in
+            [name, value].allSatisfy { $0.utf8.allSatisfy { $0 >= 0x20 || $0 == 0x09 } }
         }
     }
 }

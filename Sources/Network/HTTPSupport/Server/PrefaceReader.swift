@@ -1,11 +1,11 @@
-package import NIOCore
+import NIOCore
 
 /// Detects from its first bytes whether a connection on a shared port uses HTTP/1 or gRPC.
 ///
 /// It holds those bytes back until the protocol's handlers are in place, and then removes itself.
-package final class PrefaceReader: ChannelInboundHandler, RemovableChannelHandler {
-    package typealias InboundIn = ByteBuffer
-    package typealias InboundOut = ByteBuffer
+final class PrefaceReader: ChannelInboundHandler, RemovableChannelHandler {
+    typealias InboundIn = ByteBuffer
+    typealias InboundOut = ByteBuffer
 
     /// HTTP/2 begins with a method that HTTP/1 reserves for this purpose (RFC 9113, 3.4).
     private static let preface = "PRI ".utf8
@@ -17,7 +17,7 @@ package final class PrefaceReader: ChannelInboundHandler, RemovableChannelHandle
     private var firstBytes = ByteBuffer()
     private var isDecided = false
 
-    package init(
+    init(
         timeout: TimeAmount,
         http1: @escaping ChannelPreparation,
         http2: @escaping ChannelPreparation
@@ -27,15 +27,15 @@ package final class PrefaceReader: ChannelInboundHandler, RemovableChannelHandle
         self.http2 = http2
     }
 
-    package func handlerAdded(context: ChannelHandlerContext) {
+    func handlerAdded(context: ChannelHandlerContext) {
         timer = context.eventLoop.scheduleTask(in: timeout) { [channel = context.channel] in
             channel.close(promise: nil)
         }
     }
 
-    package func handlerRemoved(context: ChannelHandlerContext) { timer?.cancel() }
+    func handlerRemoved(context: ChannelHandlerContext) { timer?.cancel() }
 
-    package func channelRead(context: ChannelHandlerContext, data: NIOAny) {
+    func channelRead(context: ChannelHandlerContext, data: NIOAny) {
         guard !isDecided else { return context.fireChannelRead(data) }
         firstBytes.writeImmutableBuffer(unwrapInboundIn(data))
         guard firstBytes.readableBytes >= Self.preface.count else { return }
@@ -50,11 +50,11 @@ package final class PrefaceReader: ChannelInboundHandler, RemovableChannelHandle
         context.pipeline.syncOperations.removeHandler(context: context, promise: nil)
     }
 
-    package func errorCaught(context: ChannelHandlerContext, error: any Error) {
+    func errorCaught(context: ChannelHandlerContext, error: any Error) {
         if isDecided { context.fireErrorCaught(error) } else { context.close(promise: nil) }
     }
 
-    package func userInboundEventTriggered(context: ChannelHandlerContext, event: Any) {
+    func userInboundEventTriggered(context: ChannelHandlerContext, event: Any) {
         if !isDecided, event is ChannelShouldQuiesceEvent || event as? ChannelEvent == .inputClosed
         {
             context.close(promise: nil)

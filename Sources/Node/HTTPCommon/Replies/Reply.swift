@@ -22,8 +22,6 @@ package struct Reply: Sendable {
     package var compression: CompressionCache?
     /// Whether the body is compressed; for a 304, whether it would have been.
     package var isCompressed = false
-    /// Whether the connection must close after this reply.
-    package var closesConnection = false
 
     package init(status: Int, contentType: String?, body: ByteBuffer = ByteBuffer()) {
         self.status = status
@@ -57,10 +55,6 @@ package struct Reply: Sendable {
         case .none: freshness == nil ? "no-store" : "private, no-store"
         }
     }
-
-    /// The response headers that cross-origin scripts may read.
-    package static let exposedHeaders: StaticString =
-        "Estoque-Position, Estoque-Staleness-Ms, Estoque-As-Of-Ms, Estoque-Node, Estoque-Role, ETag, Age, Retry-After, X-Request-Id, Traceparent"
 }
 
 extension Reply {

@@ -41,7 +41,7 @@ extension HTTPRequest {
             throw HTTPProblem(.malformedRequest, detail: "the body is incomplete")
         }
         guard max(announced, body.readableBytes) <= bytesMax else {
-            throw HTTPProblem(.bodyTooLarge, detail: "at most \(bytesMax) bytes are allowed")
+            throw HTTPProblem(fault: .bodyTooLarge(bytesMax: bytesMax))
         }
         return body
     }

@@ -31,12 +31,10 @@ final class HTTPMetrics: Sendable {
 
     var snapshot: Counts { counts.withLock { $0 } }
 
-    /// Counts a new connection, and returns the number of open ones.
-    func connectionOpened() -> Int {
+    func connectionOpened() {
         counts.withLock {
             $0.connections += 1
             $0.connectionsTotal += 1
-            return $0.connections
         }
     }
 

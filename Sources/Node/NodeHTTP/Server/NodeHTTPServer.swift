@@ -4,7 +4,6 @@ import HTTPCommon
 import HTTPSupport
 package import Logging
 package import NIOCore
-import NIOHTTP1
 import NetSupport
 package import NodeInterface
 package import NodeRoutes
@@ -14,7 +13,7 @@ import WebAssets
 
 /// Serves one node's reads, writes, pages, health probes and metrics over HTTP/1.1.
 ///
-/// A ``ConnectionHandler`` answers reads on each connection's own event loop, and passes all other requests on to
+/// A ``NodeConnection`` answers reads on each connection's own event loop, and passes all other requests on to
 /// ``OperationsResponder``. Add the server to the process's `ServiceGroup`, which delivers the graceful shutdown.
 package struct NodeHTTPServer: Service {
     /// The source of the node's metrics and status, which the ``StaffServer`` serves too.
@@ -39,13 +38,9 @@ package struct NodeHTTPServer: Service {
     ) {
         let metrics = HTTPMetrics()
         let limits = configuration.limits
-        let buffers = BufferBudget(bytesMax: limits.bufferBytesMax)
-        let limiter = ConnectionLimiter(
-            countMax: limits.connectionsMax,
-            timeout: limits.evictionIdleTime
-        )
+        let capacity = ListenerCapacity(limits.listener)
         let samples = { @Sendable in
-            samples() + limiter.samples(of: "http") + buffers.samples(of: "http")
+            samples() + capacity.limiter.samples(of: "http") + capacity.buffers.samples(of: "http")
         }
         let feed = Feed(node: node, limits: limits.feed, logger: logger)
         self.feed = feed
@@ -62,7 +57,7 @@ package struct NodeHTTPServer: Service {
             limits: limits,
             samples: samples
         )
-        let responder = OperationsResponder(
+        let responder: any HTTPResponder = OperationsResponder(
             monitor: monitor,
             session: SessionResponder(
                 authorizer: configuration.authorizer,
@@ -79,43 +74,16 @@ package struct NodeHTTPServer: Service {
                 log: configuration.requestLog
             )
         )
-        let serveHTTP1: ChannelPreparation = { channel in
-            let reads = ConnectionHandler(
-                channel: channel,
-                service: service,
-                metrics: metrics,
-                limits: limits,
-                feed: feed,
-                limiter: limiter,
-                buffers: buffers
-            )
-            try channel.serveHTTP1(
-                limits: NIOHTTPDecoderLimitConfiguration(
-                    fieldBytes: limits.headerFieldBytesMax,
-                    totalBytes: limits.headerBytesMax,
-                    fields: limits.headerFieldsMax
-                ),
-                handlers: [reads],
-                responder: ResponderHandler(responder, idleTimeout: nil)
-            )
-        }
         listener = HTTPListener(
             host: configuration.host,
             port: configuration.port,
-            backlog: limits.backlogMax,
-            connectionsMax: limits.heldConnectionsMax,
+            capacity: capacity,
+            prepareChannel: configuration.prepareChannel,
+            takeHTTP2: configuration.takeHTTP2,
             eventLoopGroup: eventLoopGroup,
             onListening: onServerRunning
-        ) { channel in
-            try configuration.prepareChannel?(channel)
-            guard let takeHTTP2 = configuration.takeHTTP2 else { return try serveHTTP1(channel) }
-            try channel.pipeline.syncOperations.addHandler(
-                PrefaceReader(
-                    timeout: limits.firstRequestTimeout,
-                    http1: serveHTTP1,
-                    http2: takeHTTP2
-                )
-            )
+        ) {
+            NodeConnection($0, service: service, feed: feed, metrics: metrics, responder: responder)
         }
     }
 

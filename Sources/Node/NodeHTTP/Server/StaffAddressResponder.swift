@@ -20,6 +20,10 @@ struct StaffAddressResponder: HTTPResponder {
     let session: SessionResponder
     let hosts: AcceptedHosts
 
+    func takesFile(_ head: HTTPRequestHead) -> Bool {
+        RequestTarget(head.uri, method: head.method).route.takesFile
+    }
+
     func respond(to request: HTTPRequest) async -> HTTPResponse {
         do throws(HTTPProblem) {
             if session.authorizer == nil, let problem = hosts.problem(with: request[header: "host"])
@@ -59,22 +63,17 @@ struct StaffAddressResponder: HTTPResponder {
     /// Sends a reply as the HTTP address does: as 304 if the client's ETag matches, or compressed if it accepts gzip.
     private func response(to request: HTTPRequest, with reply: Reply) -> HTTPResponse {
         var reply = reply
-        if reply.isCompressible {
-            reply.fields.append(("vary", "accept-encoding"))
-            if reply.body.readableBytes >= reads.configuration.limits.compressedBytesMin,
-                Gzip.isAccepted(request[header: "accept-encoding"] ?? "")
-            {
-                reply = reply.compressed(Gzip.compress(reply.body))
-            }
+        let least = reads.configuration.limits.compressedBytesMin
+        if reply.negotiate(with: request.head, compressedBytesMin: least) {
+            reply = reply.compressed(Gzip.compress(reply.body))
         }
+        if reply.isCompressible { reply.fields.append(("vary", "accept-encoding")) }
         if let tag = reply.tag {
             reply.fields.append(("etag", tag.text(isCompressed: reply.isCompressed)))
-            if request[header: "if-none-match"].flatMap(tag.match) != nil {
-                (reply.status, reply.contentType, reply.body) = (304, nil, ByteBuffer())
-                return reply.response(isShared: false)
-            }
         }
-        if reply.isCompressed { reply.fields.append(("content-encoding", "gzip")) }
+        if reply.isCompressed, reply.status != 304 {
+            reply.fields.append(("content-encoding", "gzip"))
+        }
         return reply.response(isShared: false)
     }
 

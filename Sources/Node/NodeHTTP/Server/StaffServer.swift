@@ -31,7 +31,7 @@ package struct StaffServer: Service {
         eventLoopGroup: any EventLoopGroup,
         onServerRunning: @escaping @Sendable (SocketAddress) async -> Void = { _ in }
     ) {
-        server = .small(
+        server = HTTPListener(
             StaffAddressResponder(
                 staff: StaffResponder(
                     node: node,
@@ -54,7 +54,7 @@ package struct StaffServer: Service {
             port: port,
             limits: limits,
             prepareChannel: prepareChannel,
-            tracing: TraceHandler.Settings(
+            tracing: RequestTracing(
                 proxies: trustedProxies,
                 log: requestLog,
                 authorizer: authorizer

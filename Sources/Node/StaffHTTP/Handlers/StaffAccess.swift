@@ -10,7 +10,7 @@ package enum StaffAccess: Sendable {
     case nobody
     /// Anyone who can connect may, because only staff can reach this address.
     case everybody
-    /// Callers that the `ConnectionHandler` has already authorized may.
+    /// Callers that the `NodeConnection` has already authorized may.
     case admitted(Authorizer)
     /// Callers with a valid token may.
     case tokens(Authorizer)

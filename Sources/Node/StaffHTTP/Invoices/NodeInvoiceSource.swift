@@ -22,7 +22,7 @@ struct NodeInvoiceSource: InvoiceSource {
         self.call = call
     }
 
-    private var deadline: NIODeadline { .now() + call.limits.clientTimeout }
+    private var deadline: NIODeadline { .now() + call.limits.listener.clientTimeout }
 
     private func all<Query: ListQuery>(_ list: Query) async throws -> [Query.Row] {
         var rows: [Query.Row] = []

@@ -111,7 +111,7 @@ extension StaffCall {
         guard let service = node as? any ListService else { throw HTTPProblem(.notReady) }
         let request = PageRequest(scope: scope, location: query.location, size: size, token: token)
         // Staff would rather wait behind other queries than retry, and a refusal would cut off an export.
-        let deadline = NIODeadline.now() + limits.clientTimeout
+        let deadline = NIODeadline.now() + limits.listener.clientTimeout
         return try await service.page(
             of: list,
             request,

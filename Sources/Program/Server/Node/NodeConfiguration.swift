@@ -6,6 +6,7 @@ import ChangeFeed
 import Foundation
 import GRPCWire
 import HTTPCommon
+import HTTPSupport
 import LedgerDatabase
 import Node
 import NodeHTTP
@@ -92,7 +93,10 @@ package struct NodeConfiguration {
         if let watchers = try settings.number("watchersMax", in: 1...100_000) {
             httpLimits.feed.watchersMax = watchers
             // Leave as many connections for reads as for watchers.
-            httpLimits.connectionsMax = max(httpLimits.connectionsMax, 2 * watchers)
+            httpLimits.listener.connectionsMax = max(
+                httpLimits.listener.connectionsMax,
+                2 * watchers
+            )
         }
         if let retained = try settings.number("changesKept", in: 16...10_000_000) {
             httpLimits.feed.recordsMax = retained
@@ -110,10 +114,10 @@ package struct NodeConfiguration {
         // Anyone can query items that don't exist, so cap the entry count to keep those to a small share.
         node.limits.viewItemsMax = max(node.limits.viewItemsMax, node.limits.viewBytesMax / 4_096)
         let buffers = try settings.number("bufferMemory", in: 1...65_536)
-        httpLimits.bufferBytesMax =
+        httpLimits.listener.bufferBytesMax =
             buffers.map { $0 << 20 }
-            ?? min(max(httpLimits.bufferBytesMax, MemoryLimit.bytes() / 16), 4 << 30)
-        wireLimits.bufferBytesMax = httpLimits.bufferBytesMax
+            ?? min(max(httpLimits.listener.bufferBytesMax, MemoryLimit.bytes() / 16), 4 << 30)
+        wireLimits.bufferBytesMax = httpLimits.listener.bufferBytesMax
         access = try settings.text("access").map { text in
             guard let mode = AccessMode(rawValue: text) else {
                 throw ValidationError("--access '\(text)' must be open or roles")

@@ -1,6 +1,7 @@
 import ChangeFeed
 import GRPCWire
 import HTTPCommon
+import HTTPSupport
 import Logging
 import NodeHTTP
 import NodeRoutes
@@ -28,7 +29,7 @@ struct ConnectionBudget {
     /// Creates the budget of a store's agent.
     init() {
         (http, rpc) = (HTTPLimits(), GRPCLimits())
-        (http.connectionsMax, http.spareConnectionsMax) = (0, 0)
+        (http.listener.connectionsMax, http.listener.spareConnectionsMax) = (0, 0)
     }
 
     /// Raises the process's limit on open files, and reduces the connection limits if that is still not enough.
@@ -41,13 +42,13 @@ struct ConnectionBudget {
         // Warn only if agents or watchers are affected: they hold their connections, while other clients can take
         // turns.
         let affectsClients =
-            rpc.connectionsMax < before || http.connectionsMax < http.feed.watchersMax
+            rpc.connectionsMax < before || http.listener.connectionsMax < http.feed.watchersMax
         logger.log(
             level: affectsClients ? .warning : .info,
             "the limit on open files is low, so fewer connections are accepted: raise `ulimit -n` or LimitNOFILE",
             metadata: [
                 "files.limit": "\(files)", "files.wanted": "\(wanted)",
-                "http.connections": "\(http.connectionsMax + staffOrTills.connectionsMax)",
+                "http.connections": "\(http.listener.connectionsMax + staffOrTills.connectionsMax)",
                 "rpc.connections": "\(rpc.connectionsMax)",
             ]
         )
@@ -55,7 +56,7 @@ struct ConnectionBudget {
 
     /// The number of file descriptors that allows all configured connection limits.
     var filesWanted: Int {
-        let held = http.heldConnectionsMax
+        let held = http.listener.heldConnectionsMax
         return held + max(held, Self.ownFiles + staffOrTillFiles + rpcFiles)
     }
 
@@ -63,8 +64,8 @@ struct ConnectionBudget {
     ///
     /// A node's HTTP port gets at most half, the staff or till port a third of the rest, and gRPC the remainder.
     mutating func fit(files: Int) {
-        http.fit(files: files)
-        var left = files - http.heldConnectionsMax - min(Self.ownFiles, files / 4)
+        http.listener.fit(files: files)
+        var left = files - http.listener.heldConnectionsMax - min(Self.ownFiles, files / 4)
         staffOrTills.connectionsMax = min(staffOrTills.connectionsMax, left / 6)
         left -= staffOrTillFiles
         guard left < rpcFiles else { return }

@@ -1,3 +1,4 @@
+import HTTPSupport
 import NIOCore
 import NodeHTTP
 import NodeRoutes
@@ -146,7 +147,8 @@ import Testing
     func `a chunked body over the size limit gets an error, and its connection is closed`(
         target: String
     ) async throws {
-        try await withServer(FakeNode(), limits: changed { $0.bodyBytesMax = 1_000 }) { server in
+        try await withServer(FakeNode(), limits: changed { $0.listener.bodyBytesMax = 1_000 }) {
+            server in
             try await server.connect { connection in
                 try await connection.send(
                     "POST \(target) HTTP/1.1\r\nHost: t\r\nTransfer-Encoding: chunked\r\n\r\n"
@@ -214,7 +216,10 @@ import Testing
 
     @Test(arguments: ["", "GET /v1/items/a HTTP/1.1\r\nHost:"])
     func `a silent client is disconnected after the timeout`(bytes: String) async throws {
-        try await withServer(FakeNode(), limits: changed { $0.clientTimeout = .milliseconds(30) }) {
+        try await withServer(
+            FakeNode(),
+            limits: changed { $0.listener.clientTimeout = .milliseconds(30) }
+        ) {
             server in
             try await server.connect { connection in
                 if !bytes.isEmpty { try await connection.send(bytes) }
@@ -224,8 +229,10 @@ import Testing
     }
 
     @Test func `a body that trickles in slowly gets 408 at the timeout`() async throws {
-        try await withServer(FakeNode(), limits: changed { $0.clientTimeout = .milliseconds(400) })
-        {
+        try await withServer(
+            FakeNode(),
+            limits: changed { $0.listener.clientTimeout = .milliseconds(400) }
+        ) {
             server in
             try await server.connect { connection in
                 try await connection.send(
@@ -249,7 +256,10 @@ import Testing
 
     @Test func `a connection that keeps making requests outlives the client timeout`() async throws
     {
-        try await withServer(FakeNode(), limits: changed { $0.clientTimeout = .seconds(2) }) {
+        try await withServer(
+            FakeNode(),
+            limits: changed { $0.listener.clientTimeout = .seconds(2) }
+        ) {
             server in
             try await server.connect { connection in
                 for _ in 0..<25 {
@@ -352,7 +362,7 @@ import Testing
             + "POST /v1/availability:batchGet HTTP/1.1\r\nHost: t\r\nContent-Length: 14\r\n\r\n{\"skus\":[\"a\"]}"
             + "POST /nowhere HTTP/1.1\r\nHost: t\r\nTransfer-Encoding: chunked\r\n\r\n3\r\nabc\r\n0\r\n\r\n"
         var random = SplitMix(seed: seed)
-        let limits = changed { $0.lingerTimeout = .milliseconds(100) }
+        let limits = changed { $0.listener.lingerTimeout = .milliseconds(100) }
         try await withServer(node, limits: limits) { server in
             for _ in 0..<25 {
                 var bytes = Array((whole + whole).utf8)

@@ -1,3 +1,4 @@
+import HTTPSupport
 import LedgerDatabase
 import NIOCore
 import Node
@@ -14,9 +15,9 @@ import Testing
         async throws
     {
         let limits = changed {
-            $0.connectionsMax = 1
-            $0.evictionIdleTime = .hours(1)
-            $0.spareConnectionsMax = 1
+            $0.listener.connectionsMax = 1
+            $0.listener.evictionIdleTime = .hours(1)
+            $0.listener.spareConnectionsMax = 1
         }
         try await withServer(FakeNode(), limits: limits) { server in
             try await server.connect { first in
@@ -53,18 +54,18 @@ import Testing
         served: Int,
         spare: Int
     ) {
-        let limits = changed { $0.fit(files: files) }
-        #expect(limits.connectionsMax == served)
-        #expect(limits.spareConnectionsMax == spare)
+        let limits = changed { $0.listener.fit(files: files) }
+        #expect(limits.listener.connectionsMax == served)
+        #expect(limits.listener.spareConnectionsMax == spare)
         #expect(served + 2 * spare <= max(files / 2, 1))
     }
 
     @Test func `connections beyond the spare limit get 503 at once`() async throws {
         let limits = changed {
-            $0.connectionsMax = 1
-            $0.evictionIdleTime = .hours(1)
-            $0.spareConnectionsMax = 1
-            $0.lingerTimeout = .seconds(20)
+            $0.listener.connectionsMax = 1
+            $0.listener.evictionIdleTime = .hours(1)
+            $0.listener.spareConnectionsMax = 1
+            $0.listener.lingerTimeout = .seconds(20)
         }
         try await withServer(FakeNode(), limits: limits) { server in
             try await server.connect { first in
@@ -90,9 +91,9 @@ import Testing
 
     @Test func `a spare connection that sends no request gets 503 and is closed`() async throws {
         let limits = changed {
-            $0.connectionsMax = 1
-            $0.evictionIdleTime = .hours(1)
-            $0.lingerTimeout = .milliseconds(50)
+            $0.listener.connectionsMax = 1
+            $0.listener.evictionIdleTime = .hours(1)
+            $0.listener.lingerTimeout = .milliseconds(50)
         }
         try await withServer(FakeNode(), limits: limits) { server in
             try await server.connect { first in
@@ -111,8 +112,8 @@ import Testing
         bytes: String
     ) async throws {
         let limits = changed {
-            $0.firstRequestTimeout = .milliseconds(30)
-            $0.clientTimeout = .seconds(60)
+            $0.listener.firstRequestTimeout = .milliseconds(30)
+            $0.listener.clientTimeout = .seconds(60)
         }
         try await withServer(FakeNode(), limits: limits) { server in
             try await server.connect { connection in
@@ -125,7 +126,7 @@ import Testing
     @Test func `a connection whose headers trickle in slowly is closed at the timeout`()
         async throws
     {
-        let limits = changed { $0.firstRequestTimeout = .milliseconds(300) }
+        let limits = changed { $0.listener.firstRequestTimeout = .milliseconds(300) }
         try await withServer(FakeNode(), limits: limits) { server in
             try await server.connect { connection in
                 try await connection.send("GET /livez HTTP/1.1\r\nHost: t\r\nX: ")
@@ -150,8 +151,8 @@ import Testing
             .joined(separator: "&")
         let request = ByteBuffer(string: "GET \(target) HTTP/1.1\r\nHost: t\r\n\r\n")
         let limits = changed {
-            $0.clientTimeout = .milliseconds(300)
-            $0.firstRequestTimeout = .seconds(20)
+            $0.listener.clientTimeout = .milliseconds(300)
+            $0.listener.firstRequestTimeout = .seconds(20)
         }
         try await withServer(FakeNode(), limits: limits) { server in
             try await server.connect { connection in

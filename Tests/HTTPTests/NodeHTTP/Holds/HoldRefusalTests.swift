@@ -1,3 +1,4 @@
+import HTTPSupport
 import Ledger
 import LedgerAPI
 import Node
@@ -295,7 +296,7 @@ import Testing
 
     @Test func `the holds route rejects GET and oversized bodies`() async throws {
         let node = FakeNode()
-        try await withServer(node, limits: changed { $0.bodyBytesMax = 200 }) { server in
+        try await withServer(node, limits: changed { $0.listener.bodyBytesMax = 200 }) { server in
             let read = try await server.get("/v1/holds")
             #expect(read.status == 405)
             #expect(read.headers["allow"] == "POST, OPTIONS")
