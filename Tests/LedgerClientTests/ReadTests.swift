@@ -180,11 +180,7 @@ import Testing
             reads: [ServicePath.getStatus: { _ in .success(status.wireBytes) }]
         )
         try await withClient(of: [broken, other], knowing: [other.address]) { client in
-            let answer: ProtoGetStatusResponse = try await client.ask(
-                ServicePath.getStatus,
-                ProtoGetStatusRequest(),
-                of: broken.address
-            )
+            let answer = try await client.ask(ProtoGetStatusRequest(), of: broken.address)
             #expect(answer == status)
             #expect(broken.reads.count == 2)
             #expect(other.reads.isEmpty)

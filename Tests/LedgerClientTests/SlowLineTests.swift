@@ -93,7 +93,7 @@ struct SlowLineTests {
 
     private func isAnswered(_ client: EstoqueClient, within timeout: Duration) async -> Bool {
         let question = ProtoGetDigestRequest()
-        return (try? await client.ask(ServicePath.getDigest, question, timeout: timeout))
+        return (try? await client.ask(question, timeout: timeout))
             == Self.answer
     }
 

@@ -90,10 +90,7 @@ import Testing
         try await serving(node, timeout: .milliseconds(300)) { client in
             let error = await #expect(throws: EstoqueError.self) { try await client.leaderStatus() }
             #expect(error?.reason == .notLeader)
-            let own: ProtoGetStatusResponse = try await client.ask(
-                ServicePath.getStatus,
-                ProtoGetStatusRequest()
-            )
+            let own = try await client.ask(ProtoGetStatusRequest())
             #expect(own.removed)
             #expect(!own.hasJoining && !own.hasGivenUp && !own.hasTransferTargetID)
         }

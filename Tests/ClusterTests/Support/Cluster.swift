@@ -167,12 +167,7 @@ final class Cluster: Sendable {
     }
 
     private func status(_ node: Node, timeout: Duration) async throws -> ProtoGetStatusResponse {
-        try await client(of: node).ask(
-            ServicePath.getStatus,
-            ProtoGetStatusRequest(),
-            of: node.rpc,
-            timeout: timeout
-        )
+        try await client(of: node).ask(ProtoGetStatusRequest(), of: node.rpc, timeout: timeout)
     }
 
     /// Waits until a majority of the voters agree on a leader, and returns it.
@@ -219,11 +214,6 @@ final class Cluster: Sendable {
     func digest(_ node: Node, at position: UInt64? = nil) async throws -> ProtoGetDigestResponse {
         var request = ProtoGetDigestRequest()
         if let position { request.position = position }
-        return try await client(of: node).ask(
-            ServicePath.getDigest,
-            request,
-            of: node.rpc,
-            timeout: .seconds(20)
-        )
+        return try await client(of: node).ask(request, of: node.rpc, timeout: .seconds(20))
     }
 }

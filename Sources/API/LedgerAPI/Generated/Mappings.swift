@@ -2278,56 +2278,595 @@ extension ProtoExportCustomerResponse: MeasuredMessage {
 
 extension ServicePath {
     package static let listAccess = "/estoque.v1.AccessService/ListAccess"
+}
+
+extension ProtoListAccessRequest: MethodRequest {
+    package typealias Response = ProtoListAccessResponse
+    package static let path = ServicePath.listAccess
+}
+
+extension ServicePath {
     package static let listStoreAccess = "/estoque.v1.AccessService/ListStoreAccess"
+}
+
+extension ProtoListStoreAccessRequest: MethodRequest {
+    package typealias Response = ProtoListStoreAccessResponse
+    package static let path = ServicePath.listStoreAccess
+}
+
+extension ServicePath {
     package static let listHistory = "/estoque.v1.BookService/ListHistory"
+}
+
+extension ProtoListHistoryRequest: MethodRequest {
+    package typealias Response = ProtoListHistoryResponse
+    package static let path = ServicePath.listHistory
+}
+
+extension ProtoListHistoryRequest: PagedRequest {}
+
+extension ProtoListHistoryResponse: StampedResponse {}
+
+extension ProtoListHistoryResponse: PagedResponse {}
+
+extension ServicePath {
     package static let getStockAsOf = "/estoque.v1.BookService/GetStockAsOf"
+}
+
+extension ProtoGetStockAsOfRequest: MethodRequest {
+    package typealias Response = ProtoGetStockAsOfResponse
+    package static let path = ServicePath.getStockAsOf
+}
+
+extension ProtoGetStockAsOfResponse: StampedResponse {}
+
+extension ServicePath {
     package static let searchItems = "/estoque.v1.BookService/SearchItems"
+}
+
+extension ProtoSearchItemsRequest: MethodRequest {
+    package typealias Response = ProtoSearchItemsResponse
+    package static let path = ServicePath.searchItems
+}
+
+extension ProtoSearchItemsRequest: PagedRequest {}
+
+extension ProtoSearchItemsResponse: StampedResponse {}
+
+extension ProtoSearchItemsResponse: PagedResponse {}
+
+extension ServicePath {
     package static let listTable = "/estoque.v1.BookService/ListTable"
+}
+
+extension ProtoListTableRequest: MethodRequest {
+    package typealias Response = ProtoListTableResponse
+    package static let path = ServicePath.listTable
+}
+
+extension ProtoListTableRequest: PagedRequest {}
+
+extension ProtoListTableResponse: StampedResponse {}
+
+extension ProtoListTableResponse: PagedResponse {}
+
+extension ServicePath {
     package static let watchChanges = "/estoque.v1.BookService/WatchChanges"
+}
+
+extension ProtoWatchChangesRequest: MethodRequest {
+    package typealias Response = ProtoWatchChangesResponse
+    package static let path = ServicePath.watchChanges
+}
+
+extension ProtoWatchChangesResponse: StampedResponse {}
+
+extension ServicePath {
     package static let verify = "/estoque.v1.BookService/Verify"
+}
+
+extension ProtoVerifyRequest: MethodRequest {
+    package typealias Response = ProtoVerifyResponse
+    package static let path = ServicePath.verify
+}
+
+extension ServicePath {
     package static let backup = "/estoque.v1.BookService/Backup"
+}
+
+extension ProtoBackupRequest: MethodRequest {
+    package typealias Response = ProtoBackupResponse
+    package static let path = ServicePath.backup
+}
+
+extension ServicePath {
     package static let readVolume = "/estoque.v1.BookService/ReadVolume"
+}
+
+extension ProtoReadVolumeRequest: MethodRequest {
+    package typealias Response = ProtoReadVolumeResponse
+    package static let path = ServicePath.readVolume
+}
+
+extension ServicePath {
     package static let getRetention = "/estoque.v1.BookService/GetRetention"
+}
+
+extension ProtoGetRetentionRequest: MethodRequest {
+    package typealias Response = ProtoGetRetentionResponse
+    package static let path = ServicePath.getRetention
+}
+
+extension ProtoGetRetentionResponse: StampedResponse {}
+
+extension ServicePath {
     package static let getSettings = "/estoque.v1.BookService/GetSettings"
+}
+
+extension ProtoGetSettingsRequest: MethodRequest {
+    package typealias Response = ProtoGetSettingsResponse
+    package static let path = ServicePath.getSettings
+}
+
+extension ProtoGetSettingsRequest: ConsistencyRequest {}
+
+extension ProtoGetSettingsResponse: StampedResponse {}
+
+extension ServicePath {
     package static let getStatus = "/estoque.v1.ClusterService/GetStatus"
+}
+
+extension ProtoGetStatusRequest: MethodRequest {
+    package typealias Response = ProtoGetStatusResponse
+    package static let path = ServicePath.getStatus
+}
+
+extension ServicePath {
     package static let getDigest = "/estoque.v1.ClusterService/GetDigest"
+}
+
+extension ProtoGetDigestRequest: MethodRequest {
+    package typealias Response = ProtoGetDigestResponse
+    package static let path = ServicePath.getDigest
+}
+
+extension ServicePath {
     package static let addMember = "/estoque.v1.ClusterService/AddMember"
+}
+
+extension ProtoAddMemberRequest: MethodRequest {
+    package typealias Response = ProtoChangeMembersResponse
+    package static let path = ServicePath.addMember
+}
+
+extension ServicePath {
     package static let removeMember = "/estoque.v1.ClusterService/RemoveMember"
+}
+
+extension ProtoRemoveMemberRequest: MethodRequest {
+    package typealias Response = ProtoChangeMembersResponse
+    package static let path = ServicePath.removeMember
+}
+
+extension ServicePath {
     package static let replaceMember = "/estoque.v1.ClusterService/ReplaceMember"
+}
+
+extension ProtoReplaceMemberRequest: MethodRequest {
+    package typealias Response = ProtoChangeMembersResponse
+    package static let path = ServicePath.replaceMember
+}
+
+extension ServicePath {
     package static let promoteMember = "/estoque.v1.ClusterService/PromoteMember"
+}
+
+extension ProtoPromoteMemberRequest: MethodRequest {
+    package typealias Response = ProtoChangeMembersResponse
+    package static let path = ServicePath.promoteMember
+}
+
+extension ServicePath {
     package static let demoteMember = "/estoque.v1.ClusterService/DemoteMember"
+}
+
+extension ProtoDemoteMemberRequest: MethodRequest {
+    package typealias Response = ProtoChangeMembersResponse
+    package static let path = ServicePath.demoteMember
+}
+
+extension ServicePath {
     package static let transferLeadership = "/estoque.v1.ClusterService/TransferLeadership"
+}
+
+extension ProtoTransferLeadershipRequest: MethodRequest {
+    package typealias Response = ProtoTransferLeadershipResponse
+    package static let path = ServicePath.transferLeadership
+}
+
+extension ServicePath {
     package static let getStockValue = "/estoque.v1.CostService/GetStockValue"
+}
+
+extension ProtoGetStockValueRequest: MethodRequest {
+    package typealias Response = ProtoGetStockValueResponse
+    package static let path = ServicePath.getStockValue
+}
+
+extension ServicePath {
     package static let getCosts = "/estoque.v1.CostService/GetCosts"
+}
+
+extension ProtoGetCostsRequest: MethodRequest {
+    package typealias Response = ProtoGetCostsResponse
+    package static let path = ServicePath.getCosts
+}
+
+extension ServicePath {
     package static let batch = "/estoque.v1.LedgerService/Batch"
+}
+
+extension ProtoBatchRequest: MethodRequest {
+    package typealias Response = ProtoBatchResponse
+    package static let path = ServicePath.batch
+}
+
+extension ServicePath {
     package static let session = "/estoque.v1.LedgerService/Session"
+}
+
+extension ProtoSessionRequest: MethodRequest {
+    package typealias Response = ProtoSessionResponse
+    package static let path = ServicePath.session
+}
+
+extension ServicePath {
     package static let getMeasures = "/estoque.v1.MeasureService/GetMeasures"
+}
+
+extension ProtoGetMeasuresRequest: MethodRequest {
+    package typealias Response = ProtoGetMeasuresResponse
+    package static let path = ServicePath.getMeasures
+}
+
+extension ServicePath {
     package static let findSale = "/estoque.v1.OrderService/FindSale"
+}
+
+extension ProtoFindSaleRequest: MethodRequest {
+    package typealias Response = ProtoFindSaleResponse
+    package static let path = ServicePath.findSale
+}
+
+extension ProtoFindSaleRequest: ConsistencyRequest {}
+
+extension ProtoFindSaleResponse: StampedResponse {}
+
+extension ServicePath {
     package static let getOrderPolicy = "/estoque.v1.OrderService/GetOrderPolicy"
+}
+
+extension ProtoGetOrderPolicyRequest: MethodRequest {
+    package typealias Response = ProtoGetOrderPolicyResponse
+    package static let path = ServicePath.getOrderPolicy
+}
+
+extension ProtoGetOrderPolicyRequest: ConsistencyRequest {}
+
+extension ProtoGetOrderPolicyResponse: StampedResponse {}
+
+extension ServicePath {
     package static let exportCustomer = "/estoque.v1.OrderService/ExportCustomer"
+}
+
+extension ProtoExportCustomerRequest: MethodRequest {
+    package typealias Response = ProtoExportCustomerResponse
+    package static let path = ServicePath.exportCustomer
+}
+
+extension ProtoExportCustomerResponse: StampedResponse {}
+
+extension ServicePath {
     package static let eraseCustomer = "/estoque.v1.OrderService/EraseCustomer"
+}
+
+extension ProtoEraseCustomerRequest: MethodRequest {
+    package typealias Response = ProtoEraseCustomerResponse
+    package static let path = ServicePath.eraseCustomer
+}
+
+extension ServicePath {
     package static let listSuppliers = "/estoque.v1.PurchasingService/ListSuppliers"
+}
+
+extension ProtoListSuppliersRequest: MethodRequest {
+    package typealias Response = ProtoListSuppliersResponse
+    package static let path = ServicePath.listSuppliers
+}
+
+extension ProtoListSuppliersRequest: PurchasingRequest {}
+
+extension ProtoListSuppliersResponse: StampedResponse {}
+
+extension ProtoListSuppliersResponse: PagedResponse {}
+
+extension ServicePath {
     package static let listSupplierItems = "/estoque.v1.PurchasingService/ListSupplierItems"
+}
+
+extension ProtoListSupplierItemsRequest: MethodRequest {
+    package typealias Response = ProtoListSupplierItemsResponse
+    package static let path = ServicePath.listSupplierItems
+}
+
+extension ProtoListSupplierItemsRequest: PurchasingRequest {}
+
+extension ProtoListSupplierItemsResponse: StampedResponse {}
+
+extension ProtoListSupplierItemsResponse: PagedResponse {}
+
+extension ServicePath {
     package static let listPurchaseOrders = "/estoque.v1.PurchasingService/ListPurchaseOrders"
+}
+
+extension ProtoListPurchaseOrdersRequest: MethodRequest {
+    package typealias Response = ProtoListPurchaseOrdersResponse
+    package static let path = ServicePath.listPurchaseOrders
+}
+
+extension ProtoListPurchaseOrdersRequest: PurchasingRequest {}
+
+extension ProtoListPurchaseOrdersResponse: StampedResponse {}
+
+extension ProtoListPurchaseOrdersResponse: PagedResponse {}
+
+extension ServicePath {
     package static let listInvoices = "/estoque.v1.PurchasingService/ListInvoices"
+}
+
+extension ProtoListInvoicesRequest: MethodRequest {
+    package typealias Response = ProtoListInvoicesResponse
+    package static let path = ServicePath.listInvoices
+}
+
+extension ProtoListInvoicesRequest: PurchasingRequest {}
+
+extension ProtoListInvoicesResponse: StampedResponse {}
+
+extension ProtoListInvoicesResponse: PagedResponse {}
+
+extension ServicePath {
     package static let listReorderPoints = "/estoque.v1.PurchasingService/ListReorderPoints"
+}
+
+extension ProtoListReorderPointsRequest: MethodRequest {
+    package typealias Response = ProtoListReorderPointsResponse
+    package static let path = ServicePath.listReorderPoints
+}
+
+extension ProtoListReorderPointsRequest: PurchasingRequest {}
+
+extension ProtoListReorderPointsResponse: StampedResponse {}
+
+extension ProtoListReorderPointsResponse: PagedResponse {}
+
+extension ServicePath {
     package static let getItem = "/estoque.v1.StockService/GetItem"
+}
+
+extension ProtoGetItemRequest: MethodRequest {
+    package typealias Response = ProtoGetItemResponse
+    package static let path = ServicePath.getItem
+}
+
+extension ProtoGetItemRequest: ConsistencyRequest {}
+
+extension ProtoGetItemResponse: StampedResponse {}
+
+extension ServicePath {
     package static let batchGetItems = "/estoque.v1.StockService/BatchGetItems"
+}
+
+extension ProtoBatchGetItemsRequest: MethodRequest {
+    package typealias Response = ProtoBatchGetItemsResponse
+    package static let path = ServicePath.batchGetItems
+}
+
+extension ProtoBatchGetItemsRequest: ConsistencyRequest {}
+
+extension ProtoBatchGetItemsResponse: StampedResponse {}
+
+extension ServicePath {
     package static let getLocation = "/estoque.v1.StockService/GetLocation"
+}
+
+extension ProtoGetLocationRequest: MethodRequest {
+    package typealias Response = ProtoGetLocationResponse
+    package static let path = ServicePath.getLocation
+}
+
+extension ProtoGetLocationRequest: ConsistencyRequest {}
+
+extension ProtoGetLocationResponse: StampedResponse {}
+
+extension ServicePath {
     package static let getStockLevel = "/estoque.v1.StockService/GetStockLevel"
+}
+
+extension ProtoGetStockLevelRequest: MethodRequest {
+    package typealias Response = ProtoGetStockLevelResponse
+    package static let path = ServicePath.getStockLevel
+}
+
+extension ProtoGetStockLevelRequest: ConsistencyRequest {}
+
+extension ProtoGetStockLevelResponse: StampedResponse {}
+
+extension ServicePath {
     package static let getAvailability = "/estoque.v1.StockService/GetAvailability"
+}
+
+extension ProtoGetAvailabilityRequest: MethodRequest {
+    package typealias Response = ProtoGetAvailabilityResponse
+    package static let path = ServicePath.getAvailability
+}
+
+extension ProtoGetAvailabilityRequest: ConsistencyRequest {}
+
+extension ProtoGetAvailabilityResponse: StampedResponse {}
+
+extension ServicePath {
     package static let getReservation = "/estoque.v1.StockService/GetReservation"
+}
+
+extension ProtoGetReservationRequest: MethodRequest {
+    package typealias Response = ProtoGetReservationResponse
+    package static let path = ServicePath.getReservation
+}
+
+extension ProtoGetReservationRequest: ConsistencyRequest {}
+
+extension ProtoGetReservationResponse: StampedResponse {}
+
+extension ServicePath {
     package static let getSale = "/estoque.v1.StockService/GetSale"
+}
+
+extension ProtoGetSaleRequest: MethodRequest {
+    package typealias Response = ProtoGetSaleResponse
+    package static let path = ServicePath.getSale
+}
+
+extension ProtoGetSaleRequest: ConsistencyRequest {}
+
+extension ProtoGetSaleResponse: StampedResponse {}
+
+extension ServicePath {
     package static let getTransfer = "/estoque.v1.StockService/GetTransfer"
+}
+
+extension ProtoGetTransferRequest: MethodRequest {
+    package typealias Response = ProtoGetTransferResponse
+    package static let path = ServicePath.getTransfer
+}
+
+extension ProtoGetTransferRequest: ConsistencyRequest {}
+
+extension ProtoGetTransferResponse: StampedResponse {}
+
+extension ServicePath {
     package static let getOffer = "/estoque.v1.StockService/GetOffer"
+}
+
+extension ProtoGetOfferRequest: MethodRequest {
+    package typealias Response = ProtoGetOfferResponse
+    package static let path = ServicePath.getOffer
+}
+
+extension ProtoGetOfferRequest: ConsistencyRequest {}
+
+extension ProtoGetOfferResponse: StampedResponse {}
+
+extension ServicePath {
     package static let listSuggestions = "/estoque.v1.ReorderService/ListSuggestions"
+}
+
+extension ProtoListSuggestionsRequest: MethodRequest {
+    package typealias Response = ProtoListSuggestionsResponse
+    package static let path = ServicePath.listSuggestions
+}
+
+extension ProtoListSuggestionsRequest: PagedRequest {}
+
+extension ProtoListSuggestionsResponse: StampedResponse {}
+
+extension ProtoListSuggestionsResponse: PagedResponse {}
+
+extension ServicePath {
     package static let getMinimums = "/estoque.v1.ReorderService/GetMinimums"
+}
+
+extension ProtoGetMinimumsRequest: MethodRequest {
+    package typealias Response = ProtoGetMinimumsResponse
+    package static let path = ServicePath.getMinimums
+}
+
+extension ProtoGetMinimumsResponse: StampedResponse {}
+
+extension ServicePath {
     package static let listStores = "/estoque.v1.StoreService/ListStores"
+}
+
+extension ProtoListStoresRequest: MethodRequest {
+    package typealias Response = ProtoListStoresResponse
+    package static let path = ServicePath.listStores
+}
+
+extension ProtoListStoresRequest: PagedRequest {}
+
+extension ProtoListStoresResponse: StampedResponse {}
+
+extension ProtoListStoresResponse: PagedResponse {}
+
+extension ServicePath {
     package static let listConflicts = "/estoque.v1.StoreService/ListConflicts"
+}
+
+extension ProtoListConflictsRequest: MethodRequest {
+    package typealias Response = ProtoListConflictsResponse
+    package static let path = ServicePath.listConflicts
+}
+
+extension ProtoListConflictsRequest: PagedRequest {}
+
+extension ProtoListConflictsResponse: StampedResponse {}
+
+extension ProtoListConflictsResponse: PagedResponse {}
+
+extension ServicePath {
     package static let listQuarantined = "/estoque.v1.StoreService/ListQuarantined"
+}
+
+extension ProtoListQuarantinedRequest: MethodRequest {
+    package typealias Response = ProtoListQuarantinedResponse
+    package static let path = ServicePath.listQuarantined
+}
+
+extension ProtoListQuarantinedRequest: PagedRequest {}
+
+extension ProtoListQuarantinedResponse: StampedResponse {}
+
+extension ProtoListQuarantinedResponse: PagedResponse {}
+
+extension ServicePath {
     package static let listAllotments = "/estoque.v1.StoreService/ListAllotments"
+}
+
+extension ProtoListAllotmentsRequest: MethodRequest {
+    package typealias Response = ProtoListAllotmentsResponse
+    package static let path = ServicePath.listAllotments
+}
+
+extension ProtoListAllotmentsRequest: PagedRequest {}
+
+extension ProtoListAllotmentsResponse: StampedResponse {}
+
+extension ProtoListAllotmentsResponse: PagedResponse {}
+
+extension ServicePath {
     package static let listStoreRows = "/estoque.v1.StoreService/ListStoreRows"
 }
+
+extension ProtoListStoreRowsRequest: MethodRequest {
+    package typealias Response = ProtoListStoreRowsResponse
+    package static let path = ServicePath.listStoreRows
+}
+
+extension ProtoListStoreRowsRequest: PagedRequest {}
+
+extension ProtoListStoreRowsResponse: StampedResponse {}
+
+extension ProtoListStoreRowsResponse: PagedResponse {}
 
 extension ProtoCommand {
     var message: (any CommandMessage)? {

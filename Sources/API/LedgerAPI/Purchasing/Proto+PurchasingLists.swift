@@ -1,27 +1,4 @@
 package import Ledger
-package import SwiftProtobuf
-
-/// The field that all requests of the PurchasingService have.
-package protocol PurchasingRequest: Message, Sendable {
-    var page: ProtoPurchasingPage { get set }
-}
-
-/// The fields that all responses of the PurchasingService have.
-package protocol PurchasingResponse: Message, Sendable {
-    var nextPageToken: String { get set }
-    var stamp: ProtoReadStamp { get set }
-}
-
-extension ProtoListSuppliersRequest: PurchasingRequest {}
-extension ProtoListSupplierItemsRequest: PurchasingRequest {}
-extension ProtoListPurchaseOrdersRequest: PurchasingRequest {}
-extension ProtoListInvoicesRequest: PurchasingRequest {}
-extension ProtoListReorderPointsRequest: PurchasingRequest {}
-extension ProtoListSuppliersResponse: PurchasingResponse {}
-extension ProtoListSupplierItemsResponse: PurchasingResponse {}
-extension ProtoListPurchaseOrdersResponse: PurchasingResponse {}
-extension ProtoListInvoicesResponse: PurchasingResponse {}
-extension ProtoListReorderPointsResponse: PurchasingResponse {}
 
 extension PurchaseOrderFilter {
     package var proto: ProtoListPurchaseOrdersRequest.Filter {

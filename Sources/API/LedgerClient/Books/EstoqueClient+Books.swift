@@ -16,8 +16,7 @@ extension EstoqueClient {
             minPosition: query.minPosition,
             timeout: timeout
         )
-        let (request, rows) = (ProtoListHistoryRequest(query), \ProtoListHistoryResponse.entries)
-        return try await list(ServicePath.listHistory, request, page, rows, JournalEntry.init)
+        return try await list(ProtoListHistoryRequest(query), page, \.entries, JournalEntry.init)
     }
 
     /// Returns an item's stock at a past moment, at one location or at all of them.
@@ -34,8 +33,7 @@ extension EstoqueClient {
         case .position(let position): query.position = position.rawValue
         case .time(let time): query.timeUs = time.microseconds
         }
-        let answer: ProtoGetStockAsOfResponse =
-            try await ask(ServicePath.getStockAsOf, query, timeout: timeout)
+        let answer = try await ask(query, timeout: timeout)
         let levels = try readable(answer.levels.mapAll(LevelView.init))
         let past = PastLevels(levels: levels, position: Position(answer.position))
         return ReadResult(past, answer.stamp, of: answer)
@@ -81,8 +79,7 @@ extension EstoqueClient {
         query.product = product ?? ""
         query.groupProducts = groupsProducts
         query.scaleLabels = scaleLabels
-        let rows = \ProtoSearchItemsResponse.items
-        return try await list(ServicePath.searchItems, query, page, rows, Item.init)
+        return try await list(query, page, \.items, Item.init)
     }
 
     /// Returns one page of a product's variants that are not archived.
@@ -138,7 +135,7 @@ extension EstoqueClient {
     ) async throws(EstoqueError) -> ReadResult<Page<Row>> {
         var query = ProtoListTableRequest()
         query.table = table
-        return try await list(ServicePath.listTable, query, page, rows, read)
+        return try await list(query, page, rows, read)
     }
 }
 

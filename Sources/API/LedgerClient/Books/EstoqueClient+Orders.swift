@@ -16,16 +16,13 @@ extension EstoqueClient {
         var query = ProtoFindSaleRequest()
         query.number = number.text
         query.ordersOnly = ordersOnly
-        query.consistency = ProtoConsistency(consistency)
-        let answer: ProtoFindSaleResponse =
-            try await ask(ServicePath.findSale, query, timeout: timeout)
-        let found: SaleOrOrder? =
+        return try await read(query, consistency, timeout) { answer in
             switch answer.found {
             case .sale(let sale)?: Sale(sale).map(SaleOrOrder.sale)
             case .order(let order)?: Reservation(order).map(SaleOrOrder.order)
             case nil: nil
             }
-        return ReadResult(try readable(found), answer.stamp, of: answer)
+        }
     }
 
     /// Books an order that was paid elsewhere, even if the stock is missing.
@@ -54,15 +51,9 @@ extension EstoqueClient {
         _ consistency: ReadConsistency = .stale,
         timeout: Duration? = nil
     ) async throws(EstoqueError) -> ReadResult<OrderPolicy> {
-        var query = ProtoGetOrderPolicyRequest()
-        query.consistency = ProtoConsistency(consistency)
-        let answer: ProtoGetOrderPolicyResponse =
-            try await ask(ServicePath.getOrderPolicy, query, timeout: timeout)
-        let policy = OrderPolicy(
-            unpaidMinutes: answer.unpaidMinutes,
-            recipientDays: answer.recipientDays
-        )
-        return ReadResult(policy, answer.stamp)
+        try await read(ProtoGetOrderPolicyRequest(), consistency, timeout) {
+            OrderPolicy(unpaidMinutes: $0.unpaidMinutes, recipientDays: $0.recipientDays)
+        }
     }
 
     /// Returns a customer's orders with their recipients, oldest first, by a linearizable read.
@@ -72,8 +63,7 @@ extension EstoqueClient {
     ) async throws(EstoqueError) -> ReadResult<[Reservation]> {
         var query = ProtoExportCustomerRequest()
         query.customer = ProtoCustomer(customer)
-        let answer: ProtoExportCustomerResponse =
-            try await ask(ServicePath.exportCustomer, query, timeout: timeout)
+        let answer = try await ask(query, timeout: timeout)
         return ReadResult(
             try readable(answer.orders.mapAll(Reservation.init)),
             answer.stamp,

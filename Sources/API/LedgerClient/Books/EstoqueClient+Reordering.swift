@@ -1,9 +1,6 @@
 public import Ledger
 public import LedgerAPI
 
-extension ProtoListSuggestionsRequest: PageQuery {}
-extension ProtoListSuggestionsResponse: PageResponse {}
-
 /// Suggestions for reordering.
 extension EstoqueClient {
     /// Returns a page of suggestions, by item and then by location; a short or empty page need not be the last.
@@ -24,13 +21,7 @@ extension EstoqueClient {
         query.sku = sku?.text ?? ""
         query.serviceLevel = serviceLevel ?? 0
         query.coverDays = coverDays ?? 0
-        return try await list(
-            ServicePath.listSuggestions,
-            query,
-            page,
-            \ProtoListSuggestionsResponse.suggestions,
-            ReorderSuggestion.init
-        )
+        return try await list(query, page, \.suggestions, ReorderSuggestion.init)
     }
 
     /// Returns the minimums of those levels that have one, as of `minPosition` or later.
@@ -48,8 +39,7 @@ extension EstoqueClient {
                 (proto.sku, proto.locationID) = (level.sku.text, level.location.text)
                 return proto
             }
-            let answer: ProtoGetMinimumsResponse =
-                try await ask(ServicePath.getMinimums, query, timeout: nil)
+            let answer = try await ask(query)
             for (index, level) in chunk.enumerated() {
                 minimums[level] = answer.minimums[UInt32(index)]
             }

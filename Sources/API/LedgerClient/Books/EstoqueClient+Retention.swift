@@ -16,8 +16,7 @@ extension EstoqueClient {
     public func retention(
         timeout: Duration? = nil
     ) async throws(EstoqueError) -> ReadResult<RetentionStatus> {
-        let answer: ProtoGetRetentionResponse =
-            try await ask(ServicePath.getRetention, ProtoGetRetentionRequest(), timeout: timeout)
+        let answer = try await ask(ProtoGetRetentionRequest(), timeout: timeout)
         return ReadResult(RetentionStatus(answer), answer.stamp)
     }
 }

@@ -20,12 +20,9 @@ extension EstoqueClient {
         _ consistency: ReadConsistency = .stale,
         timeout: Duration? = nil
     ) async throws(EstoqueError) -> ReadResult<LedgerSettings> {
-        var query = ProtoGetSettingsRequest()
-        query.consistency = ProtoConsistency(consistency)
-        let answer: ProtoGetSettingsResponse =
-            try await ask(ServicePath.getSettings, query, timeout: timeout)
-        let settings = LedgerSettings(timeZone: answer.timeZone, currency: answer.currency)
-        return ReadResult(settings, answer.stamp)
+        try await read(ProtoGetSettingsRequest(), consistency, timeout) {
+            LedgerSettings(timeZone: $0.timeZone, currency: $0.currency)
+        }
     }
 
     /// Returns the settings, or empty ones from a server that lacks the method, as a store's agent does.

@@ -16,8 +16,7 @@ extension EstoqueClient {
     public func accessGrants(
         timeout: Duration? = nil
     ) async throws(EstoqueError) -> [AccessEntry] {
-        let answer: ProtoListAccessResponse =
-            try await ask(ServicePath.listAccess, ProtoListAccessRequest(), timeout: timeout)
+        let answer = try await ask(ProtoListAccessRequest(), timeout: timeout)
         return answer.grants.map(AccessEntry.init)
     }
 
@@ -28,8 +27,7 @@ extension EstoqueClient {
     ) async throws(EstoqueError) -> StoreGrants {
         var query = ProtoListStoreAccessRequest()
         query.locationID = location.text
-        let answer: ProtoListStoreAccessResponse =
-            try await ask(ServicePath.listStoreAccess, query, timeout: timeout)
+        let answer = try await ask(query, timeout: timeout)
         return StoreGrants(
             grants: answer.grants.compactMap { AccessGrant($0, at: location) },
             // A node of 0.3.0 doesn't say, but if it enforces roles, it lists at least the agent's own grant.

@@ -54,12 +54,7 @@ extension EstoqueClient {
         through node: NodeAddress? = nil,
         timeout: Duration? = nil
     ) async throws(EstoqueError) -> ProtoGetStatusResponse {
-        try await ask(
-            ServicePath.getStatus,
-            ProtoGetStatusRequest.with { $0.ofLeader = true },
-            of: node,
-            timeout: timeout
-        )
+        try await ask(ProtoGetStatusRequest.with { $0.ofLeader = true }, of: node, timeout: timeout)
     }
 
     private func begin<Answer: Message>(

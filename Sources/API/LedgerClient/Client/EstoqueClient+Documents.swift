@@ -11,10 +11,7 @@ extension EstoqueClient {
     ) async throws(EstoqueError) -> ReadResult<Sale> {
         var query = ProtoGetSaleRequest()
         query.saleID = id.text
-        query.consistency = ProtoConsistency(consistency)
-        let answer: ProtoGetSaleResponse =
-            try await ask(ServicePath.getSale, query, timeout: timeout)
-        return ReadResult(try readable(Sale(answer.sale)), answer.stamp, of: answer)
+        return try await read(query, consistency, timeout) { Sale($0.sale) }
     }
 
     /// Returns the transfer with this id.
@@ -25,10 +22,7 @@ extension EstoqueClient {
     ) async throws(EstoqueError) -> ReadResult<Transfer> {
         var query = ProtoGetTransferRequest()
         query.transferID = id.text
-        query.consistency = ProtoConsistency(consistency)
-        let answer: ProtoGetTransferResponse =
-            try await ask(ServicePath.getTransfer, query, timeout: timeout)
-        return ReadResult(try readable(Transfer(answer.transfer)), answer.stamp, of: answer)
+        return try await read(query, consistency, timeout) { Transfer($0.transfer) }
     }
 
     /// Returns an item's offer at a location: its local price and attributes.
@@ -41,9 +35,6 @@ extension EstoqueClient {
         var query = ProtoGetOfferRequest()
         query.sku = sku.text
         query.locationID = location.text
-        query.consistency = ProtoConsistency(consistency)
-        let answer: ProtoGetOfferResponse =
-            try await ask(ServicePath.getOffer, query, timeout: timeout)
-        return ReadResult(try readable(Offer(answer.offer)), answer.stamp, of: answer)
+        return try await read(query, consistency, timeout) { Offer($0.offer) }
     }
 }

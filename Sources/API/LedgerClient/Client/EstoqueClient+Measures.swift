@@ -32,8 +32,7 @@ extension EstoqueClient {
     ) async throws(EstoqueError) -> Measures {
         var query = ProtoGetMeasuresRequest()
         query.skus = skus
-        let answer: ProtoGetMeasuresResponse =
-            try await ask(ServicePath.getMeasures, query, timeout: timeout)
+        let answer = try await ask(query, timeout: timeout)
         return answer.statedMeasures
     }
 

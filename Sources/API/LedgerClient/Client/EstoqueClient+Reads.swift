@@ -1,8 +1,8 @@
 import GRPCWire
 public import Ledger
-import LedgerAPI
+package import LedgerAPI
 import NIOCore
-package import SwiftProtobuf
+import SwiftProtobuf
 
 /// Reads, which go to the node that answered last, and fail over if it can't meet the requested consistency.
 ///
@@ -16,12 +16,11 @@ extension EstoqueClient {
     ) async throws(EstoqueError) -> ReadResult<StockedItem> {
         var query = ProtoGetItemRequest()
         query.sku = sku.text
-        query.consistency = ProtoConsistency(consistency)
-        let answer: ProtoGetItemResponse =
-            try await ask(ServicePath.getItem, query, timeout: timeout)
-        let item = try readable(Item(answer.item))
-        let levels = try readable(answer.levels.mapAll(LevelView.init))
-        return ReadResult(StockedItem(item: item, levels: levels), answer.stamp, of: answer)
+        return try await read(query, consistency, timeout) { answer in
+            guard let item = Item(answer.item), let levels = answer.levels.mapAll(LevelView.init)
+            else { return nil }
+            return StockedItem(item: item, levels: levels)
+        }
     }
 
     /// Returns up to 100 items, without their stock, in the order requested; unknown SKUs are omitted.
@@ -32,10 +31,7 @@ extension EstoqueClient {
     ) async throws(EstoqueError) -> ReadResult<[Item]> {
         var query = ProtoBatchGetItemsRequest()
         query.skus = skus.map(\.text)
-        query.consistency = ProtoConsistency(consistency)
-        let answer: ProtoBatchGetItemsResponse =
-            try await ask(ServicePath.batchGetItems, query, timeout: timeout)
-        return ReadResult(try readable(answer.items.mapAll(Item.init)), answer.stamp)
+        return try await read(query, consistency, timeout) { $0.items.mapAll(Item.init) }
     }
 
     /// Returns the location with this id.
@@ -46,10 +42,7 @@ extension EstoqueClient {
     ) async throws(EstoqueError) -> ReadResult<Location> {
         var query = ProtoGetLocationRequest()
         query.locationID = id.text
-        query.consistency = ProtoConsistency(consistency)
-        let answer: ProtoGetLocationResponse =
-            try await ask(ServicePath.getLocation, query, timeout: timeout)
-        return ReadResult(try readable(Location(answer.location)), answer.stamp)
+        return try await read(query, consistency, timeout) { Location($0.location) }
     }
 
     /// Returns the stock of one item at one location.
@@ -62,10 +55,7 @@ extension EstoqueClient {
         var query = ProtoGetStockLevelRequest()
         query.sku = sku.text
         query.locationID = location.text
-        query.consistency = ProtoConsistency(consistency)
-        let answer: ProtoGetStockLevelResponse =
-            try await ask(ServicePath.getStockLevel, query, timeout: timeout)
-        return ReadResult(try readable(LevelView(answer.level)), answer.stamp, of: answer)
+        return try await read(query, consistency, timeout) { LevelView($0.level) }
     }
 
     /// Returns the availability for sale of up to 100 items, at one location or over all of them.
@@ -78,11 +68,9 @@ extension EstoqueClient {
         var query = ProtoGetAvailabilityRequest()
         query.skus = skus.map(\.text)
         query.locationID = location?.text ?? ""
-        query.consistency = ProtoConsistency(consistency)
-        let answer: ProtoGetAvailabilityResponse =
-            try await ask(ServicePath.getAvailability, query, timeout: timeout)
-        let availabilities = try readable(answer.availabilities.mapAll(ItemAvailability.init))
-        return ReadResult(availabilities, answer.stamp, of: answer)
+        return try await read(query, consistency, timeout) {
+            $0.availabilities.mapAll(ItemAvailability.init)
+        }
     }
 
     /// Returns the reservation with this id.
@@ -93,10 +81,20 @@ extension EstoqueClient {
     ) async throws(EstoqueError) -> ReadResult<Reservation> {
         var query = ProtoGetReservationRequest()
         query.reservationID = id.text
+        return try await read(query, consistency, timeout) { Reservation($0.reservation) }
+    }
+
+    /// Sends a read at a consistency level, and converts the response; `convert` returns nil if that is invalid.
+    func read<Query: ConsistencyRequest, Value>(
+        _ query: Query,
+        _ consistency: ReadConsistency,
+        _ timeout: Duration?,
+        _ convert: (Query.Response) -> Value?
+    ) async throws(EstoqueError) -> ReadResult<Value> where Query.Response: StampedResponse {
+        var query = query
         query.consistency = ProtoConsistency(consistency)
-        let answer: ProtoGetReservationResponse =
-            try await ask(ServicePath.getReservation, query, timeout: timeout)
-        return ReadResult(try readable(Reservation(answer.reservation)), answer.stamp, of: answer)
+        let answer = try await ask(query, timeout: timeout)
+        return ReadResult(try readable(convert(answer)), answer.stamp, of: answer)
     }
 
     func readable<Value>(_ value: Value?) throws(EstoqueError) -> Value {
@@ -107,14 +105,13 @@ extension EstoqueClient {
 
 extension EstoqueClient {
     /// Sends an idempotent query with retries, to any node or only to `node` if one is given.
-    package func ask<Query: Message, Answer: Message>(
-        _ path: String,
+    package func ask<Query: MethodRequest>(
         _ query: Query,
         of node: NodeAddress? = nil,
         timeout: Duration? = nil
-    ) async throws(EstoqueError) -> Answer {
+    ) async throws(EstoqueError) -> Query.Response {
         do throws(Failover.Failure) {
-            return try await call(path, query, of: node, timeout: timeout)
+            return try await call(Query.path, query, of: node, timeout: timeout)
         } catch {
             throw EstoqueError(error.problem)
         }

@@ -14,8 +14,7 @@ extension EstoqueClient {
         var query = ProtoListSuppliersRequest()
         query.supplierID = id?.text ?? ""
         query.taxID = taxID ?? ""
-        let rows = \ProtoListSuppliersResponse.suppliers
-        return try await allPages(ServicePath.listSuppliers, query, rows) { Supplier($0) }
+        return try await allPages(query, \.suppliers) { Supplier($0) }
     }
 
     /// Returns the items that suppliers sell; the first code of an item prices new orders.
@@ -24,10 +23,7 @@ extension EstoqueClient {
     ) async throws(EstoqueError) -> [ListedSupplierItem] {
         var query = ProtoListSupplierItemsRequest()
         query.supplierID = supplier?.text ?? ""
-        let rows = \ProtoListSupplierItemsResponse.rows
-        return try await allPages(ServicePath.listSupplierItems, query, rows) {
-            ListedSupplierItem($0)
-        }
+        return try await allPages(query, \.rows) { ListedSupplierItem($0) }
     }
 
     /// Returns purchase orders, newest first.
@@ -40,14 +36,14 @@ extension EstoqueClient {
         query.filter = state.proto
         query.locationID = location?.text ?? ""
         query.supplierID = supplier?.text ?? ""
-        return try await purchaseOrders(matching: query)
+        return try await allPages(query, \.orders) { PurchaseOrder($0) }
     }
 
     /// Returns a purchase order, or nil if it doesn't exist or is outside the caller's locations.
     public func purchaseOrder(_ id: PurchaseOrderID) async throws(EstoqueError) -> PurchaseOrder? {
         var query = ProtoListPurchaseOrdersRequest()
         query.order = id.description
-        return try await purchaseOrders(matching: query).first
+        return try await allPages(query, \.orders) { PurchaseOrder($0) }.first
     }
 
     /// Returns the invoices that were booked, newest first.
@@ -58,8 +54,7 @@ extension EstoqueClient {
         var query = ProtoListInvoicesRequest()
         query.key = key?.text ?? ""
         query.order = order?.description ?? ""
-        let rows = \ProtoListInvoicesResponse.invoices
-        return try await allPages(ServicePath.listInvoices, query, rows) { Invoice($0) }
+        return try await allPages(query, \.invoices) { Invoice($0) }
     }
 
     /// Returns the minimums and maximums of stock levels, by location and item.
@@ -70,30 +65,19 @@ extension EstoqueClient {
         var query = ProtoListReorderPointsRequest()
         query.locationID = location?.text ?? ""
         query.sku = sku?.text ?? ""
-        let rows = \ProtoListReorderPointsResponse.rows
-        return try await allPages(ServicePath.listReorderPoints, query, rows) {
-            ListedReorderPoint($0)
-        }
+        return try await allPages(query, \.rows) { ListedReorderPoint($0) }
     }
 
-    private func purchaseOrders(
-        matching query: ProtoListPurchaseOrdersRequest
-    ) async throws(EstoqueError) -> [PurchaseOrder] {
-        let rows = \ProtoListPurchaseOrdersResponse.orders
-        return try await allPages(ServicePath.listPurchaseOrders, query, rows) { PurchaseOrder($0) }
-    }
-
-    private func allPages<Response: PurchasingResponse, Proto, Row>(
-        _ path: String,
-        _ query: some PurchasingRequest,
-        _ rows: KeyPath<Response, [Proto]>,
+    private func allPages<Query: PurchasingRequest, Proto, Row>(
+        _ query: Query,
+        _ rows: KeyPath<Query.Response, [Proto]>,
         _ read: (Proto) -> Row?
-    ) async throws(EstoqueError) -> [Row] {
+    ) async throws(EstoqueError) -> [Row] where Query.Response: PagedResponse {
         var query = query
         query.page.size = 1_000
         var all: [Row] = []
         repeat {
-            let answer: Response = try await ask(path, query, timeout: nil)
+            let answer = try await ask(query)
             all += try readable(answer[keyPath: rows].mapAll(read))
             query.page.token = answer.nextPageToken
         } while !query.page.token.isEmpty

@@ -10,8 +10,7 @@ extension EstoqueClient {
     ) async throws(EstoqueError) -> ReadResult<Page<StoreReport>> {
         var query = ProtoListStoresRequest()
         query.locationID = location?.text ?? ""
-        let rows = \ProtoListStoresResponse.stores
-        return try await list(ServicePath.listStores, query, page, rows, StoreReport.init)
+        return try await list(query, page, \.stores, StoreReport.init)
     }
 
     /// Returns the open conflicts of all stores, or of one store.
@@ -21,8 +20,7 @@ extension EstoqueClient {
     ) async throws(EstoqueError) -> ReadResult<Page<OpenConflict>> {
         var query = ProtoListConflictsRequest()
         query.locationID = location?.text ?? ""
-        let rows = \ProtoListConflictsResponse.conflicts
-        return try await list(ServicePath.listConflicts, query, page, rows, OpenConflict.init)
+        return try await list(query, page, \.conflicts, OpenConflict.init)
     }
 
     /// Returns the quarantined facts of all stores, or of one store.
@@ -32,8 +30,7 @@ extension EstoqueClient {
     ) async throws(EstoqueError) -> ReadResult<Page<QuarantinedFact>> {
         var query = ProtoListQuarantinedRequest()
         query.locationID = location?.text ?? ""
-        let rows = \ProtoListQuarantinedResponse.facts
-        return try await list(ServicePath.listQuarantined, query, page, rows, QuarantinedFact.init)
+        return try await list(query, page, \.facts, QuarantinedFact.init)
     }
 
     /// Returns the allotments of a store's agent.
@@ -43,8 +40,7 @@ extension EstoqueClient {
     ) async throws(EstoqueError) -> ReadResult<Page<AllotmentView>> {
         var query = ProtoListAllotmentsRequest()
         query.locationID = location.text
-        let rows = \ProtoListAllotmentsResponse.allotments
-        return try await list(ServicePath.listAllotments, query, page, rows, AllotmentView.init)
+        return try await list(query, page, \.allotments, AllotmentView.init)
     }
 
     /// Returns the stock levels of one location.
@@ -89,7 +85,7 @@ extension EstoqueClient {
         var query = ProtoListStoreRowsRequest()
         query.locationID = location.text
         query.table = table
-        return try await list(ServicePath.listStoreRows, query, page, rows, read)
+        return try await list(query, page, rows, read)
     }
 }
 

@@ -54,8 +54,7 @@ struct JournalReader: Sendable {
         after cursor: JournalCursor?,
         at node: NodeAddress
     ) async throws -> Batch {
-        let status: ProtoGetStatusResponse =
-            try await client.ask(ServicePath.getStatus, ProtoGetStatusRequest(), of: node)
+        let status = try await client.ask(ProtoGetStatusRequest(), of: node)
         guard status.hasStalenessMs, status.stalenessMs < Self.stalenessMillisecondsMax else {
             throw CommandFailure("the node at \(node) has no contact with a leader", .unavailable)
         }

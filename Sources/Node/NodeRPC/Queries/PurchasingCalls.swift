@@ -64,7 +64,7 @@ extension LedgerServices {
     }
 
     /// Responds with a page of a list within the caller's locations, which includes every acknowledged write.
-    private func list<Query: ListQuery, Response: PurchasingResponse>(
+    private func list<Query: ListQuery, Response: PagedResponse>(
         _ query: Query,
         _ page: ProtoPurchasingPage,
         at location: LocationID? = nil,

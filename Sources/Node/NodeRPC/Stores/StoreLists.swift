@@ -8,67 +8,45 @@ import SwiftProtobuf
 /// The gRPC methods that list stores, their conflicts, allotments and other rows.
 extension LedgerServices {
     func registerStoreLists(of queries: any LedgerQueryService, in router: inout GRPCRouter) {
-        list(ServicePath.listStores, of: queries, in: &router) {
+        list(of: queries, in: &router) {
             (request: ProtoListStoresRequest) throws(InvalidRequest) in
             .stores(try optionalLocation(request.locationID))
-        } respond: { rows, token, stamp in
-            var response = ProtoListStoresResponse()
+        } respond: { rows, response in
             if case .stores(let reports) = rows {
                 response.stores = reports.map(ProtoStoreReport.init)
             }
-            response.nextPageToken = token
-            response.stamp = stamp
-            return response
         }
-        list(ServicePath.listConflicts, of: queries, in: &router) {
+        list(of: queries, in: &router) {
             (request: ProtoListConflictsRequest) throws(InvalidRequest) in
             .conflicts(try optionalLocation(request.locationID))
-        } respond: { rows, token, stamp in
-            var response = ProtoListConflictsResponse()
+        } respond: { rows, response in
             if case .conflicts(let rows) = rows {
                 response.conflicts = rows.map { ProtoConflict($0.key, $0.conflict) }
             }
-            response.nextPageToken = token
-            response.stamp = stamp
-            return response
         }
-        list(ServicePath.listQuarantined, of: queries, in: &router) {
+        list(of: queries, in: &router) {
             (request: ProtoListQuarantinedRequest) throws(InvalidRequest) in
             .quarantined(try optionalLocation(request.locationID))
-        } respond: { rows, token, stamp in
-            var response = ProtoListQuarantinedResponse()
+        } respond: { rows, response in
             if case .quarantined(let facts) = rows {
                 response.facts = facts.map(ProtoQuarantinedFact.init)
             }
-            response.nextPageToken = token
-            response.stamp = stamp
-            return response
         }
-        registerListsOfOne(of: queries, in: &router)
-    }
-
-    private func registerListsOfOne(of queries: any LedgerQueryService, in router: inout GRPCRouter)
-    {
-        list(ServicePath.listAllotments, of: queries, in: &router) {
+        list(of: queries, in: &router) {
             (request: ProtoListAllotmentsRequest) throws(InvalidRequest) in
             .allotments(try identifier(request.locationID, "location_id"))
-        } respond: { rows, token, stamp in
-            var response = ProtoListAllotmentsResponse()
+        } respond: { rows, response in
             if case .allotments(let views) = rows {
                 response.allotments = views.map(ProtoAllotment.init)
             }
-            response.nextPageToken = token
-            response.stamp = stamp
-            return response
         }
-        list(ServicePath.listStoreRows, of: queries, in: &router) {
+        list(of: queries, in: &router) {
             (request: ProtoListStoreRowsRequest) throws(InvalidRequest) in
             try StoreTable(
                 request.table,
                 at: try identifier(request.locationID, "location_id")
             )
-        } respond: { rows, token, stamp in
-            var response = ProtoListStoreRowsResponse()
+        } respond: { rows, response in
             switch rows {
             case .levels(let rows): response.levels = rows.map(ProtoStockLevel.init)
             case .offers(let rows): response.offers = rows.map(ProtoOffer.init)
@@ -77,20 +55,16 @@ extension LedgerServices {
             case .transfers(let rows): response.transfers = rows.map(ProtoTransfer.init)
             case .stores, .conflicts, .quarantined, .allotments: break
             }
-            response.nextPageToken = token
-            response.stamp = stamp
-            return response
         }
     }
 
-    private func list<Request: StoreListRequest & Sendable, Response: SwiftProtobuf.Message>(
-        _ path: String,
+    private func list<Request: PagedRequest>(
         of queries: any LedgerQueryService,
         in router: inout GRPCRouter,
         _ table: @escaping @Sendable (Request) throws(InvalidRequest) -> StoreTable,
-        respond: @escaping @Sendable (StoreRows, _ token: String, ProtoReadStamp) -> Response
-    ) {
-        register(path, Request.self, in: &router) { (request, call) throws(InvalidRequest) in
+        respond: @escaping @Sendable (StoreRows, inout Request.Response) -> Void
+    ) where Request.Response: PagedResponse {
+        register(Request.path, Request.self, in: &router) { (request, call) throws(InvalidRequest) in
             let viewer = viewer(of: call)
             queries.list(
                 try table(request),
@@ -99,30 +73,17 @@ extension LedgerServices {
                 pageToken: request.pageToken.isEmpty ? nil : request.pageToken,
                 minPosition: Position(optional: request.minPosition),
                 deadline: deadline(of: call),
-                completion: reply(to: call) { (read: Stamped<StoreList>) -> Response in
-                    respond(
-                        read.value.shown(to: viewer).rows,
-                        read.value.nextPageToken ?? "",
-                        ProtoReadStamp(read.stamp)
-                    )
+                completion: reply(to: call) { (read: Stamped<StoreList>) -> Request.Response in
+                    var response = Request.Response()
+                    respond(read.value.shown(to: viewer).rows, &response)
+                    response.nextPageToken = read.value.nextPageToken ?? ""
+                    response.stamp = ProtoReadStamp(read.stamp)
+                    return response
                 }
             )
         }
     }
 }
-
-/// The paging fields that all store list requests share.
-private protocol StoreListRequest: SwiftProtobuf.Message {
-    var pageSize: UInt32 { get }
-    var pageToken: String { get }
-    var minPosition: UInt64 { get }
-}
-
-extension ProtoListStoresRequest: StoreListRequest {}
-extension ProtoListConflictsRequest: StoreListRequest {}
-extension ProtoListQuarantinedRequest: StoreListRequest {}
-extension ProtoListAllotmentsRequest: StoreListRequest {}
-extension ProtoListStoreRowsRequest: StoreListRequest {}
 
 extension StoreTable {
     fileprivate init(

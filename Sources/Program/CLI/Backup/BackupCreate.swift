@@ -194,8 +194,7 @@ struct BackupCreate: AsyncParsableCommand {
             // The stream has no deadline, so this request is the one that enforces --timeout.
             _ = try await source.position(at: client)
             // Ignore errors, because a node that can't reach its volumes can still supply a backup.
-            let retention: ProtoGetRetentionResponse? =
-                try? await client.ask(ServicePath.getRetention, ProtoGetRetentionRequest())
+            let retention = try? await client.ask(ProtoGetRetentionRequest())
             let receiver = BackupReceiver(
                 output.descriptor,
                 isUnconfirmed: source.withoutQuorum,
@@ -233,8 +232,7 @@ extension EstoqueClient {
         request.lastRow = volume.rows.upperBound
         request.checksum = volume.checksum
         request.offset = UInt64(offset)
-        let response: ProtoReadVolumeResponse =
-            try await ask(ServicePath.readVolume, request, of: node)
+        let response = try await ask(request, of: node)
         return response.hasChunk ? Array(response.chunk) : nil
     }
 }

@@ -76,8 +76,7 @@ struct WatchCommand: AsyncParsableCommand {
         try await connection.streaming { client in
             follower.linkIdleTime = { await client.silence(of: $0) }
             follower.positionNow = { node in
-                let status: ProtoGetStatusResponse? =
-                    try? await client.ask(ServicePath.getStatus, ProtoGetStatusRequest(), of: node)
+                let status = try? await client.ask(ProtoGetStatusRequest(), of: node)
                 return status.map { Position($0.appliedPosition) }
             }
             try await follower.follow(nodes, timeout: connection.timeout) { node, position, take in

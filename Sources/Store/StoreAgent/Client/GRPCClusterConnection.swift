@@ -243,8 +243,7 @@ package final class GRPCClusterConnection: ClusterConnection {
         query.locationID = location.text
         query.page.size = UInt32(clamping: page.size ?? 0)
         query.page.token = page.token ?? ""
-        let answer: ProtoListPurchaseOrdersResponse =
-            try await client.ask(ServicePath.listPurchaseOrders, query, timeout: page.timeout)
+        let answer = try await client.ask(query, timeout: page.timeout)
         return MirrorPage(
             position: Position(answer.stamp.position),
             rows: .purchaseOrders(answer.orders.compactMap { PurchaseOrder($0) }),

@@ -108,8 +108,7 @@ struct ClientClusterAdmin: ClusterAdmin {
 
     private func ask(_ address: NodeAddress) async -> QueriedNode {
         do throws(EstoqueError) {
-            let answer: ProtoGetStatusResponse = try await client.ask(
-                ServicePath.getStatus,
+            let answer = try await client.ask(
                 ProtoGetStatusRequest(),
                 of: address,
                 timeout: timeout

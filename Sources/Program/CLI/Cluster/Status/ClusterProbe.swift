@@ -65,7 +65,6 @@ package final class ClusterProbe: Sendable {
 
     package func status(_ index: Int) async -> ProtoGetStatusResponse? {
         try? await client.ask(
-            ServicePath.getStatus,
             ProtoGetStatusRequest(),
             of: addresses[index],
             timeout: Self.statusTimeout
@@ -80,12 +79,7 @@ package final class ClusterProbe: Sendable {
     ) async throws -> ProtoGetDigestResponse {
         var request = ProtoGetDigestRequest()
         if let position { request.position = position }
-        return try await client.ask(
-            ServicePath.getDigest,
-            request,
-            of: addresses[index],
-            timeout: limit
-        )
+        return try await client.ask(request, of: addresses[index], timeout: limit)
     }
 
     /// Runs a long operation against a node, and cancels it if the node stops responding.
@@ -116,8 +110,7 @@ package final class ClusterProbe: Sendable {
     private func watch(_ index: Int, timeout: Duration, needsLeader: Bool) async throws {
         var lastLed = ContinuousClock.now
         while true {
-            let status: ProtoGetStatusResponse = try await client.ask(
-                ServicePath.getStatus,
+            let status = try await client.ask(
                 ProtoGetStatusRequest(),
                 of: addresses[index],
                 timeout: timeout
