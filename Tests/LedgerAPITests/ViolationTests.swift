@@ -153,6 +153,31 @@ struct Spoilt: Sendable, CustomTestStringConvertible {
         #expect(throws: expected) { try Request(spoilt.command) }
     }
 
+    @Test func `violations name the fields of purchasing, also inside lists`() {
+        func expect(
+            _ field: String,
+            _ text: String,
+            at index: Int,
+            _ spoil: (inout ProtoCommand) -> Void
+        ) {
+            var command = ProtoCommand(Samples.request(Samples.purchasingCommands[index]))
+            spoil(&command)
+            let invalid = #expect(throws: InvalidRequest.self) { try Request(command) }
+            #expect(invalid?.violations.first == FieldViolation(field: field, description: text))
+        }
+        expect("items[1].sku", Spoilt.required, at: 0) { $0.setSupplier.items[1].sku = "" }
+        expect("removing[0]", Spoilt.article, at: 0) { $0.setSupplier.removing = [" "] }
+        expect("expected", CalendarDate.form, at: 1) { $0.createPurchaseOrder.expected = "soon" }
+        expect("order", Spoilt.required, at: 2) { $0.updatePurchaseOrder.order = "" }
+        expect("action", "is not a value that this node knows", at: 2) {
+            $0.updatePurchaseOrder.action = .UNRECOGNIZED(9)
+        }
+        expect("order", PurchaseOrderID.form, at: 4) { $0.bookInvoice.order = "twelve" }
+        expect("points[0].location_id", Spoilt.required, at: 5) {
+            $0.setReorderPoints.points[0].locationID = ""
+        }
+    }
+
     @Test func `an empty command reports every missing field`() {
         var command = ProtoCommand()
         command.reserve = ProtoReserveRequest()

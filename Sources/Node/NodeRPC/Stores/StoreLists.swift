@@ -64,7 +64,8 @@ extension LedgerServices {
         _ table: @escaping @Sendable (Request) throws(InvalidRequest) -> StoreTable,
         respond: @escaping @Sendable (StoreRows, inout Request.Response) -> Void
     ) where Request.Response: PagedResponse {
-        register(Request.path, Request.self, in: &router) { (request, call) throws(InvalidRequest) in
+        register(Request.path, Request.self, in: &router) {
+            (request, call) throws(InvalidRequest) in
             let viewer = viewer(of: call)
             queries.list(
                 try table(request),
