@@ -23,15 +23,6 @@ extension Feed {
         ]
         for (form, count) in [("stream", counts.streams), ("poll", counts.polls)] {
             samples.append(
-                NodeMetrics.Sample(
-                    "estoque_feed_watchers_total",
-                    .untyped,
-                    Double(count),
-                    help: "Deprecated: use estoque_feed_watchers_started_total.",
-                    labels: [("form", form)]
-                )
-            )
-            samples.append(
                 .counter("estoque_feed_watchers_started_total", count, labels: [("form", form)])
                     .help("Streams and polls started.")
             )

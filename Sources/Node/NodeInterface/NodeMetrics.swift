@@ -4,8 +4,6 @@ package struct NodeMetrics: Sendable {
     package struct Sample: Sendable {
         package enum Kind: String, Sendable {
             case counter
-            /// A counter whose name, without `_total`, collides with a gauge's, but was released and so can't change.
-            case untyped
             case gauge
         }
 

@@ -86,13 +86,11 @@ def metrics_have_help_a_type_and_base_units(cluster):
         base = re.sub(r"_(bucket|sum|count)$", "", family)
         kind = types.get(family) or types[base]
         assert helps.get(family) or helps[base], family
-        assert (kind in ("counter", "untyped")) == family.endswith("_total"), (family, kind)
+        assert (kind == "counter") == family.endswith("_total"), (family, kind)
         assert not re.search(r"_(ms|milliseconds|kb|mib|percent)(_|$)", family), family
     # Parsers name a counter's family without `_total`.
     families = [name.removesuffix("_total") if kind == "counter" else name for name, kind in types.items()]
     assert len(families) == len(set(families)), sorted(name for name in families if families.count(name) > 1)
-    assert {name for name, kind in types.items() if kind == "untyped"} == {
-        "estoque_http_connections_total", "estoque_feed_watchers_total"}
     done = subprocess.run([promtool(), "check", "metrics"], input=text, text=True, capture_output=True, timeout=30)
     assert done.returncode == 0 and not done.stderr and not done.stdout, done
 

@@ -238,7 +238,7 @@ import Testing
     @Test(arguments: [
         ("n4", "n4:1", "refused", "n4 is already a learner, at n4:1. To make it a voter, run"),
         ("n4", "h:4", "connected", "not changed to h:4: a node that answers keeps its address"),
-        ("n4", "h:4", "refused", "not changed to h:4: the leader runs an earlier version"),
+        ("n4", "h:4", "refused", "not changed to h:4: the leader's --members names n4"),
         ("n2", "h:4", "refused", "n2 is already a voter, at n2:1. A new node needs a new name."),
     ])
     func `adding an existing member again reports its address and the next step`(

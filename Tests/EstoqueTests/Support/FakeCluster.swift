@@ -69,7 +69,6 @@ final class FakeCluster: BatchSender, LedgerReader {
     var readsMax: Int { state.withLock { $0.readsMax } }
     /// The number of reads that fetched an item with its levels at all locations.
     var stockedItemReads: Int { state.withLock { $0.stockedItemReads } }
-    /// Whether to act like an earlier version, which can't return several items in one call.
 
     func onHand(_ sku: String, _ location: String) -> Quantity? {
         state.withLock { state in

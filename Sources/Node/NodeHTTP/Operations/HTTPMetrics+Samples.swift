@@ -28,12 +28,6 @@ extension HTTPMetrics {
             .gauge("estoque_http_connections", counts.connections).help("Open connections."),
             .counter("estoque_http_connections_accepted_total", counts.connectionsTotal)
                 .help("Connections accepted."),
-            NodeMetrics.Sample(
-                "estoque_http_connections_total",
-                .untyped,
-                Double(counts.connectionsTotal),
-                help: "Deprecated: use estoque_http_connections_accepted_total."
-            ),
             .counter("estoque_http_connections_refused_total", counts.connectionsRefused)
                 .help("Connections rejected at the connection limit."),
         ]

@@ -26,8 +26,7 @@ struct RetentionKeep: AsyncParsableCommand {
         abstract:
             "Keep this many days of history in every node's database, starting at the next midnight (UTC).",
         discussion: """
-            Raising the number of days does not move rows back from volumes. All members must run a version that \
-            supports volumes, and earlier versions can't join afterwards.
+            Raising the number of days does not move rows back from volumes.
 
             Example: estoque retention keep 90
             """

@@ -14,8 +14,6 @@ package struct AgentReport: Decodable {
     package let state: String
     package let reason: String?
     /// A sentence that explains why the agent can't work.
-    ///
-    /// Agents of earlier versions omit it.
     let detail: String?
     let policy: String
     let epoch: UInt32

@@ -30,7 +30,7 @@ enum HandshakeFormat {
         buffer.writeMultipleIntegers(ledger.high, ledger.low, endianness: .big)
     }
 
-    /// Reads the ledger's identity, or returns nil if it is absent, as it is from an earlier release or an empty node.
+    /// Reads the ledger's identity, or returns nil if it is absent, as it is from an empty node.
     static func readLedger(_ bytes: RawSpan, at offset: Int) -> LedgerID? {
         guard offset + 16 <= bytes.byteCount else { return nil }
         return LedgerID(

@@ -11,7 +11,7 @@ struct Hello: Equatable {
     var expected: NodeID
     /// The address at which peers reach the dialling node; nil if it gives none.
     var returnAddress: PeerAddress?
-    /// The ledger that the dialler holds; nil if it holds none yet, or runs an earlier release.
+    /// The ledger that the dialler holds; nil if it holds none yet.
     var ledger: LedgerID?
 
     private static let fixedByteCount = 36

@@ -3,7 +3,7 @@ import Ledger
 
 /// Maps each barcode and product to its candidate SKUs, so that a scan reads few rows however large the catalogue is.
 ///
-/// The index is in memory, because agents of earlier releases would not maintain a table. Entries are never removed,
+/// The index is in memory, and is filled at each start. Entries are never removed,
 /// even after a failed commit, so callers must check each candidate item.
 final class CodeIndex {
     private var names: [ItemCode: Set<String>] = [:]

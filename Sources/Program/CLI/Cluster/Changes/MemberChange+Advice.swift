@@ -1,8 +1,6 @@
 import LedgerClient
 
 /// Advice that explains the outcome of a membership change, based on the leader's view of the member.
-///
-/// The command line produces the advice, not the leader, so that it also works with a leader of an earlier version.
 extension MemberChange {
     /// The node that is to join, and the address that was given for it.
     private var newcomer: (node: String, address: String?)? {
@@ -39,7 +37,7 @@ extension MemberChange {
         let cause =
             member.connection == "connected"
             ? "a node that answers keeps its address. To move it, stop it first."
-            : "the leader runs an earlier version, or its --members names \(node). Run 'estoque "
+            : "the leader's --members names \(node). Run 'estoque "
                 + "cluster transfer-leader' to another node, then this command again."
         return "Its address was not changed to \(address): \(cause)"
     }

@@ -1,6 +1,6 @@
 /// The versions of Estoque that the members run.
 extension ClusterView {
-    /// Returns a node's program version, or nil if the node is unreachable or too old to report one.
+    /// Returns a node's program version, or nil if the node is unreachable.
     func version(of node: String) -> String? { reports.compactMap { $0.versions[node] }.first }
 
     var versionNote: String? {

@@ -86,7 +86,7 @@ struct NodeReport: Equatable, Sendable {
     var members: [Peer]
     /// The cluster id, as 32 hexadecimal digits.
     var cluster = ""
-    /// The ledger's id, or nil if the node has no state yet or runs an earlier version.
+    /// The ledger's id, or nil if the node has no state yet.
     var ledger: String?
     /// The log position of the active membership configuration.
     var configuration: UInt64 = 0
