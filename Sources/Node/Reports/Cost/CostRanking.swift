@@ -1,4 +1,5 @@
 package import Ledger
+package import LedgerAPI
 import LedgerDatabase
 package import NodeInterface
 import SQLiteSupport
