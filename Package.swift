@@ -85,7 +85,7 @@ let ledger: [Target] = [
     ),
 ]
 
-/// The gRPC messages, and the Swift client.
+/// The gRPC messages, the records' other outside forms, and the Swift client.
 let api: [Target] = [
     module(
         "LedgerAPI",
@@ -93,6 +93,7 @@ let api: [Target] = [
         imports: ["Bytes", "GRPCCodes", "Ledger", .crypto, .protobuf],
         exclude: ["Errors/generate", "Protos"]
     ),
+    module("Shapes", in: "Sources/API", imports: ["CSVText", "JSON", "Ledger", "LedgerAPI"]),
     module(
         "LedgerClient",
         in: "Sources/API",
@@ -147,7 +148,7 @@ let node: [Target] = [
         in: "Sources/Node",
         imports: [
             "Access", "Carts", "HTTPSupport", "JSON", "Ledger", "LedgerAPI", "LedgerQueries",
-            "NetSupport", "NodeInterface", "Raft", .nioCore, .nioHTTP1,
+            "NetSupport", "NodeInterface", "Raft", "Shapes", .nioCore, .nioHTTP1,
         ]
     ),
     module(
@@ -181,7 +182,8 @@ let node: [Target] = [
         in: "Sources/Node",
         imports: [
             "Carts", "ChangeFeed", "HTTPCommon", "HTTPSupport", "JSON", "Ledger", "LedgerAPI",
-            "LedgerQueries", "NetSupport", "NodeInterface", "WebAssets", .nioCore, .nioHTTP1,
+            "LedgerQueries", "NetSupport", "NodeInterface", "Shapes", "WebAssets", .nioCore,
+            .nioHTTP1,
         ]
     ),
     module(
@@ -189,9 +191,8 @@ let node: [Target] = [
         in: "Sources/Node",
         imports: [
             "Access", "Base64Text", "CSVText", "HTTPCommon", "HTTPSupport", "Invoices", "JSON",
-            "Ledger",
-            "LedgerAPI", "LedgerQueries", "NFe", "NodeInterface", "NodeRoutes", "Reports",
-            "SQLiteSupport", .nioCore, .nioHTTP1,
+            "Ledger", "LedgerAPI", "LedgerQueries", "NFe", "NodeInterface", "NodeRoutes", "Reports",
+            "SQLiteSupport", "Shapes", .nioCore, .nioHTTP1,
         ]
     ),
     module(
@@ -200,7 +201,7 @@ let node: [Target] = [
         imports: [
             "Access", "Carts", "ChangeFeed", "HTTPCommon", "HTTPSupport", "JSON", "Ledger",
             "LedgerAPI", "LedgerQueries", "NetSupport", "NodeInterface", "NodeRoutes", "Raft",
-            "Replica", "StaffHTTP", "WebAssets", .logging, .nioCore, .nioHTTP1, .nioPosix,
+            "Replica", "Shapes", "StaffHTTP", "WebAssets", .logging, .nioCore, .nioHTTP1, .nioPosix,
             .serviceLifecycle,
         ]
     ),
@@ -221,8 +222,9 @@ let store: [Target] = [
         "TillHTTP",
         in: "Sources/Store",
         imports: [
-            "Access", "AgentCore", "Barcodes", "HTTPCommon", "HTTPSupport", "Ledger", "LedgerAPI",
-            "NodeInterface", "WebAssets", .nioCore, .nioHTTP1, .serviceLifecycle,
+            "Access", "AgentCore", "Barcodes", "HTTPCommon", "HTTPSupport", "JSON", "Ledger",
+            "LedgerAPI", "NodeInterface", "Shapes", "WebAssets", .nioCore, .nioHTTP1,
+            .serviceLifecycle,
         ]
     ),
 ]
@@ -243,7 +245,7 @@ let program: [Target] = [
         "CLIOutput",
         in: "Sources/Program",
         imports: [
-            "CSVText", "JSON", "Ledger", "LedgerAPI", "LedgerClient", "ProcessSupport",
+            "CSVText", "JSON", "Ledger", "LedgerAPI", "LedgerClient", "ProcessSupport", "Shapes",
             .argumentParser,
         ]
     ),
@@ -291,7 +293,7 @@ let program: [Target] = [
             "Backup", "CLIArguments", "CLIOutput", "CProgram", "CSVText", "ImportExport",
             "Invoices", "JSON", "Ledger", "LedgerAPI", "LedgerClient", "LedgerDatabase",
             "LedgerVerify", "NFe", "Node", "ProcessSupport", "Raft", "RaftTransport",
-            "SQLiteSupport", "SecureWire", "Server", "StoreAgent", "Tabular", "Threads",
+            "SQLiteSupport", "SecureWire", "Server", "Shapes", "StoreAgent", "Tabular", "Threads",
             .argumentParser, .logging, .nioPosix, .system,
         ]
     ),
@@ -439,10 +441,9 @@ let testing: [Target] = [
         imports: [
             "Access", "AgentCore", "CZlib", "Carts", "ChangeFeed", "Doubles", "HTTPCommon",
             "HTTPSupport", "JSON", "Ledger", "LedgerAPI", "LedgerDatabase", "LedgerQueries",
-            "LedgerVerify", "NetSupport", "Node", "NodeHTTP", "NodeRoutes", "StaffHTTP",
-            "NodeInterface", "Raft", "Replica",
-            "TestSupport", "TillHTTP", "WebAssets", .logging, .nioCore, .nioHTTP1, .nioPosix,
-            .serviceLifecycle,
+            "LedgerVerify", "NetSupport", "Node", "NodeHTTP", "NodeInterface", "NodeRoutes", "Raft",
+            "Replica", "Shapes", "StaffHTTP", "TestSupport", "TillHTTP", "WebAssets", .logging,
+            .nioCore, .nioHTTP1, .nioPosix, .serviceLifecycle,
         ]
     ),
     tests("HistoriesTests", imports: ["Histories", "Ledger", "TestSupport"]),

@@ -32,38 +32,32 @@ package struct Storefront: Sendable {
             throw InvalidFile(description: "must be one JSON object, but \(error)")
         }
         do throws(HTTPProblem) {
-            let settings = try BodyMembers(
-                value,
-                allowing: [
-                    "name", "logo", "colours", "texts", "imageHosts", "category", "filters",
-                    "delivery", "paymentUrl",
-                ]
-            )
-            name = try settings.text(ifAny: "name") ?? name
-            guard (1...60).contains(name.count) else {
-                throw settings.problem("name", "must have 1 to 60 characters")
-            }
-            imageHosts = try settings.texts(ifAny: "imageHosts") ?? []
-            // These go into the Content-Security-Policy, where anything but a plain origin could disable it.
-            let origin = #/https?://[a-z0-9-]+(\.[a-z0-9-]+)*(:[0-9]{1,5})?/#
-            guard imageHosts.allSatisfy({ $0.wholeMatch(of: origin) != nil }) else {
-                throw settings.problem(
-                    "imageHosts",
-                    "must each be like https://images.example.com, without a path"
-                )
-            }
-            serve("brand.js", try script(settings))
-            serve("brand.css", ByteBuffer(string: try Self.sheet(settings)))
-            let logo = try serveLogo(settings, read) ?? "icon.svg"
-            let escaped = name.unicodeScalars.map { "&#\($0.value);" }.joined()
-            let page = Self.text(of: PageFiles.storefront).replacing("icon.svg", with: logo)
-            serve(
-                PageFiles.storefront,
-                ByteBuffer(string: page.replacing("Estoque", with: escaped))
-            )
+            try BodyMembers.parse(value) { apply($0, read) }
         } catch {
             throw InvalidFile(description: error.detail ?? "can't be read")
         }
+    }
+
+    private mutating func apply(_ settings: BodyMembers, _ read: (String) -> [UInt8]?) {
+        name = settings.text(ifAny: "name") ?? name
+        settings.check((1...60).contains(name.count), "name", "must have 1 to 60 characters")
+        imageHosts = settings.texts(ifAny: "imageHosts") ?? []
+        // These go into the Content-Security-Policy, where anything but a plain origin could disable it.
+        let origin = #/https?://[a-z0-9-]+(\.[a-z0-9-]+)*(:[0-9]{1,5})?/#
+        settings.check(
+            imageHosts.allSatisfy({ $0.wholeMatch(of: origin) != nil }),
+            "imageHosts",
+            "must each be like https://images.example.com, without a path"
+        )
+        serve("brand.js", script(settings))
+        serve("brand.css", ByteBuffer(string: Self.sheet(settings)))
+        let logo = serveLogo(settings, read) ?? "icon.svg"
+        let escaped = name.unicodeScalars.map { "&#\($0.value);" }.joined()
+        let page = Self.text(of: PageFiles.storefront).replacing("icon.svg", with: logo)
+        serve(
+            PageFiles.storefront,
+            ByteBuffer(string: page.replacing("Estoque", with: escaped))
+        )
     }
 
     private mutating func serve(_ name: String, _ body: ByteBuffer) {
@@ -77,15 +71,15 @@ package struct Storefront: Sendable {
     private mutating func serveLogo(
         _ settings: BodyMembers,
         _ read: (String) -> [UInt8]?
-    ) throws(HTTPProblem) -> String? {
-        guard let path = try settings.text(ifAny: "logo") else { return nil }
+    ) -> String? {
+        guard let path = settings.text(ifAny: "logo") else { return nil }
         guard
             let ending = [".svg", ".png", ".jpg", ".webp"].first(
                 where: path.lowercased().hasSuffix
             ),
             let bytes = read(path), bytes.count <= 1 << 20
         else {
-            throw settings.problem(
+            return settings.fail(
                 "logo",
                 "must name a readable .svg, .png, .jpg or .webp file of at most 1 MiB"
             )
@@ -94,50 +88,51 @@ package struct Storefront: Sendable {
         return "logo" + ending
     }
 
-    private func script(_ settings: BodyMembers) throws(HTTPProblem) -> ByteBuffer {
+    private func script(_ settings: BodyMembers) -> ByteBuffer {
         var members: [JSONValue.Member] = []
         func add(_ name: String, _ value: JSONValue?) {
             if let value { members.append(.init(name: name, value: value)) }
         }
         add("name", .text(name))
         add("imageHosts", .array(imageHosts.map(JSONValue.string)))
-        add("category", try settings.text(ifAny: "category").map(JSONValue.string))
+        add("category", settings.text(ifAny: "category").map(JSONValue.string))
         add(
             "filters",
-            try settings.texts(ifAny: "filters").map { .array($0.map(JSONValue.string)) }
+            settings.texts(ifAny: "filters").map { .array($0.map(JSONValue.string)) }
         )
         switch settings.value("delivery") {
         case nil: break
         case .bool(let delivers): add("delivery", .bool(delivers))
-        default: throw settings.problem("delivery", "must be true or false")
+        default: settings.check(false, "delivery", "must be true or false")
         }
-        let payment = try settings.text(ifAny: "paymentUrl")
-        guard payment?.hasPrefix("https://") ?? true else {
-            throw settings.problem("paymentUrl", "must begin with https://")
-        }
+        let payment = settings.text(ifAny: "paymentUrl")
+        settings.check(
+            payment?.hasPrefix("https://") ?? true,
+            "paymentUrl",
+            "must begin with https://"
+        )
         add("paymentUrl", payment.map(JSONValue.string))
         let keys = Self.text(of: "words.js").matches(of: #/\n  "(\w+)": /#).map { String($0.1) }
         let languages = Set(PageFiles.shared.languages)
-        add("texts", try Self.table(settings, "texts", of: languages, Set(keys)))
+        add("texts", Self.table(settings, "texts", of: languages, Set(keys)))
         var body = ByteBuffer(string: "export const brand = ")
         body.writeJSON(.object(members))
         body.writeStaticString(";\n")
         return body
     }
 
-    private static func sheet(_ settings: BodyMembers) throws(HTTPProblem) -> String {
+    private static func sheet(_ settings: BodyMembers) -> String {
         var sheet = ""
-        for scheme in try table(settings, "colours", of: ["light", "dark"], colours).members {
+        for scheme in table(settings, "colours", of: ["light", "dark"], colours).members {
             sheet += "@media (prefers-color-scheme: \(scheme.name)) { :root {"
             for colour in scheme.value.members {
-                guard let text = colour.value.text,
-                    text.wholeMatch(of: #/\x23[0-9a-fA-F]{6}/#) != nil
-                else {
-                    throw settings.problem(
-                        "colours.\(scheme.name).\(colour.name)",
-                        "must be like #1d4e9e"
-                    )
-                }
+                let text = colour.value.text ?? ""
+                let isColour = text.wholeMatch(of: #/\x23[0-9a-fA-F]{6}/#) != nil
+                settings.check(
+                    isColour,
+                    "colours.\(scheme.name).\(colour.name)",
+                    "must be like #1d4e9e"
+                )
                 sheet += " --\(colour.name): \(text);"
             }
             sheet += " } }\n"
@@ -151,13 +146,13 @@ package struct Storefront: Sendable {
         _ name: String,
         of groups: Set<String>,
         _ keys: Set<String>
-    ) throws(HTTPProblem) -> JSONValue {
-        let table = try settings.object(ifAny: name, allowing: groups)
+    ) -> JSONValue {
+        let table = settings.object(ifAny: name)
         var members: [JSONValue.Member] = []
         for group in groups.sorted() {
-            guard let given = try table?.object(ifAny: group, allowing: keys) else { continue }
-            let texts = try keys.sorted().filter(given.has).map { key throws(HTTPProblem) in
-                JSONValue.Member(name: key, value: .text(try given.text(key)))
+            guard let given = table?.object(ifAny: group) else { continue }
+            let texts = keys.sorted().filter(given.has).map { key in
+                JSONValue.Member(name: key, value: .text(given.text(key)))
             }
             members.append(.init(name: group, value: .object(texts)))
         }

@@ -1,6 +1,7 @@
 import JSON
 package import Ledger
 import LedgerAPI
+import Shapes
 
 extension Report {
     /// Builds the report for a successful answer to a write request.

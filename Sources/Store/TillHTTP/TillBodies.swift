@@ -5,6 +5,7 @@ import Ledger
 import LedgerAPI
 import NIOCore
 import NodeInterface
+import Shapes
 
 /// Writes the responses of the till's API as JSON.
 extension ByteBuffer {
@@ -42,27 +43,6 @@ extension ByteBuffer {
             writeStaticString(",\"damaged\":null,\"bookDamaged\":null")
         }
         writeNumber("unavailable", stock?.unavailable ?? 0)
-        writeStaticString("}")
-    }
-
-    /// Writes a purchase order with a node's member names, but only what a store needs to receive it.
-    mutating func writeExpectedOrder(_ order: PurchaseOrder) {
-        writeText("{\"order\":", order.id.description)
-        writeText(",\"supplierName\":", order.supplierName)
-        writeText(",\"state\":", order.state.word)
-        writeText(",\"expected\":", order.expected?.description)
-        writeList(",\"invoices\":", order.invoices) { $0.writeJSONString($1.text) }
-        writeList(",\"lines\":", order.lines) { body, line in
-            body.writeText("{\"sku\":", line.sku.text)
-            body.writeMeasure(line.measure)
-            body.writeNumber("ordered", line.ordered)
-            body.writeNumber("invoiced", line.invoiced)
-            body.writeNumber("received", line.received)
-            body.writeNumber("rejected", line.rejected)
-            body.writeNumber("open", line.open)
-            body.writeNumber("receivable", order.receivable(line))
-            body.writeStaticString("}")
-        }
         writeStaticString("}")
     }
 
@@ -140,6 +120,25 @@ extension ByteBuffer {
         writeNumber("priceEditsRefused", Int64(clamping: counts.editsRefused))
         writeNumber("grants", Int64(clamping: counts.grants))
         writeStaticString("}")
+    }
+}
+
+extension PurchaseOrder {
+    /// The order with a node's member names, but only what a store needs to receive it.
+    static let expectedShape = Shape<Self> {
+        shape.only(["order", "supplierName", "state", "expected", "invoices"]).properties
+        Property("lines", .list(of: .object(expectedLine))) { order in
+            order.lines.map { ($0, order.receivable($0)) }
+        }
+    }
+
+    private static let expectedLine = Shape<(PurchaseOrderLine, Quantity)>(measure: \.0.measure) {
+        PurchaseOrderLine.shape
+            .only([
+                "sku", "unit", "decimals", "ordered", "invoiced", "received", "rejected", "open",
+            ])
+            .of { $0.0 }
+        Property("receivable", .units) { $0.1 }
     }
 }
 

@@ -3,6 +3,33 @@ import HTTPCommon
 import HTTPSupport
 import Ledger
 
+/// A write that a till can send with the same body as to a node.
+enum ShopWrite: Equatable {
+    case sale, receipt, returnGoods, count, damage, writeOff, adjustment, price
+    case pickUp(ReservationID)
+    case ship(TransferID)
+    case arrive(TransferID)
+    case delivery(PurchaseOrderID)
+
+    /// The declaration of the body, and the name in the request's path.
+    fileprivate var form: (body: RequestBody<Command>, subject: String) {
+        switch self {
+        case .sale: (.sale, "")
+        case .receipt: (.receipt, "")
+        case .returnGoods: (.returnGoods, "")
+        case .count: (.count, "")
+        case .damage: (.damage, "")
+        case .writeOff: (.writeOff, "")
+        case .adjustment: (.adjustment, "")
+        case .price: (.price, "")
+        case .pickUp(let id): (.pickUp, id.text)
+        case .ship(let id): (.shipment, id.text)
+        case .arrive(let id): (.arrival, id.text)
+        case .delivery(let id): (.delivery, id.description)
+        }
+    }
+}
+
 /// Parses the JSON bodies of a till's writes.
 enum TillBody {
     /// Parses and validates a body into a `TillRequest`; the error names every field that breaks a limit.
@@ -12,24 +39,11 @@ enum TillBody {
         id: RequestID,
         at location: LocationID
     ) throws(HTTPProblem) -> TillRequest {
-        let body = try ShopBody(write, value, at: location)
-        var request = TillRequest(id: id, command: try body.command(write))
-        if [.sell, .fulfill].contains(request.command.kind) { request.prices = try body.prices() }
-        request.totals = try body.totals(of: request.command)
-        if write == .count {
-            request.countsAgainstBook = try body.countsAgainstBook()
-            request.damaged = try body.damaged()
-        }
-        request.payment = try payment(body.members)
-        request.isInHand = try body.members.flag("inHand")
-        if let word = try body.members.text(ifAny: "step") {
-            request.countStep = ["PART": .part, "BOOK": .book, "DISCARD": .discard][word]
-            guard request.countStep != nil, !request.countsAgainstBook else {
-                throw .invalid(
-                    "step",
-                    "must be PART, BOOK or DISCARD, and requires a book value in each line"
-                )
-            }
+        let (form, subject) = write.form
+        let request = try BodyMembers.parse(value, about: subject, at: location) { body in
+            var request = TillRequest(id: id, command: form.read(body))
+            request.readTillMembers(body)
+            return request
         }
         try Request(id: id, actor: Actor(unchecked: location.text), command: request.command)
             .check()
@@ -42,10 +56,12 @@ enum TillBody {
         id: RequestID,
         at location: LocationID
     ) throws(HTTPProblem) -> TillRequest {
-        let members = try BodyMembers(value, allowing: ["return", "sale"])
+        let parts = try BodyMembers.parse(value) {
+            ["return": $0.value("return"), "sale": $0.value("sale")]
+        }
         func part(_ name: String, _ write: ShopWrite) throws(HTTPProblem) -> TillRequest {
-            guard let body = members.value(name), case .object = body else {
-                throw members.problem(name, "is required, as an object")
+            guard let body = parts[name] ?? nil, case .object = body else {
+                throw .invalid(name, "is required, as an object")
             }
             return try request(write, body, id: id, at: location)
         }
@@ -58,21 +74,6 @@ enum TillBody {
         return sale
     }
 
-    /// Parses `{"lines":[…],"closes":…,"inHand":…}`, a delivery against a purchase order.
-    static func delivery(
-        _ value: BodyValue,
-        of order: PurchaseOrderID,
-        id: RequestID,
-        at location: LocationID
-    ) throws(HTTPProblem) -> TillRequest {
-        let members = try BodyMembers(value, allowing: ["lines", "closes", "inHand"])
-        let command = Command.receivePurchase(try ReceivePurchase(members, of: order, at: location))
-        try Request(id: id, actor: Actor(unchecked: location.text), command: command).check()
-        var request = TillRequest(id: id, command: command)
-        request.isInHand = try members.flag("inHand")
-        return request
-    }
-
     /// Converts a date like `2026-12-25` to the form in receipt numbers, `261225`.
     static func day(_ text: String, _ field: String) throws(HTTPProblem) -> String {
         let parts = text.split(separator: "-", omittingEmptySubsequences: false)
@@ -81,49 +82,75 @@ enum TillBody {
         else { throw .invalid(field, "must be a date, as YYYY-MM-DD") }
         return String(parts.joined().dropFirst(2))
     }
-
-    private static func payment(_ body: BodyMembers) throws(HTTPProblem) -> Payment? {
-        guard
-            let members = try body.object(
-                ifAny: "payment",
-                allowing: ["day", "currency", "tenders", "change", "discounts"]
-            )
-        else { return nil }
-        let day = try day(members.text("day"), "payment.day")
-        return try members.payment(receipt: Reference(unchecked: day))
-    }
 }
 
-extension ShopBody {
-    /// Returns the amounts that a scale printed, by the index of the line.
-    func totals(of command: Command) throws(HTTPProblem) -> [Int: Int64] {
-        guard [.sell, .fulfill].contains(command.kind) else { return [:] }
-        var totals: [Int: Int64] = [:]
-        for (index, line) in try lines(saleMembers, isOptional: true).enumerated() {
-            guard let total = try line.integer(ifAny: "total") else { continue }
-            guard command.kind == .sell else {
-                throw line.problem(
-                    "total",
-                    "is only for a sale, because an order has agreed prices"
-                )
+extension TillRequest {
+    /// Reads the members that only a store's agent accepts.
+    fileprivate mutating func readTillMembers(_ body: BodyMembers) {
+        let kind = command.kind
+        if kind == .sell || kind == .fulfill { readPrices(body.lines(isOptional: true)) }
+        if kind == .count { readCount(body) }
+        if kind == .sell || kind == .fulfill || kind == .returnGoods,
+            let given = body.object(ifAny: "payment")
+        {
+            var day = "-"
+            do { day = try TillBody.day(given.text("day"), "payment.day") } catch {
+                body.failure = body.failure ?? error
             }
-            guard total >= 0 else { throw line.problem("total", "must not be negative") }
-            totals[index] = total
+            payment = given.payment(receipt: Reference(unchecked: day))
         }
-        return totals
+        if kind == .sell || kind == .shipTransfer || kind == .receivePurchase {
+            isInHand = body.flag("inHand")
+        }
     }
 
-    /// Returns the prices of the lines for which the till sent one.
-    func prices() throws(HTTPProblem) -> [ItemPrice] {
-        var prices: [ItemPrice] = []
-        for line in try lines(saleMembers, isOptional: true) {
-            guard let price = try line.price() else { continue }
-            let sku: SKU = try line.identifier("sku")
-            guard !prices.contains(where: { $0.sku == sku && $0.price != price }) else {
-                throw line.problem("price", "must be the same for all lines of an item")
+    /// Reads the prices that the till sent, and the amounts that a scale printed.
+    private mutating func readPrices(_ lines: [BodyMembers]) {
+        for (index, line) in lines.enumerated() {
+            if let price = line.price(ifAny: "price"), line.failure == nil {
+                let sku: SKU = line.identifier("sku")
+                let differs = prices.contains { $0.sku == sku && $0.price != price }
+                line.check(!differs, "price", "must be the same for all lines of an item")
+                prices.append(ItemPrice(sku: sku, price: price))
             }
-            prices.append(ItemPrice(sku: sku, price: price))
+            guard let total = line.integer(ifAny: "total") else { continue }
+            line.check(
+                command.kind == .sell,
+                "total",
+                "is only for a sale, because an order has agreed prices"
+            )
+            line.check(total >= 0, "total", "must not be negative")
+            totals[index] = total
         }
-        return prices
+    }
+
+    /// Reads a count's damaged units and its step; without `book` values, the agent's own stock is the baseline.
+    private mutating func readCount(_ body: BodyMembers) {
+        let lines = body.lines()
+        let withBook = lines.count { $0.isSet("book") }
+        countsAgainstBook = withBook == 0
+        body.check(
+            withBook == 0 || withBook == lines.count,
+            "lines",
+            "must either all have a book value or all omit it"
+        )
+        for line in lines {
+            guard let units = line.integer(ifAny: "damaged") else { continue }
+            let isInRange =
+                units >= 0 && units <= min(line.integer("counted"), LedgerLimits.quantityMax)
+            line.check(
+                isInRange,
+                "damaged",
+                "must be between 0 and counted, which includes the damaged units"
+            )
+            damaged.append(ItemLine(sku: line.identifier("sku"), quantity: units))
+        }
+        guard let word = body.text(ifAny: "step") else { return }
+        countStep = ["PART": .part, "BOOK": .book, "DISCARD": .discard][word]
+        body.check(
+            countStep != nil && !countsAgainstBook,
+            "step",
+            "must be PART, BOOK or DISCARD, and requires a book value in each line"
+        )
     }
 }

@@ -14,13 +14,10 @@ extension TillResponder {
         id: RequestID,
         _ measures: MeasureDirectory
     ) async throws -> Reply {
-        let members = try BodyMembers(value, allowing: ["sku", "code", "units"])
-        let (code, units) = (try members.text("code"), try members.integer(ifAny: "units") ?? 1)
-        var edit = UpsertItem(
-            sku: try members.identifier("sku"),
-            title: "",
-            fields: units == 1 ? .barcodes : .cases
-        )
+        let (code, units, sku): (String, Int64, SKU) = try BodyMembers.parse(value) {
+            ($0.text("code"), $0.integer(ifAny: "units") ?? 1, $0.identifier("sku"))
+        }
+        var edit = UpsertItem(sku: sku, title: "", fields: units == 1 ? .barcodes : .cases)
         guard try await agent.scanned(code).barcode.scaleLabel == nil else {
             throw HTTPProblem.invalid(
                 "code",

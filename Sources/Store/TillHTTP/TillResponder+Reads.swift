@@ -7,6 +7,7 @@ import Ledger
 import LedgerAPI
 import NIOCore
 import NIOHTTP1
+import Shapes
 import Synchronization
 
 /// The read routes of the till's API.
@@ -73,7 +74,7 @@ extension TillResponder {
             let after = listQuery.after.flatMap { PurchaseOrderID($0) }
             let found = try await agent.purchaseOrders(after: after, limit: listQuery.limit)
             body.writeList("{\"purchaseOrders\":", found.filter(\.isExpected)) {
-                $0.writeExpectedOrder($1)
+                $0.writeJSON(PurchaseOrder.expectedShape.json($1, .http))
             }
             body.writeText(
                 ",\"nextAfter\":",
@@ -100,7 +101,7 @@ extension TillResponder {
                 )
             )
         case .live: body.writeStaticString("{\"live\":true}\n")
-        case .write, .codes, .exchange, .delivery, .refundQuote, .session, .file, .changes, .other:
+        case .write, .codes, .exchange, .refundQuote, .session, .file, .changes, .other:
             throw HTTPProblem.notFound
         }
         return Reply(status: 200, contentType: Self.json, body: body)

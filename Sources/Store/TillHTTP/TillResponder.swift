@@ -68,7 +68,7 @@ final class TillResponder: HTTPResponder {
             throw HTTPProblem.methodNotAllowed(allow: route.allow)
         }
         switch route {
-        case .write, .codes, .exchange, .delivery, .refundQuote:
+        case .write, .codes, .exchange, .refundQuote:
             guard QueryParameters(query).allSatisfy({ $0.name == Parameter.measured }) else {
                 throw HTTPProblem.invalidQuery("this route accepts no query parameters")
             }
@@ -114,8 +114,6 @@ final class TillResponder: HTTPResponder {
         case .write(let write):
             tillRequest = try TillBody.request(write, value, id: id, at: agent.location)
         case .exchange: tillRequest = try TillBody.exchange(value, id: id, at: agent.location)
-        case .delivery(let order):
-            tillRequest = try TillBody.delivery(value, of: order, id: id, at: agent.location)
         default: return try await attachCode(value, id: id, measures)
         }
         switch try await answer(tillRequest) {

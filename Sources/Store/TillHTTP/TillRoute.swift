@@ -9,8 +9,6 @@ enum TillRoute: Equatable {
     case codes
     /// A return and a sale on one receipt.
     case exchange
-    /// A delivery against a purchase order.
-    case delivery(PurchaseOrderID)
     /// Works out a refund, without changing anything.
     case refundQuote
     case sale(Reference)
@@ -95,7 +93,8 @@ enum TillRoute: Equatable {
             ReservationID(id).map { .write(.pickUp($0)) } ?? .other
         case ("transfers", "ship"): TransferID(id).map { .write(.ship($0)) } ?? .other
         case ("transfers", "arrive"): TransferID(id).map { .write(.arrive($0)) } ?? .other
-        case ("purchase-orders", "receive"): PurchaseOrderID(id).map(TillRoute.delivery) ?? .other
+        case ("purchase-orders", "receive"):
+            PurchaseOrderID(id).map { .write(.delivery($0)) } ?? .other
         default: .other
         }
     }
@@ -103,7 +102,7 @@ enum TillRoute: Equatable {
     /// The methods that the route supports, as the `Allow` header lists them.
     var allow: String {
         switch self {
-        case .write, .codes, .exchange, .delivery, .refundQuote, .session: "POST"
+        case .write, .codes, .exchange, .refundQuote, .session: "POST"
         default: "GET, HEAD"
         }
     }
@@ -111,7 +110,7 @@ enum TillRoute: Equatable {
     /// The permission that a caller needs for this route.
     var need: AccessNeed {
         switch self {
-        case .write, .codes, .exchange, .delivery: .shop
+        case .write, .codes, .exchange: .shop
         case .items, .item, .scan, .locations: .goods
         case .pickUps, .transfers, .purchaseOrders, .status, .changes, .sale, .refundQuote, .day,
             .openCount:

@@ -1,6 +1,7 @@
 import HTTPSupport
 import JSON
 import NodeRoutes
+import Shapes
 
 @testable import NodeHTTP
 

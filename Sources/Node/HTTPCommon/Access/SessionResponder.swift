@@ -77,6 +77,6 @@ package struct SessionResponder {
 
     private static func token(of request: HTTPRequest) async throws(HTTPProblem) -> String {
         let bytes = try await request.body(upTo: bodyBytesMax)
-        return try BodyMembers(BodyValue.read(bytes), allowing: ["token"]).text("token")
+        return try BodyMembers.parse(BodyValue.read(bytes)) { $0.text("token") }
     }
 }

@@ -2,6 +2,7 @@ import HTTPSupport
 package import Ledger
 import NIOCore
 package import NodeInterface
+import Shapes
 
 /// Writes the answers to commands as JSON.
 extension ByteBuffer {
@@ -34,12 +35,8 @@ extension ByteBuffer {
             writeStaticString(",\"offer\":")
             writeOffer(offer, measure: measures[offer.sku])
         case .version(let version): writeNumber("version", Int64(clamping: version))
-        case .supplier(let supplier):
-            writeStaticString(",\"supplier\":")
-            writeSupplier(supplier)
-        case .purchaseOrder(let order):
-            writeStaticString(",\"purchaseOrder\":")
-            writePurchaseOrder(order)
+        case .supplier(let supplier): write(",\"supplier\":", supplier)
+        case .purchaseOrder(let order): write(",\"purchaseOrder\":", order)
         case .done, .batch: break
         case .store, .facts, .allotments, .erased, .refused:
             preconditionFailure("no HTTP write has this kind of outcome")

@@ -1,55 +1,87 @@
+package import JSON
 package import Ledger
+import LedgerAPI
+import Shapes
 
 /// Parses the values that several request bodies share.
 extension BodyMembers {
-    /// Parses `"price":{"amount":…,"currency":…}`, or returns nil if the member is null or absent.
-    package func price(_ name: String = "price") throws(HTTPProblem) -> Money? {
-        guard let price = try object(ifAny: name, allowing: ["amount", "currency"])
-        else { return nil }
-        let amount = try price.integer("amount")
-        guard (0...LedgerLimits.priceMax).contains(amount) else {
-            throw price.problem("amount", "must be 0 to \(LedgerLimits.priceMax)")
+    /// The schema of a list that must not be empty, to which its items are added.
+    package static let nonEmptyList: JSONValue = ["type": "array", "minItems": 1]
+
+    /// Returns the value for which a member's word stands, or nil if the member is absent.
+    package func choice<Value>(
+        ifAny name: String,
+        _ choices: KeyValuePairs<String, Value>
+    ) -> Value? {
+        let words = choices.map(\.key)
+        let form = "must be \(words.dropLast().joined(separator: ", ")) or \(words.last ?? "")"
+        return parsed(ifAny: name, OpenAPI.oneOf(words), form) { word in
+            choices.first { $0.key == word }?.value
         }
-        let currency = try price.text("currency")
-        guard currency.utf8.count == 3,
-            currency.utf8.allSatisfy({ (UInt8(ascii: "A")...UInt8(ascii: "Z")).contains($0) })
-        else { throw price.problem("currency", "must be three capital letters") }
+    }
+
+    package func date(ifAny name: String) -> CalendarDate? {
+        parsed(ifAny: name, ["type": ["string", "null"], "format": "date"], CalendarDate.form) {
+            CalendarDate($0)
+        }
+    }
+
+    /// Returns the version that an edit expects to replace, or nil if the edit is unconditional.
+    package func expectedVersion() -> UInt64? {
+        let about =
+            "The write is refused unless the record has this version. 0 means that it must not exist yet."
+        return integer(ifAny: "expectedVersion", OpenAPI.count(about)).flatMap {
+            UInt64(exactly: $0) ?? fail("expectedVersion", "must not be negative")
+        }
+    }
+
+    /// Parses `{"amount":…,"currency":…}`, or returns nil if the member is null or absent.
+    package func price(
+        ifAny name: String,
+        _ schema: @autoclosure Schema = OpenAPI.ref("Price")
+    ) -> Money? {
+        guard let price = object(ifAny: name, schema()) else { return nil }
+        let amount = price.integer("amount")
+        let isInRange = (0...LedgerLimits.priceMax).contains(amount)
+        price.check(isInRange, "amount", "must be 0 to \(LedgerLimits.priceMax)")
+        let currency = price.text("currency")
+        let areCapitals = currency.utf8.allSatisfy { UInt8(ascii: "A")...UInt8(ascii: "Z") ~= $0 }
+        price.check(
+            currency.utf8.count == 3 && areCapitals,
+            "currency",
+            "must be three capital letters"
+        )
         return Money(amount: amount, currency: currency)
     }
 
-    /// Parses `"recipient":{"name":…,"contact":…,"address":…}`, or returns nil if the member is absent.
-    package func recipient() throws(HTTPProblem) -> Recipient? {
-        guard let given = try object(ifAny: "recipient", allowing: ["name", "contact", "address"])
-        else { return nil }
-        return Recipient(
-            name: try given.text("name"),
-            contact: try given.text("contact"),
-            address: try given.text(ifAny: "address") ?? ""
-        )
+    package func price(_ name: String) -> Money {
+        required(name, price(ifAny: name)) ?? Money(amount: 0, currency: "")
     }
 
-    /// Parses a payment in the form in which responses show it, or returns nil if the member is absent.
-    func payment(ifAny name: String) throws(HTTPProblem) -> Payment? {
-        let names: Set = ["receipt", "currency", "tenders", "change", "discounts"]
-        guard let given = try object(ifAny: name, allowing: names) else { return nil }
-        return try given.payment(receipt: try given.identifier("receipt"))
+    /// Parses `"recipient":{"name":…,"contact":…,"address":…}`, or returns nil if the member is absent.
+    package func recipient() -> Recipient? {
+        object(ifAny: "recipient", OpenAPI.ref("Recipient")).map {
+            Recipient(
+                name: $0.text("name"),
+                contact: $0.text("contact"),
+                address: $0.text(ifAny: "address") ?? ""
+            )
+        }
     }
 
     /// Parses this object's `currency`, `tenders`, `change` and `discounts`.
-    package func payment(receipt: Reference) throws(HTTPProblem) -> Payment {
-        Payment(
-            receipt: receipt,
-            currency: try text("currency"),
-            tenders: try paymentParts("tenders"),
-            change: try integer(ifAny: "change") ?? 0,
-            discounts: try paymentParts("discounts")
-        )
-    }
-
-    private func paymentParts(_ name: String) throws(HTTPProblem) -> [Payment.Part] {
-        try (objects(ifAny: name, allowing: ["label", "amount"]) ?? []).map {
-            part throws(HTTPProblem) in
-            Payment.Part(label: try part.identifier("label"), amount: try part.integer("amount"))
+    package func payment(receipt: Reference) -> Payment {
+        func parts(_ name: String) -> [Payment.Part] {
+            objects(name).map {
+                Payment.Part(label: $0.identifier("label"), amount: $0.integer("amount"))
+            }
         }
+        return Payment(
+            receipt: receipt,
+            currency: text("currency"),
+            tenders: parts("tenders"),
+            change: integer(ifAny: "change") ?? 0,
+            discounts: parts("discounts")
+        )
     }
 }

@@ -2,6 +2,7 @@ import JSON
 import LedgerAPI
 import NIOHTTP1
 import NodeRoutes
+import Shapes
 
 /// Renders the API reference as HTML that works without scripts; `docs/main.js` adds translation, search and examples.
 struct DocsPage {

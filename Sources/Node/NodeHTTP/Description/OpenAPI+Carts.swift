@@ -1,5 +1,6 @@
 import JSON
 import NodeRoutes
+import Shapes
 
 /// The schemas of carts and of the cluster.
 extension OpenAPI {

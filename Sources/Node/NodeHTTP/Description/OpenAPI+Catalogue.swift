@@ -1,6 +1,7 @@
 import JSON
 import Ledger
 import NodeRoutes
+import Shapes
 
 extension OpenAPI {
     /// The schemas of the digital channel's reads: items, locations, availability and changes.

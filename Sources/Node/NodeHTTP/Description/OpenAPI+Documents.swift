@@ -2,6 +2,7 @@ import JSON
 import Ledger
 import LedgerAPI
 import NodeRoutes
+import Shapes
 
 extension OpenAPI {
     /// The schemas of exact stock levels and of documents, which staff read.

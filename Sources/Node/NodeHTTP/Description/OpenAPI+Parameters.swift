@@ -3,6 +3,7 @@ import JSON
 import LedgerQueries
 import NIOHTTP1
 import NodeRoutes
+import Shapes
 
 extension OpenAPI {
     /// Returns the OpenAPI description of a query, path or header parameter.

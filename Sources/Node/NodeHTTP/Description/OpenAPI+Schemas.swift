@@ -1,6 +1,7 @@
 import JSON
 import LedgerAPI
 import NodeRoutes
+import Shapes
 import StaffHTTP
 
 extension OpenAPI {

@@ -2,6 +2,7 @@ import JSON
 import Ledger
 import LedgerAPI
 import NodeRoutes
+import Shapes
 
 extension OpenAPI {
     /// The schemas of stores' agents, their facts and their conflicts.

@@ -3,6 +3,7 @@ import Ledger
 import LedgerAPI
 import NIOHTTP1
 import NodeRoutes
+import Shapes
 
 /// The API's OpenAPI 3.1 document, assembled from the ``Route``s.
 extension OpenAPI {

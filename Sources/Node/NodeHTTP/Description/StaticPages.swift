@@ -2,6 +2,7 @@ import HTTPCommon
 import HTTPSupport
 import NIOCore
 import NodeRoutes
+import Shapes
 import WebAssets
 
 /// The API reference's responses, which are built once because they never change while the program runs.

@@ -14,16 +14,6 @@ enum HoldAction: String, Sendable {
     /// `POST /v1/holds/{reservation}:release`
     case release
 
-    /// The JSON members that the action's request body may have.
-    var members: Set<String> {
-        switch self {
-        case .take: ["requestId", "cart", "reservation", "replaces", "lines", "ttlMs"]
-        case .extend: ["requestId", "cart", "ttlMs"]
-        case .confirm: ["requestId", "cart", "order", "recipient", "expectedPrices"]
-        case .release: ["requestId", "cart"]
-        }
-    }
-
     /// Parses the path segment `{reservation}:{action}`.
     static func parse(
         _ segment: ArraySlice<UInt8>?

@@ -14,50 +14,48 @@ struct HoldBody {
     }
 
     let requestId: String
-    let cart: CartToken
-    let reservation: String?
-    let replaces: String?
-    let lines: [Line]
-    let ttlMs: UInt64?
-    let order: String?
-    let recipient: Recipient?
-    let expectedPrices: [LinePrice]
+    /// The owner for which the cart's secret stands.
+    let owner: Owner
+    var reservation: String?
+    var replaces: String?
+    var lines: [Line] = []
+    var ttlMs: UInt64?
+    var order: String?
+    var recipient: Recipient?
+    var expectedPrices: [LinePrice] = []
 
-    init(_ body: ByteBuffer, _ action: HoldAction) throws(HTTPProblem) {
-        let members = try BodyMembers(BodyValue.read(body), allowing: action.members)
-        requestId = try members.text("requestId")
-        guard let token = CartToken(try members.text("cart")) else {
-            throw members.problem("cart", CartToken.requirement)
+    init(_ bytes: ByteBuffer, _ action: HoldAction) throws(HTTPProblem) {
+        self = try BodyMembers.parse(BodyValue.read(bytes)) { Self($0, action) }
+    }
+
+    private init(_ body: BodyMembers, _ action: HoldAction) {
+        requestId = body.text("requestId")
+        let cart = CartToken(body.text("cart")) ?? body.fail("cart", CartToken.requirement)
+        owner = cart?.owner ?? Owner(kind: .customer, reference: Reference(unchecked: "-"))
+        if action == .confirm {
+            order = body.text(ifAny: "order")
+            recipient = body.recipient()
+            expectedPrices = body.objects("expectedPrices").map { line in
+                line.require("price", isGiven: line.has("price"))
+                return LinePrice(
+                    sku: line.identifier("sku"),
+                    location: line.identifier("location"),
+                    price: line.price(ifAny: "price")
+                )
+            }
         }
-        cart = token
-        reservation = try members.text(ifAny: "reservation")
-        replaces = try members.text(ifAny: "replaces")
-        order = try members.text(ifAny: "order")
-        recipient = try members.recipient()
-        let expected = try members.objects(
-            ifAny: "expectedPrices",
-            allowing: ["sku", "location", "price"]
-        )
-        expectedPrices = try (expected ?? []).map { line throws(HTTPProblem) in
-            guard line.has("price") else { throw line.problem("price", "is required") }
-            return LinePrice(
-                sku: try line.identifier("sku"),
-                location: try line.identifier("location"),
-                price: try line.price()
-            )
+        if action == .take || action == .extend, let time = body.integer(ifAny: "ttlMs") {
+            ttlMs = UInt64(exactly: time) ?? body.fail("ttlMs", "must be a whole number above 0")
         }
-        let time = try members.integer(ifAny: "ttlMs")
-        if let time, time < 0 { throw members.problem("ttlMs", "must be a whole number above 0") }
-        ttlMs = time.map { UInt64($0) }
-        let listed = try members.objects(ifAny: "lines", allowing: ["sku", "quantity", "location"])
-        if listed == nil, action.members.contains("lines") {
-            throw members.problem("lines", "is required")
-        }
-        lines = try (listed ?? []).map { line throws(HTTPProblem) in
+        guard action == .take else { return }
+        reservation = body.text(ifAny: "reservation")
+        replaces = body.text(ifAny: "replaces")
+        body.require("lines", isGiven: body.isSet("lines"))
+        lines = body.objects("lines").map {
             Line(
-                sku: try line.text("sku"),
-                quantity: try line.integer("quantity"),
-                location: try line.text(ifAny: "location")
+                sku: $0.text("sku"),
+                quantity: $0.integer("quantity"),
+                location: $0.text(ifAny: "location")
             )
         }
     }

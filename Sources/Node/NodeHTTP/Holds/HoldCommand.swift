@@ -82,7 +82,7 @@ enum HoldCommand {
         message.reservationID = body.reservation ?? body.requestId
         message.replacesID = body.replaces ?? ""
         message.owner.kind = .customer
-        message.owner.reference = body.cart.owner.reference.text
+        message.owner.reference = body.owner.reference.text
         message.ttlMs = ttl
         message.placement = .split
         for line in body.lines {

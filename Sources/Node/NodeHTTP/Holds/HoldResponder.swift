@@ -61,7 +61,7 @@ final class HoldResponder: Sendable {
         let body = try HoldBody(bytes, action)
         let command = try HoldCommand.request(action, id, body, of: caller, measures, limits)
         let deadline = NIODeadline.now() + limits.writeTimeout
-        let cart = Cart(owner: body.cart.owner, isVisitor: caller == nil, address: address)
+        let cart = Cart(owner: body.owner, isVisitor: caller == nil, address: address)
         let result: SubmitResult
         do throws(CartRefusal) {
             result = try await carts.submit(command, of: cart, deadline: deadline)

@@ -4,6 +4,7 @@ import Ledger
 import NIOCore
 import NodeInterface
 import Raft
+import Shapes
 
 /// A node's key metrics over the last hour, with one point each second.
 struct Vitals: Sendable {

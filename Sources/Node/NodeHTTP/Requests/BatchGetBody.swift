@@ -12,7 +12,7 @@ enum BatchGetBody {
         guard !tail.contains(UInt8(ascii: ",")), let value = try? BodyValue.read(body) else {
             throw .invalid("skus", "must be sent in a JSON body like {\"skus\": [\"…\", …]}")
         }
-        let texts = try BodyMembers(value, allowing: ["skus"]).texts(ifAny: "skus") ?? []
+        let texts = try BodyMembers.parse(value) { $0.texts(ifAny: "skus") ?? [] }
         guard !texts.isEmpty else { throw .invalid("skus", "must have at least one SKU") }
         guard texts.count <= max else { throw .invalid("skus", "must have at most \(max) SKUs") }
         var skus: [SKU] = []

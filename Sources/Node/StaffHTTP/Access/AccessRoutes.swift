@@ -8,6 +8,7 @@ import NIOCore
 import NIOHTTP1
 import NodeInterface
 import NodeRoutes
+import Shapes
 
 /// The routes that list, grant and revoke access, and show who did what.
 extension StaffHandler {
@@ -28,10 +29,8 @@ extension StaffHandler {
                 .now() + call.limits.readTimeout
             )
             if case .failure(let failure) = read { throw HTTPProblem(QueryFailure.read(failure)) }
-            return .json([
-                "enforced": .bool(call.authorizer?.ifEnforced != nil),
-                "grants": .array(call.services.grants.all.map(\.json)),
-            ])
+            let isEnforced = call.authorizer?.ifEnforced != nil
+            return .json(grants.json((isEnforced, call.services.grants.all), .http))
         },
         Route(
             path: "/v1/access:grant",
@@ -45,11 +44,7 @@ extension StaffHandler {
             key: .required,
             content: .json("WriteAnswer"),
             problems: Reason.of(.setAccess) + [.staffOnly]
-        ).served { call throws(HTTPProblem) in
-            try await call.submit { body throws(HTTPProblem) in
-                .setAccess(try SetAccess(granting: body))
-            }
-        },
+        ).served { call throws(HTTPProblem) in try await call.submit(.grant) },
         Route(
             path: "/v1/access:revoke",
             method: .POST,
@@ -61,16 +56,7 @@ extension StaffHandler {
             key: .required,
             content: .json("WriteAnswer"),
             problems: Reason.of(.setAccess) + [.staffOnly]
-        ).served { call throws(HTTPProblem) in
-            try await call.submit { body throws(HTTPProblem) in
-                .setAccess(
-                    SetAccess(
-                        name: try BodyMembers(body, allowing: ["name"]).identifier("name"),
-                        role: nil
-                    )
-                )
-            }
-        },
+        ).served { call throws(HTTPProblem) in try await call.submit(.revocation) },
         Route(
             path: "/v1/audit",
             need: .operations,
@@ -101,79 +87,62 @@ extension StaffHandler {
     ]
 }
 
-extension SetAccess {
-    fileprivate init(granting body: BodyValue) throws(HTTPProblem) {
-        let members = try BodyMembers(
-            body,
-            allowing: ["name", "role", "locations", "token", "rotate"]
+private let roles = NamedRole.allCases.map { "\($0)" }
+
+extension RequestBody<Command> {
+    fileprivate static let grant = Self("GrantRequest") { body in
+        let name: Ledger.Actor = body.identifier("name")
+        let form = "must be one of " + roles.joined(separator: ", ")
+        let role = body.parsed(ifAny: "role", OpenAPI.oneOf(roles), form) { NamedRole(name: $0) }
+        body.require("role", isGiven: role != nil)
+        let locations = body.texts(ifAny: "locations", OpenAPI.list(of: "Identifier"))?.compactMap {
+            LocationID($0) ?? body.fail("locations", LocationID.rule.words)
+        }
+        let about =
+            "A new token of at least 32 random characters. You make it, so that a retry sends the same one. Only its digest is stored."
+        let token = body.parsed(
+            ifAny: "token",
+            OpenAPI.typed("string", about),
+            "must be 32 to 256 random printable ASCII characters without spaces"
+        ) { $0.utf8.count >= 32 ? BearerToken($0) : nil }
+        let rotates = body.flag(
+            "rotate",
+            "Keeps the previous token valid beside the new one. By default, a new token ends the others."
         )
-        guard let role = NamedRole(name: try members.text("role")) else {
-            throw members.problem("role", "must be one of " + OpenAPI.roles.joined(separator: ", "))
-        }
-        let locations = try (members.texts(ifAny: "locations") ?? []).map {
-            text throws(HTTPProblem) -> LocationID in try Parameter.identifier(text, "locations")
-        }
-        let token = try members.text(ifAny: "token").map { text throws(HTTPProblem) in
-            guard text.utf8.count >= 32, let token = BearerToken(text) else {
-                throw members.problem(
-                    "token",
-                    "must be 32 to 256 random printable ASCII characters without spaces"
-                )
-            }
-            return token
-        }
-        self.init(
-            name: try members.identifier("name"),
-            as: role,
-            locations: locations,
-            token: token?.digest,
-            rotates: try members.flag("rotate")
+        guard let role else { return .setAccess(SetAccess(name: name, role: nil)) }
+        return .setAccess(
+            SetAccess(
+                name: name,
+                as: role,
+                locations: locations ?? [],
+                token: token?.digest,
+                rotates: rotates
+            )
         )
+    }
+
+    fileprivate static let revocation = Self("RevocationRequest") { body in
+        .setAccess(SetAccess(name: body.identifier("name"), role: nil))
     }
 }
 
-extension AccessGrant {
-    /// The grant as it is listed, with only the number of its tokens.
-    fileprivate var json: JSONValue {
-        [
-            "name": .string(name.text), "role": .string("\(namedRole)"),
-            "locations": .array(locations.map { .string($0.text) }),
-            "tokens": .integer(Int64(tokens.count)),
-        ]
-    }
+/// The grants as they are listed, with only the number of their tokens.
+private let grants = Shape<(isEnforced: Bool, all: [AccessGrant])> {
+    Property("enforced", .flag, "Whether this node enforces roles now.") { $0.isEnforced }
+    Property("grants", .list(of: .object(grant))) { $0.all }
+}
+
+private let grant = Shape<AccessGrant> {
+    Property("name", .identifier) { $0.name }
+    Property("role", .word(roles)) { "\($0.namedRole)" }
+    Property("locations", .list(of: .identifier)) { $0.locations }
+    Property("tokens", .number) { $0.tokens.count }
 }
 
 extension OpenAPI {
-    fileprivate static let roles = NamedRole.allCases.map { "\($0)" }
-
     static let access: JSONValue = [
-        "AccessList": closed([
-            "enforced": typed("boolean", "Whether this node enforces roles now."),
-            "grants": [
-                "type": "array",
-                "items": closed([
-                    "name": ref("Identifier"), "role": oneOf(roles),
-                    "locations": list(of: "Identifier"),
-                    "tokens": ["type": "integer"],
-                ]),
-            ],
-        ]),
-        "GrantRequest": closed(
-            [
-                "name": ref("Identifier"), "role": oneOf(roles),
-                "locations": list(of: "Identifier"),
-                "token": typed(
-                    "string",
-                    "A new token of at least 32 random characters. You make it, so that a retry sends the same one. Only its digest is stored."
-                ),
-                "rotate": typed(
-                    "boolean",
-                    "Keeps the previous token valid beside the new one. By default, a new token ends the others."
-                ),
-            ],
-            optional: ["locations", "token", "rotate"]
-        ),
-        "RevocationRequest": closed(["name": ref("Identifier")]),
+        "AccessList": grants.schema, "GrantRequest": RequestBody.grant.schema,
+        "RevocationRequest": RequestBody.revocation.schema,
         "AuditEntry": closed([
             "position": ["type": "integer", "format": "int64"], "time": ref("Time"),
             "kind": ["type": "string"], "actor": ["type": "string"], "subject": optionalText,

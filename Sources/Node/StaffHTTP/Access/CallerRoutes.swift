@@ -5,6 +5,7 @@ import Ledger
 import NIOCore
 import NodeInterface
 import NodeRoutes
+import Shapes
 
 /// The routes with which a page learns who its user is, and when to reload its data.
 extension StaffHandler {

@@ -3,12 +3,13 @@ import HTTPSupport
 package import JSON
 import Ledger
 package import NodeRoutes
+package import Shapes
 
 /// A route for staff, and the function that answers it.
 package struct StaffHandler: Sendable {
     package let route: Route
     /// The command that the route submits, if any; a batch parses each of its writes with it.
-    var command: (kind: JournalRow.Kind, read: CommandReader)?
+    var command: (kind: JournalRow.Kind, body: RequestBody<Command>)?
     let respond: @Sendable (StaffCall) async throws(HTTPProblem) -> HTTPResponse
 
     package static let all: [StaffHandler] =
@@ -39,7 +40,7 @@ extension RouteParameter {
 
 extension OpenAPI {
     /// The schemas of the routes for staff.
-    package static let staff = shops + orders + settings + office
+    package static let staff = shops + orders + RequestBody<Command>.schemas([.settings]) + office
 
     /// The schemas of the back office's own routes.
     static let office =

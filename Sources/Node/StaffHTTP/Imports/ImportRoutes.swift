@@ -6,6 +6,7 @@ import LedgerAPI
 import NIOCore
 import NIOHTTP1
 import NodeRoutes
+import Shapes
 
 /// The routes with which staff upload, check and import files.
 extension StaffHandler {

@@ -10,6 +10,7 @@ import NIOCore
 import NIOHTTP1
 import NodeInterface
 import NodeRoutes
+import Shapes
 
 /// The routes that take a supplier's invoice as an NF-e file.
 extension StaffHandler {
@@ -68,14 +69,8 @@ extension StaffCall {
     > {
         try checkAllows(.purchasing)
         try request.checkSendsJSON()
-        let members = try BodyMembers(
-            try BodyValue.read(try await request.body(upTo: Self.invoiceBodyBytesMax)),
-            allowing: ["xml", "supplier", "location", "order", "answers", "final"]
-        )
-        guard let xml = Base64.decode(try members.text("xml")) else {
-            throw members.problem("xml", "must be the file in base64")
-        }
-        let choices = try InvoiceChoices(members)
+        let body = try BodyValue.read(try await request.body(upTo: Self.invoiceBodyBytesMax))
+        let (xml, choices) = try RequestBody.invoiceFile.parse(body)
         let source = try await NodeInvoiceSource(self)
         do {
             return .success(try await InvoiceReview.of(try NFe(xml: xml), choices, in: source))
@@ -119,25 +114,41 @@ extension InvoiceReview {
     fileprivate var json: JSONValue { json { quantity, _ in .integer(quantity) } }
 }
 
-extension InvoiceChoices {
-    fileprivate init(_ members: BodyMembers) throws(HTTPProblem) {
-        self.init()
-        supplier = try members.identifier(ifAny: "supplier")
-        location = try members.identifier(ifAny: "location")
-        isFinal = try members.flag("final")
-        if let text = try members.text(ifAny: "order") {
-            order = Order(text)
-            guard order != nil else {
-                throw members.problem("order", "must be a number such as PO12, or new")
-            }
+extension RequestBody<(xml: [UInt8], choices: InvoiceChoices)> {
+    static let invoiceFile = Self("InvoiceFile") { body in
+        let file = OpenAPI.typed("string", "The XML file of at most 4 MiB, in base64.")
+        let xml = body.parsed(ifAny: "xml", file, "must be the file in base64") {
+            Base64.decode($0)
         }
-        let names: Set = ["line", "sku", "packSize", "skip"]
-        for answer in try members.objects(ifAny: "answers", allowing: names) ?? [] {
-            answers[Int(try answer.integer("line"))] = Answer(
-                sku: try answer.identifier(ifAny: "sku"),
-                pack: try answer.integer(ifAny: "packSize").map(Pack.steps),
-                isSkipped: try answer.flag("skip")
+        body.require("xml", isGiven: xml != nil)
+        var choices = InvoiceChoices()
+        choices.supplier = body.identifier(ifAny: "supplier")
+        choices.location = body.identifier(ifAny: "location")
+        choices.order = body.parsed(
+            ifAny: "order",
+            OpenAPI.typed("string", "The number of a purchase order, or `new`."),
+            "must be a number such as PO12, or new"
+        ) { InvoiceChoices.Order($0) }
+        for answer in body.objects(ifAny: "answers", OpenAPI.list(of: "InvoiceAnswer")) ?? [] {
+            let (line, choice) = RequestBody<(Int, InvoiceChoices.Answer)>.invoiceAnswer.read(
+                answer
             )
+            choices.answers[line] = choice
         }
+        choices.isFinal = body.flag("final", "Cancels the order's units that no invoice announces.")
+        return (xml ?? [], choices)
+    }
+}
+
+extension RequestBody<(Int, InvoiceChoices.Answer)> {
+    static let invoiceAnswer = Self("InvoiceAnswer") { body in
+        let line = Int(body.integer("line", ["type": "integer"]))
+        let size = OpenAPI.count("The quantity in one of the units that the invoice counts.")
+        let answer = InvoiceChoices.Answer(
+            sku: body.identifier(ifAny: "sku", OpenAPI.string),
+            pack: body.integer(ifAny: "packSize", size).map { .steps($0) },
+            isSkipped: body.flag("skip")
+        )
+        return (line, answer)
     }
 }

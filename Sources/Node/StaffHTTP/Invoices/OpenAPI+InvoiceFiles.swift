@@ -1,28 +1,14 @@
+import HTTPCommon
 import Invoices
 import JSON
 import NFe
 import NodeRoutes
+import Shapes
 
 extension OpenAPI {
     static let invoiceFiles: JSONValue = [
-        "InvoiceFile": closed(
-            [
-                "xml": typed("string", "The XML file of at most 4 MiB, in base64."),
-                "supplier": ref("Identifier"), "location": ref("Identifier"),
-                "order": typed("string", "The number of a purchase order, or `new`."),
-                "answers": list(of: "InvoiceAnswer"),
-                "final": typed("boolean", "Cancels the order's units that no invoice announces."),
-            ],
-            optional: ["supplier", "location", "order", "answers", "final"]
-        ),
-        "InvoiceAnswer": closed(
-            [
-                "line": ["type": "integer"], "sku": ["type": "string"],
-                "packSize": count("The quantity in one of the units that the invoice counts."),
-                "skip": ["type": "boolean"],
-            ],
-            optional: ["sku", "packSize", "skip"]
-        ),
+        "InvoiceFile": RequestBody.invoiceFile.schema,
+        "InvoiceAnswer": RequestBody.invoiceAnswer.schema,
         "InvoiceCheck": closed([
             "invoice": ["oneOf": [ref("InvoiceReview"), ["type": "null"]]],
             "refusal": ["oneOf": [ref("InvoiceRefusal"), ["type": "null"]]],

@@ -5,6 +5,7 @@ import Ledger
 import LedgerAPI
 import LedgerQueries
 import NodeRoutes
+import Shapes
 
 /// The routes that list the catalogue, stock, documents and stores for staff.
 extension StaffHandler {

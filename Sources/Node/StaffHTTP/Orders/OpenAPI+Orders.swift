@@ -1,5 +1,9 @@
+import HTTPCommon
 import JSON
+import Ledger
+import LedgerQueries
 import NodeRoutes
+import Shapes
 
 /// The schemas of payments, of the order policy, and of customers' data.
 extension OpenAPI {
@@ -21,14 +25,7 @@ extension OpenAPI {
             ["sale": ref("Sale"), "order": ref("Reservation")],
             optional: ["sale", "order"]
         ),
-        "OrderPolicy": closed([
-            "unpaidMinutes": count(
-                "The minutes after which a new order expires if it isn't paid. With 0, only visitors' orders expire, after 3 days."
-            ),
-            "recipientDays": count(
-                "The days after which a closed order's recipient is erased. 0 means never."
-            ),
-        ]),
+        "OrderPolicy": RequestBody.orderPolicy.schema,
         "Recipient": closed(
             [
                 "name": ["type": "string"], "contact": ["type": "string"],
@@ -36,19 +33,7 @@ extension OpenAPI {
             ],
             optional: ["address"]
         ),
-        "CustomerRequest": closed(
-            [
-                "order": typed(
-                    "string",
-                    "The number of one order. Give either `order` or `contact`."
-                ),
-                "contact": typed(
-                    "string",
-                    "An e-mail address or a phone number. Case and a phone number's punctuation are ignored."
-                ),
-            ],
-            optional: ["order", "contact"]
-        ),
+        "CustomerRequest": RequestBody.customer.schema,
         "Erasure": closed([
             "erasedOrders": list(of: "Identifier"),
             "position": ["type": "integer", "format": "int64"],

@@ -1,65 +1,70 @@
 import HTTPCommon
-import HTTPSupport
+import JSON
 import Ledger
 import LedgerQueries
+import Shapes
 
-extension BookPaidOrder {
-    /// Parses the body of `POST /v1/orders`.
-    init(_ body: BodyValue) throws(HTTPProblem) {
-        let members = try BodyMembers(
-            body,
-            allowing: ["source", "number", "lines", "payment", "recipient"]
-        )
-        guard
-            let listed = try members.objects(
-                ifAny: "lines",
-                allowing: ["sku", "location", "quantity", "price"]
+extension RequestBody<Command> {
+    static let markPaid = Self("MarkPaidRequest") { body in
+        .markPaid(MarkPaid(reservation: body.subject(), payment: body.identifier("payment")))
+    }
+
+    static let paidOrder = Self("PaidOrderRequest") { body in
+        let about =
+            "Where the order was placed, such as a marketplace's name. It must not contain a colon."
+        body.require("lines", isGiven: body.isSet("lines"))
+        return .bookPaidOrder(
+            BookPaidOrder(
+                source: body.identifier("source", OpenAPI.typed("string", about)),
+                number: body.identifier("number"),
+                lines: body.objects("lines", BodyMembers.nonEmptyList).map { line in
+                    OrderLine(
+                        sku: line.identifier("sku"),
+                        location: line.identifier("location"),
+                        quantity: line.integer("quantity", OpenAPI.fromOne),
+                        price: line.price("price")
+                    )
+                },
+                payment: body.identifier("payment"),
+                recipient: body.recipient()
             )
-        else { throw members.problem("lines", "is required") }
-        let lines = try listed.map { line throws(HTTPProblem) in
-            guard let price = try line.price() else { throw line.problem("price", "is required") }
-            return OrderLine(
-                sku: try line.identifier("sku"),
-                location: try line.identifier("location"),
-                quantity: try line.integer("quantity"),
-                price: price
-            )
-        }
-        self.init(
-            source: try members.identifier("source"),
-            number: try members.identifier("number"),
-            lines: lines,
-            payment: try members.identifier("payment"),
-            recipient: try members.recipient()
         )
     }
-}
 
-extension SetOrderPolicy {
-    /// Parses the body of `POST /v1/order-policy:set`; both members are required, so that neither is reset by mistake.
-    init(_ body: BodyValue) throws(HTTPProblem) {
-        let members = try BodyMembers(body, allowing: ["unpaidMinutes", "recipientDays"])
-        func period(_ name: String) throws(HTTPProblem) -> UInt32 {
-            let value = try members.integer(name)
-            guard value >= 0 else { throw members.problem(name, "must be 0 or more") }
+    /// Both members are required, so that neither is reset by mistake.
+    static let orderPolicy = Self("OrderPolicy") { body in
+        func period(_ name: String, _ about: String) -> UInt32 {
+            let value = body.integer(name, OpenAPI.count(about))
+            body.check(value >= 0, name, "must be 0 or more")
             // The command's own validation states the upper limit.
             return UInt32(clamping: value)
         }
-        self.init(
-            unpaidMinutes: try period("unpaidMinutes"),
-            recipientDays: try period("recipientDays")
+        let minutes = period(
+            "unpaidMinutes",
+            "The minutes after which a new order expires if it isn't paid. With 0, only visitors' orders expire, after 3 days."
         )
+        let days = period(
+            "recipientDays",
+            "The days after which a closed order's recipient is erased. 0 means never."
+        )
+        return .setOrderPolicy(SetOrderPolicy(unpaidMinutes: minutes, recipientDays: days))
     }
 }
 
-extension CustomerKey {
-    /// Parses `{"order":…}` or `{"contact":…}`.
-    init(_ body: BodyValue) throws(HTTPProblem) {
-        let members = try BodyMembers(body, allowing: ["order", "contact"])
-        switch (try members.text(ifAny: "order"), try members.text(ifAny: "contact")) {
-        case (let order?, nil): self = .order(order)
-        case (nil, let contact?): self = .contact(contact)
-        default: throw members.problem("order", "or contact is required, and not both")
-        }
+extension RequestBody<CustomerKey> {
+    static let customer = Self("CustomerRequest") { body in
+        let order = body.text(
+            ifAny: "order",
+            OpenAPI.typed("string", "The number of one order. Give either `order` or `contact`.")
+        )
+        let about =
+            "An e-mail address or a phone number. Case and a phone number's punctuation are ignored."
+        let contact = body.text(ifAny: "contact", OpenAPI.typed("string", about))
+        body.check(
+            (order == nil) != (contact == nil),
+            "order",
+            "or contact is required, and not both"
+        )
+        return order.map { .order($0) } ?? .contact(contact ?? "")
     }
 }

@@ -67,7 +67,7 @@ extension StaffCall {
 
     /// Reads the customer from the body, where no access log records a contact.
     private func customer() async throws(HTTPProblem) -> CustomerKey {
-        try CustomerKey(try await body())
+        try RequestBody.customer.parse(try await body())
     }
 
     func eraseCustomer() async throws(HTTPProblem) -> ByteBuffer {

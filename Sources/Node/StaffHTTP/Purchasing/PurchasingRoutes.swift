@@ -5,6 +5,7 @@ import Ledger
 import LedgerAPI
 import LedgerQueries
 import NodeRoutes
+import Shapes
 
 /// The routes that list suppliers, purchase orders, invoices and reorder points.
 extension StaffHandler {

@@ -4,6 +4,7 @@ import JSON
 import Ledger
 import LedgerAPI
 import NodeRoutes
+import Shapes
 
 extension StaffHandler {
     static let costs: [StaffHandler] = [
@@ -71,55 +72,34 @@ extension StaffHandler {
             For admins and managers. The answer has the levels that changed. With `revalue`, units that have a cost \
             get the new one too.
             """,
-        body: "OpeningCostRequest",
-        read: { body, _ throws(HTTPProblem) in
-            let members = try BodyMembers(body, allowing: ["lines", "revalue", "document"])
-            let lines = try members.objects(
-                ifAny: "lines",
-                allowing: ["sku", "location", "cost", "per"]
-            )
-            let command = SetOpeningCost(
-                lines: try (lines ?? []).map { line throws(HTTPProblem) in
-                    guard let cost = try line.price("cost") else {
-                        throw line.problem("cost", "is required")
-                    }
-                    return SetOpeningCost.Line(
-                        sku: try line.identifier("sku"),
-                        location: try line.identifier("location"),
-                        cost: cost,
-                        per: try line.integer(ifAny: "per") ?? 1
-                    )
-                },
-                revalues: try members.flag("revalue"),
-                document: try members.identifier(ifAny: "document")
-            )
-            return .setOpeningCost(command)
-        }
+        body: .openingCosts
     )
+}
+
+extension RequestBody<Command> {
+    fileprivate static let openingCosts = Self("OpeningCostRequest") { body in
+        let per = OpenAPI.typed(
+            "integer",
+            "The number of whole units that `cost` buys. The default is 1."
+        )
+        let lines = body.objects("lines", BodyMembers.nonEmptyList).map { line in
+            SetOpeningCost.Line(
+                sku: line.identifier("sku"),
+                location: line.identifier("location"),
+                cost: line.price("cost"),
+                per: line.integer(ifAny: "per", per) ?? 1
+            )
+        }
+        return .setOpeningCost(
+            SetOpeningCost(lines: lines, revalues: body.flag("revalue"), document: body.document())
+        )
+    }
 }
 
 /// The schemas of costs.
 extension OpenAPI {
     static let costs: JSONValue = [
-        "OpeningCostRequest": closed(
-            [
-                "lines": [
-                    "type": "array", "minItems": 1,
-                    "items": closed(
-                        [
-                            "sku": ref("SKU"), "location": ref("Identifier"), "cost": ref("Price"),
-                            "per": typed(
-                                "integer",
-                                "The number of whole units that `cost` buys. The default is 1."
-                            ),
-                        ],
-                        optional: ["per"]
-                    ),
-                ],
-                "revalue": ["type": "boolean"], "document": ref("Identifier"),
-            ],
-            optional: ["revalue", "document"]
-        ),
+        "OpeningCostRequest": RequestBody.openingCosts.schema,
         "StockValueReport": costReport(StockWorth.self, [:]),
         "CostReport": costReport(
             CostFigures.self,

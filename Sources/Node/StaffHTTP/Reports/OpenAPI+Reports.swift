@@ -1,10 +1,9 @@
 import JSON
 import NodeRoutes
+import Shapes
 
 /// The schemas of the reports.
 extension OpenAPI {
-    static let day: JSONValue = ["type": "string", "format": "date"]
-
     static let reports: JSONValue = [
         "TodayReport": report(
             ["total": ref("SalesFigures"), "waitingFor": list(of: "LateStore")],
@@ -65,7 +64,6 @@ extension OpenAPI {
         "LateStore": closed(["location": string, "name": string, "knownThrough": optionalTime]),
     ]
 
-    private static let string: JSONValue = ["type": "string"]
     private static let number: JSONValue = ["type": "integer", "format": "int64"]
     private static let optionalTime: JSONValue = [
         "type": ["string", "null"], "format": "date-time",

@@ -9,6 +9,7 @@ import NodeInterface
 import NodeRoutes
 import Reports
 import SQLiteSupport
+import Shapes
 
 extension StaffHandler {
     static let reordering: [StaffHandler] = [
@@ -137,7 +138,6 @@ extension ReorderSuggestion {
 
 extension OpenAPI {
     static let reordering: JSONValue = {
-        let string: JSONValue = ["type": "string"]
         let number: JSONValue = ["type": "integer", "format": "int64"]
         let bounds: JSONValue = ["oneOf": [ref("ReorderBounds"), ["type": "null"]]]
         let transfer = closed(["from": string, "quantity": number])

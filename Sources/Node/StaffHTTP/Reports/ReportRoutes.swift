@@ -3,6 +3,7 @@ import JSON
 import LedgerAPI
 import NodeRoutes
 import Reports
+import Shapes
 
 extension StaffHandler {
     static let reports: [StaffHandler] = [

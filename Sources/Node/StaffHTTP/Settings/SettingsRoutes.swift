@@ -6,6 +6,7 @@ import LedgerQueries
 import NIOCore
 import NodeInterface
 import NodeRoutes
+import Shapes
 
 extension StaffHandler {
     static let settings = Route(
@@ -32,33 +33,19 @@ extension StaffHandler {
         id: "setSettings",
         summary: "Sets the time zone or the currency of the whole chain",
         description: "For admins. An omitted member keeps its value, and an empty one is removed.",
-        body: "Settings",
-        read: { body, _ throws(HTTPProblem) in
-            let members = try BodyMembers(body, allowing: ["timeZone", "currency"])
-            return SetSettings(
-                timeZone: try members.text(ifAny: "timeZone"),
-                currency: try members.text(ifAny: "currency")
-            ).command
-        }
+        body: .settings
     )
 }
 
-extension OpenAPI {
-    static let settings: JSONValue = [
-        "Settings": closed(
-            [
-                "timeZone": typed(
-                    "string",
-                    "The IANA time zone of new locations, and of those that have none."
-                ),
-                "currency": typed(
-                    "string",
-                    "The currency of prices and costs that are imported or typed without one."
-                ),
-            ],
-            optional: ["timeZone", "currency"]
-        )
-    ]
+extension RequestBody<Command> {
+    static let settings = Self("Settings") { body in
+        let zone = "The IANA time zone of new locations, and of those that have none."
+        let currency = "The currency of prices and costs that are imported or typed without one."
+        return SetSettings(
+            timeZone: body.text(ifAny: "timeZone", OpenAPI.typed("string", zone)),
+            currency: body.text(ifAny: "currency", OpenAPI.typed("string", currency))
+        ).command
+    }
 }
 
 extension StaffCall {

@@ -15,8 +15,7 @@ extension StaffHandler {
                 Set `sale` to the id on the receipt, so that goods can be returned later. Sale prices are not \
                 recorded.
                 """,
-            body: "SaleRequest",
-            read: shop { _ in .sale }
+            body: .sale
         ),
         command(
             .receive,
@@ -24,8 +23,7 @@ extension StaffHandler {
             label: "receipts",
             id: "receiveGoods",
             summary: "Records a delivery of goods",
-            body: "ReceiptRequest",
-            read: shop { _ in .receipt }
+            body: .receipt
         ),
         command(
             .returnGoods,
@@ -38,9 +36,8 @@ extension StaffHandler {
                 Give either `sale` or `reservation`. Set `soldAt` if a line was sold at another location. A `refund` is \
                 refused if it exceeds what is left of the payment.
                 """,
-            body: "ReturnRequest",
-            problems: [.volumeMissing],
-            read: shop { _ in .returnGoods }
+            body: .returnGoods,
+            problems: [.volumeMissing]
         ),
         command(
             .count,
@@ -53,8 +50,7 @@ extension StaffHandler {
                 `book` is the stock on hand that was shown when counting began. The stock changes by the difference, \
                 so sales during the count are preserved.
                 """,
-            body: "CountRequest",
-            read: shop { _ in .count }
+            body: .count
         ),
         command(
             .markUnavailable,
@@ -63,8 +59,7 @@ extension StaffHandler {
             id: "markDamaged",
             summary: "Marks goods as damaged, so that they can't be sold",
             description: "The goods stay on hand until they are written off.",
-            body: "StockRequest",
-            read: shop { _ in .damage }
+            body: .damage
         ),
         command(
             .writeOff,
@@ -72,8 +67,7 @@ extension StaffHandler {
             label: "write_offs",
             id: "writeOff",
             summary: "Writes off goods that are marked as damaged",
-            body: "StockRequest",
-            read: shop { _ in .writeOff }
+            body: .writeOff
         ),
         command(
             .adjust,
@@ -82,8 +76,7 @@ extension StaffHandler {
             id: "adjust",
             summary: "Corrects stock by a difference, up or down",
             description: "`reason` is required.",
-            body: "AdjustmentRequest",
-            read: shop { _ in .adjustment }
+            body: .adjustment
         ),
         command(
             .setOffer,
@@ -92,8 +85,7 @@ extension StaffHandler {
             id: "setPrice",
             summary: "Sets an item's price at a location",
             description: "A null `price` restores the item's catalogue price there.",
-            body: "PriceRequest",
-            read: shop { _ in .price }
+            body: .price
         ),
         command(
             .fulfill,
@@ -107,8 +99,7 @@ extension StaffHandler {
                 together with `lines`. With `releasesRest`, the units that are not handed over are cancelled.
                 """,
             example: "/v1/pickups/2c80e766-d348-43e6-847c-fe45112c746e/fulfill",
-            body: "PickUpRequest",
-            read: shop { target throws(HTTPProblem) in .pickUp(try target.name()) }
+            body: .pickUp
         ),
         command(
             .markPaid,
@@ -119,14 +110,7 @@ extension StaffHandler {
             description:
                 "The reservation must be confirmed or fulfilled. `payment` is the payment's id in your system.",
             example: "/v1/reservations/2c80e766-d348-43e6-847c-fe45112c746e/mark-paid",
-            body: "MarkPaidRequest",
-            read: { body, target throws(HTTPProblem) in
-                let reservation: ReservationID = try target.name()
-                let payment: Reference = try BodyMembers(body, allowing: ["payment"]).identifier(
-                    "payment"
-                )
-                return .markPaid(MarkPaid(reservation: reservation, payment: payment))
-            }
+            body: .markPaid
         ),
         command(
             .bookPaidOrder,
@@ -138,8 +122,7 @@ extension StaffHandler {
                 The order is never refused for lack of stock: missing units open a conflict. The same `source` and \
                 `number` are booked only once, and get RESERVATION_EXISTS afterwards.
                 """,
-            body: "PaidOrderRequest",
-            read: { body, _ throws(HTTPProblem) in .bookPaidOrder(try BookPaidOrder(body)) }
+            body: .paidOrder
         ),
         command(
             .setOrderPolicy,
@@ -148,8 +131,7 @@ extension StaffHandler {
             id: "setOrderPolicy",
             summary: "Sets when unpaid orders expire, and when recipients are erased",
             description: "For admins. Existing orders keep their `payBy`.",
-            body: "OrderPolicy",
-            read: { body, _ throws(HTTPProblem) in .setOrderPolicy(try SetOrderPolicy(body)) }
+            body: .orderPolicy
         ),
         setSettings,
         command(
@@ -159,8 +141,7 @@ extension StaffHandler {
             id: "createTransfer",
             summary: "Creates a transfer of goods to another location",
             description: "No stock moves until the transfer is shipped.",
-            body: "TransferRequest",
-            read: shop { _ in .transfer }
+            body: .transfer
         ),
         command(
             .shipTransfer,
@@ -170,8 +151,7 @@ extension StaffHandler {
             summary: "Ships the goods of a transfer",
             description: "Without `lines`, everything that has not been shipped yet is shipped.",
             example: "/v1/transfers/t-1/ship",
-            body: "ShipmentRequest",
-            read: shop { target throws(HTTPProblem) in .ship(try target.name()) }
+            body: .shipment
         ),
         command(
             .receiveTransfer,
@@ -182,8 +162,7 @@ extension StaffHandler {
             description:
                 "Without `lines`, everything in transit is received in saleable condition.",
             example: "/v1/transfers/t-1/arrive",
-            body: "ArrivalRequest",
-            read: shop { target throws(HTTPProblem) in .arrive(try target.name()) }
+            body: .arrival
         ),
         command(
             .upsertItem,
@@ -196,8 +175,7 @@ extension StaffHandler {
                 For admins and managers. Omitted members are cleared, except the barcodes and the image, and the state defaults to \
                 ACTIVE. To update only some members, use `only`.
                 """,
-            body: "ItemRequest",
-            read: { body, _ throws(HTTPProblem) in try Item.command(of: body) }
+            body: .item
         ),
         command(
             .upsertLocation,
@@ -207,14 +185,7 @@ extension StaffHandler {
             summary: "Creates or replaces a location",
             description:
                 "For admins and managers. By default, a location is an ACTIVE STORE that sells online, with priority 100.",
-            body: "LocationRequest",
-            read: { body, _ throws(HTTPProblem) in
-                try Location.command(of: body, alsoAllowing: ["defaultTimeZone"]) {
-                    edit,
-                    members throws(HTTPProblem) in
-                    edit.defaultTimeZone = try members.text(ifAny: "defaultTimeZone") ?? ""
-                }
-            }
+            body: .location
         ),
     ]
 }

@@ -10,12 +10,10 @@ import NodeRoutes
 
 extension StaffCall {
     /// Parses the body into a command, authorizes it by the same rules as gRPC, submits it and returns its answer.
-    func submit(
-        _ read: (BodyValue) throws(HTTPProblem) -> Command
-    ) async throws(HTTPProblem) -> HTTPResponse {
+    func submit(_ form: RequestBody<Command>) async throws(HTTPProblem) -> HTTPResponse {
         try request.checkSendsJSON()
         let id = try request.idempotencyKey()
-        let command = try read(try await body())
+        let command = try form.parse(try await body(), about: target.subject)
         let ledgerRequest = Ledger.Request(id: id, actor: actor, command: command)
         try ledgerRequest.check()
         let deadline = NIODeadline.now() + limits.writeTimeout

@@ -5,9 +5,6 @@ import LedgerAPI
 import NIOHTTP1
 import NodeRoutes
 
-/// Parses a request's body and target into a command.
-typealias CommandReader = @Sendable (BodyValue, RequestTarget) throws(HTTPProblem) -> Command
-
 extension StaffHandler {
     static let commands: [StaffHandler] =
         shops + office + [batch] + purchasingCommands + [openingCosts]
@@ -27,9 +24,8 @@ extension StaffHandler {
         summary: String,
         description: String = "",
         example: String? = nil,
-        body: String,
-        problems: [Reason] = [],
-        read: @escaping CommandReader
+        body: RequestBody<Command>,
+        problems: [Reason] = []
     ) -> StaffHandler {
         let route = Route(
             path: path,
@@ -41,32 +37,18 @@ extension StaffHandler {
             summary: summary,
             description: description,
             example: example,
-            body: body,
+            body: body.name,
             key: .required,
             content: .json("WriteAnswer"),
             problems: Reason.of(kind) + [.storeScope, .staffOnly] + problems
         )
-        return StaffHandler(route: route, command: (kind, read)) { call throws(HTTPProblem) in
-            try await call.submit { body throws(HTTPProblem) in try read(body, call.target) }
-        }
-    }
-
-    /// Returns a reader for a body that a store's till also accepts.
-    static func shop(
-        _ write: @escaping @Sendable (RequestTarget) throws(HTTPProblem) -> ShopWrite
-    ) -> CommandReader {
-        { body, target throws(HTTPProblem) in
-            let write = try write(target)
-            return try ShopBody(write, body).command(write)
+        return StaffHandler(route: route, command: (kind, body)) { call throws(HTTPProblem) in
+            try await call.submit(body)
         }
     }
 }
 
 extension RequestTarget {
-    /// Parses the identifier in the path's only `{parameter}`, and throws 404 if it is malformed.
-    func name<Name: ClientIdentifier>() throws(HTTPProblem) -> Name {
-        guard let text = segments.first.flatMap(PercentEncoding.decode), let name = Name(text)
-        else { throw .notFound }
-        return name
-    }
+    /// The text of the path's only `{parameter}`, or an empty string if there is none or it can't be decoded.
+    var subject: String { segments.first.flatMap(PercentEncoding.decode) ?? "" }
 }

@@ -4,6 +4,7 @@ import CLIOutput
 import JSON
 import Ledger
 import LedgerClient
+import Shapes
 
 struct SupplierCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(

@@ -9,6 +9,7 @@ import NIOHTTP1
 import Node
 import NodeInterface
 import NodeRoutes
+import Shapes
 import Testing
 
 @testable import LedgerQueries
@@ -187,9 +188,10 @@ import Testing
         let store = #"{"location":"s1","name":"Deli","scaleLabels":"20IIIIIWWWWWC","taxId":"PT1"}"#
         check.check(try parse(item), by: "ItemRequest")
         check.check(try parse(store), by: "LocationRequest")
-        guard case .upsertItem(let ham) = try Item.command(of: .read(ByteBuffer(string: item))),
-            case .upsertLocation(let deli) = try Location.command(
-                of: .read(ByteBuffer(string: store))
+        guard
+            case .upsertItem(let ham) = try RequestBody.item.parse(.read(ByteBuffer(string: item))),
+            case .upsertLocation(let deli) = try RequestBody.location.parse(
+                .read(ByteBuffer(string: store))
             )
         else { preconditionFailure("an entity's body becomes its upsert") }
         var body = ByteBuffer()

@@ -1,4 +1,5 @@
 package import JSON
+package import Ledger
 
 /// The parts from which the schemas of the OpenAPI document are built.
 package enum OpenAPI {
@@ -72,6 +73,20 @@ package enum OpenAPI {
         ["type": "integer", "format": "int64", "minimum": 0, "description": .text(description)]
     }
 
+    package static func identifier(_ type: (some ClientIdentifier).Type) -> JSONValue {
+        ref(type == SKU.self ? "SKU" : "Identifier")
+    }
+
+    package static let string: JSONValue = ["type": "string"]
+    package static let boolean: JSONValue = ["type": "boolean"]
+    package static let int64: JSONValue = ["type": "integer", "format": "int64"]
+    package static let fromZero: JSONValue = int64 + ["minimum": 0]
+    package static let fromOne: JSONValue = int64 + ["minimum": 1]
+    package static let cost: JSONValue = [
+        "type": ["integer", "null"], "format": "int64", "minimum": 0,
+    ]
+    package static let day: JSONValue = ["type": "string", "format": "date"]
+    package static let purchaseOrderNumber: JSONValue = string + ["pattern": "^PO[1-9][0-9]*$"]
     package static let optionalText: JSONValue = ["type": ["string", "null"]]
 }
 
