@@ -39,25 +39,31 @@ package struct Property<Record>: Sendable {
 }
 
 extension Property {
-    /// Declares a property; `about` is its description in the schema.
     package init<Value>(
         _ name: String,
         _ format: ValueFormat<Value>,
-        _ about: String? = nil,
         _ value: @escaping @Sendable (Record) -> Value
     ) {
-        let description: JSONValue = about.map { ["description": .string($0)] } ?? [:]
         self.init(
             name: name,
             isNumber: format.isNumber,
-            schema: format.schema + description,
-            listSchema: format.listSchema + description,
+            schema: format.schema,
+            listSchema: format.listSchema,
             isOptional: format.isOptional,
             suffixes: format.suffixes,
             json: { [json = format.json] in json(value($0), $1) },
             cells: { [cells = format.cells] in cells(value($0), $1) },
             label: { [label = format.label] in label(value($0), $1) }
         )
+    }
+
+    /// Returns the property with a description in its schemas.
+    package func about(_ text: String) -> Self {
+        var property = self
+        let description: JSONValue = ["description": .string(text)]
+        property.schema = schema.map { $0 + description }
+        property.listSchema = listSchema.map { $0 + description }
+        return property
     }
 
     /// The properties `unit` and `decimals` of a list, which are empty and 0 for pieces.
@@ -101,24 +107,23 @@ extension Property {
     package static func fields<Thing: FieldOwner & SendableMetatype>(
         of thing: @escaping @Sendable (Record) -> Thing
     ) -> [Self] {
-        Thing.fields.map { field in
-            let (name, about) = (field.jsonName, field.about)
-            switch field.shape {
-            case .text(let path): return Self(name, .text, about) { thing($0)[path] }
-            case .codes(let path): return Self(name, .texts, about) { thing($0)[path] }
-            case .attributes(let path): return Self(name, .attributes, about) { thing($0)[path] }
-            case .options(let path): return Self(name, .options, about) { thing($0)[path] }
-            case .price(let path):
-                return Self(name, .price, about) { record in
-                    let price = thing(record)[path]
-                    return price.currency.isEmpty ? nil : price
-                }
-            case .ownPrice(let path): return Self(name, .price, about) { thing($0)[path] }
-            case .number(let path): return Self(name, .smallInteger, about) { thing($0)[path] }
-            case .flag(let path): return Self(name, .flag, about) { thing($0)[path] }
-            case .choice(let path, let words):
-                return Self(name, .word(words), about) { words[Int(thing($0)[path]) - 1] }
-            }
+        Thing.fields.map { Property<Thing>.field($0).about($0.about).of(thing) }
+    }
+}
+
+extension Property where Record: FieldOwner & SendableMetatype {
+    fileprivate static func field(_ field: Field<Record>) -> Self {
+        let name = field.jsonName
+        return switch field.shape {
+        case .text(let path): Self(name, .text) { $0[path] }
+        case .codes(let path): Self(name, .texts) { $0[path] }
+        case .attributes(let path): Self(name, .attributes) { $0[path] }
+        case .options(let path): Self(name, .options) { $0[path] }
+        case .price(let path): Self(name, .price) { $0[path].currency.isEmpty ? nil : $0[path] }
+        case .ownPrice(let path): Self(name, .price) { $0[path] }
+        case .number(let path): Self(name, .smallInteger) { $0[path] }
+        case .flag(let path): Self(name, .flag) { $0[path] }
+        case .choice(let path, let words): Self(name, .word(words)) { words[Int($0[path]) - 1] }
         }
     }
 }

@@ -39,6 +39,14 @@ package struct ValueFormat<Value>: Sendable {
         Self(schema, inLists: listSchema, json: { .string(text($0, $1)) }, label: text)
     }
 
+    /// Returns the format of a value that appears only in JSON.
+    package static func json(
+        _ schema: JSONValue,
+        _ json: @escaping @Sendable (Value) -> JSONValue
+    ) -> Self {
+        Self(schema, json: { value, _ in json(value) })
+    }
+
     /// Returns the format with another schema.
     package func described(as schema: JSONValue) -> Self {
         var format = self
@@ -196,7 +204,7 @@ extension ValueFormat<Quantity> {
     /// A ``quantity`` that is never negative.
     package static let units = steps(OpenAPI.fromZero)
 
-    package static func steps(_ schema: JSONValue) -> Self {
+    package static func steps(_ schema: JSONValue = OpenAPI.int64) -> Self {
         Self(
             schema,
             inLists: OpenAPI.int64,
@@ -254,7 +262,7 @@ extension ValueFormat {
         amounts: @escaping @Sendable (Value) -> [Money],
         guarding guarded: @escaping @Sendable (String) -> String = { $0 }
     ) -> Self {
-        var format = Self(schema, json: { value, _ in json(value) })
+        var format = Self.json(schema, json)
         format.suffixes = ["", "Currency"]
         format.cells = { value, _ in
             let parts: [[String]] = [amounts(value).map(\.number), amounts(value).map(\.currency)]

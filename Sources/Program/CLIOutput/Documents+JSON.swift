@@ -2,6 +2,7 @@ package import JSON
 package import Ledger
 import LedgerAPI
 import LedgerClient
+import Shapes
 
 /// JSON output for sales, transfers and journal rows, with the same keys as the HTTP API.
 extension Sale {
@@ -25,30 +26,13 @@ extension Sale {
 }
 
 extension Transfer {
-    package func json(_ measures: Measures) -> JSONValue {
-        [
-            "id": .string(id.text),
-            "from": .string(from.text),
-            "to": .string(to.text),
-            "state": .string(state.word),
-            "document": .text(document?.text),
-            "lines": .array(lines.map { $0.json(measures[$0.sku]) }),
-            "version": .number(version),
-        ]
-    }
-}
+    private static let printed = shape.only(
+        ["transfer", "from", "to", "state", "document", "lines", "version"],
+        renaming: ["transfer": "id"]
+    )
 
-extension TransferLine {
-    fileprivate func json(_ measure: Measure) -> JSONValue {
-        ["sku": .string(sku.text)]
-            + measure.json([
-                "requested": requested,
-                "shipped": shipped,
-                "received": received,
-                "rejected": rejected,
-                "lost": lost,
-                "inTransit": inTransit,
-            ])
+    package func json(_ measures: Measures) -> JSONValue {
+        Self.printed.json(self, .commandLine(measures))
     }
 }
 

@@ -1,39 +1,35 @@
 package import Ledger
 import LedgerAPI
 package import LedgerClient
+import Shapes
 
 /// Table output for sales, transfers and journal rows.
 extension Table {
     package static func transfers(_ transfers: [Transfer]) -> Table {
         Table(
             of: transfers,
-            .left("TRANSFER") { Cell($0.id.text) },
-            .left("FROM") { Cell($0.from.text) },
-            .left("TO") { Cell($0.to.text) },
-            .left("STATE") { Cell($0.state.word, $0.state == .inTransit ? .warning : .plain) },
-            .left("DOCUMENT") { Cell($0.document?.text ?? "") },
-            .right("VERSION") { "\($0.version)" }
+            as: Transfer.shape,
+            showing: [
+                "transfer", "from", "to",
+                .property("state") { $0.state == .inTransit ? .warning : .plain },
+                "document", "version",
+            ]
         )
     }
 
     /// Returns the tables that show a transfer with its lines.
     package static func details(_ transfer: Transfer, _ measures: Measures) -> [Table] {
-        [transfers([transfer]), lines(transfer.lines, measures)]
-    }
-
-    private static func lines(_ lines: [TransferLine], _ measures: Measures) -> Table {
-        Table(
-            of: lines,
-            .left("SKU") { Cell($0.sku.text) },
-            .right("REQUESTED") { measures[$0.sku].cell($0.requested) },
-            .right("SHIPPED") { measures[$0.sku].cell($0.shipped) },
-            .right("IN TRANSIT") { measures[$0.sku].cell($0.inTransit) },
-            .right("RECEIVED") { measures[$0.sku].cell($0.received) },
-            .right("REJECTED") {
-                measures[$0.sku].cell($0.rejected, $0.rejected > 0 ? .warning : .plain)
-            },
-            .right("LOST") { measures[$0.sku].cell($0.lost, $0.lost > 0 ? .bad : .plain) }
+        let lines = Table(
+            of: transfer.lines,
+            as: TransferLine.shape,
+            .commandLine(measures),
+            showing: [
+                "sku", "requested", "shipped", "inTransit", "received",
+                .property("rejected") { $0.rejected > 0 ? .warning : .plain },
+                .property("lost") { $0.lost > 0 ? .bad : .plain },
+            ]
         )
+        return [transfers([transfer]), lines]
     }
 
     /// Returns a table with one line for each stock movement that `isShown`, and one for each row without movements.

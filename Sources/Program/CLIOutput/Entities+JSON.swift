@@ -3,23 +3,12 @@ package import JSON
 package import Ledger
 import LedgerAPI
 import LedgerClient
+import Shapes
 
 /// JSON output for the ledger's entities, with the same keys as the HTTP API.
 extension LevelView {
     package func json(_ measures: Measures) -> JSONValue {
-        let names: JSONValue = ["sku": .string(sku.text), "location": .string(location.text)]
-        let quantities = measures[sku].json([
-            "onHand": level.onHand,
-            "reserved": level.reserved,
-            "allotted": level.allotted,
-            "unavailable": level.unavailable,
-            "incoming": level.incoming,
-            "safetyStock": level.safetyStock,
-            "backorderLimit": level.backorderLimit,
-            "available": level.available,
-            "availableOnline": level.availableOnline,
-        ])
-        return names + quantities + ["version": .number(level.version)]
+        Self.shape.json(self, .commandLine(measures))
     }
 }
 

@@ -1,6 +1,7 @@
 package import Ledger
 import LedgerAPI
 package import LedgerClient
+import Shapes
 
 /// Table output for the ledger's entities.
 extension Table {
@@ -8,27 +9,14 @@ extension Table {
     ///
     /// The columns ALLOTTED and UNAVAILABLE are left out if they are zero in every row.
     package static func levels(_ levels: [LevelView], _ measures: Measures) -> Table {
-        var columns: [Column<LevelView>] = [
-            .left("SKU") { Cell($0.sku.text) },
-            .left("LOCATION") { Cell($0.location.text) },
-            .right("ON HAND") {
-                measures[$0.sku].cell($0.level.onHand, $0.level.onHand < 0 ? .bad : .plain)
-            },
-            .right("RESERVED") { measures[$0.sku].cell($0.level.reserved) },
+        var columns: [Selection<LevelView>] = [
+            "sku", "location", .property("onHand") { $0.level.onHand < 0 ? .bad : .plain },
+            "reserved",
         ]
-        if levels.contains(where: { $0.level.allotted != 0 }) {
-            columns.append(.right("ALLOTTED") { measures[$0.sku].cell($0.level.allotted) })
-        }
-        if levels.contains(where: { $0.level.unavailable != 0 }) {
-            columns.append(.right("UNAVAILABLE") { measures[$0.sku].cell($0.level.unavailable) })
-        }
-        columns += [
-            .right("AVAILABLE") {
-                measures[$0.sku].cell($0.level.available, $0.level.available < 0 ? .bad : .plain)
-            },
-            .right("VERSION") { "\($0.level.version)" },
-        ]
-        return Table(of: levels, columns: columns)
+        if levels.contains(where: { $0.level.allotted != 0 }) { columns.append("allotted") }
+        if levels.contains(where: { $0.level.unavailable != 0 }) { columns.append("unavailable") }
+        columns += [.property("available") { $0.level.available < 0 ? .bad : .plain }, "version"]
+        return Table(of: levels, as: LevelView.shape, .commandLine(measures), showing: columns)
     }
 
     /// Returns a table of reservations.

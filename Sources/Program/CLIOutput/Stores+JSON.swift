@@ -3,6 +3,7 @@ package import JSON
 package import Ledger
 import LedgerAPI
 import LedgerClient
+import Shapes
 
 /// JSON output for stores and their allotments, facts and conflicts.
 extension StoreAgent {
@@ -38,25 +39,7 @@ extension StoreReport {
 
 extension AllotmentView {
     package func json(_ measures: Measures) -> JSONValue {
-        let head: JSONValue = ["sku": .string(sku.text), "epoch": .number(UInt64(allotment.epoch))]
-        return head
-            + measures[sku].json([
-                "granted": allotment.granted,
-                "used": allotment.used,
-                "open": allotment.open,
-                "recalled": allotment.recalled,
-                "frozen": allotment.frozen,
-            ])
-    }
-}
-
-extension FactMark {
-    var json: JSONValue {
-        [
-            "location": .string(location.text),
-            "epoch": .number(UInt64(epoch)),
-            "sequence": .number(sequence),
-        ]
+        Self.shape.json(self, .commandLine(measures))
     }
 }
 
@@ -113,23 +96,17 @@ extension Money {
 }
 
 extension OpenConflict {
+    private static let printed = Conflict.shape.only(
+        [
+            "conflict", "kind", "location", "sku", "position", "time", "fact", "quantity",
+            "damaged",
+            "promises", "mismatch", "wanted", "unit", "decimals",
+        ],
+        renaming: ["conflict": "id", "position": "openedAt", "time": "openedTime", "fact": "cause"]
+    )
+
     package func json(_ measures: Measures) -> JSONValue {
-        let measure = conflict.sku.map { measures[$0] } ?? .piece
-        let json: JSONValue = [
-            "id": .string(id.description),
-            "kind": .string(conflict.kind.word),
-            "location": .string(conflict.location.text),
-            "sku": .text(conflict.sku?.text),
-            "openedAt": .number(conflict.openedAt.rawValue),
-            "openedTime": .string(conflict.openedTime.text),
-            "cause": conflict.cause?.json ?? .null,
-            "quantity": measure.json(conflict.quantity),
-            "damaged": measure.json(conflict.damaged),
-            "promises": .array(conflict.promises.map { .string($0.text) }),
-            "mismatch": .text(conflict.mismatch?.word),
-            "wanted": conflict.wanted?.json ?? .null,
-        ]
-        return json + measure.members
+        Self.printed.json((id, conflict), .commandLine(measures))
     }
 }
 

@@ -1,6 +1,7 @@
 package import Ledger
 import LedgerAPI
 package import LedgerClient
+import Shapes
 
 /// Table output for stores and their allotments, facts and conflicts.
 extension Table {
@@ -56,18 +57,12 @@ extension Table {
     package static func allotments(_ views: [AllotmentView], _ measures: Measures) -> Table {
         Table(
             of: views,
-            .left("SKU") { Cell($0.sku.text) },
-            .right("EPOCH") { "\($0.allotment.epoch)" },
-            .right("GRANTED") { measures[$0.sku].cell($0.allotment.granted) },
-            .right("USED") { measures[$0.sku].cell($0.allotment.used) },
-            .right("OPEN") { measures[$0.sku].cell($0.allotment.open) },
-            .right("RECALLED") { measures[$0.sku].cell($0.allotment.recalled) },
-            .right("FROZEN") {
-                measures[$0.sku].cell(
-                    $0.allotment.frozen,
-                    $0.allotment.frozen > 0 ? .warning : .plain
-                )
-            }
+            as: AllotmentView.shape,
+            .commandLine(measures),
+            showing: [
+                "sku", "epoch", "granted", "used", "open", "recalled",
+                .property("frozen") { $0.allotment.frozen > 0 ? .warning : .plain },
+            ]
         )
     }
 

@@ -1,4 +1,5 @@
 import Foundation
+import JSON
 package import Logging
 import Synchronization
 
@@ -35,11 +36,8 @@ package struct LineLogHandler: LogHandler {
         fields["time"] = LogTimes.now()
         fields["level"] = event.level.rawValue
         fields["message"] = "\(event.message)"
-        let data = try? JSONSerialization.data(
-            withJSONObject: fields,
-            options: [.sortedKeys, .withoutEscapingSlashes]
-        )
-        return data.map { String(decoding: $0, as: UTF8.self) } ?? "{}"
+        let members = fields.map { JSONValue.Member(name: $0.key, value: .string($0.value)) }
+        return JSONValue.object(members.sorted { $0.name < $1.name }).rendered
     }
 }
 

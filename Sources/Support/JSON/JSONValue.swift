@@ -1,8 +1,10 @@
 /// A JSON document; objects keep the order of their keys, so that output is stable.
-package indirect enum JSONValue: Equatable, Sendable {
+package enum JSONValue: Equatable, Sendable {
     case null
     case bool(Bool)
     case integer(Int64)
+    /// A number that need not be an integer, as it is written.
+    case numeral(String)
     case string(String)
     case array([JSONValue])
     case object([Member])
@@ -50,54 +52,79 @@ package indirect enum JSONValue: Equatable, Sendable {
     /// Returns this object with further members after its own.
     package func adding(_ others: [Member]) -> JSONValue { .object(members + others) }
 
-    /// The value as one line of JSON (RFC 8259).
+    /// The value as one line of JSON (RFC 8259), in which the controls U+007F to U+009F are escaped too, for terminals.
     package var rendered: String {
         var text = ""
-        write(to: &text)
+        for scalar in String(decoding: bytes, as: UTF8.self).unicodeScalars {
+            if 0x7F..<0xA0 ~= scalar.value {
+                text += Self.escape(UInt8(scalar.value))
+            } else {
+                text.unicodeScalars.append(scalar)
+            }
+        }
         return text
     }
 
-    private func write(to text: inout String) {
+    /// The value as JSON (RFC 8259) in UTF-8, without whitespace.
+    package var bytes: [UInt8] {
+        var bytes: [UInt8] = []
+        bytes.reserveCapacity(256)
+        write(to: &bytes)
+        return bytes
+    }
+
+    private func write(to bytes: inout [UInt8]) {
         switch self {
-        case .null: text += "null"
-        case .bool(let value): text += value ? "true" : "false"
-        case .integer(let value): text += String(value)
-        case .string(let value): Self.write(value, to: &text)
+        case .null: bytes += "null".utf8
+        case .bool(let value): bytes += (value ? "true" : "false").utf8
+        case .integer(let value): bytes += String(value).utf8
+        case .numeral(let text): bytes += text.utf8
+        case .string(let text): Self.write(text, to: &bytes)
         case .array(let values):
-            text += "["
+            bytes.append(UInt8(ascii: "["))
             for (index, value) in values.enumerated() {
-                if index > 0 { text += "," }
-                value.write(to: &text)
+                if index > 0 { bytes.append(UInt8(ascii: ",")) }
+                value.write(to: &bytes)
             }
-            text += "]"
+            bytes.append(UInt8(ascii: "]"))
         case .object(let members):
-            text += "{"
+            bytes.append(UInt8(ascii: "{"))
             for (index, member) in members.enumerated() {
-                if index > 0 { text += "," }
-                Self.write(member.name, to: &text)
-                text += ":"
-                member.value.write(to: &text)
+                if index > 0 { bytes.append(UInt8(ascii: ",")) }
+                Self.write(member.name, to: &bytes)
+                bytes.append(UInt8(ascii: ":"))
+                member.value.write(to: &bytes)
             }
-            text += "}"
+            bytes.append(UInt8(ascii: "}"))
         }
     }
 
-    private static func write(_ value: String, to text: inout String) {
-        text += "\""
-        for scalar in value.unicodeScalars {
-            switch scalar {
-            case "\"": text += "\\\""
-            case "\\": text += "\\\\"
-            case "\n": text += "\\n"
-            case "\r": text += "\\r"
-            case "\t": text += "\\t"
-            case _ where scalar.value < 0x20 || 0x7F..<0xA0 ~= scalar.value:
-                let digits = String(scalar.value, radix: 16)
-                text += "\\u" + String(repeating: "0", count: 4 - digits.count) + digits
-            default: text.unicodeScalars.append(scalar)
+    /// Whether a string may contain this byte as it is (RFC 8259, 7).
+    private static func isPlain(_ byte: UInt8) -> Bool {
+        byte >= 0x20 && byte != 0x22 && byte != 0x5C
+    }
+
+    private static func write(_ text: String, to bytes: inout [UInt8]) {
+        bytes.append(UInt8(ascii: "\""))
+        if text.utf8.allSatisfy(isPlain) {
+            bytes += text.utf8
+        } else {
+            for byte in text.utf8 {
+                if isPlain(byte) { bytes.append(byte) } else { bytes += escape(byte).utf8 }
             }
         }
-        text += "\""
+        bytes.append(UInt8(ascii: "\""))
+    }
+
+    private static func escape(_ byte: UInt8) -> String {
+        switch Unicode.Scalar(byte) {
+        case "\"": "\\\""
+        case "\\": "\\\\"
+        case "\n": "\\n"
+        case "\r": "\\r"
+        case "\t": "\\t"
+        default: (byte < 0x10 ? "\\u000" : "\\u00") + String(byte, radix: 16)
+        }
     }
 }
 

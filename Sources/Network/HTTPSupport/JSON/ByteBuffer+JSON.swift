@@ -1,34 +1,24 @@
 package import JSON
 public import NIOCore
 
-/// Writers of JSON values, inlinable because the bodies on the hot read path are written in other modules.
+/// Writes JSON piece by piece, without building a ``JSONValue``; inlinable because the hot paths are in other modules.
 extension ByteBuffer {
-    /// Writes a quoted JSON string (RFC 8259, 7), escaping only quotes, backslashes and control characters.
+    /// Writes a JSON value without whitespace.
+    package mutating func writeJSON(_ value: JSONValue) { writeBytes(value.bytes) }
+
+    /// Writes a quoted JSON string, and copies it directly unless it has a quote, a backslash or a control character.
     @inlinable
     package mutating func writeJSONString(_ text: String) {
-        writeInteger(UInt8(ascii: "\""))
-        if text.utf8.allSatisfy({ $0 >= 0x20 && $0 != 0x22 && $0 != 0x5C }) {
-            writeString(text)
-        } else {
-            for byte in text.utf8 { writeJSONEscaped(byte) }
+        guard text.utf8.allSatisfy({ $0 >= 0x20 && $0 != 0x22 && $0 != 0x5C }) else {
+            return writeEscaped(text)
         }
+        writeInteger(UInt8(ascii: "\""))
+        writeString(text)
         writeInteger(UInt8(ascii: "\""))
     }
 
     @usableFromInline
-    mutating func writeJSONEscaped(_ byte: UInt8) {
-        switch byte {
-        case UInt8(ascii: "\""): writeStaticString("\\\"")
-        case UInt8(ascii: "\\"): writeStaticString("\\\\")
-        case UInt8(ascii: "\n"): writeStaticString("\\n")
-        case UInt8(ascii: "\r"): writeStaticString("\\r")
-        case UInt8(ascii: "\t"): writeStaticString("\\t")
-        case 0..<0x20:
-            writeStaticString("\\u")
-            writeDigits(4, of: UInt64(byte), radix: 16)
-        default: writeInteger(byte)
-        }
-    }
+    mutating func writeEscaped(_ text: String) { writeJSON(.string(text)) }
 
     @inlinable
     package mutating func writeDecimal(_ value: Int64) {
@@ -94,25 +84,5 @@ extension ByteBuffer {
             write(&self, element)
         }
         writeStaticString("]")
-    }
-
-    /// Writes a JSON value without whitespace.
-    package mutating func writeJSON(_ value: JSONValue) {
-        switch value {
-        case .string(let text): writeJSONString(text)
-        case .integer(let number): writeDecimal(number)
-        case .bool(let bool): writeJSONBool(bool)
-        case .null: writeStaticString("null")
-        case .array(let elements): writeList("", elements) { $0.writeJSON($1) }
-        case .object(let members):
-            writeStaticString("{")
-            for (index, member) in members.enumerated() {
-                if index > 0 { writeStaticString(",") }
-                writeJSONString(member.name)
-                writeStaticString(":")
-                writeJSON(member.value)
-            }
-            writeStaticString("}")
-        }
     }
 }

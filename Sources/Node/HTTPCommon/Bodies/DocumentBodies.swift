@@ -5,26 +5,12 @@ import LedgerAPI
 package import LedgerQueries
 import NIOCore
 package import NodeInterface
+import Shapes
 
 /// Writes documents as JSON objects, without a final newline because history entries embed them.
 extension ByteBuffer {
     package mutating func writeTransfer(_ transfer: Transfer, measures: MeasureDirectory) {
-        writeText("{\"transfer\":", transfer.id.text)
-        writeText(",\"from\":", transfer.from.text)
-        writeText(",\"to\":", transfer.to.text)
-        writeText(",\"state\":", transfer.state.word)
-        writeList(",\"lines\":", transfer.lines) { body, line in
-            body.writeSKU("{\"sku\":", line.sku, measures)
-            body.writeNumber("requested", line.requested)
-            body.writeNumber("shipped", line.shipped)
-            body.writeNumber("received", line.received)
-            body.writeNumber("rejected", line.rejected)
-            body.writeNumber("lost", line.lost)
-            body.writeNumber("inTransit", line.inTransit)
-            body.writeStaticString("}")
-        }
-        writeText(",\"document\":", transfer.document?.text)
-        writeVersion(transfer.version)
+        writeJSON(Transfer.shape.json(transfer, .http(measures)))
     }
 
     package mutating func writeOffer(_ offer: Offer, measure: Measure) {

@@ -1,9 +1,11 @@
 import HTTPSupport
+import JSON
 package import Ledger
 import LedgerAPI
 package import LedgerQueries
 import NIOCore
 package import NodeInterface
+package import Shapes
 
 /// Writes stores' agents, conflicts and facts as JSON.
 extension ByteBuffer {
@@ -13,7 +15,9 @@ extension ByteBuffer {
         case .stores(let reports):
             writeList("{\"stores\":", reports) { $0.writeStore($1, now: list.logTime) }
         case .conflicts(let rows):
-            writeList("{\"conflicts\":", rows) { $0.writeConflict($1, measures) }
+            writeList("{\"conflicts\":", rows) {
+                $0.writeJSON(Conflict.shape.json(($1.key, $1.conflict), .http(measures)))
+            }
         case .quarantined, .allotments, .levels, .offers, .reservations, .transfers:
             preconditionFailure("the page must be a list of stores or conflicts")
         }
@@ -23,59 +27,14 @@ extension ByteBuffer {
 
     /// Writes a store's agent, with ages measured against `now`, the ledger's time.
     package mutating func writeStore(_ report: StoreReport, now: LogTime) {
-        let agent = report.agent
-        writeText("{\"location\":", agent.location.text)
-        writeText(",\"state\":", agent.state.word)
-        writeNumber("epoch", Int64(agent.epoch))
-        writeText(",\"instance\":", agent.instance.text)
-        writeNumber("lastFact", Int64(clamping: agent.lastSequence))
-        writeText(",\"lastSeen\":", agent.lastSeen.rfc3339)
-        writeNumber("silentMs", now.milliseconds(since: agent.lastSeen))
-        if agent.knownThrough.microseconds > 0 {
-            writeText(",\"knownThrough\":", agent.knownThrough.rfc3339)
-            writeNumber("ageMs", now.milliseconds(since: agent.knownThrough))
-        } else {
-            writeStaticString(",\"knownThrough\":null,\"ageMs\":null")
-        }
-        writeNumber("allotted", agent.allottedUnits)
-        writeNumber("facts", Int64(clamping: agent.factCount))
-        writeNumber("openConflicts", Int64(report.openConflicts))
-        writeNumber("quarantined", Int64(report.quarantined))
-        writeNumber("onlineShare", Int64(agent.settings.onlineShare))
-        writeStaticString(",\"releasesHolds\":")
-        writeJSONBool(agent.settings.releasesHolds)
-        writeVersion(agent.version)
-    }
-
-    private mutating func writeConflict(_ row: ConflictRow, _ measures: MeasureDirectory) {
-        let conflict = row.conflict
-        writeText("{\"conflict\":", row.key.description)
-        writeText(",\"kind\":", conflict.kind.word)
-        writeText(",\"location\":", conflict.location.text)
-        writeText(",\"sku\":", conflict.sku?.text)
-        if let sku = conflict.sku { writeMeasure(measures[sku]) }
-        writeNumber("position", Int64(clamping: conflict.openedAt.rawValue))
-        writeText(",\"time\":", conflict.openedTime.rfc3339)
-        writeStaticString(",\"fact\":")
-        if let mark = conflict.cause { writeMark(mark) } else { writeStaticString("null") }
-        writeNumber("quantity", conflict.quantity)
-        writeNumber("damaged", conflict.damaged)
-        writeList(",\"promises\":", conflict.promises) { $0.writeJSONString($1.text) }
-        writeText(",\"mismatch\":", conflict.mismatch?.word)
-        writeStaticString(",\"wanted\":")
-        writePrice(conflict.wanted)
-        writeStaticString("}")
-    }
-
-    /// Writes a fact's identity: its store, epoch and sequence number.
-    package mutating func writeMark(_ mark: FactMark) {
-        writeMarkOpen(mark)
-        writeStaticString("}")
+        writeJSON(StoreReport.shape.json((report, now), .http))
     }
 
     /// Writes what the journal records about a fact, besides its stock movements.
     package mutating func writeTrace(_ trace: FactTrace) {
-        writeMarkOpen(trace.mark)
+        writeText("{\"location\":", trace.mark.location.text)
+        writeNumber("epoch", Int64(trace.mark.epoch))
+        writeNumber("sequence", Int64(clamping: trace.mark.sequence))
         writeText(",\"claimedTime\":", trace.claimedTime.rfc3339)
         writeList(",\"prices\":", trace.prices) { $0.writePrice($1) }
         if !trace.totals.isEmpty { writeList(",\"totals\":", trace.totals) { $0.writeDecimal($1) } }
@@ -102,11 +61,47 @@ extension ByteBuffer {
         writeNumber("amount", part.amount)
         writeStaticString("}")
     }
+}
 
-    private mutating func writeMarkOpen(_ mark: FactMark) {
-        writeText("{\"location\":", mark.location.text)
-        writeNumber("epoch", Int64(mark.epoch))
-        writeNumber("sequence", Int64(clamping: mark.sequence))
+extension StoreReport {
+    /// A store's agent, with its ages at `now`.
+    package static let shape = Shape<(store: Self, now: LogTime)> {
+        Property("location", .identifier) { $0.store.agent.location }
+        Property("state", .word(["ACTIVE", "FROZEN"])) { $0.store.agent.state.word }
+        Property("epoch", .count) { $0.store.agent.epoch }
+            .about("Increases when allotments are revoked or another agent takes over.")
+        Property("instance", .identifier) { $0.store.agent.instance }
+        Property("lastFact", .count) { $0.store.agent.lastSequence }
+            .about("The sequence number of the last fact accepted; 0 if there is none yet.")
+        Property("lastSeen", .time) { $0.store.agent.lastSeen }
+        Property("silentMs", .count) { $0.now.milliseconds(since: $0.store.agent.lastSeen) }
+            .about("The time since `lastSeen`, by the ledger's clock.")
+        Property("knownThrough", .optional(.time.described(as: OpenAPI.string))) {
+            $0.store.knownThrough
+        }
+        .about("The ledger has every fact that happened at the store up to this time.")
+        Property("ageMs", .optional(.number)) { $0.store.knownThrough.map($0.now.milliseconds) }
+            .about(
+                "The time since `knownThrough`, by the ledger's clock; null if the store has never been fully in sync."
+            )
+        Property("allotted", .quantity) { $0.store.agent.allottedUnits }
+        Property("facts", .count) { $0.store.agent.factCount }
+            .about("The number of facts accepted.")
+        Property("openConflicts", .count) { $0.store.openConflicts }
+            .about("The number of open conflicts, capped at 1,000.")
+        Property("quarantined", .count) { $0.store.quarantined }
+            .about("The number of quarantined facts, capped at 1,000.")
+        Property("onlineShare", .percent) { $0.store.agent.settings.onlineShare }
+            .about("The percentage of the stock on hand that is never allotted to the store.")
+        Property("releasesHolds", .flag) { $0.store.agent.settings.releasesHolds }
+            .about(
+                "Whether holds are released automatically when a late fact has taken their stock."
+            )
+        Property("version", .version) { $0.store.agent.version }
+    }
+
+    private var knownThrough: LogTime? {
+        agent.knownThrough.microseconds > 0 ? agent.knownThrough : nil
     }
 }
 

@@ -4,7 +4,9 @@ import Shapes
 
 /// The schemas of carts and of the cluster.
 extension OpenAPI {
-    static let carts: JSONValue = [
+    static let carts: JSONValue = holds + ClusterBody.schemas + history
+
+    private static let holds: JSONValue = [
         "HoldRequest": closed(
             [
                 "requestId": uuid,
@@ -48,107 +50,9 @@ extension OpenAPI {
             "token": typed("string", "The access token, or an empty string to sign out.")
         ]),
         "Session": closed(["name": optionalText, "role": optionalText]),
-        "Cluster": closed([
-            "cluster": typed("string", "The cluster's id."),
-            "node": ref("NodeState"),
-            "leader": nullable("object", "The leader's NodeState; null if no leader replies."),
-            "configurationPosition": ["type": "integer"],
-            "joint": typed("boolean", "Whether a membership change is in joint consensus."),
-            "joining": optionalText,
-            "transferTarget": optionalText,
-            "members": list(of: "Member"),
-            "ports": ref("Ports"),
-            "uptimeMs": ["type": "integer"],
-            "clocksDisputed": typed("boolean", "Whether no majority of the voters' clocks agrees."),
-            "recent": list(of: "Vitals"),
-            "counters": [
-                "type": "object", "additionalProperties": ["type": "number"],
-                "description": "This node's counters, by their names in `/metrics`.",
-            ],
-            "requests": ref("Durations"),
-            "http": ref("Durations"),
-        ]),
-        "NodeState": closed([
-            "id": ["type": "string"],
-            "role": oneOf(["leader", "follower", "candidate", "learner"]),
-            "term": ["type": "integer"],
-            "leader": optionalText,
-            "position": typed("integer", "The last applied position, which reads reflect."),
-            "commit": ["type": "integer"],
-            "stored": ["type": "integer"],
-            "logFirst": ["type": "integer"],
-            "logLast": ["type": "integer"],
-            "stalenessMs": [
-                "type": ["integer", "null"],
-                "description": """
-                The node's staleness bound at the time of this response; for other nodes it includes the time \
-                since they were queried. Null if unknown.
-                """,
-            ],
-            "ready": ["type": "boolean"],
-            "writeRefusal": optionalText,
-        ]),
-        "Ports": closed([
-            "certificatesEndSeconds": nullable(
-                "integer",
-                "When the node's last certificate expires, in seconds since 1970."
-            ),
-            "plaintext": [
-                "type": "array", "items": ["type": "string"],
-                "description":
-                    "Addresses that other machines can reach and that don't use TLS.",
-            ],
-            "unguarded": [
-                "type": "array", "items": ["type": "string"],
-                "description":
-                    "Addresses that other machines can reach and that have no access control.",
-            ],
-        ]),
-        "Member": closed([
-            "id": ["type": "string"],
-            "part": oneOf(["voter", "learner", "incoming", "outgoing"]),
-            "peerAddress": ["type": "string"],
-            "connection": ["type": "string"],
-            "mode": optionalText,
-            "version": optionalText,
-            "position": nullable(
-                "integer",
-                "The last position that the leader knows the member to have."
-            ),
-            "lag": nullable(
-                "integer",
-                "The number of the leader's log entries that the member lacks."
-            ),
-            "silentMs": nullable(
-                "integer",
-                "The time since the leader's last message from the member."
-            ),
-            "state": nullable(
-                "object",
-                "The NodeState that the member itself reports; null if it does not reply."
-            ),
-            "unansweredMs": nullable(
-                "integer",
-                "For how long the member has failed to answer this node's status queries."
-            ),
-            "disconnectedMs": nullable(
-                "integer",
-                "For how long this node has had no connection to the member."
-            ),
-            "clockAheadMs": typed(
-                "integer",
-                "How far the member's clock is ahead of the others; negative if behind, and 0 if within a second."
-            ),
-            "url": optionalText,
-        ]),
-        "Durations": closed([
-            "boundsSeconds": [
-                "type": "array", "items": ["type": "number"],
-                "description": "The buckets' upper bounds. One more bucket has no bound.",
-            ],
-            "counts": ["type": "array", "items": ["type": "integer"]],
-            "sumSeconds": ["type": "number"],
-        ]),
+    ]
+
+    private static let history: JSONValue = [
         "ClusterHistory": closed(["points": list(of: "Vitals")]),
         "Vitals": closed(
             (["uptimeMs": ["type": "integer"]] as JSONValue)

@@ -7,11 +7,7 @@ import Shapes
 extension OpenAPI {
     /// The schemas of exact stock levels and of documents, which staff read.
     static let documents: JSONValue = [
-        "Stock": amounts(
-            locationFields,
-            buckets + ["safetyStock", "backorderLimit", "available", "availableOnline"],
-            versionField
-        ),
+        "Stock": LevelView.shape.schema,
         "Offer": measured(closed(locationFields.adding(members(Offer.self)) + versionField)),
         "Reservation": closed(
             [
@@ -54,21 +50,7 @@ extension OpenAPI {
                 "expired", "payment", "tillPayments", "refunds",
             ]
         ),
-        "Transfer": closed([
-            "transfer": ref("Identifier"),
-            "from": ref("Identifier"),
-            "to": ref("Identifier"),
-            "state": oneOf(["DRAFT", "IN_TRANSIT", "CLOSED", "CANCELLED"]),
-            "lines": [
-                "type": "array",
-                "items": amounts(
-                    ["sku": ref("SKU")],
-                    ["requested", "shipped", "received", "rejected", "lost", "inTransit"]
-                ),
-            ],
-            "document": optionalText,
-            "version": ref("Version"),
-        ]),
+        "Transfer": Transfer.shape.schema,
         "Sale": closed(
             [
                 "sale": ref("Identifier"),

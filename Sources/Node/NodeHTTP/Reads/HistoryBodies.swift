@@ -5,6 +5,7 @@ import LedgerAPI
 import LedgerQueries
 import NIOCore
 import NodeInterface
+import Shapes
 
 /// Writes journal entries as JSON.
 extension ByteBuffer {
@@ -57,9 +58,7 @@ extension ByteBuffer {
         case .fact(let trace, actor: _, outcome: _):
             writeStaticString(",\"fact\":")
             writeTrace(trace)
-        case .cure(_, let mark):
-            writeStaticString(",\"curedBy\":")
-            writeMark(mark)
+        case .cure(_, let mark): write(",\"curedBy\":", mark)
         case .request, .part, .expiry: break
         }
         if let reservation = row.reservation {

@@ -5,7 +5,7 @@ package import NodeInterface
 import SQLiteSupport
 
 /// A report about costs, whose rows have keys until ``ReportService/rows(_:)`` looks up their names.
-package struct CostRanking<Figures: CostCells>: Sendable {
+package struct CostRanking<Figures: ReportedCosts>: Sendable {
     package struct Row: Sendable {
         var key: LevelKey
         var day: Day?

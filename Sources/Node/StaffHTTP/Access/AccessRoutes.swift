@@ -128,7 +128,8 @@ extension RequestBody<Command> {
 
 /// The grants as they are listed, with only the number of their tokens.
 private let grants = Shape<(isEnforced: Bool, all: [AccessGrant])> {
-    Property("enforced", .flag, "Whether this node enforces roles now.") { $0.isEnforced }
+    Property("enforced", .flag) { $0.isEnforced }
+        .about("Whether this node enforces roles now.")
     Property("grants", .list(of: .object(grant))) { $0.all }
 }
 

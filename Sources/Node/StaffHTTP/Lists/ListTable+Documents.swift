@@ -37,13 +37,8 @@ extension ListTable<OrderList.Row> {
                 )
             }
         }
-        Property(
-            "otherLines",
-            .integer,
-            "The number of lines that are left out because they are at other locations."
-        ) {
-            $0.order.lines.count - $0.lines.count
-        }
+        Property("otherLines", .integer) { $0.order.lines.count - $0.lines.count }
+            .about("The number of lines that are left out because they are at other locations.")
         Property("version", .integer) { $0.order.version }
     }
 
@@ -81,14 +76,8 @@ extension ListTable<TransferList.Row> {
         line
     )
 
-    private static let states: [Transfer.State] = [.draft, .inTransit, .closed, .cancelled]
-
     private static let shape = Shape<Row> {
-        Property("transfer", .identifier) { $0.transfer.id }
-        Property("from", .identifier) { $0.transfer.from }
-        Property("to", .identifier) { $0.transfer.to }
-        Property("state", .word(states.map(\.word))) { $0.transfer.state.word }
-        Property("document", .optional(.text)) { $0.transfer.document?.text }
+        Transfer.shape.without(["lines", "version"]).of { $0.transfer }
         Property("createdAt", .optional(.time)) { $0.times.created }
         Property("changedAt", .optional(.time)) { $0.times.changed }
         Property("overdue", .flag) { $0.isOverdue }
@@ -99,12 +88,7 @@ extension ListTable<TransferList.Row> {
     {
         Property("sku", .identifier) { $0.units.sku }
         Property("title", .text) { $0.item.title }
-        Property("requested", .quantity) { $0.units.requested }
-        Property("shipped", .quantity) { $0.units.shipped }
-        Property("received", .quantity) { $0.units.received }
-        Property("rejected", .quantity) { $0.units.rejected }
-        Property("lost", .quantity) { $0.units.lost }
-        Property("inTransit", .quantity) { $0.units.inTransit }
+        TransferLine.shape.without(["sku", "unit", "decimals"]).of { $0.units }
         Property.measureColumns
     }
 }

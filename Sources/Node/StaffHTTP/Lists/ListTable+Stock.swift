@@ -16,7 +16,8 @@ extension ListTable<ProductList.Row> {
         Property<Row>.fields { $0.item }
         Property("version", .version) { $0.item.version }
         Property("onHand", .quantity) { $0.total.onHand }
-        Property("sellable", .quantity, aboutSellable) { $0.total.sellable }
+        Property("sellable", .quantity) { $0.total.sellable }
+            .about(aboutSellable)
         Property("incoming", .quantity) { $0.total.incoming }
     }
 }
@@ -44,7 +45,8 @@ extension ListTable<LevelList.Row> {
         Property("location", .identifier) { $0.site.location.id }
         Property("locationName", .text) { $0.site.location.name }
         Property("status", .word(statuses.map(\.rawValue))) { status(of: $0).rawValue }
-        Property("sellable", .quantity, aboutSellable) { $0.level.sellable }
+        Property("sellable", .quantity) { $0.level.sellable }
+            .about(aboutSellable)
         Property("onHand", .quantity) { $0.level.onHand }
         Property("reserved", .quantity) { $0.level.reserved }
         Property("allotted", .quantity) { $0.level.allotted }
@@ -56,13 +58,8 @@ extension ListTable<LevelList.Row> {
         Property("maximum", .optional(.quantity)) { $0.limits?.maximum }
         Property("available", .quantity) { $0.level.available }
         Property("version", .integer) { $0.level.version }
-        Property(
-            "connected",
-            .optional(.flag),
-            "Null if the location has no agent, and for a past level."
-        ) {
-            $0.site.agent?.link.isConnected
-        }
+        Property("connected", .optional(.flag)) { $0.site.agent?.link.isConnected }
+            .about("Null if the location has no agent, and for a past level.")
         Property("knownThrough", .optional(.time)) { $0.site.knownThrough }
         Property("product", .text) { $0.item.product }
         Property("productTitle", .text) { $0.item.productTitle }
@@ -84,7 +81,8 @@ extension ListTable<LevelHistory.Row> {
 
     private static let shape = Shape<Row>(measure: \.measure) {
         Property("time", .time) { $0.time }
-        Property("sellable", .quantity, aboutSellable) { $0.total.sellable }
+        Property("sellable", .quantity) { $0.total.sellable }
+            .about(aboutSellable)
         Property("onHand", .quantity) { $0.total.onHand }
         Property("reserved", .quantity) { $0.total.reserved }
         Property("allotted", .quantity) { $0.total.allotted }

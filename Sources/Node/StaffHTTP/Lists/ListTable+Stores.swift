@@ -10,20 +10,14 @@ extension ListTable<LocationList.Row> {
         Property("location", .identifier) { $0.site.location.id }
         Property<Row>.fields { $0.site.location }
         Property("version", .version) { $0.site.location.version }
-        Property("connected", .optional(.flag), "Null if the location has no agent.") {
-            $0.site.agent?.link.isConnected
-        }
+        Property("connected", .optional(.flag)) { $0.site.agent?.link.isConnected }
+            .about("Null if the location has no agent.")
         Property("silent", .flag) { $0.isSilent }
         Property("frozen", .flag) { $0.site.agent?.state == .frozen }
         Property("lastSeen", .optional(.time)) { $0.site.agent?.lastSeen }
         Property("knownThrough", .optional(.time)) { $0.site.knownThrough }
-        Property(
-            "behindMs",
-            .optional(.integer),
-            "The time since `knownThrough`, whose sales may still arrive."
-        ) {
-            $0.backlog?.rawValue
-        }
+        Property("behindMs", .optional(.integer)) { $0.backlog?.rawValue }
+            .about("The time since `knownThrough`, whose sales may still arrive.")
         Property("facts", .integer) { $0.site.agent?.factCount ?? 0 }
         Property("quarantined", .integer) { $0.quarantined }
         Property("openConflicts", .integer) { $0.openConflicts }
@@ -34,9 +28,8 @@ extension ListTable<ConflictList.Row> {
     static let conflicts = Self("conflicts", of: "ListedConflict", shape)
 
     private static let shape = Shape<Row>(measure: \.measure) {
-        Property("conflict", .text, "The id with which the conflict is resolved.") {
-            $0.key.description
-        }
+        Property("conflict", .text) { $0.key.description }
+            .about("The id with which the conflict is resolved.")
         Property("kind", .word(Conflict.Kind.allCases.map(\.word))) { $0.conflict.kind.word }
         Property("location", .identifier) { $0.conflict.location }
         Property("locationName", .text) { $0.locationName }

@@ -10,6 +10,7 @@ import NodeInterface
 import NodeRoutes
 import Reports
 import SQLiteSupport
+import Shapes
 
 /// The handlers of the reports about costs.
 enum CostHandlers {
@@ -70,7 +71,7 @@ enum CostHandlers {
     }
 
     /// Returns the first rows as JSON, or all of them as a CSV file; a report by day ignores the page size.
-    private static func respond<Figures>(
+    private static func respond<Figures: ShapedCosts>(
         _ call: StaffCall,
         _ report: Report<some Sendable>,
         _ ranking: CostRanking<Figures>,
@@ -86,51 +87,27 @@ enum CostHandlers {
             } catch {
                 throw HTTPProblem(error)
             }
-            let common: JSONValue = [
-                "by": .text("\(grouping)"), "currency": .text(ranking.currency),
-                "total": json(ranking.total.cells(nil)),
-            ]
+            let total = CostRow<Figures>.shape(by: nil).json(CostRow(ranking.total), .http)
+            let shape = CostRow<Figures>.shape(by: grouping)
             return report.response(
-                members + common,
-                rows: rows.map {
-                    ReportRow(
-                        json: json($0.cells(by: grouping)) + $0.measure.members(),
-                        records: []
-                    )
-                },
+                members + [
+                    "by": .text("\(grouping)"), "currency": .text(ranking.currency), "total": total,
+                ],
+                rows: rows.map { shape.json($0, .http) },
                 of: ranking.rows.count
             )
         }
-        let (currency, chunk) = (ranking.currency ?? "", call.limits.pageSizeMax)
+        let shape = CostRow<Figures>.fileShape(by: grouping, in: ranking.currency)
+        let chunk = call.limits.pageSizeMax
         return call.csv(named: "\(name)-by-\(grouping).csv") { send in
-            try await send(ByteBuffer(bytes: call.header(CostRow<Figures>.columns(by: grouping))))
+            try await send(ByteBuffer(bytes: call.header(shape.headings)))
             for start in stride(from: 0, to: ranking.rows.count, by: chunk) {
                 var bytes: [UInt8] = []
                 for row in try await service.rows(ranking.rows[start...].prefix(chunk)) {
-                    let record = row.record(
-                        by: grouping,
-                        currency: currency,
-                        amount: { MinorUnits.number($0, currency: currency) },
-                        text: { FormulaGuard.cell($0) }
-                    )
-                    CSVRecord.append(record, to: &bytes)
+                    CSVRecord.append(shape.cells(row, .http), to: &bytes)
                 }
                 try await send(ByteBuffer(bytes: bytes))
             }
         }
-    }
-
-    private static func json(_ cells: [CostCell]) -> JSONValue {
-        .object(
-            cells.map { cell in
-                switch cell.value {
-                case .text(let text): .init(name: cell.key, value: .text(text))
-                case .count(let number), .quantity(let number, _):
-                    .init(name: cell.key, value: .integer(number))
-                case .amount(let amount):
-                    .init(name: cell.key, value: amount.map { .integer($0) } ?? .null)
-                }
-            }
-        )
     }
 }

@@ -118,38 +118,25 @@ extension OpenAPI {
     ]
 
     /// Returns a report's schema, in which a row's members are optional because they depend on `by`.
-    private static func costReport<Figures: CostCells>(
+    private static func costReport<Figures: ShapedCosts>(
         _: Figures.Type,
         _ members: JSONValue
     ) -> JSONValue {
-        var cells: [CostCell] = []
-        for cell in CostGrouping.allCases.flatMap(CostRow(Figures()).cells(by:))
-        where !cells.contains(where: { $0.key == cell.key }) {
-            cells.append(cell)
+        var row: JSONValue = [:]
+        for grouping in CostGrouping.allCases {
+            let properties =
+                CostRow<Figures>.shape(by: grouping).listSchema["properties"]?.members ?? []
+            row = row.adding(properties.filter { row[$0.name] == nil })
         }
-        let row =
-            schemas(of: cells) + ["unit": ["type": "string"], "decimals": ["type": "integer"]]
+        row += ["unit": string, "decimals": ["type": "integer"]]
         let common: JSONValue = [
             "by": oneOf(CostGrouping.allCases.map { "\($0)" }),
             "currency": nullable(
                 "string",
                 "The currency of all amounts. Null until the ledger has a cost."
             ),
-            "total": closed(schemas(of: Figures().cells(nil))),
+            "total": CostRow<Figures>.shape(by: nil).listSchema,
         ]
         return report(members + common, of: closed(row, optional: row.members.map { $0.name }))
-    }
-
-    private static func schemas(of cells: [CostCell]) -> JSONValue {
-        .object(
-            cells.map { cell in
-                switch cell.value {
-                case .text: .init(name: cell.key, value: ["type": "string"])
-                case .amount(nil): .init(name: cell.key, value: ["type": ["integer", "null"]])
-                case .count, .quantity, .amount:
-                    .init(name: cell.key, value: ["type": "integer", "format": "int64"])
-                }
-            }
-        )
     }
 }

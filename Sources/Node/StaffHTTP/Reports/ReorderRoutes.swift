@@ -64,7 +64,9 @@ extension StaffCall {
         guard wantsCSV else {
             return .json(
                 [
-                    "suggestions": .array(first.value.rows.map(\.json)),
+                    "suggestions": .array(
+                        first.value.rows.map { ReorderSuggestion.shape.json($0, .http) }
+                    ),
                     "nextPageToken": .text(first.value.nextPageToken),
                     "position": .number(first.progress.position.rawValue),
                 ] + first.waitingFor.json
@@ -111,58 +113,13 @@ extension StaffCall {
     }
 }
 
-extension ReorderSuggestion {
-    fileprivate var json: JSONValue {
-        func json(_ bounds: Bounds?) -> JSONValue {
-            bounds.map { ["minimum": .integer($0.minimum), "maximum": .integer($0.maximum)] }
-                ?? .null
-        }
-        let unit: JSONValue =
-            measure.isMeasured
-            ? ["unit": .string(measure.unit), "decimals": .integer(Int64(measure.decimals))] : [:]
-        let transfers: [JSONValue] = transfers.map {
-            ["from": .string($0.from.text), "quantity": .integer($0.quantity)]
-        }
-        let members: JSONValue = [
-            "sku": .string(sku.text), "title": .string(title), "location": .string(location.text),
-            "sellable": .integer(sellable), "incoming": .integer(incoming),
-            "drafted": .integer(drafted), "stored": json(stored), "suggested": json(suggested),
-            "sold": .integer(sold), "daysInStock": .integer(daysInStock),
-            "leadDays": .integer(leadDays), "transfers": .array(transfers),
-            "purchase": .integer(purchase), "supplier": .text(supplier?.text),
-            "packSize": .integer(packSize), "reason": .string(reason),
-        ]
-        return members + unit
-    }
-}
-
 extension OpenAPI {
-    static let reordering: JSONValue = {
-        let number: JSONValue = ["type": "integer", "format": "int64"]
-        let bounds: JSONValue = ["oneOf": [ref("ReorderBounds"), ["type": "null"]]]
-        let transfer = closed(["from": string, "quantity": number])
-        let suggestion: JSONValue = [
-            "sku": string, "title": string, "location": string, "sellable": number,
-            "incoming": number,
-            "drafted": typed(
-                "integer",
-                "The units that drafts and unshipped transfers will bring, less those that they will take away."
-            ),
-            "stored": bounds, "suggested": bounds,
-            "sold": count("The units that were sold in `daysInStock` days with stock."),
-            "daysInStock": number, "leadDays": number,
-            "transfers": ["type": "array", "items": transfer],
-            "purchase": count("The units to buy, in whole packs."), "supplier": optionalText,
-            "packSize": number, "reason": typed("string", "Why, in one English sentence."),
-            "unit": string, "decimals": number,
-        ]
-        return [
-            "ReorderBounds": closed(["minimum": number, "maximum": number]),
-            "ReorderSuggestion": closed(suggestion, optional: ["unit", "decimals"]),
-            "ReorderSuggestionPage": closed([
-                "suggestions": list(of: "ReorderSuggestion"), "nextPageToken": ref("PageToken"),
-                "position": number, "waitingFor": list(of: "LateStore"),
-            ]),
-        ]
-    }()
+    static let reordering: JSONValue = [
+        "ReorderBounds": ReorderSuggestion.Bounds.shape.schema,
+        "ReorderSuggestion": ReorderSuggestion.shape.schema,
+        "ReorderSuggestionPage": closed([
+            "suggestions": list(of: "ReorderSuggestion"), "nextPageToken": ref("PageToken"),
+            "position": int64, "waitingFor": list(of: "LateStore"),
+        ]),
+    ]
 }

@@ -47,7 +47,7 @@ extension StaffCall {
         rows: [ReportRow]
     ) throws(HTTPProblem) -> HTTPResponse {
         guard try wantsCSV else {
-            return report.response(members, rows: rows, of: rows.count)
+            return report.response(members, rows: rows.map(\.json), of: rows.count)
         }
         return .csv(ByteBuffer(bytes: header(columns) + rows.csv), named: "\(name).csv")
     }
@@ -75,7 +75,7 @@ extension StaffCall {
         guard try wantsCSV else {
             return report.response(
                 members,
-                rows: try await rows(ranking.prefix(size)),
+                rows: try await rows(ranking.prefix(size)).map(\.json),
                 of: ranking.count
             )
         }
@@ -146,13 +146,9 @@ extension StaffCall {
 }
 
 extension Report {
-    func response(
-        _ members: JSONValue,
-        rows: [ReportRow],
-        of count: Int
-    ) -> HTTPResponse {
+    func response(_ members: JSONValue, rows: [JSONValue], of count: Int) -> HTTPResponse {
         let common: JSONValue = [
-            "rowCount": .integer(Int64(count)), "rows": .array(rows.map { $0.json }),
+            "rowCount": .integer(Int64(count)), "rows": .array(rows),
             "position": .number(progress.position.rawValue),
             "progress": .integer(Int64(progress.percent)),
             "historyStart": .text(progress.historyStart?.rfc3339),

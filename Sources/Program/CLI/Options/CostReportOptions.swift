@@ -7,6 +7,7 @@ import Ledger
 import LedgerAPI
 import LedgerClient
 import ProcessSupport
+import Shapes
 
 /// The options that all reports about costs share, and the printing of those reports.
 struct CostReportOptions: ParsableArguments {
@@ -50,33 +51,34 @@ struct CostReportOptions: ParsableArguments {
         }
     }
 
-    /// Prints a report; a table has only the amounts in `shown`, if that is given.
-    func print<Figures: CostCells>(
+    /// Prints a report; a table has only the figures in `shown`, if that is given.
+    func print<Figures: ShapedCosts>(
         _ report: CostReport<Figures>,
         by grouping: CostGrouping,
         showing shown: Set<String>? = nil,
         members: JSONValue = [:],
         notes: [String] = []
     ) {
-        let currency = report.currency ?? ""
-        guard !csv else { return Self.printCSV(report.rows, by: grouping, currency) }
-        func isShown(_ cell: CostCell) -> Bool {
-            guard case .amount = cell.value else { return true }
-            return shown?.contains(cell.key) ?? true
+        guard !csv else {
+            return Self.printCSV(report.rows, CostRow.fileShape(by: grouping, in: report.currency))
         }
-        let header = CostRow(Figures()).cells(by: grouping).filter(isShown)
-        var table = Table(
-            columns: header.map { ($0.title.uppercased(), $0.isText ? .left : .right) }
+        let shape = CostRow<Figures>.shape(by: grouping, in: report.currency)
+        let (total, totalShape) = (
+            CostRow(report.total), CostRow<Figures>.shape(by: nil, in: report.currency)
         )
-        for row in report.rows {
-            table.add(
-                row: row.cells(by: grouping).filter(isShown).map { Table.Cell($0.text(currency)) }
-            )
+        func columns(of shape: Shape<CostRow<Figures>>) -> [Property<CostRow<Figures>>] {
+            shape.without(["unit", "decimals"]).properties.filter {
+                !$0.isNumber || shown?.contains($0.name) != false
+            }
         }
-        let total = report.total.cells(nil)
-        let totals = total.filter(isShown).map { "\($0.title) \($0.text(currency))" }.joined(
-            separator: ", "
+        let table = Table(
+            of: report.rows,
+            as: shape,
+            showing: columns(of: shape).map { .property($0.name) }
         )
+        let totals = columns(of: totalShape).map {
+            "\($0.words.joined(separator: " ")) \(totalShape.label($0, total, .commandLine()))"
+        }.joined(separator: ", ")
         var notes =
             [
                 report.currency.map { "Total in \($0): \(totals)" }
@@ -91,9 +93,10 @@ struct CostReportOptions: ParsableArguments {
             notes.append("This node's history starts at \(start.text).")
         }
         let json: JSONValue = [
-            "by": .string("\(grouping)"), "currency": .text(report.currency), "total": total.json,
+            "by": .string("\(grouping)"), "currency": .text(report.currency),
+            "total": totalShape.json(total, .commandLine()),
             "rowCount": .integer(Int64(report.rowCount)),
-            "rows": .array(report.rows.map { $0.cells(by: grouping).json + $0.measure.members }),
+            "rows": .array(report.rows.map { shape.json($0, .commandLine()) }),
             "position": .number(report.position.rawValue),
             "historyStart": .text(report.historyStart?.text),
         ]
@@ -102,22 +105,10 @@ struct CostReportOptions: ParsableArguments {
         )
     }
 
-    private static func printCSV<Figures: CostCells>(
-        _ rows: [CostRow<Figures>],
-        by grouping: CostGrouping,
-        _ currency: String
-    ) {
+    private static func printCSV<Row>(_ rows: [Row], _ shape: Shape<Row>) {
         var bytes = CSVRecord.byteOrderMark
-        CSVRecord.append(CostRow<Figures>.columns(by: grouping), to: &bytes)
-        for row in rows {
-            let record = row.record(
-                by: grouping,
-                currency: currency,
-                amount: { MinorUnits.number($0, currency: currency) },
-                text: { FormulaGuard.cell($0) }
-            )
-            CSVRecord.append(record, to: &bytes)
-        }
+        CSVRecord.append(shape.headings, to: &bytes)
+        for row in rows { CSVRecord.append(shape.cells(row, .commandLine()), to: &bytes) }
         // Printing adds the last line feed again.
         Terminal.out(String(decoding: bytes.dropLast(), as: UTF8.self))
     }
@@ -203,39 +194,5 @@ enum TypedMoment {
             let local = try await options.reading.connection.localTime(typed, at: options.location)
             return .time((local ?? typed).time)
         }
-    }
-}
-
-extension CostCell {
-    fileprivate var title: String { String(column.map { $0 == "_" ? " " : $0 }) }
-
-    fileprivate var isText: Bool {
-        if case .text = value { true } else { false }
-    }
-
-    fileprivate func text(_ currency: String) -> String {
-        switch value {
-        case .text(let text): text
-        case .count(let count): "\(count)"
-        case .quantity(let quantity, let measure): measure.label(quantity)
-        case .amount(let amount): amount.map { MinorUnits.number($0, currency: currency) } ?? "-"
-        }
-    }
-}
-
-extension [CostCell] {
-    fileprivate var json: JSONValue {
-        .object(
-            map { cell in
-                switch cell.value {
-                case .text(let text): .init(name: cell.key, value: .string(text))
-                case .count(let count): .init(name: cell.key, value: .integer(count))
-                case .quantity(let quantity, let measure):
-                    .init(name: cell.key, value: measure.json(quantity))
-                case .amount(let amount):
-                    .init(name: cell.key, value: amount.map { .integer($0) } ?? .null)
-                }
-            }
-        )
     }
 }

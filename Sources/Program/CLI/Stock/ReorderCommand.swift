@@ -7,6 +7,7 @@ import Ledger
 import LedgerAPI
 import LedgerClient
 import ProcessSupport
+import Shapes
 
 struct ReorderCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -297,28 +298,5 @@ extension Array {
 extension ReorderSuggestion {
     fileprivate func cell(_ bounds: Bounds?) -> Table.Cell {
         bounds.map { "\(measure.text($0.minimum))/\(measure.text($0.maximum))" } ?? "-"
-    }
-
-    /// The suggestion with the keys of the HTTP API, and with decimal text for a measured item's quantities.
-    fileprivate var json: JSONValue {
-        func json(_ bounds: Bounds?) -> JSONValue {
-            bounds.map {
-                ["minimum": measure.json($0.minimum), "maximum": measure.json($0.maximum)]
-            }
-                ?? .null
-        }
-        let transfers: [JSONValue] = transfers.map {
-            ["from": .string($0.from.text), "quantity": measure.json($0.quantity)]
-        }
-        let members: JSONValue = [
-            "sku": .string(sku.text), "title": .string(title), "location": .string(location.text),
-            "sellable": measure.json(sellable), "incoming": measure.json(incoming),
-            "drafted": measure.json(drafted), "stored": json(stored), "suggested": json(suggested),
-            "sold": measure.json(sold), "daysInStock": .integer(daysInStock),
-            "leadDays": .integer(leadDays), "transfers": .array(transfers),
-            "purchase": measure.json(purchase), "supplier": .text(supplier?.text),
-            "packSize": measure.json(packSize), "reason": .string(reason),
-        ]
-        return members + measure.members
     }
 }

@@ -1,0 +1,44 @@
+package import Ledger
+import LedgerAPI
+
+extension FactMark: Shaped {
+    package static let shape = Shape<Self> {
+        Property("location", .identifier) { $0.location }
+        Property("epoch", .count) { $0.epoch }
+        Property("sequence", .count) { $0.sequence }
+    }
+}
+
+extension Conflict {
+    package static let shape = Shape<(key: StoreRecordKey, conflict: Self)>(sku: \.conflict.sku) {
+        Property("conflict", .text) { $0.key.description }
+            .about("The id with which the conflict is resolved.")
+        Property("kind", .word(Kind.allCases.map(\.word))) { $0.conflict.kind.word }
+        Property("location", .identifier) { $0.conflict.location }
+        Property("sku", .optional(.identifier)) { $0.conflict.sku }
+        Property.measure
+        Property("position", .integer) { $0.conflict.openedAt.rawValue }
+        Property("time", .time) { $0.conflict.openedTime }
+        Property("fact", .optional(.object(FactMark.shape, named: "FactMark"))) {
+            $0.conflict.cause
+        }
+        Property("quantity", .quantity) { $0.conflict.quantity }
+        Property("damaged", .quantity) { $0.conflict.damaged }
+        Property("promises", .list(of: .identifier)) { $0.conflict.promises }
+        Property("mismatch", .optional(.text)) { $0.conflict.mismatch?.word }
+        Property("wanted", .price) { $0.conflict.wanted }
+    }
+}
+
+extension AllotmentView {
+    package static let shape = Shape<Self>(sku: \.sku) {
+        Property("sku", .identifier) { $0.sku }
+        Property("epoch", .count) { $0.allotment.epoch }
+        Property.measure
+        Property("granted", .units) { $0.allotment.granted }
+        Property("used", .units) { $0.allotment.used }
+        Property("open", .units) { $0.allotment.open }
+        Property("recalled", .units) { $0.allotment.recalled }
+        Property("frozen", .units) { $0.allotment.frozen }
+    }
+}
