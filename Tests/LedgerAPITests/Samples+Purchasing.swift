@@ -72,6 +72,21 @@ extension Samples {
         ).command,
         SetReorderPoints(points: [ReorderPoint(sku: sku, location: store, minimum: 2, maximum: 9)])
             .command,
+        SetSupplier(
+            supplier: supplierID,
+            edits: [
+                SupplierItemEdit(
+                    sku: sku,
+                    entry: "",
+                    code: "T 25",
+                    packSize: 12,
+                    packUnit: "",
+                    packCost: 0,
+                    clearsCost: true
+                ),
+                SupplierItemEdit(sku: sku, removes: true),
+            ]
+        ).command,
     ]
 
     static let purchasingOutcomes: [Outcome] = {

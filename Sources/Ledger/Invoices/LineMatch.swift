@@ -43,9 +43,9 @@ package struct LineMatch: Equatable, Sendable {
         let (sold, one) = (line.sold, item.measure.one)
         let entry = listed.first { $0.code == line.code } ?? listed.first { $0.code.isEmpty }
         if answered == nil, sold.amount > 0, let taxed = taxedQuantity(of: item) {
-            let size = Self.rounded(Int128(taxed) * Int128(NFe.Count.one), over: sold.amount)
+            let size = taxed.share(NFe.Count.one, of: sold.amount, rounding: .nearest)
             (quantity, pack) = (
-                taxed, Pack(size: max(1, Quantity(clamping: size)), unit: sold.unit)
+                taxed, Pack(size: max(1, size), unit: sold.unit)
             )
         } else if let size = answered ?? sizeOfUnit(of: item, entry) {
             (quantity, pack) = (
@@ -89,10 +89,6 @@ package struct LineMatch: Equatable, Sendable {
         return entry.packSize
     }
 
-    private static func rounded(_ value: Int128, over divisor: Int64) -> Int128 {
-        (value + Int128(divisor / 2)) / Int128(divisor)
-    }
-
     private static func isUnit(_ name: String, of item: Item) -> Bool {
         item.measure.isMeasured ? Measure.unit(named: name) == item.unit : pieces.contains(name)
     }
@@ -107,7 +103,7 @@ package struct LineMatch: Equatable, Sendable {
         _ item: Item
     ) -> Quantity? {
         let exact = Int128(count.amount) * Int128(size)
-        let steps = rounded(exact, over: NFe.Count.one)
+        let steps = exact.share(1, of: Int128(NFe.Count.one), rounding: .nearest)
         let isWhole = abs(steps * Int128(NFe.Count.one) - exact) < size
         guard isWhole || item.decimals > 0, steps > 0 else { return nil }
         return Quantity(exactly: steps)

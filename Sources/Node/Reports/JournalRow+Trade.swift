@@ -39,14 +39,8 @@ extension JournalRow {
         _ ledger: DatabaseReader,
         _ measures: [ItemKey: Measure]
     ) throws(DatabaseError) -> [TradeLine] {
-        // A fact that doesn't match its document is booked as an adjustment, but its money did change hands.
-        let hasMoney = trace.map { !$0.prices.isEmpty || $0.payment != nil } == true
-        // The connector books a source's returns as adjustments, because it doesn't know their sales.
-        let isSourceReturn = trace != nil && kind == .adjust && reason?.text == "RETURN"
-        // The sale of an item that was not in the catalogue is booked as an adjustment when its conflict is applied.
-        let isLateSale = trace != nil && reason == .lateItem
         guard
-            isLateSale || kind == .sell || kind == .fulfill || kind == .returnGoods || hasMoney
+            kind == .sell || kind == .fulfill || kind == .returnGoods || isTillTrade
                 || isSourceReturn
         else { return [] }
         let moved = movements.filter { isSourceReturn ? $0.onHand > 0 : $0.onHand != 0 }
@@ -55,10 +49,6 @@ extension JournalRow {
         let lines = try pricedLines(of: moved, in: basket, ledger, measures)
         let takings = first.onHand < 0 ? sold(lines) : returned(lines, of: basket)
         return zip(moved, takings).map { TradeLine(key: $0.key, takings: $1) }
-    }
-
-    private var trace: FactTrace? {
-        if case .fact(let trace, actor: _, outcome: _) = cause { trace } else { nil }
     }
 
     /// Prices each movement as the row's order or sale does, or else as the till reported.
@@ -113,11 +103,8 @@ extension JournalRow {
         case .fulfill where part <= line.units:
             return total - Int128(measure.total(of: line.units - part, at: price.amount))
         case .returnGoods where part <= line.returned:
-            let whole = Int128(line.units)
-            func share(_ quantity: Quantity) -> Int128 {
-                (total * Int128(quantity) + whole / 2) / whole
-            }
-            return share(line.returned) - share(line.returned - part)
+            return line.value(of: line.returned, at: price)
+                - line.value(of: line.returned - part, at: price)
         default: return nil
         }
     }
@@ -135,7 +122,7 @@ extension JournalRow {
         if trace.fate.contains(.unknownItem), !trace.prices.isEmpty {
             // The payment also covers lines that weren't booked.
             let booked = lines.reduce(0) { $0 + $1.value }
-            (gross, discount) = (booked, discount.share(booked, of: gross))
+            (gross, discount) = (booked, discount.portion(booked, of: gross))
         }
         let parts = zip(
             lines.split(gross, in: payment.currency),
@@ -162,7 +149,7 @@ extension JournalRow {
             } else {
                 let rate = rates[takings.currency] ?? discount(of: basket, in: takings.currency)
                 rates[takings.currency] = rate
-                let discount = rate.discount.share(line.value, of: rate.whole)
+                let discount = rate.discount.portion(line.value, of: rate.whole)
                 takings.refunds = Int64(clamping: max(0, line.value - discount))
             }
             return takings
@@ -220,7 +207,7 @@ extension [PricedLine] {
         var (weighed, given): (Int128, Int128) = (0, 0)
         return weights.map { weight in
             weighed += weight
-            let part = amount.share(weighed, of: whole) - given
+            let part = amount.portion(weighed, of: whole) - given
             given += part
             return Int64(clamping: part)
         }
@@ -229,13 +216,4 @@ extension [PricedLine] {
 
 extension Payment {
     fileprivate var discount: Int128 { discounts.reduce(0) { $0 + Int128($1.amount) } }
-}
-
-extension Int128 {
-    /// Returns `self × part ÷ whole`, rounded down, or 0 unless all three are positive.
-    fileprivate func share(_ part: Int128, of whole: Int128) -> Int128 {
-        guard self > 0, part > 0, whole > 0 else { return 0 }
-        let product = magnitude.multipliedFullWidth(by: Swift.min(part, whole).magnitude)
-        return Int128(whole.magnitude.dividingFullWidth(product).quotient)
-    }
 }

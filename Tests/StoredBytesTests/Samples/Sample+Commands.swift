@@ -199,7 +199,21 @@ extension Sample {
                     ($0.name, $0.taxID, $0.contact, $0.currency) = ("Leaf", "112", "Rui", "EUR")
                     ($0.leadDays, $0.tolerance, $0.expectedVersion) = (161, 162, 163)
                     ($0.items, $0.removing) = (supplierItems, [ham])
-                }
+                },
+                "edits": {
+                    $0.edits = [
+                        SupplierItemEdit(
+                            sku: tea,
+                            entry: "EG-1",
+                            code: "EG-2",
+                            packSize: 24,
+                            packUnit: "CX",
+                            packCost: 4_100,
+                            clearsCost: true,
+                            removes: true
+                        )
+                    ]
+                },
             ]
         )
         all += forms(

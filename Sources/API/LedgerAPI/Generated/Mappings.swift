@@ -728,6 +728,35 @@ extension ProtoSupplierItem {
     }
 }
 
+extension SupplierItemEdit {
+    init(_ proto: ProtoSupplierItemEdit, _ reader: inout FieldReader, at path: @autoclosure () -> String) {
+        self.init(
+            sku: reader.identifier(proto.sku, path() + "sku"),
+            entry: proto.hasEntry ? proto.entry : nil,
+            code: proto.hasCode ? proto.code : nil,
+            packSize: proto.hasPackSize ? proto.packSize : nil,
+            packUnit: proto.hasPackUnit ? proto.packUnit : nil,
+            packCost: proto.hasPackCost ? proto.packCost : nil,
+            clearsCost: proto.clearsCost,
+            removes: proto.removes
+        )
+    }
+}
+
+extension ProtoSupplierItemEdit {
+    package init(_ value: SupplierItemEdit) {
+        self.init()
+        self.sku = value.sku.text
+        if let some = value.entry { self.entry = some }
+        if let some = value.code { self.code = some }
+        if let some = value.packSize { self.packSize = some }
+        if let some = value.packUnit { self.packUnit = some }
+        if let some = value.packCost { self.packCost = some }
+        self.clearsCost = value.clearsCost
+        self.removes = value.removes
+    }
+}
+
 extension SetSupplier {
     init(_ proto: ProtoSetSupplierRequest, _ reader: inout FieldReader, at path: @autoclosure () -> String) {
         self.init(
@@ -739,6 +768,7 @@ extension SetSupplier {
             leadDays: proto.hasLeadDays ? proto.leadDays : nil,
             tolerance: proto.hasTolerance ? proto.tolerance : nil,
             items: proto.items.enumerated().map { index, element in SupplierItem(element, &reader, at: path() + "items[\(index)].") },
+            edits: proto.edits.enumerated().map { index, element in SupplierItemEdit(element, &reader, at: path() + "edits[\(index)].") },
             removing: proto.removing.enumerated().map { index, element in reader.identifier(element, path() + "removing[\(index)]") },
             expectedVersion: proto.hasExpectedVersion ? proto.expectedVersion : nil
         )
@@ -756,6 +786,7 @@ extension ProtoSetSupplierRequest: CommandMessage {
         if let some = value.leadDays { self.leadDays = some }
         if let some = value.tolerance { self.tolerance = some }
         self.items = value.items.map { ProtoSupplierItem($0) }
+        self.edits = value.edits.map { ProtoSupplierItemEdit($0) }
         self.removing = value.removing.map { $0.text }
         if let some = value.expectedVersion { self.expectedVersion = some }
     }

@@ -357,6 +357,9 @@ package nonisolated struct ProtoSetSupplierRequest: Sendable {
   /// Clears the value of `expectedVersion`. Subsequent reads from it will return its default value.
   package mutating func clearExpectedVersion() {self._expectedVersion = nil}
 
+  /// Changes to single codes, which leave the others as they are. A request has either these or `items`.
+  package var edits: [ProtoSupplierItemEdit] = []
+
   package var validateOnly: Bool = false
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -370,6 +373,78 @@ package nonisolated struct ProtoSetSupplierRequest: Sendable {
   fileprivate var _leadDays: UInt32? = nil
   fileprivate var _tolerance: UInt32? = nil
   fileprivate var _expectedVersion: UInt64? = nil
+}
+
+/// Adds, changes or removes one of a supplier's codes for an item, which then becomes the item's first. A field that is absent
+/// keeps its value.
+package nonisolated struct ProtoSupplierItemEdit: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  package var sku: String = String()
+
+  /// The code of the entry to edit. If absent, the item's first entry. If there is no such entry, one is added.
+  package var entry: String {
+    get {_entry ?? String()}
+    set {_entry = newValue}
+  }
+  /// Returns true if `entry` has been explicitly set.
+  package var hasEntry: Bool {self._entry != nil}
+  /// Clears the value of `entry`. Subsequent reads from it will return its default value.
+  package mutating func clearEntry() {self._entry = nil}
+
+  package var code: String {
+    get {_code ?? String()}
+    set {_code = newValue}
+  }
+  /// Returns true if `code` has been explicitly set.
+  package var hasCode: Bool {self._code != nil}
+  /// Clears the value of `code`. Subsequent reads from it will return its default value.
+  package mutating func clearCode() {self._code = nil}
+
+  /// With another size, the pack loses its name and its cost is scaled, unless they are given too.
+  package var packSize: Int64 {
+    get {_packSize ?? 0}
+    set {_packSize = newValue}
+  }
+  /// Returns true if `packSize` has been explicitly set.
+  package var hasPackSize: Bool {self._packSize != nil}
+  /// Clears the value of `packSize`. Subsequent reads from it will return its default value.
+  package mutating func clearPackSize() {self._packSize = nil}
+
+  package var packUnit: String {
+    get {_packUnit ?? String()}
+    set {_packUnit = newValue}
+  }
+  /// Returns true if `packUnit` has been explicitly set.
+  package var hasPackUnit: Bool {self._packUnit != nil}
+  /// Clears the value of `packUnit`. Subsequent reads from it will return its default value.
+  package mutating func clearPackUnit() {self._packUnit = nil}
+
+  package var packCost: Int64 {
+    get {_packCost ?? 0}
+    set {_packCost = newValue}
+  }
+  /// Returns true if `packCost` has been explicitly set.
+  package var hasPackCost: Bool {self._packCost != nil}
+  /// Clears the value of `packCost`. Subsequent reads from it will return its default value.
+  package mutating func clearPackCost() {self._packCost = nil}
+
+  /// Whether the cost becomes unknown, unless `pack_cost` is given.
+  package var clearsCost: Bool = false
+
+  package var removes: Bool = false
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+
+  fileprivate var _entry: String? = nil
+  fileprivate var _code: String? = nil
+  fileprivate var _packSize: Int64? = nil
+  fileprivate var _packUnit: String? = nil
+  fileprivate var _packCost: Int64? = nil
 }
 
 /// A quantity of one item to be ordered.
@@ -1087,7 +1162,7 @@ nonisolated extension ProtoReorderPoint: SwiftProtobuf.Message, SwiftProtobuf._M
 
 nonisolated extension ProtoSetSupplierRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".SetSupplierRequest"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{3}supplier_id\0\u{1}name\0\u{3}tax_id\0\u{1}contact\0\u{1}currency\0\u{3}lead_days\0\u{1}tolerance\0\u{1}items\0\u{1}removing\0\u{3}expected_version\0\u{4}\u{3}validate_only\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{3}supplier_id\0\u{1}name\0\u{3}tax_id\0\u{1}contact\0\u{1}currency\0\u{3}lead_days\0\u{1}tolerance\0\u{1}items\0\u{1}removing\0\u{3}expected_version\0\u{1}edits\0\u{4}\u{2}validate_only\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1107,6 +1182,7 @@ nonisolated extension ProtoSetSupplierRequest: SwiftProtobuf.Message, SwiftProto
       case 10: try { try decoder.decodeRepeatedMessageField(value: &self.items) }()
       case 11: try { try decoder.decodeRepeatedStringField(value: &self.removing) }()
       case 12: try { try decoder.decodeSingularUInt64Field(value: &self._expectedVersion) }()
+      case 13: try { try decoder.decodeRepeatedMessageField(value: &self.edits) }()
       case 15: try { try decoder.decodeSingularBoolField(value: &self.validateOnly) }()
       default: break
       }
@@ -1154,6 +1230,9 @@ nonisolated extension ProtoSetSupplierRequest: SwiftProtobuf.Message, SwiftProto
     try { if let v = self._expectedVersion {
       try visitor.visitSingularUInt64Field(value: v, fieldNumber: 12)
     } }()
+    if !self.edits.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.edits, fieldNumber: 13)
+    }
     if self.validateOnly != false {
       try visitor.visitSingularBoolField(value: self.validateOnly, fieldNumber: 15)
     }
@@ -1173,7 +1252,77 @@ nonisolated extension ProtoSetSupplierRequest: SwiftProtobuf.Message, SwiftProto
     if lhs.items != rhs.items {return false}
     if lhs.removing != rhs.removing {return false}
     if lhs._expectedVersion != rhs._expectedVersion {return false}
+    if lhs.edits != rhs.edits {return false}
     if lhs.validateOnly != rhs.validateOnly {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoSupplierItemEdit: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".SupplierItemEdit"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}sku\0\u{1}entry\0\u{1}code\0\u{3}pack_size\0\u{3}pack_unit\0\u{3}pack_cost\0\u{3}clears_cost\0\u{1}removes\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.sku) }()
+      case 2: try { try decoder.decodeSingularStringField(value: &self._entry) }()
+      case 3: try { try decoder.decodeSingularStringField(value: &self._code) }()
+      case 4: try { try decoder.decodeSingularInt64Field(value: &self._packSize) }()
+      case 5: try { try decoder.decodeSingularStringField(value: &self._packUnit) }()
+      case 6: try { try decoder.decodeSingularInt64Field(value: &self._packCost) }()
+      case 7: try { try decoder.decodeSingularBoolField(value: &self.clearsCost) }()
+      case 8: try { try decoder.decodeSingularBoolField(value: &self.removes) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
+    if !self.sku.isEmpty {
+      try visitor.visitSingularStringField(value: self.sku, fieldNumber: 1)
+    }
+    try { if let v = self._entry {
+      try visitor.visitSingularStringField(value: v, fieldNumber: 2)
+    } }()
+    try { if let v = self._code {
+      try visitor.visitSingularStringField(value: v, fieldNumber: 3)
+    } }()
+    try { if let v = self._packSize {
+      try visitor.visitSingularInt64Field(value: v, fieldNumber: 4)
+    } }()
+    try { if let v = self._packUnit {
+      try visitor.visitSingularStringField(value: v, fieldNumber: 5)
+    } }()
+    try { if let v = self._packCost {
+      try visitor.visitSingularInt64Field(value: v, fieldNumber: 6)
+    } }()
+    if self.clearsCost != false {
+      try visitor.visitSingularBoolField(value: self.clearsCost, fieldNumber: 7)
+    }
+    if self.removes != false {
+      try visitor.visitSingularBoolField(value: self.removes, fieldNumber: 8)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoSupplierItemEdit, rhs: ProtoSupplierItemEdit) -> Bool {
+    if lhs.sku != rhs.sku {return false}
+    if lhs._entry != rhs._entry {return false}
+    if lhs._code != rhs._code {return false}
+    if lhs._packSize != rhs._packSize {return false}
+    if lhs._packUnit != rhs._packUnit {return false}
+    if lhs._packCost != rhs._packCost {return false}
+    if lhs.clearsCost != rhs.clearsCost {return false}
+    if lhs.removes != rhs.removes {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -73,7 +73,7 @@ struct MovementColumns: Columns {
                 price: try? row.price(price, in: currency)
             )
             booked = .sale(order: row.reference(order))
-        case .sale, .return: booked = .adjustment(reason: Reference(unchecked: "RETURN"))
+        case .sale, .return: booked = .adjustment(reason: .sourceReturn)
         case .receipt where change > 0: booked = .receipt
         case .loss: booked = .adjustment(reason: Reference(unchecked: "LOSS"))
         case .receipt, .adjustment, .ignore: booked = .adjustment(reason: .sourceAdjustment)

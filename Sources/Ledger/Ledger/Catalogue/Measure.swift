@@ -138,19 +138,12 @@ extension Measure {
     /// Returns the quantity that a label with a total stands for, or nil unless the price is positive.
     public func quantity(costing total: Int64, at price: Int64) -> Quantity? {
         guard price > 0 else { return nil }
-        return Quantity(clamping: (Int128(total) * Int128(one)).roundedQuotient(by: price))
+        return total.share(one, of: price, rounding: .nearest)
     }
 
     /// Returns the total of a line, which can exceed 64 bits.
     func exactTotal(of quantity: Quantity, at price: Int64) -> Int128 {
-        (Int128(quantity) * Int128(price)).roundedQuotient(by: one)
-    }
-}
-
-extension Int128 {
-    /// Divides by a positive number, and rounds a half away from zero.
-    func roundedQuotient(by divisor: Int64) -> Int128 {
-        divisor == 1 ? self : (self + signum() * Int128(divisor / 2)) / Int128(divisor)
+        Int128(price).share(Int128(quantity), of: Int128(one), rounding: .nearest)
     }
 }
 
@@ -181,6 +174,6 @@ extension Item {
 
     /// Returns the most by which a hand-over may differ from an ordered quantity, rounded down.
     public func allowance(for ordered: Quantity) -> Quantity {
-        unit.isEmpty ? 0 : Quantity(clamping: Int128(ordered) * Int128(tolerance) / 100)
+        unit.isEmpty ? 0 : ordered.share(Int64(tolerance), of: 100, rounding: .towardZero)
     }
 }

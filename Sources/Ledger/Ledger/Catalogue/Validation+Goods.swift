@@ -68,3 +68,8 @@ extension Validation {
         )
     }
 }
+
+extension String {
+    /// The text as a tax id is stored: in capitals, and without the punctuation of `12.345.678/0001-95`.
+    package var asTaxID: String { uppercased().filter { !" ./-".contains($0) } }
+}

@@ -270,7 +270,7 @@ extension LedgerRules {
         case .updatePurchaseOrder(let command):
             try updatePurchaseOrder(command, &state, &pending, &changes)
         case .receivePurchase(let command): try receivePurchase(command, &state, &pending, &changes)
-        case .bookInvoice(let command): try bookInvoice(command, &state, &pending, &changes)
+        case .bookInvoice(let command): try bookInvoice(command, origin, &state, &pending, &changes)
         case .setReorderPoints(let command): try setReorderPoints(command, &state)
         case .batch, .returnAllotment:
             preconditionFailure("a batch or a return of an allotment must not reach this point")

@@ -125,12 +125,9 @@ public struct LevelValue: Equatable, Sendable {
 }
 
 extension Int64 {
-    /// Returns `self × part ÷ whole`, rounded half away from zero, or 0 unless `whole` is positive.
+    /// Returns the value of `part` units if `whole` units are worth this amount, limited to the largest value.
     package func share(_ part: Quantity, of whole: Quantity) -> Int64 {
-        guard whole > 0 else { return 0 }
-        let product = Int128(self) * Int128(part)
-        let half = Int128(whole / 2) * product.signum()
-        return Int64(cappedValue: (product + half) / Int128(whole))
+        share(part, of: whole, rounding: .nearest, limit: StockValue.amountMax)
     }
 
     fileprivate init(cappedValue exact: Int128) {

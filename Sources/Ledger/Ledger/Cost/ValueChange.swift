@@ -42,13 +42,9 @@ extension JournalRow {
 
     /// The flow of a sale or a return that a store reported, but that had to be booked as an adjustment.
     private var unmatchedTrade: ValueFlow? {
-        guard case .fact(let trace, actor: _, outcome: _) = cause else { return nil }
         let isInbound = movements.contains { $0.onHand > 0 }
-        if !trace.prices.isEmpty || trace.payment != nil || reason == .lateItem {
-            return isInbound ? .customerReturn : .sale
-        }
-        // The connector books a source's returns as adjustments, because it doesn't know their sales.
-        return isInbound && reason?.text == "RETURN" ? .customerReturn : nil
+        if isTillTrade { return isInbound ? .customerReturn : .sale }
+        return isInbound && isSourceReturn ? .customerReturn : nil
     }
 }
 

@@ -101,3 +101,23 @@ extension JournalRow {
         if case .offer(let offer)? = outcome { offer } else { nil }
     }
 }
+
+/// Tells the sales and returns that had to be booked as adjustments from other adjustments.
+extension JournalRow {
+    /// The store's fact that the row books, if it books one.
+    package var trace: FactTrace? {
+        if case .fact(let trace, actor: _, outcome: _) = cause { trace } else { nil }
+    }
+
+    /// Whether the row books goods that a till sold or took back, whatever its kind.
+    ///
+    /// A fact that doesn't match its document becomes an adjustment, but its money did change hands. So does the sale
+    /// of an item that was not in the catalogue, when its conflict is applied.
+    package var isTillTrade: Bool {
+        guard let trace else { return false }
+        return !trace.prices.isEmpty || trace.payment != nil || reason == .lateItem
+    }
+
+    /// Whether the row books a return from the connector, which doesn't know the sale that it belongs to.
+    package var isSourceReturn: Bool { reason == .sourceReturn && trace != nil }
+}

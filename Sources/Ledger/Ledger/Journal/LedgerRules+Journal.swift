@@ -74,6 +74,8 @@ extension Reference {
     public static let unmatchedFact = Reference(unchecked: "UNMATCHED_FACT")
     /// The reason code of a journal row that books the sale of an item that was added to the catalogue late.
     public static let lateItem = Reference(unchecked: "LATE_ITEM")
+    /// The reason code of the adjustment by which the connector reports a customer's return.
+    package static let sourceReturn = Reference(unchecked: "RETURN")
     /// The reason code of the fact in which a store's agent reports the damaged units that a count has found.
     package static let countedDamage = Reference(unchecked: "COUNT")
     /// The reason code of a journal row that cancels an order because it was not paid in time.

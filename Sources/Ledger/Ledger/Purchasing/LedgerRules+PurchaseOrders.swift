@@ -196,7 +196,7 @@ extension PurchaseOrder {
     }
 
     /// Derives the state of an order that is not a draft from its lines.
-    fileprivate mutating func settleState() {
+    mutating func settleState() {
         guard state != .draft else { return }
         let hasArrivals = lines.contains { $0.arrived > 0 }
         if lines.contains(where: { $0.open > 0 }) {

@@ -17,17 +17,13 @@ extension LedgerRules {
             }
             pending.mismatch = refusal.reason
         }
-        let lines =
-            command.lines.isEmpty
-            ? before.lines.filter { $0.open > 0 }.map { DeliveryLine(sku: $0.sku, ok: $0.open) }
-            : command.lines
         var order = before
-        for (line, index) in zip(lines, order.lineIndices(of: lines.map(\.sku))) {
+        for arrival in order.receive(command) {
+            let (line, units) = (arrival.line, arrival.units)
             guard try state.itemKey(line.sku) != nil else {
                 return .refused(.itemNotFound(line.sku))
             }
             let key = try levelKey(line.sku, order.location, &state)
-            let units = line.ok + line.rejected
             let level = MergedLine(
                 sku: line.sku,
                 location: order.location,
@@ -37,14 +33,13 @@ extension LedgerRules {
             if let refusal = try unusable(level, to: pending.purpose(.correct), &state) {
                 return .refused(refusal)
             }
-            let allowed = order.receivable(order.lines[index])
-            if units > allowed {
+            if units > arrival.allowed {
                 let refusal = Refusal.exceedsOrdered(
                     line.sku,
-                    allowed: allowed,
+                    allowed: arrival.allowed,
                     state.measure(of: line.sku)
                 )
-                guard pending.isFact, index < LedgerLimits.linesMax else {
+                guard pending.isFact, arrival.index < LedgerLimits.linesMax else {
                     return .refused(refusal)
                 }
                 pending.mismatch = pending.mismatch ?? refusal.reason
@@ -54,7 +49,7 @@ extension LedgerRules {
             guard pending.add(units, to: .onHand, slot),
                 pending.add(line.rejected, to: .unavailable, slot)
             else { return .refused(.quantityOverflow(line.sku, order.location)) }
-            if let cost = order.lines[index].deliver(ok: line.ok, rejected: line.rejected) {
+            if let cost = arrival.cost {
                 pending.purchase(
                     units,
                     at: key,
@@ -62,13 +57,13 @@ extension LedgerRules {
                 )
             }
         }
-        if command.closes { order.end() }
         return try save(order, replacing: before, &state, &pending, &changes)
     }
 
     /// Books an invoice against its order or a new one; a closed order records it, but expects nothing more.
     static func bookInvoice<State: LedgerRows>(
         _ command: BookInvoice,
+        _ origin: CommandOrigin,
         _ state: inout State,
         _ pending: inout PendingLevels,
         _ changes: inout LedgerChanges
@@ -109,17 +104,24 @@ extension LedgerRules {
             )
         }
         let outcome = try save(order, replacing: before, &state, &pending, &changes)
-        if !outcome.isRefusal { try remember(command, for: order.id, found.number, &state) }
+        guard !outcome.isRefusal else { return outcome }
+        let changedItems = try remember(command, for: order.id, found.number, &state)
+        // Otherwise an edit that expects the old version would overwrite what the invoice has just added.
+        if changedItems, origin.featureVersion >= .fourthRelease {
+            var supplier = found.supplier
+            supplier.version += 1
+            try state.setPurchasing(.supplier(supplier), key: .supplier(found.number))
+        }
         return outcome
     }
 
-    /// Stores the invoice, and the code, pack size and cost of each of its lines.
+    /// Stores the invoice, and the code, pack size and cost of each of its lines; returns whether an item has changed.
     private static func remember<State: LedgerRows>(
         _ command: BookInvoice,
         for order: PurchaseOrderID,
         _ supplier: UInt32,
         _ state: inout State
-    ) throws(State.Failure) {
+    ) throws(State.Failure) -> Bool {
         let invoice = Invoice(
             key: command.key,
             supplier: command.supplier,
@@ -136,6 +138,7 @@ extension LedgerRules {
         let number = try state.takeNumber(of: .invoice)
         try state.setNumber(number, of: .invoice(command.key))
         try state.setPurchasing(.invoice(invoice), key: .invoice(number))
+        var changedItems = false
         for line in command.lines {
             let key = try levelKey(line.sku, command.location, &state).item
             let entries = try state.supplierItems(supplier, key)
@@ -155,7 +158,9 @@ extension LedgerRules {
                 ? line.cost.cost(of: item.packSize, per: line.quantity)
                 : listed?.cost(of: item.packSize)
             try remember(item, key, of: supplier, &state)
+            changedItems = changedItems || item != listed
         }
+        return changedItems
     }
 }
 

@@ -22,7 +22,7 @@ extension LedgerRules {
             return .refused(.supplierExists(other.id))
         }
         var keys: [ItemKey] = []
-        for sku in command.items.map(\.sku) + command.removing {
+        for sku in command.edits.map(\.sku) + command.items.map(\.sku) + command.removing {
             guard let key = try state.itemKey(sku) else { return .refused(.itemNotFound(sku)) }
             keys.append(key)
         }
@@ -32,6 +32,8 @@ extension LedgerRules {
         try state.setNumber(number, of: .supplier(supplier.id))
         if !supplier.taxID.isEmpty { try state.setNumber(number, of: .taxID(supplier.taxID)) }
         try state.setPurchasing(.supplier(supplier), key: .supplier(number))
+        try edit(Array(zip(command.edits, keys)), of: number, &state)
+        keys.removeFirst(command.edits.count)
         var listed: [ItemKey: [SupplierItem]] = [:]
         for key in keys where listed[key] == nil {
             listed[key] = try state.supplierItems(number, key)
@@ -46,6 +48,48 @@ extension LedgerRules {
             )
         }
         return .supplier(supplier)
+    }
+
+    /// Applies edits of single codes, each of which names an entry as it was before the command.
+    private static func edit<State: LedgerRows>(
+        _ edits: [(SupplierItemEdit, ItemKey)],
+        of supplier: UInt32,
+        _ state: inout State
+    ) throws(State.Failure) {
+        var before: [ItemKey: [SupplierItem]] = [:]
+        for (edit, key) in edits {
+            let listed = try state.supplierItems(supplier, key)
+            if before[key] == nil { before[key] = listed }
+            let target = edit.target(in: before[key] ?? [])
+            try keep(listed.filter { $0 != target }, key, of: supplier, &state)
+        }
+        // The last entry that is stored becomes the first.
+        for (edit, key) in edits.reversed() where !edit.removes {
+            let listed = before[key] ?? []
+            let new = withPack(
+                SupplierItem(sku: edit.sku, packSize: 0),
+                listed,
+                state.measure(of: edit.sku)
+            )
+            try remember(
+                edit.applied(to: edit.target(in: listed) ?? new),
+                key,
+                of: supplier,
+                &state
+            )
+        }
+    }
+
+    private static func keep<State: LedgerRows>(
+        _ items: [SupplierItem],
+        _ key: ItemKey,
+        of supplier: UInt32,
+        _ state: inout State
+    ) throws(State.Failure) {
+        try state.setPurchasing(
+            items.isEmpty ? nil : .supplierItems(items),
+            key: .supplierItems(supplier, key)
+        )
     }
 
     /// Gives an entry without a pack size the listed pack of its code or else of its item, or else one whole unit.
@@ -75,18 +119,21 @@ extension LedgerRules {
         if !item.code.isEmpty {
             let name = PurchasingName.code(item.code, supplier: supplier)
             if let holder = try state.number(of: name).map(ItemKey.init), holder != key {
-                let rest = others(try state.supplierItems(supplier, holder))
-                try state.setPurchasing(
-                    rest.isEmpty ? nil : .supplierItems(rest),
-                    key: .supplierItems(supplier, holder)
+                try keep(
+                    others(try state.supplierItems(supplier, holder)),
+                    holder,
+                    of: supplier,
+                    &state
                 )
             }
             try state.setNumber(key.rawValue, of: name)
         }
         let older = others(try state.supplierItems(supplier, key))
-        try state.setPurchasing(
-            .supplierItems([item] + older.prefix(LedgerLimits.supplierCodesMax - 1)),
-            key: .supplierItems(supplier, key)
+        try keep(
+            [item] + older.prefix(LedgerLimits.supplierCodesMax - 1),
+            key,
+            of: supplier,
+            &state
         )
     }
 }

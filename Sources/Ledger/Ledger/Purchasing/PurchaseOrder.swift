@@ -93,12 +93,47 @@ public struct PurchaseOrder: Equatable, Sendable {
 
     /// Returns the largest quantity that may still be received for a line without exceeding the tolerance.
     public func receivable(_ line: PurchaseOrderLine) -> Quantity {
-        let allowance = Quantity(clamping: Int128(line.ordered) * Int128(tolerance) / 100)
+        let allowance = line.ordered.share(Int64(tolerance), of: 100, rounding: .towardZero)
         return max(line.open, max(line.ordered + allowance, line.invoiced) - line.arrived)
     }
 
     /// Returns the units of a line that count as `incoming`.
     package func incoming(_ line: PurchaseOrderLine) -> Quantity { isExpected ? line.open : 0 }
+}
+
+extension PurchaseOrder {
+    /// What one line of a delivery did to its order.
+    package struct Arrival {
+        package let line: DeliveryLine
+        /// The index of the item among the order's lines.
+        let index: Int
+        /// The most that could arrive without exceeding the tolerance.
+        package let allowed: Quantity
+        /// The total cost of the units, or nil if it is unknown.
+        let cost: Int64?
+
+        package var units: Quantity { line.ok + line.rejected }
+    }
+
+    /// Books a delivery even beyond the tolerance, so the caller decides by the result whether to keep the change.
+    ///
+    /// A delivery without lines brings everything that is open. The ledger and the stores' agents both use this.
+    @discardableResult
+    package mutating func receive(_ delivery: ReceivePurchase) -> [Arrival] {
+        let delivered =
+            delivery.lines.isEmpty
+            ? lines.filter { $0.open > 0 }.map { DeliveryLine(sku: $0.sku, ok: $0.open) }
+            : delivery.lines
+        let indices = lineIndices(of: delivered.map(\.sku))
+        let arrivals = zip(delivered, indices).map { line, index in
+            let allowed = receivable(lines[index])
+            let cost = lines[index].deliver(ok: line.ok, rejected: line.rejected)
+            return Arrival(line: line, index: index, allowed: allowed, cost: cost)
+        }
+        if delivery.closes { end() }
+        settleState()
+        return arrivals
+    }
 }
 
 /// The quantities and costs of one item in a purchase order.

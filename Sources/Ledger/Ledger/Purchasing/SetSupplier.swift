@@ -11,6 +11,8 @@ public struct SetSupplier: Equatable, Sendable {
     public var tolerance: UInt32?
     /// The items to store, which replace everything that the supplier had for their SKUs.
     public var items: [SupplierItem]
+    /// Changes to single codes, which leave the others as they are; a command has either these or `items`.
+    public var edits: [SupplierItemEdit] = []
     /// The items that the supplier has stopped selling.
     public var removing: [SKU]
     /// The version that the supplier must have, where 0 means that it must not exist, or nil for any.
@@ -25,6 +27,7 @@ public struct SetSupplier: Equatable, Sendable {
         leadDays: UInt32? = nil,
         tolerance: UInt32? = nil,
         items: [SupplierItem] = [],
+        edits: [SupplierItemEdit] = [],
         removing: [SKU] = [],
         expectedVersion: UInt64? = nil
     ) {
@@ -36,6 +39,7 @@ public struct SetSupplier: Equatable, Sendable {
         self.leadDays = leadDays
         self.tolerance = tolerance
         self.items = items
+        self.edits = edits
         self.removing = removing
         self.expectedVersion = expectedVersion
     }
@@ -53,17 +57,17 @@ extension SetSupplier: LedgerCommand {
         validation.require(name != "", "name", "must not be empty")
         validation.check(name: name ?? "", "name")
         validation.check(name: contact ?? "", "contact")
-        let tax = (taxID ?? "").utf8
-        validation.require(
-            tax.count <= 32 && tax.allSatisfy { 0x30...0x39 ~= $0 || 0x41...0x5A ~= $0 },
-            "tax_id",
-            "must be at most 32 digits and capital letters, without punctuation"
-        )
+        validation.check(taxID: taxID ?? "")
         if let currency { validation.check(costCurrency: currency) }
         let leadDaysMax = LedgerLimits.leadDaysMax
         validation.require(leadDays ?? 0 <= leadDaysMax, "lead_days", "must be 0 to \(leadDaysMax)")
         validation.require(tolerance ?? 0 <= 100, "tolerance", "must be 0 to 100 percent")
-        let fits = items.count + removing.count <= LedgerLimits.linesMax
+        validation.require(
+            items.isEmpty || edits.isEmpty,
+            "edits",
+            "must not be combined with items"
+        )
+        let fits = items.count + edits.count + removing.count <= LedgerLimits.linesMax
         validation.require(fits, "items", "must be at most \(LedgerLimits.linesMax)")
         if fits { validateItems(&validation) }
     }
@@ -71,7 +75,9 @@ extension SetSupplier: LedgerCommand {
     private func validateItems(_ validation: inout Validation) {
         var codes: Set<[UInt8]> = []
         var counts: [SKU: Int] = [:]
-        for (index, item) in items.enumerated() {
+        // An edit's fields have the same limits as an item's.
+        let edited = edits.map { $0.applied(to: SupplierItem(sku: $0.sku)) }
+        for (index, item) in (items + edited).enumerated() {
             validation.check(
                 code: item.code,
                 packSize: item.packSize,
@@ -89,6 +95,14 @@ extension SetSupplier: LedgerCommand {
                 counts[item.sku, default: 0] <= LedgerLimits.supplierCodesMax,
                 "items[\(index)].sku",
                 "must not occur more than \(LedgerLimits.supplierCodesMax) times"
+            )
+        }
+        for (index, edit) in edits.enumerated() {
+            validation.require(edit.packSize != 0, "items[\(index)].pack_size", "must be above 0")
+            validation.require(
+                edit.entry?.utf8.count ?? 0 <= LedgerLimits.supplierCodeBytesMax,
+                "items[\(index)].entry",
+                "must be at most \(LedgerLimits.supplierCodeBytesMax) bytes"
             )
         }
         validation.require(

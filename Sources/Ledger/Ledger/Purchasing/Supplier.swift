@@ -18,7 +18,7 @@ public struct Supplier: Equatable, Sendable {
     public var leadDays: UInt32 = 0
     /// The percentage by which a delivery may exceed the ordered quantity.
     public var tolerance: UInt32 = 0
-    /// The version, which starts at 1 and increases with each ``SetSupplier``.
+    /// The version, which starts at 1 and increases with each ``SetSupplier`` and each invoice that changes its items.
     public var version: UInt64 = 0
 
     public init(id: SupplierID, name: String, currency: String) {
@@ -82,9 +82,7 @@ extension Int64 {
     /// Returns the cost of `part` units if `whole` units cost this amount, rounded half up and limited to the largest
     /// price.
     func cost(of part: Quantity, per whole: Quantity) -> Int64 {
-        guard whole > 0 else { return 0 }
-        let exact = (Int128(self) * Int128(part) + Int128(whole / 2)) / Int128(whole)
-        return Swift.min(Int64(clamping: exact), LedgerLimits.priceMax)
+        share(part, of: whole, rounding: .nearest, limit: LedgerLimits.priceMax)
     }
 }
 

@@ -49,9 +49,9 @@ public struct Basket: Equatable, Sendable {
         }
 
         /// Returns the value of some of the line's units, which is their share of `total` if the line has one.
-        fileprivate func value(of part: Quantity, at price: Money) -> Int128 {
+        package func value(of part: Quantity, at price: Money) -> Int128 {
             guard let total, units > 0 else { return Int128(price.amount) * Int128(part) }
-            return (Int128(total) * Int128(part)).roundedQuotient(by: units)
+            return Int128(total).share(Int128(part), of: Int128(units), rounding: .nearest)
         }
     }
 
@@ -103,21 +103,14 @@ public struct Basket: Equatable, Sendable {
             // A payment may also cover lines that are missing here, because their items were unknown.
             if !isUnpriced { total = min(total, all) }
             let amount =
-                Self.share(of: total, before[currency] + now[currency], in: all)
-                - Self.share(of: total, before[currency], in: all)
+                total.portion(before[currency] + now[currency], of: all)
+                - total.portion(before[currency], of: all)
             let limit = refundable(in: currency)?.amount ?? .max
             return Money(amount: min(Int64(clamping: amount), limit), currency: currency)
         }
     }
 
     var names: [LineName] { lines.map { LineName(sku: $0.sku, location: $0.location) } }
-
-    /// Returns `total × part ÷ whole`, rounded down.
-    private static func share(of total: Int128, _ part: Int128, in whole: Int128) -> Int128 {
-        guard total > 0, part > 0, whole > 0 else { return 0 }
-        let product = total.magnitude.multipliedFullWidth(by: min(part, whole).magnitude)
-        return Int128(whole.magnitude.dividingFullWidth(product).quotient)
-    }
 }
 
 extension Sale {

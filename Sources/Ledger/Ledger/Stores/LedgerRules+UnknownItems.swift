@@ -177,6 +177,6 @@ extension Fact {
         let listed = payment.discounts.reduce(paid) { $0 + Int128($1.amount) }
         guard listed > paid else { return total }
         let value = total.map { Int128($0) } ?? Int128(units) * Int128(prices[index].amount)
-        return Int64(clamping: (value * paid + listed / 2) / listed)
+        return Int64(clamping: value.share(paid, of: listed, rounding: .nearest))
     }
 }

@@ -9,18 +9,22 @@ extension RequestBody<Command> {
         let edit = SetSupplier(
             supplier: body.identifier("supplier"),
             name: body.text(ifAny: "name"),
-            taxID: body.text(ifAny: "taxId"),
+            taxID: body.text(ifAny: "taxId")?.asTaxID,
             contact: body.text(ifAny: "contact"),
             currency: body.text(ifAny: "currency"),
             leadDays: body.smallNumber(ifAny: "leadDays"),
             tolerance: body.smallNumber(ifAny: "tolerance"),
-            items: (body.objects(ifAny: "items") ?? []).map { item in
-                SupplierItem(
+            edits: (body.objects(ifAny: "items") ?? []).map { item in
+                let replaces = OpenAPI.typed("string", "The code that `code` replaces.")
+                return SupplierItemEdit(
                     sku: item.identifier("sku"),
-                    code: item.text(ifAny: "code") ?? "",
-                    packSize: item.integer(ifAny: "packSize", OpenAPI.fromOne) ?? 0,
-                    packUnit: item.text(ifAny: "packUnit") ?? "",
-                    packCost: item.integer(ifAny: "packCost", OpenAPI.cost)
+                    entry: item.text(ifAny: "replaces", replaces) ?? item.text(ifAny: "code"),
+                    code: item.text(ifAny: "code"),
+                    packSize: item.integer(ifAny: "packSize", OpenAPI.fromOne),
+                    packUnit: item.text(ifAny: "packUnit"),
+                    packCost: item.integer(ifAny: "packCost", OpenAPI.cost),
+                    clearsCost: item.has("packCost") && !item.isSet("packCost"),
+                    removes: item.flag("remove", "Removes this code, and keeps the item's others.")
                 )
             },
             removing: (body.texts(ifAny: "removing", OpenAPI.list(of: "SKU")) ?? []).compactMap {

@@ -10,6 +10,7 @@ extension RequestBody<Command> {
 
     static let location = Self("LocationRequest") { body in
         var edit = Location.edit(from: body)
+        edit.taxId = edit.taxId.asTaxID
         let about =
             "The creator's time zone, which a new location gets if neither `timeZone` nor the settings name one."
         edit.defaultTimeZone =

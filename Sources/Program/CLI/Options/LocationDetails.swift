@@ -74,7 +74,7 @@ struct LocationDetails: ParsableArguments {
         edit.defaultTimeZone = TimeZones.local
         edit.openingHours = openingHours ?? ""
         edit.scaleLabels = scaleLabels ?? ""
-        edit.taxId = (taxId ?? "").uppercased().filter { !"./- ".contains($0) }
+        edit.taxId = taxId?.asTaxID ?? ""
         return edit.command
     }
 }

@@ -59,8 +59,7 @@ struct SupplierSet: AsyncParsableCommand {
         let payload = SetSupplier(
             supplier: id,
             name: name,
-            // Tax numbers are usually printed with punctuation, such as 12.345.678/0001-95.
-            taxID: taxID?.uppercased().filter { !" ./-".contains($0) },
+            taxID: taxID?.asTaxID,
             contact: contact,
             currency: currency,
             leadDays: leadDays,
@@ -134,28 +133,13 @@ struct SupplierItemSet: AsyncParsableCommand {
         try await write.run(reading: { client in
             let found = try await client.knownSupplier(supplier)
             let measures = try await client.measures(of: [sku])
-            var items = try await client.supplierItems(of: supplier).map(\.item).filter {
-                $0.sku == sku
-            }
-            var item =
-                items.isEmpty
-                ? SupplierItem(sku: sku, packSize: measures[sku].one) : items.removeFirst()
-            if let pack {
-                let size = try pack.steps(of: sku, measures, named: "--pack")
-                // The cost and the name belong to the old pack.
-                if size != item.packSize {
-                    (item.packCost, item.packUnit) = (item.cost(of: size), "")
-                }
-                item.packSize = size
-            }
-            item.code = code ?? item.code
-            if let cost { item.packCost = try minorUnits(cost, in: found.currency) }
-            return .setSupplier(
-                SetSupplier(
-                    supplier: supplier,
-                    items: [item] + items.filter { $0.code != item.code }
-                )
+            let edit = SupplierItemEdit(
+                sku: sku,
+                code: code,
+                packSize: try pack?.steps(of: sku, measures, named: "--pack"),
+                packCost: try cost.map { try minorUnits($0, in: found.currency) }
             )
+            return .setSupplier(SetSupplier(supplier: supplier, edits: [edit]))
         })
     }
 }

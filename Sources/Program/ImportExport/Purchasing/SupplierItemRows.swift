@@ -61,19 +61,15 @@ package struct SupplierItemRows: RowMapping {
         let measure = cells.format.measures[sku]
         let code = try cells.code("code", row)
         let present = cells.state.supplierItems[supplier.id]?[sku] ?? []
-        // A row without a code edits the item's first code, and a first code completes an item that had none.
-        var item =
-            present.first { $0.code == code }
-            ?? (code.isEmpty || present.map(\.code) == [""] ? present.first : nil)
-            ?? SupplierItem(sku: sku, packSize: measure.one)
-        if !code.isEmpty { item.code = code }
-        if let size = try cells.quantity("pack_size", row, measure, from: 1), size != item.packSize
-        {
-            // The cost and the name belong to the old pack.
-            (item.packCost, item.packUnit) = (item.cost(of: size), "")
-            item.packSize = size
-        }
-        if cells.sets("pack_unit", row) { item.packUnit = cells.text("pack_unit", row) }
+        let edit = SupplierItemEdit(
+            sku: sku,
+            entry: code.isEmpty ? present.first(where: \.code.isEmpty)?.code : code,
+            packSize: try cells.quantity("pack_size", row, measure, from: 1),
+            packUnit: cells.sets("pack_unit", row) ? cells.text("pack_unit", row) : nil
+        )
+        var item = edit.applied(
+            to: edit.target(in: present) ?? SupplierItem(sku: sku, packSize: measure.one)
+        )
         if cells.sets("pack_cost", row) || cells.sets("unit_cost", row) {
             item.packCost = try cells.total(
                 "pack_cost",

@@ -66,7 +66,7 @@ package struct SupplierRows: RowMapping {
         if cells.sets("contact", row) { edit.contact = cells.text("contact", row) }
         if cells.sets("tax_id", row) {
             // Tax numbers are usually printed with punctuation, such as 12.345.678/0001-95.
-            edit.taxID = try cells.code("tax_id", row).uppercased().filter { !" ./-".contains($0) }
+            edit.taxID = try cells.code("tax_id", row).asTaxID
         }
         let isNew = cells.state.suppliers[edit.supplier] == nil
         // The option --currency is only a default, so it must not change an existing supplier.

@@ -133,7 +133,7 @@ extension Field {
         case "unit": FieldText.unit(named: text) ?? text
         // pandas writes whole numbers as `42.0` in a column that has empty cells.
         case "scale_code": FieldText.code(text.hasSuffix(".0") ? String(text.dropLast(2)) : text)
-        case "tax_id": FieldText.code(text).uppercased().filter { !" ./-".contains($0) }
+        case "tax_id": FieldText.code(text).asTaxID
         default: text
         }
     }

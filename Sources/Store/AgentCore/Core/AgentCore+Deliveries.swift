@@ -30,7 +30,10 @@ extension AgentCore {
 
     private func withPendingDeliveries(_ mirrored: PurchaseOrder) -> PurchaseOrder {
         var order = mirrored
-        for delivery in pending.deliveries(against: order.id) { order.add(delivery, measures) }
+        for delivery in pending.deliveries(against: order.id) { order.receive(delivery) }
+        for index in order.lines.indices.dropFirst(mirrored.lines.count) {
+            order.lines[index].measure = measures[order.lines[index].sku]
+        }
         return order
     }
 
@@ -39,50 +42,23 @@ extension AgentCore {
         _ command: ReceivePurchase,
         isInHand: Bool
     ) throws(Rows.Failure) -> Planned {
-        guard command.location == head.location, let order = try purchaseOrder(command.order)
+        guard command.location == head.location, var order = try purchaseOrder(command.order)
         else { return .refuse(.purchaseOrderNotFound(command.order)) }
         guard order.isExpected else { return .refuse(.purchaseOrderState(order.id, order.state)) }
-        var normalized = command
-        if normalized.lines.isEmpty {
-            normalized.lines = order.lines.filter { $0.open > 0 }.map {
-                DeliveryLine(sku: $0.sku, ok: $0.open)
-            }
-        }
+        let arrivals = order.receive(command)
         var lines: [FactPlan.Line] = []
-        for line in normalized.lines {
-            guard try item(line.sku) != nil else { return .refuse(.itemNotFound(line.sku)) }
-            if let refusal = try unsellable(line.sku) { return .refuse(refusal) }
-            let ordered = order.lines.first { $0.sku == line.sku }
-            let (units, allowed) = (line.ok + line.rejected, ordered.map(order.receivable) ?? 0)
-            guard units <= allowed || isInHand else {
-                return .refuse(.exceedsOrdered(line.sku, allowed: allowed, measures[line.sku]))
+        for arrival in arrivals {
+            let sku = arrival.line.sku
+            guard try item(sku) != nil else { return .refuse(.itemNotFound(sku)) }
+            if let refusal = try unsellable(sku) { return .refuse(refusal) }
+            guard arrival.units <= arrival.allowed || isInHand else {
+                return .refuse(.exceedsOrdered(sku, allowed: arrival.allowed, measures[sku]))
             }
-            let gained = try coming(line.sku, line.ok).allotmentUsed
-            lines.append(FactPlan.Line(sku: line.sku, quantity: units, allotmentUsed: gained))
+            let gained = try coming(sku, arrival.line.ok).allotmentUsed
+            lines.append(FactPlan.Line(sku: sku, quantity: arrival.units, allotmentUsed: gained))
         }
+        var normalized = command
+        normalized.lines = arrivals.map(\.line)
         return .accept(FactPlan(command: .receivePurchase(normalized), lines: lines))
-    }
-}
-
-extension PurchaseOrder {
-    /// Changes the quantities and the state as the ledger will when it books the delivery.
-    fileprivate mutating func add(_ delivery: ReceivePurchase, _ measures: Measures) {
-        for delivered in delivery.lines {
-            let index = lines.firstIndex { $0.sku == delivered.sku } ?? lines.count
-            if index == lines.count {
-                lines.append(PurchaseOrderLine(sku: delivered.sku, ordered: 0))
-                lines[index].measure = measures[delivered.sku]
-            }
-            let beyondOpen = max(0, delivered.ok + delivered.rejected - lines[index].open)
-            let restored = min(beyondOpen, lines[index].cancelled)
-            lines[index].cancelled -= restored
-            lines[index].surplus += beyondOpen - restored
-            lines[index].received += delivered.ok
-            lines[index].rejected += delivered.rejected
-        }
-        if delivery.closes {
-            for index in lines.indices { lines[index].cancelled += lines[index].open }
-        }
-        state = lines.contains { $0.open > 0 } ? .partlyReceived : .closed
     }
 }

@@ -49,12 +49,19 @@ extension WriteSample {
         WriteSample(
             path: "/v1/suppliers:upsert",
             body:
-                #"{"supplier":"leaf","taxId":"","leadDays":4,"items":[{"sku":"tea","packCost":9}],"removing":["ham"]}"#,
+                #"""
+                {"supplier":"leaf","taxId":"pt 1.2/3-4","leadDays":4,"removing":["ham"],"items":[{"sku":"tea","packCost":9},
+                {"sku":"tea","replaces":"A","code":"B","packCost":null},{"sku":"tea","code":"C","remove":true}]}
+                """#,
             command: SetSupplier(
                 supplier: leaf,
-                taxID: "",
+                taxID: "PT1234",
                 leadDays: 4,
-                items: [SupplierItem(sku: "tea", packSize: 0, packCost: 9)],
+                edits: [
+                    SupplierItemEdit(sku: "tea", packCost: 9),
+                    SupplierItemEdit(sku: "tea", entry: "A", code: "B", clearsCost: true),
+                    SupplierItemEdit(sku: "tea", entry: "C", code: "C", removes: true),
+                ],
                 removing: ["ham"]
             ).command,
             outcome: .supplier(Supplier(id: leaf, name: "Leaf", currency: "EUR"))

@@ -1,0 +1,56 @@
+/// Adds, changes or removes one of a supplier's codes for an item; a field that is nil keeps its value.
+///
+/// The item's other codes stay, and the edited one becomes its first. See ``SupplierItem`` for the fields.
+public struct SupplierItemEdit: Equatable, Sendable {
+    public var sku: SKU
+    /// The code of the entry to edit, or nil for the item's first entry; one that is missing is added.
+    public var entry: String?
+    public var code: String?
+    /// The new size of the pack, which then loses its name and has its cost scaled, unless those are given too.
+    public var packSize: Quantity?
+    public var packUnit: String?
+    public var packCost: Int64?
+    /// Whether the cost becomes unknown, unless `packCost` is given.
+    public var clearsCost: Bool
+    /// Whether the entry is removed.
+    public var removes: Bool
+
+    public init(
+        sku: SKU,
+        entry: String? = nil,
+        code: String? = nil,
+        packSize: Quantity? = nil,
+        packUnit: String? = nil,
+        packCost: Int64? = nil,
+        clearsCost: Bool = false,
+        removes: Bool = false
+    ) {
+        self.sku = sku
+        self.entry = entry
+        self.code = code
+        self.packSize = packSize
+        self.packUnit = packUnit
+        self.packCost = packCost
+        self.clearsCost = clearsCost
+        self.removes = removes
+    }
+
+    /// Returns the entry that the edit names among those of its item; a first code completes an item that had none.
+    package func target(in listed: [SupplierItem]) -> SupplierItem? {
+        guard let entry else { return listed.first }
+        if !removes, listed.map(\.code) == [""] { return listed.first }
+        return listed.first { $0.code.sameBytes(as: entry) }
+    }
+
+    /// Returns an entry with the edit's fields.
+    package func applied(to old: SupplierItem) -> SupplierItem {
+        var item = old
+        if let packSize, packSize != old.packSize {
+            (item.packSize, item.packUnit, item.packCost) = (packSize, "", old.cost(of: packSize))
+        }
+        item.code = code ?? entry ?? item.code
+        item.packUnit = packUnit ?? item.packUnit
+        item.packCost = packCost ?? (clearsCost ? nil : item.packCost)
+        return item
+    }
+}
