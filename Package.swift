@@ -61,7 +61,11 @@ let replication: [Target] = [
 
 /// The rules of the stock ledger, and its database.
 let ledger: [Target] = [
-    module("Invoices", in: "Sources/Ledger", imports: ["JSON", "Ledger", "LedgerAPI", "NFe"]),
+    module(
+        "Invoices",
+        in: "Sources/Ledger",
+        imports: ["JSON", "Ledger", "LedgerAPI", "NFe", "Shapes"]
+    ),
     module("Ledger", in: "Sources/Ledger", imports: ["Barcodes", "Bytes"]),
     module(
         "LedgerDatabase",
@@ -173,8 +177,8 @@ let node: [Target] = [
         "ChangeFeed",
         in: "Sources/Node",
         imports: [
-            "HTTPCommon", "HTTPSupport", "JournalFeed", "Ledger", "LedgerAPI", "LedgerQueries",
-            "NetSupport", "NodeInterface", .logging, .nioCore,
+            "HTTPCommon", "HTTPSupport", "JSON", "JournalFeed", "Ledger", "LedgerAPI",
+            "LedgerQueries", "NetSupport", "NodeInterface", .logging, .nioCore,
         ]
     ),
     module(

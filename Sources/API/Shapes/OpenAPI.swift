@@ -89,7 +89,3 @@ package enum OpenAPI {
     package static let purchaseOrderNumber: JSONValue = string + ["pattern": "^PO[1-9][0-9]*$"]
     package static let optionalText: JSONValue = ["type": ["string", "null"]]
 }
-
-extension JSONValue {
-    package static func += (left: inout JSONValue, right: JSONValue) { left = left + right }
-}

@@ -1,6 +1,7 @@
 import AgentCore
 import HTTPCommon
 import HTTPSupport
+import JSON
 import Ledger
 import LedgerAPI
 import NIOCore
@@ -166,9 +167,7 @@ extension AgentUnavailability {
             )
         case .frozen(let frozen):
             var problem = HTTPProblem(.storeFrozen, detail: frozen.text)
-            problem.members = [
-                HTTPProblem.Member(name: "state", value: .text(reason ?? "STORE_FROZEN"))
-            ]
+            problem.members = ["state": .text(reason ?? "STORE_FROZEN")]
             return problem
         case .outboxFull: return HTTPProblem(.outboxFull)
         case .diskFull(let place):

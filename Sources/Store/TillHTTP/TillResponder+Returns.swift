@@ -1,6 +1,7 @@
 import AgentCore
 import HTTPCommon
 import HTTPSupport
+import JSON
 import Ledger
 import LedgerAPI
 import NIOCore
@@ -20,9 +21,7 @@ extension TillResponder {
                     ? "no sale or order has the number \(number)"
                     : "this store has no record of sale \(number), and can't ask the ledger now"
             )
-            problem.members = [
-                HTTPProblem.Member(name: "checked", value: .text(isChecked ? "LEDGER" : "STORE"))
-            ]
+            problem.members = ["checked": .text(isChecked ? "LEDGER" : "STORE")]
             throw problem
         }
     }

@@ -2,6 +2,7 @@ import Access
 import AgentCore
 import HTTPCommon
 import HTTPSupport
+import JSON
 import Ledger
 import LedgerAPI
 import NIOCore
@@ -147,12 +148,7 @@ final class TillResponder: HTTPResponder {
         var problem = HTTPProblem(refusal.measured { measures[$0] })
         guard case .insufficientStock = refusal else { return problem }
         let since = try await agent.status().cutOffSince
-        problem.members.append(
-            HTTPProblem.Member(
-                name: "cutOffSince",
-                value: since.map { .text($0.rfc3339) } ?? .unknown
-            )
-        )
+        problem.members += ["cutOffSince": .text(since?.rfc3339)]
         return problem
     }
 

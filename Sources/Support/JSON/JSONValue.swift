@@ -151,4 +151,6 @@ extension JSONValue: ExpressibleByStringLiteral, ExpressibleByIntegerLiteral,
         }
         return .object(first + second)
     }
+
+    package static func += (left: inout JSONValue, right: JSONValue) { left = left + right }
 }

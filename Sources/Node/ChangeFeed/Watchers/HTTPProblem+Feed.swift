@@ -1,4 +1,5 @@
 import HTTPCommon
+import JSON
 import Ledger
 import LedgerAPI
 
@@ -17,9 +18,9 @@ extension HTTPProblem {
             detail: "the oldest cursor that can be served is \(progress.floor.rawValue); \(how)"
         )
         problem.members = [
-            Member(name: "oldest", value: .number(progress.floor.rawValue)),
-            Member(name: "position", value: .number(progress.position.rawValue)),
-            Member(name: "snapshot", value: .text(beginsWithState ? "/v1/changes" : "/v1/items")),
+            "oldest": .number(progress.floor.rawValue),
+            "position": .number(progress.position.rawValue),
+            "snapshot": .text(beginsWithState ? "/v1/changes" : "/v1/items"),
         ]
         return problem
     }

@@ -1,13 +1,15 @@
 package import Carts
+import JSON
 package import Ledger
 package import LedgerAPI
+package import Shapes
 
 /// Converts the ledger's errors to HTTP problems, with the same reasons, details and messages as gRPC.
 extension HTTPProblem {
     package init(_ refusal: Refusal) {
         self.init(LedgerAPI.Problem(refusal))
         if case .priceChanged(_, let current) = refusal {
-            members.append(Member(name: "prices", value: .list(current.map(Self.price))))
+            members += ["prices": .array(current.map { LinePrice.shape.json($0, .http) })]
         }
     }
 
@@ -23,7 +25,7 @@ extension HTTPProblem {
         case .holdExists: self.init(.reservationExists)
         case .tooManyHolds(let advice, let sku):
             self.init(.tooManyHolds, detail: advice)
-            if let sku { members = [Member(name: "sku", value: .text(sku.text))] }
+            if let sku { members = ["sku": .string(sku.text)] }
         case .unreadable(let failure): self = .unreadable(failure)
         }
     }
@@ -35,22 +37,16 @@ extension HTTPProblem {
             detail: problem.violations.isEmpty ? problem.message : Self.text(problem.violations)
         )
         if !problem.violations.isEmpty {
-            let violations = problem.violations.map { violation in
-                [
-                    Member(name: "field", value: .text(Self.member(violation.field))),
-                    Member(name: "description", value: .text(violation.description)),
-                ]
+            let violations: [JSONValue] = problem.violations.map {
+                ["field": .string(Self.member($0.field)), "description": .string($0.description)]
             }
-            members.append(Member(name: "violations", value: .list(violations)))
+            members += ["violations": .array(violations)]
         }
         if let shortages = problem.detail.flatMap(Self.shortages) {
-            let lines = shortages.map { Self.line($0) + Self.members(of: $0.measure) }
-            members.append(Member(name: "lines", value: .list(lines)))
+            members += ["lines": .array(shortages.map { Shortage.shape.json($0, .http) })]
         }
         for (name, shown) in Self.facts {
-            if let value = problem.metadata[name] {
-                members.append(Member(name: shown, value: .text(value)))
-            }
+            if let value = problem.metadata[name] { members += [shown: .string(value)] }
         }
     }
 
@@ -62,40 +58,6 @@ extension HTTPProblem {
             shortages
         default: nil
         }
-    }
-
-    private static func line(_ shortage: Shortage) -> [Member] {
-        [
-            Member(name: "sku", value: .text(shortage.sku.text)),
-            Member(
-                name: "location",
-                value: shortage.location.map { .text($0.text) } ?? .unknown
-            ),
-            Member(name: "requested", value: .number(UInt64(max(shortage.requested, 0)))),
-            Member(name: "available", value: .number(UInt64(max(shortage.available, 0)))),
-        ]
-            + (shortage.unreachable > 0
-                ? [Member(name: "unreachable", value: .number(UInt64(shortage.unreachable)))] : [])
-    }
-
-    private static func members(of measure: Measure) -> [Member] {
-        guard measure.isMeasured else { return [] }
-        return [
-            Member(name: "unit", value: .text(measure.unit)),
-            Member(name: "decimals", value: .number(UInt64(measure.decimals))),
-        ]
-    }
-
-    private static func price(_ line: LinePrice) -> [Member] {
-        [
-            Member(name: "sku", value: .text(line.sku.text)),
-            Member(name: "location", value: .text(line.location.text)),
-            Member(
-                name: "amount",
-                value: line.price.map { .number(UInt64(clamping: $0.amount)) } ?? .unknown
-            ),
-            Member(name: "currency", value: line.price.map { .text($0.currency) } ?? .unknown),
-        ]
     }
 
     private static func text(_ violations: [FieldViolation]) -> String {
@@ -125,5 +87,28 @@ extension HTTPProblem {
             path.hasPrefix(expected) ? "expectedPrices" + path.dropFirst(expected.count) : path
         let suffix = ".location_id"
         return path.hasSuffix(suffix) ? path.dropLast(suffix.count) + ".location" : path
+    }
+}
+
+extension Shortage {
+    package static let shape = Shape<Self>(measure: \.measure) {
+        Property("sku", .identifier) { $0.sku }
+        Property("location", .optional(.identifier)) { $0.location }
+        Property("requested", .quantity) { max($0.requested, 0) }
+        Property("available", .quantity) { max($0.available, 0) }
+        Property("unreachable", .ifAny(.steps(["type": "integer", "minimum": 1]))) {
+            $0.unreachable > 0 ? $0.unreachable : nil
+        }
+        .about("Further units that are allotted to a store that can't be reached.")
+        Property.measure
+    }
+}
+
+extension LinePrice {
+    package static let shape = Shape<Self> {
+        Property("sku", .identifier) { $0.sku }
+        Property("location", .identifier) { $0.location }
+        Property("amount", .optional(.number)) { $0.price.map { UInt64(clamping: $0.amount) } }
+        Property("currency", .optional(.text)) { $0.price?.currency }
     }
 }

@@ -64,19 +64,6 @@ extension OpenAPI {
         ),
     ]
 
-    /// The schema of a line that lacks stock, with its requested and available quantities.
-    static let shortage = closed(
-        [
-            "sku": ref("SKU"), "location": optionalText, "requested": ref("Quantity"),
-            "available": ref("Quantity"),
-            "unreachable": [
-                "type": "integer", "minimum": 1,
-                "description": "Further units that are allotted to a store that can't be reached.",
-            ],
-        ],
-        optional: ["unreachable"]
-    )
-
     private static let uuid: JSONValue = [
         "type": "string", "format": "uuid", "description": "A UUID in lower case.",
     ]

@@ -1,4 +1,6 @@
+import HTTPCommon
 import JSON
+import Ledger
 import LedgerAPI
 import NodeRoutes
 import Shapes
@@ -84,15 +86,11 @@ extension OpenAPI {
                     ]),
                 ],
                 "lines": [
-                    "type": "array", "items": shortage,
+                    "type": "array", "items": Shortage.shape.schema,
                     "description": "With INSUFFICIENT_STOCK: the lines that lack stock.",
                 ],
                 "prices": [
-                    "type": "array",
-                    "items": closed([
-                        "sku": ref("SKU"), "location": ref("Identifier"),
-                        "amount": ["type": ["integer", "null"]], "currency": optionalText,
-                    ]),
+                    "type": "array", "items": LinePrice.shape.schema,
                     "description":
                         "With PRICE_CHANGED: the current prices of the lines that differ.",
                 ],
@@ -112,18 +110,7 @@ extension OpenAPI {
             ]
         ),
         "Liveness": closed(["live": ["type": "boolean"]]),
-        "Health": closed([
-            "ready": ["type": "boolean"],
-            "node": ["type": "string"],
-            "role": oneOf(["leader", "follower", "candidate", "learner"]),
-            "term": ["type": "integer"],
-            "leader": optionalText,
-            "commit": ["type": "integer"],
-            "applied": ["type": "integer"],
-            "stored": ["type": "integer"],
-            "stalenessMs": ["type": ["integer", "null"]],
-            "writeRefusal": optionalText,
-        ]),
+        "Health": HealthReport.shape.schema,
         "Description": ["type": "object"],
     ]
 }

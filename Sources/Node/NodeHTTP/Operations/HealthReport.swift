@@ -1,64 +1,39 @@
 import HTTPCommon
-import HTTPSupport
+import JSON
 import Ledger
 import NIOCore
 import NodeInterface
 import Raft
+import Shapes
 
 /// The node's status as a health probe receives it, in text or JSON.
 struct HealthReport {
-    private let members: [(name: String, value: Value)]
+    private let value: JSONValue
 
-    private enum Value {
-        case text(String?)
-        case number(UInt64?)
-        case bool(Bool)
+    static let shape = Shape<NodeStatus> {
+        Property("ready", .flag) { $0.isReady }
+        Property("node", .text) { $0.id.name }
+        Property("role", .word(["leader", "follower", "candidate", "learner"])) { $0.role.rawValue }
+        Property("term", .number) { $0.term }
+        Property("leader", .optional(.text)) { $0.leader?.name }
+        Property("commit", .number) { $0.commit.rawValue }
+        Property("applied", .number) { $0.applied.rawValue }
+        Property("stored", .number) { $0.stored.rawValue }
+        Property("stalenessMs", .optional(.number)) { $0.staleness?.millisecondsRoundedUp }
+        Property("writeRefusal", .optional(.text)) { $0.writeRefusal }
     }
 
-    init(_ status: NodeStatus) {
-        members = [
-            ("ready", .bool(status.isReady)),
-            ("node", .text(status.id.name)),
-            ("role", .text(status.role.rawValue)),
-            ("term", .number(status.term)),
-            ("leader", .text(status.leader?.name)),
-            ("commit", .number(status.commit.rawValue)),
-            ("applied", .number(status.applied.rawValue)),
-            ("stored", .number(status.stored.rawValue)),
-            ("stalenessMs", .number(status.staleness?.millisecondsRoundedUp)),
-            ("writeRefusal", .text(status.writeRefusal)),
-        ]
-    }
+    init(_ status: NodeStatus) { value = Self.shape.json(status, .http) }
 
-    var json: ByteBuffer {
-        var buffer = ByteBuffer()
-        for (index, member) in members.enumerated() {
-            buffer.writeStaticString(index == 0 ? "{" : ",")
-            buffer.writeJSONString(member.name)
-            buffer.writeStaticString(":")
-            switch member.value {
-            case .text(let text?): buffer.writeJSONString(text)
-            case .number(let number?): buffer.writeDecimal(number)
-            case .bool(let bool): buffer.writeJSONBool(bool)
-            case .text(nil), .number(nil): buffer.writeStaticString("null")
-            }
-        }
-        buffer.writeStaticString("}\n")
-        return buffer
-    }
+    var json: ByteBuffer { ByteBuffer(bytes: value.bytes + "\n".utf8) }
 
     /// The text form: `ok`, then one `name: value` line for each field.
     var text: ByteBuffer {
-        var buffer = ByteBuffer(staticString: "ok\n")
-        for member in members {
-            let value =
-                switch member.value {
-                case .text(let text): text ?? "none"
-                case .number(let number): number.map { "\($0)" } ?? "unknown"
-                case .bool(let bool): "\(bool)"
-                }
-            buffer.writeString("\(member.name): \(value)\n")
+        let lines = value.members.map { member in
+            let missing = Self.shape[member.name].isNumber ? "unknown" : "none"
+            let text = member.value == .null ? missing : member.value.text ?? member.value.rendered
+            return "\(member.name): \(text)\n"
         }
-        return buffer
+        return ByteBuffer(string: "ok\n" + lines.joined())
     }
 }

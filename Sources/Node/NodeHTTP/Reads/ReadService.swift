@@ -1,5 +1,6 @@
 import HTTPCommon
 import HTTPSupport
+import JSON
 import Ledger
 import LedgerAPI
 import NIOCore
@@ -183,18 +184,11 @@ final class ReadService: Sendable {
         switch failure {
         case .tooStale(let staleness):
             problem = HTTPProblem(.stale)
-            problem.members = [
-                HTTPProblem.Member(
-                    name: "stalenessMs",
-                    value: staleness.map { .number($0.millisecondsRoundedUp) } ?? .unknown
-                )
-            ]
+            problem.members = ["stalenessMs": .number(staleness?.millisecondsRoundedUp)]
             stamp.staleness = staleness
         case .sessionAhead(let applied):
             problem = HTTPProblem(.sessionAhead)
-            problem.members = [
-                HTTPProblem.Member(name: "position", value: .number(applied.rawValue))
-            ]
+            problem.members = ["position": .number(applied.rawValue)]
         case .noQuorum: problem = HTTPProblem(.noQuorum)
         case .volumeMissing: problem = HTTPProblem(.volumeMissing)
         case .notReady: problem = HTTPProblem(.notReady)

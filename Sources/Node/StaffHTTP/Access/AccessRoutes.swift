@@ -144,11 +144,7 @@ extension OpenAPI {
     static let access: JSONValue = [
         "AccessList": grants.schema, "GrantRequest": RequestBody.grant.schema,
         "RevocationRequest": RequestBody.revocation.schema,
-        "AuditEntry": closed([
-            "position": ["type": "integer", "format": "int64"], "time": ref("Time"),
-            "kind": ["type": "string"], "actor": ["type": "string"], "subject": optionalText,
-            "reason": optionalText, "refused": ["type": "boolean"],
-        ]),
+        "AuditEntry": AuditTrail.shape.schema,
         "AuditList": page("entries", of: "AuditEntry"),
     ]
 }

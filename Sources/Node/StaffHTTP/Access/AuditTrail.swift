@@ -8,6 +8,7 @@ import LedgerQueries
 import NIOCore
 import NodeInterface
 import NodeRoutes
+import Shapes
 
 /// Lists the journal's rows as an audit trail: who changed what, and when.
 struct AuditTrail: Sendable {
@@ -18,9 +19,18 @@ struct AuditTrail: Sendable {
         .recallAllotment, .returnAllotment, .disconnectStore, .reopen,
     ]
 
-    private static let columns = [
-        "position", "time", "kind", "actor", "subject", "reason", "refused",
-    ]
+    /// A journal row with the name of the caller who made it.
+    typealias Entry = (row: JournalRow, actor: String, subject: String?)
+
+    static let shape = Shape<Entry> {
+        Property("position", .integer) { $0.row.position.rawValue }
+        Property("time", .time) { $0.row.logTime }
+        Property("kind", .text) { $0.row.kind.word }
+        Property("actor", .text) { $0.actor }
+        Property("subject", .optional(.text)) { $0.subject }
+        Property("reason", .optional(.identifier)) { $0.row.reason }
+        Property("refused", .flag) { $0.row.outcome?.isRefusal ?? false }
+    }
 
     private let call: StaffCall
     private let actor: Ledger.Actor?
@@ -48,17 +58,16 @@ struct AuditTrail: Sendable {
         let wantsCSV = try call.wantsCSV
         let first = try await page(query.pageToken, minPosition: try await call.minPosition())
         guard wantsCSV else {
-            return .json(["entries": .array(first.entries), "nextPageToken": .text(first.next)])
+            let entries = first.entries.map { Self.shape.json($0, .http) }
+            return .json(["entries": .array(entries), "nextPageToken": .text(first.next)])
         }
         return call.csv(named: "audit.csv") { send in
             var bytes = CSVRecord.byteOrderMark
-            CSVRecord.append(Self.columns, to: &bytes)
+            CSVRecord.append(Self.shape.headings, to: &bytes)
             var current = first
             while true {
                 for entry in current.entries {
-                    let cells = Self.columns.map { entry[$0] ?? .null }
-                        .map { $0 == .null ? "" : $0.text.map(FormulaGuard.cell) ?? $0.rendered }
-                    CSVRecord.append(cells, to: &bytes)
+                    CSVRecord.append(Self.shape.cells(entry, .http), to: &bytes)
                 }
                 if !bytes.isEmpty { try await send(ByteBuffer(bytes: bytes)) }
                 guard let token = current.next else { return }
@@ -72,7 +81,7 @@ struct AuditTrail: Sendable {
     private func page(
         _ token: String?,
         minPosition: Position? = nil
-    ) async throws(HTTPProblem) -> (entries: [JSONValue], next: String?) {
+    ) async throws(HTTPProblem) -> (entries: [Entry], next: String?) {
         var query = query
         query.pageToken = token
         let queries = try call.queries
@@ -86,11 +95,11 @@ struct AuditTrail: Sendable {
             }
         }
         let page = try read.mapError(HTTPProblem.init).get().value
-        return (page.entries.compactMap(json), page.nextPageToken)
+        return (page.entries.compactMap(shown), page.nextPageToken)
     }
 
-    /// Returns an entry as JSON, or nil if the requested caller didn't make it.
-    private func json(_ entry: HistoryEntry) -> JSONValue? {
+    /// Returns an entry of the trail, or nil if the requested caller didn't make it.
+    private func shown(_ entry: HistoryEntry) -> Entry? {
         let row = entry.row
         let name: String
         switch row.cause {
@@ -101,11 +110,6 @@ struct AuditTrail: Sendable {
         // The journal has `caller/actor` if the caller named an actor of its own.
         if let actor, name != actor.text, !name.hasPrefix("\(actor)/") { return nil }
         let document = row.transfer?.id.text ?? row.reservation?.id.text ?? row.document?.text
-        return [
-            "position": .number(row.position.rawValue), "time": .string(row.logTime.rfc3339),
-            "kind": .string(row.kind.word), "actor": .string(name),
-            "subject": .text(document ?? row.offer?.sku.text ?? entry.movements.first?.sku.text),
-            "reason": .text(row.reason?.text), "refused": .bool(row.outcome?.isRefusal ?? false),
-        ]
+        return (row, name, document ?? row.offer?.sku.text ?? entry.movements.first?.sku.text)
     }
 }

@@ -31,7 +31,8 @@ extension StaffHandler {
             problems: invoiceProblems
         ).served { call throws(HTTPProblem) in
             switch try await call.reviewInvoice() {
-            case .success(let review): .json(["invoice": review.json, "refusal": .null])
+            case .success(let review):
+                .json(["invoice": InvoiceReview.shape.json(review, .http), "refusal": .null])
             case .failure(let error):
                 .json([
                     "invoice": .null,
@@ -108,10 +109,6 @@ extension StaffCall {
             "position": .number(answer.position.rawValue),
         ])
     }
-}
-
-extension InvoiceReview {
-    fileprivate var json: JSONValue { json { quantity, _ in .integer(quantity) } }
 }
 
 extension RequestBody<(xml: [UInt8], choices: InvoiceChoices)> {

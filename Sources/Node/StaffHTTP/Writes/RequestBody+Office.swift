@@ -92,7 +92,7 @@ extension HTTPProblem {
     /// Returns the problem with the index of the batch's write that caused it.
     func naming(write index: Int) -> HTTPProblem {
         var problem = self
-        problem.members.append(Member(name: "write", value: .number(UInt64(index))))
+        problem.members += ["write": .integer(Int64(index))]
         return problem
     }
 }

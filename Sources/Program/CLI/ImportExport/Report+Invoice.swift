@@ -3,6 +3,7 @@ import Invoices
 import JSON
 import Ledger
 import NFe
+import Shapes
 
 /// How far `estoque import invoice` got, by the names that its JSON shows.
 enum InvoiceOutcome: String {
@@ -32,7 +33,7 @@ extension Report {
             },
             .right("COST") { Table.Cell(Price(amount: $0.line.cost, currency: NFe.currency).text) }
         )
-        let json = review.json { $1.json($0) }
+        let json = review.json
         self.init(
             json: ["outcome": .string(outcome.rawValue), "invoice": json],
             tables: review.lines.isEmpty ? [] : [table],
