@@ -27,7 +27,9 @@ def pytest_collection_modifyitems(config, items):
 
 @pytest.fixture(scope="session")
 def program(pytestconfig):
-    return pathlib.Path(pytestconfig.getoption("program")).absolute()
+    """The executable. Its folder is resolved, because every build replaces the link .build/debug."""
+    path = pathlib.Path(pytestconfig.getoption("program"))
+    return path.parent.resolve() / path.name
 
 
 @pytest.fixture(scope="session")

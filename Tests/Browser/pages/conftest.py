@@ -5,25 +5,12 @@ import shutil
 import pytest
 from playwright.sync_api import sync_playwright
 
-from checks.conftest import cluster, shared_cluster  # noqa: F401
+from checks.conftest import cluster, cluster_of_file  # noqa: F401
 from checks.harness import missing
 from pages.shop import Shop
 
 # The whole browser draws a toolbar for each visitor, which takes more time than our pages do.
 BROWSERS = "chromium-headless-shell", "chromium", "chromium-browser", "google-chrome"
-
-# The files share one cluster, so their order matters. A file that is not listed runs last.
-ORDER = """
-    shelves carts language accessible operations description window offline stores ages till tillday signin imports orders faults
-    proxies shots deliveries tilltransfers tillstock tilltabs tillorders tillreturns twostores prices pickup wording manual deli
-    expected tillpurchases weights variants office_transfers office_orders office_conflicts office_desk office_products office_stock
-    office_morning office_buying office_costs office_purchasing_files office_reorder office_screens office_week office_frame
-    office_goods
-""".split()
-
-
-def pytest_collection_modifyitems(items):
-    items.sort(key=lambda item: ORDER.index(item.path.stem) if item.path.stem in ORDER else len(ORDER))
 
 
 @pytest.fixture(scope="session")

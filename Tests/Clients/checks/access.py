@@ -1,9 +1,11 @@
 """Who may do what: every method and route, by every role, at one's own place and at another's."""
 import contextlib
 import hashlib
+import http.client
 import json
 import queue
 import secrets
+import ssl
 import subprocess
 import types
 
@@ -348,28 +350,33 @@ def every_method_and_route_is_for_those_roles_alone(cluster):
                                 wrong.append((method, role, "own" if place is mine else "other", reason, expected))
             assert not wrong, wrong
 
-        trusted = ("--cacert", str(own.folders.directory / "till/authority.pem"), "-o", "/dev/null",
-                   "-w", "%{http_code}")
+        # The requests share a connection, because a thousand TLS handshakes take a debug build more than a minute.
+        trusted = ssl.create_default_context(cafile=own.folders.directory / "till/authority.pem")
+        connection = http.client.HTTPSConnection("127.0.0.1", follower.http_port, timeout=10, context=trusted)
+
+        def send(path, role=None, body=None):
+            headers = {"Authorization": f"Bearer {tokens[role]}"} if role else {}
+            if body:
+                headers |= {"Content-Type": "application/json", "Idempotency-Key": new_id()}
+            connection.request("POST" if body else "GET", path, body, headers)
+            response = connection.getresponse()
+            return response.status, response.read()
+
         wrong = []
         for route, allowed in ROUTES.items():
             for role in (None, *ROLES):
-                header = ("-H", f"Authorization: Bearer {tokens[role]}") if role else ()
-                code = int(fetch(follower, *trusted, *header, path=route.format(**vars(mine)))[1])
+                code, _ = send(route.format(**vars(mine)), role)
                 expected = 401 if role is None else None if role in allowed else 403
                 if (code if code in (401, 403) else None) != expected:
                     wrong.append((route, role, code, expected))
-        described = json.loads(fetch(follower, *trusted[:2], path="/openapi.json")[1])["paths"]
+        described = json.loads(send("/openapi.json")[1])["paths"]
         shops = {path for path, methods in described.items() if {"Shops", "Orders", "Back office"} & {*methods.get("post", {}).get("tags", ())}
                  and not path.startswith("/v1/imports")}
         assert len(shops) == len(WRITES), f"without a row, or without a route: {shops}, {set(WRITES)}"
         for route, (allowed, body) in WRITES.items():
             for role in (None, *ROLES):
                 for place in (mine, theirs):
-                    header = ("-H", f"Authorization: Bearer {tokens[role]}") if role else ()
-                    answer = json.loads(fetch(
-                        follower, *trusted[:2], *header, "-H", "Content-Type: application/json",
-                        "-H", f"Idempotency-Key: {new_id()}", "-d", json.dumps(body(place)),
-                        path=route.format(**vars(place)))[1])
+                    answer = json.loads(send(route.format(**vars(place)), role, json.dumps(body(place)))[1])
                     reason = answer.get("reason")
                     expected = "ROLE"
                     if role is None:
@@ -378,7 +385,8 @@ def every_method_and_route_is_for_those_roles_alone(cluster):
                         expected = "STORE_SCOPE" if role == "store" and place is theirs else None
                     if (reason if reason in ("UNAUTHENTICATED", "ROLE", "STORE_SCOPE") else None) != expected:
                         wrong.append((route, role, "own" if place is mine else "other", answer, expected))
-        wrong += [(path, code) for path in PUBLIC if (code := fetch(follower, *trusted, path=path)[1]) != "200"]
+        wrong += [(path, code) for path in PUBLIC if (code := send(path)[0]) != 200]
+        connection.close()
         assert not wrong, wrong
 
 

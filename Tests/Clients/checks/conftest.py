@@ -1,39 +1,52 @@
-"""The cluster that the checks share."""
+"""Gives each file a new cluster, which its checks share from top to bottom."""
+import contextlib
+import re
 import time
 
+import grpc
 import pytest
 
-from checks.cluster import NO_VISITOR_LIMITS, Cluster
-
-# The files share one cluster, so their order matters. A file that is not listed runs first.
-ORDER = """
-    commands backup workbooks shop_lists http_reads feed metrics archive customers stores measured measured_files exit_codes examples
-    refusals documents books malformed reads http_documents http_requests http_forms http_manners http_description containers manual
-    ports addresses tour documentation proxies calls sessions upgrades membership restores rewinding rot halts processes privacy
-    volumes old_orders disks rooms costs barcodes scans access tills counters cost_movements lists parity cost_access building runbooks
-    logs causes recalls security certificates production closed_by_default office_api visitors staff reports days payments returns
-    order_commands last_unit purchasing purchasing_files old_recipients invoices webhooks reordering feeds lengths hostile stalled
-    http_hostile faults ending
-""".split()
+from checks.harness import eventually
+from checks.lazy import LazyCluster
 
 
-def pytest_collection_modifyitems(items):
-    items.sort(key=lambda item: ORDER.index(item.path.stem) if item.path.stem in ORDER else -1)
-
-
-@pytest.fixture(scope="session")
-def shared_cluster(program, work):
-    cluster = Cluster(str(program), work, has_staff=True)
-    cluster.start(lambda node: NO_VISITOR_LIMITS)
+@pytest.fixture(scope="module")
+def cluster_of_file(request, program, work):
+    directory = work / request.path.stem
+    directory.mkdir()
+    cluster = LazyCluster(str(program), directory)
     yield cluster
-    assert cluster.end() == [0, 0, 0], "the nodes' exit codes after SIGTERM"
+    if cluster.is_started:
+        assert cluster.end() == [0, 0, 0], "the nodes' exit codes after SIGTERM"
 
 
 @pytest.fixture
-def cluster(shared_cluster, failure_logs):
+def cluster(cluster_of_file, failure_logs):
     """Three nodes, which must still run after the check."""
     began = time.strftime("%Y-%m-%dT%H:%M:%S", time.gmtime())
-    failure_logs["the nodes' logs"] = lambda: shared_cluster.logged_since(began)
-    yield shared_cluster
-    shared_cluster.resume_all()
-    shared_cluster.assert_healthy()
+    failure_logs["the nodes' logs"] = lambda: cluster_of_file.logged_since(began) if cluster_of_file.is_started else ""
+    yield cluster_of_file
+    if cluster_of_file.is_started:
+        cluster_of_file.resume_all()
+        cluster_of_file.assert_healthy()
+
+
+@pytest.fixture(scope="module", autouse=True)
+def balance(cluster_of_file):
+    """After a file's last check, all running nodes hold the same ledger, and no node has logged an error."""
+    yield
+    if not cluster_of_file.is_started:
+        return
+    first, *others = [node for node in cluster_of_file.nodes if node.process.poll() is None]
+
+    def take_digest():
+        # The last check may have left the nodes in an election.
+        with contextlib.suppress(grpc.RpcError):
+            return first.digest()
+
+    digest = eventually(take_digest, 30, "a digest of the ledger")
+    for node in others:
+        assert node.digest(digest.position) == digest, node.name
+    for node in cluster_of_file.nodes:
+        alarming = re.findall(r"^\S+ (?:critical|error) .*$|Fatal error.*", node.log, re.M)
+        assert not alarming, (node.name, alarming[:5])

@@ -1,6 +1,5 @@
-"""At the end, the balance: one ledger on every node, and nothing alarming in the logs."""
+"""A node is told to stop while it works."""
 import queue
-import re
 import signal
 import time
 
@@ -10,21 +9,6 @@ from checks.asking import line, stocked
 from checks.harness import check
 from checks.sessions import tagged
 from estoque.v1 import commands_pb2
-
-
-@check
-def all_nodes_hold_the_same_ledger_in_the_end(cluster):
-    leader = cluster.leader()
-    digest = leader.digest()
-    for node in cluster.nodes:
-        assert node.digest(digest.position) == digest, node.name
-
-
-@check
-def no_node_reports_an_error_of_its_own(cluster):
-    for node in cluster.nodes:
-        alarming = re.findall(r"^\S+ (?:critical|error) .*$|Fatal error.*", node.log, re.M)
-        assert not alarming, (node.name, alarming[:5])
 
 
 @check
