@@ -28,6 +28,7 @@ RULES = [
     (rf"{YEAR}-\d\d-\d\d[T ]\d\d:\d\d(:\d\d(\.\d+)?)?", zeros),
     (rf"{YEAR}-\d\d-\d\d", relative_date),
     (rf"{YEAR}-\d\d\b", zeros),
+    (r"(?<=\b7-\d{9}-)\w+-\w+", "x-x"),
     (r"(?<=lisbon-)\d{6}(?=-)", zeros),
     (r"\b[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}\b", letters),
     (r"\b([0-9a-f]{32}){1,2}\b(~\w+|-\d+-\d+-\w+)?", lambda match: re.sub(r"(?<=[-~])x+", "x", letters(match))),
@@ -47,14 +48,15 @@ RULES = [
     (r'(?<="counters":)\{.*?\d\}(?=[,}])', "{…}"),
     (r'(?<="counts":)\[[\d,]*\],"sumSeconds":[-\d.e]+', lambda match: re.sub(r"\d[-\d.e]*", "0", match[0])),
     (r'(?<="bytes":)\d{5,}', "0"),
-    numbers("stalenessMs takenAt uptimeMs clockAheadMs milliseconds linesPerSecond elapsedMs secondsOut"),
+    numbers("stalenessMs takenAt uptimeMs clockAheadMs milliseconds linesPerSecond elapsedMs secondsOut logFirst logFirstPosition"),
 ]
 # An agent sends heartbeats and adjusts its allotments at times of its own, which moves all these numbers.
 RULES_WITH_AGENT = [
     numbers("position version sequence acknowledged lastFact lastSequence facts factCount grants redials copies silentMs ageMs behindMs "
-            "allotted allottedUnits unitsAllotted guaranteed available"),
-    (r'(?<="conflict":")[\w-]+', "x"),
-    (r"^(?![{#]|data:|exit \d|\d{3} \w+/).*", lambda match: re.sub(r" +", " ", re.sub(r"-?\d+", "0", match[0]))),
+            "openedAt allotted allottedUnits unitsAllotted granted used guaranteed available availableOnline"),
+    (r'("(?:allotted|granted|used|available|availableOnline)":")-?[\d.]+', r"\g<1>0.000"),
+    (r'("used":[^,]+,"open":"?)[\d.]+', r"\g<1>0"),
+    (r"^(?![{#]|data:|exit \d|\d{3} \w+/).*", lambda match: re.sub(r" +", " ", re.sub(r"((?<= )-)?\d+", "0", match[0]))),
 ]
 
 

@@ -55,7 +55,7 @@ def record_mistakes(stage, servers):
 
 def verdict(status, text):
     # Whether a well-formed request is applied or refused depends on the requests before it.
-    if status in (200, 201, 404, 409):
+    if status in (200, 201, 404, 409, 422):
         return "well-formed"
     problem = json.loads(text)
     return f"{status} " + json.dumps({name: value for name, value in problem.items() if name not in ("type", "title", "status")},

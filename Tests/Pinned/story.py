@@ -152,7 +152,6 @@ def orders(s):
     s.settle()
     conflicts = s.http("staff", "/v1/conflicts")["conflicts"]
     s.http("staff", f"/v1/conflicts/{conflicts[0]['conflict']}/resolve", {"decision": "DISMISS", "reason": "restocked"}, status=409)
-    s.cli_write(f"conflict resolve {conflicts[1]['conflict']} --dismiss --reason restocked", code=1)
     s.http("staff", "/v1/customers:export", {"contact": "ana@example.com"})
     s.http("staff", "/v1/customers:export", {"order": "A-1"})
     s.cli("customer export --contact ana@example.com")
@@ -396,6 +395,11 @@ def till(s):
         s.http("staff", f"/v1/{path}")
     s.cli_reads(f"store status --http {s.address('till')}", "store list", "store show lisbon", "store allotments lisbon",
                 "store quarantine list", "history --sale sale-3")
+    post("returns", {"sale": "unknown", "lines": lines(tea=1)})
+    s.settle()
+    first, second = (one["conflict"] for one in s.peek("staff", "/v1/conflicts")["conflicts"] if one["kind"] == "UNMATCHED")
+    s.http("staff", f"/v1/conflicts/{first}/resolve", {"decision": "DISMISS", "reason": "checked"})
+    s.cli_write(f"conflict resolve {second} --dismiss --reason checked")
     s.cli_write("store settings lisbon --online-share 30")
 
 
@@ -408,7 +412,8 @@ def roles(s):
     s.agent.kill()
     s.agent.wait()
     s.cli_write("store recall lisbon tea=1")
-    s.run(f"store revoke lisbon tea --reason lost --yes --actor ana --request-id {s.key()} --output json")
+    s.run("store revoke lisbon tea --reason lost --yes --actor ana --output json")
+    s.run("store revoke lisbon ham --reason lost --yes --actor ana")
     s.http("staff", "/v1/access")
     token = json.loads(s.run("access grant ana --role admin --token --actor ana --output json"))["token"]
     s.token = token

@@ -8,10 +8,13 @@ import pathlib
 import re
 
 import pytest
+from checking import check
 from stage import Stage
 from story import CHAPTERS
 
 HERE = pathlib.Path(__file__).parent
+# The first check waits for the whole story, twice around midnight.
+pytestmark = pytest.mark.timeout(1800)
 
 ROUTES_LEFT_OUT = {
     "/": "a page",
@@ -34,9 +37,10 @@ def today():
     return datetime.datetime.now(datetime.UTC).date()
 
 
-def tell_story(folder):
+def tell_story(program, folder):
+    folder.mkdir()
     with contextlib.ExitStack() as stack:
-        stage = Stage(os.environ["PINNED_PROGRAM"], folder, stack)
+        stage = Stage(program, folder, stack)
         for chapter in CHAPTERS:
             stage.chapter(chapter.__name__)
             chapter(stage)
@@ -44,17 +48,17 @@ def tell_story(folder):
 
 
 @pytest.fixture(scope="session")
-def stage(tmp_path_factory):
+def stage(program, work):
     # Reports and receipts count by day, so a story that has crossed midnight is told again.
     began = today()
     try:
-        told = tell_story(tmp_path_factory.mktemp("story"))
+        told = tell_story(program, work / "story")
         if today() == began:
             return told
     except Exception:
         if today() == began:
             raise
-    return tell_story(tmp_path_factory.mktemp("story"))
+    return tell_story(program, work / "story-again")
 
 
 def compare(name, actual):
@@ -67,29 +71,34 @@ def compare(name, actual):
         pytest.fail("\n".join(list(difference)[:200]), pytrace=False)
 
 
-def test_each_step_ends_as_the_story_intends(stage):
+@check
+def each_step_ends_as_the_story_intends(stage):
     # A step that fails by mistake would pin an error in place of the answer that it is meant to show.
     assert not stage.surprises, "\n".join(stage.surprises)
 
 
+@check
 @pytest.mark.parametrize("chapter", [chapter.__name__ for chapter in CHAPTERS])
-def test_answers_are_unchanged(stage, chapter):
+def answers_are_unchanged(stage, chapter):
     compare(f"expected/{chapter}.txt", "\n".join(stage.chapters[chapter]))
 
 
-def test_both_addresses_serve_the_pinned_description(stage):
+@check
+def both_addresses_serve_the_pinned_description(stage):
     assert stage.descriptions["main"] == stage.descriptions["staff"]
     compare("openapi.json", json.dumps(stage.descriptions["staff"], indent=1, ensure_ascii=False) + "\n")
 
 
-def test_story_uses_every_route(stage):
+@check
+def the_story_uses_every_route(stage):
     used = [f"{request.method} {request.route}" for request in stage.requests if request.server != "till"]
     routes = [f"{method.upper()} {path}" for path, methods in stage.descriptions["staff"]["paths"].items() for method in methods
               if path not in ROUTES_LEFT_OUT]
     assert [route for route in routes if not any(re.fullmatch(re.sub(r"\{\w+\}", "[^/]+", route), one) for one in used)] == []
 
 
-def test_story_uses_every_command_that_prints_json(stage):
+@check
+def the_story_uses_every_command_that_prints_json(stage):
     left_out = {name for names in COMMANDS_LEFT_OUT.values() for name in names}
     used = [command for command in stage.commands if command.endswith("--output json")]
     unused = {name for name, arguments in stage.arguments.items()
