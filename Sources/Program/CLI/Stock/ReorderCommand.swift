@@ -2,6 +2,7 @@ import ArgumentParser
 import CLIArguments
 import CLIOutput
 import CSVText
+import ImportExport
 import JSON
 import Ledger
 import LedgerAPI
@@ -194,50 +195,24 @@ struct ReorderDraft: AsyncParsableCommand {
             """
     )
 
-    private struct Route: Hashable {
-        enum Source: Hashable {
-            case location(LocationID)
-            case supplier(SupplierID)
-        }
-
-        let source: Source
-        let to: LocationID
-    }
-
     @OptionGroup var options: ReorderOptions
     @OptionGroup var author: ActorOption
 
     func run() async throws {
         var drafts: [(name: String, from: String, to: LocationID, lines: Int)] = []
-        var withoutSupplier = 0
+        var needed = ReorderDrafts()
         try await options.connection.withClient(actor: author.resolved) { client in
-            var routes: [Route] = []
-            var lines: [Route: [ItemLine]] = [:]
-            func add(_ quantity: Quantity, of row: ReorderSuggestion, from source: Route.Source) {
-                let route = Route(source: source, to: row.location)
-                if lines[route] == nil { routes.append(route) }
-                lines[route, default: []].append(ItemLine(sku: row.sku, quantity: quantity))
-            }
             try await options.forEachPage(.needed, from: client) { page in
-                for row in page {
-                    for part in row.transfers {
-                        add(part.quantity, of: row, from: .location(part.from))
-                    }
-                    guard row.purchase > 0 else { continue }
-                    if let supplier = row.supplier {
-                        add(row.purchase, of: row, from: .supplier(supplier))
-                    } else {
-                        withoutSupplier += 1
-                    }
-                }
+                for row in page { needed.add(row) }
             }
-            for route in routes {
-                for part in lines[route, default: []].commandParts {
+            for (route, lines) in needed.lines.all {
+                for part in lines.commandParts {
                     let (name, from) = try await create(route, part, with: client)
                     drafts.append((name, from, route.to, part.count))
                 }
             }
         }
+        let withoutSupplier = needed.withoutSupplier
         let json: [JSONValue] = drafts.map {
             [
                 "draft": .string($0.name), "from": .string($0.from), "to": .string($0.to.text),
@@ -261,7 +236,7 @@ struct ReorderDraft: AsyncParsableCommand {
     }
 
     private func create(
-        _ route: Route,
+        _ route: ReorderDrafts.Route,
         _ lines: [ItemLine],
         with client: EstoqueClient
     ) async throws -> (name: String, from: String) {

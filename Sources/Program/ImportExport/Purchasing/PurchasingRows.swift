@@ -92,11 +92,13 @@ extension ImportEntry {
 }
 
 /// Groups values by a key, in the order in which the keys first occur.
-struct Groups<Key: Hashable, Value> {
-    private(set) var all: [(key: Key, values: [Value])] = []
+package struct Groups<Key: Hashable, Value> {
+    package private(set) var all: [(key: Key, values: [Value])] = []
     private var indexes: [Key: Int] = [:]
 
-    mutating func add(_ value: Value, to key: Key) {
+    package init() {}
+
+    package mutating func add(_ value: Value, to key: Key) {
         if let index = indexes[key] { return all[index].values.append(value) }
         indexes[key] = all.count
         all.append((key, [value]))
