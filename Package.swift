@@ -10,8 +10,9 @@ let support: [Target] = [
     module("Bytes", in: "Sources/Support"),
     module("CSVText", in: "Sources/Support"),
     module("JSON", in: "Sources/Support"),
-    module("NFe", in: "Sources/Support", imports: ["CExpat"]),
+    module("NFe", in: "Sources/Support", imports: ["XML"]),
     module("Threads", in: "Sources/Support", imports: ["CLinux"]),
+    module("XML", in: "Sources/Support", imports: ["CExpat"]),
     module(
         "SQLiteSupport",
         in: "Sources/Support",
@@ -243,7 +244,7 @@ let program: [Target] = [
     module(
         "Tabular",
         in: "Sources/Program",
-        imports: ["CArchive", "CSVText", "CZlib", "ProcessSupport", "Threads", .system]
+        imports: ["CArchive", "CSVText", "CZlib", "ProcessSupport", "Threads", "XML", .system]
     ),
     module(
         "CLIOutput",

@@ -1,33 +1,25 @@
-package import Foundation
+import CProgram
+import Foundation
 import Synchronization
+import SystemPackage
 
 /// A child process that this process starts, monitors, signals and reaps.
 ///
 /// The child's standard input is a pipe from the parent. However the parent dies, the pipe closes and the child notices
 /// (see ``ParentWatch``). The child has its own process group, so Ctrl-C on the terminal reaches only the parent.
+///
+/// Foundation's `Process` can't replace this class. Its children inherit the blocked signals of Swift's threads, so
+/// that SIGTERM doesn't stop them, and it notices an exit only after all grandchildren have exited too.
 package final class ChildProcess: Sendable {
     /// The child's process id, which can't be reused until the child has been reaped.
-    package let pid: pid_t
-    private let state: Mutex<State>
+    package let pid: Int32
+    private let pipe: FileDescriptor
+    /// The status from `waitpid` once the child has been reaped, after which its id may belong to another process.
+    private let status = Mutex<Int32?>(nil)
 
-    private struct State {
-        var pipe: Int32
-        /// The status from `waitpid` once the child has been reaped.
-        ///
-        /// After that, its id may belong to another process.
-        var exitStatus: Int32?
-    }
+    private init(pid: pid_t, pipe: FileDescriptor) { (self.pid, self.pipe) = (pid, pipe) }
 
-    private init(pid: pid_t, pipe: Int32) {
-        self.pid = pid
-        state = Mutex(State(pipe: pipe))
-    }
-
-    deinit {
-        state.withLock { state in
-            if state.pipe >= 0 { close(state.pipe) }
-        }
-    }
+    deinit { try? pipe.close() }
 
     /// Starts a program.
     ///
@@ -40,76 +32,62 @@ package final class ChildProcess: Sendable {
         output: String,
         errors: String? = nil
     ) throws -> ChildProcess {
-        var ends: [Int32] = [-1, -1]
-        guard pipe(&ends) == 0 else {
-            throw CommandFailure("could not create a pipe: \(String(cString: strerror(errno)))")
+        let (input, pipe) = try FileDescriptor.pipe()
+        defer { try? input.close() }
+        var files = posix_spawn_file_actions_t()
+        posix_spawn_file_actions_init(&files)
+        defer { posix_spawn_file_actions_destroy(&files) }
+        posix_spawn_file_actions_adddup2(&files, input.rawValue, STDIN_FILENO)
+        for (descriptor, path) in [(STDOUT_FILENO, output), (STDERR_FILENO, errors ?? output)] {
+            let mode = O_WRONLY | O_CREAT | O_APPEND
+            posix_spawn_file_actions_addopen(&files, descriptor, path, mode, 0o644)
         }
-        markOpenFilesCloseOnExec()
-        var spawn = SpawnSettings(input: ends[0], output: output, errors: errors)
-        defer {
-            close(ends[0])
-            spawn.destroy()
-        }
+        // Otherwise a child would hold another child's pipe or a listening port open after this process has closed it.
+        estoque_inherit_no_files(&files)
+        var attributes = ownGroupAndDefaultSignals()
+        defer { posix_spawnattr_destroy(&attributes) }
+        let words = ([executable] + arguments).map { strdup($0) } + [nil]
+        let variables = environment.map { strdup("\($0.key)=\($0.value)") } + [nil]
+        defer { for text in words + variables { free(text) } }
         var pid: pid_t = 0
-        let variables = environment.sorted { $0.key < $1.key }.map { "\($0.key)=\($0.value)" }
-        let error = withCStrings([executable] + arguments) { arguments in
-            withCStrings(variables) { variables in
-                posix_spawn(
-                    &pid,
-                    executable,
-                    &spawn.actions,
-                    &spawn.attributes,
-                    arguments,
-                    variables
-                )
-            }
-        }
+        let error = posix_spawn(&pid, executable, &files, &attributes, words, variables)
         guard error == 0 else {
-            close(ends[1])
-            throw CommandFailure("can't start \(executable): \(String(cString: strerror(error)))")
+            try? pipe.close()
+            throw CommandFailure("can't start \(executable): \(Errno(rawValue: error))")
         }
-        return ChildProcess(pid: pid, pipe: ends[1])
+        return ChildProcess(pid: pid, pipe: pipe)
     }
 
-    /// Keeps children from inheriting this process's descriptors.
-    ///
-    /// Otherwise a child would hold another child's pipe or a listening port open after this process has closed it.
-    private static func markOpenFilesCloseOnExec() {
-        let names = (try? FileManager.default.contentsOfDirectory(atPath: "/proc/self/fd")) ?? []
-        for file in names.compactMap({ Int32($0) }) where file > STDERR_FILENO {
-            _ = fcntl(file, F_SETFD, FD_CLOEXEC)
-        }
+    private static func ownGroupAndDefaultSignals() -> posix_spawnattr_t {
+        var attributes = posix_spawnattr_t()
+        posix_spawnattr_init(&attributes)
+        var signals = sigset_t()
+        sigemptyset(&signals)
+        posix_spawnattr_setsigmask(&attributes, &signals)
+        for signal in [SIGINT, SIGTERM, SIGPIPE, SIGHUP] { sigaddset(&signals, signal) }
+        posix_spawnattr_setsigdefault(&attributes, &signals)
+        let flags = POSIX_SPAWN_SETPGROUP | POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF
+        posix_spawnattr_setflags(&attributes, Int16(flags))
+        return attributes
     }
 
-    /// Whether the child is still running.
-    ///
-    /// Reading this reaps a child that has exited.
-    package var isRunning: Bool {
-        state.withLock { state in
-            if state.exitStatus != nil { return false }
-            var status: Int32 = 0
-            guard waitpid(pid, &status, WNOHANG) != 0 else { return true }
-            state.exitStatus = status
-            return false
-        }
-    }
+    package var isRunning: Bool { exitCode == nil }
 
     /// The child's exit code, or 128 plus the number of the signal that killed it.
     ///
-    /// It is nil while the child runs.
+    /// It is nil while the child runs. Reading this reaps a child that has exited.
     package var exitCode: Int32? {
-        guard !isRunning, let status = state.withLock({ $0.exitStatus }) else { return nil }
-        // In the layout of wait(2), the low seven bits are the signal, and the next byte is the exit code.
-        let signal = status & 0x7F
-        return signal == 0 ? status >> 8 & 0xFF : 128 + signal
+        status.withLock { status in
+            var found: Int32 = 0
+            if status == nil, waitpid(pid, &found, WNOHANG) != 0 { status = found }
+            // In the layout of wait(2), the low seven bits are the signal, and the next byte is the exit code.
+            return status.map { $0 & 0x7F == 0 ? $0 >> 8 & 0xFF : 128 + $0 & 0x7F }
+        }
     }
 
     /// Sends a signal to the child, unless it has been reaped.
     package func send(_ signal: Int32) {
-        state.withLock { state in
-            // The child isn't reaped yet, so its id can't belong to another process.
-            if state.exitStatus == nil { _ = Foundation.kill(pid, signal) }
-        }
+        status.withLock { if $0 == nil { _ = kill(pid, signal) } }
     }
 
     /// Waits for the child to exit.
@@ -132,47 +110,4 @@ package final class ChildProcess: Sendable {
         send(SIGKILL)
         _ = await waitForExit(within: .seconds(5))
     }
-}
-
-/// The `posix_spawn` settings for a child: its input pipe, output files, own process group and default signal handling.
-private struct SpawnSettings {
-    var actions = posix_spawn_file_actions_t()
-    var attributes = posix_spawnattr_t()
-
-    init(input: Int32, output: String, errors: String?) {
-        posix_spawn_file_actions_init(&actions)
-        posix_spawn_file_actions_adddup2(&actions, input, STDIN_FILENO)
-        let mode = O_WRONLY | O_CREAT | O_APPEND
-        posix_spawn_file_actions_addopen(&actions, STDOUT_FILENO, output, mode, 0o644)
-        if let errors {
-            posix_spawn_file_actions_addopen(&actions, STDERR_FILENO, errors, mode, 0o644)
-        } else {
-            posix_spawn_file_actions_adddup2(&actions, STDOUT_FILENO, STDERR_FILENO)
-        }
-        posix_spawnattr_init(&attributes)
-        var signals = sigset_t()
-        sigemptyset(&signals)
-        posix_spawnattr_setsigmask(&attributes, &signals)
-        for signal in [SIGINT, SIGTERM, SIGPIPE, SIGHUP] { sigaddset(&signals, signal) }
-        posix_spawnattr_setsigdefault(&attributes, &signals)
-        posix_spawnattr_setpgroup(&attributes, 0)
-        let flags = POSIX_SPAWN_SETPGROUP | POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF
-        posix_spawnattr_setflags(&attributes, Int16(flags))
-    }
-
-    mutating func destroy() {
-        posix_spawn_file_actions_destroy(&actions)
-        posix_spawnattr_destroy(&attributes)
-    }
-}
-
-/// Calls `body` with the strings as a null-terminated array of C strings.
-private func withCStrings<Result>(
-    _ texts: [String],
-    _ body: ([UnsafeMutablePointer<CChar>?]) -> Result
-) -> Result {
-    var pointers: [UnsafeMutablePointer<CChar>?] = texts.map { strdup($0) }
-    pointers.append(nil)
-    defer { for pointer in pointers { free(pointer) } }
-    return body(pointers)
 }

@@ -6,28 +6,26 @@ package struct TableFile: Sendable {
     /// The file's size on disk, for showing progress, or nil for a workbook, whose size says nothing about progress.
     package let bytes: Int?
 
+    private static let zipSignature: [UInt8] = [0x50, 0x4B, 0x03, 0x04]
+    /// The signature of the container in which Excel saves `.xls` files and workbooks with a password.
+    private static let compoundSignature: [UInt8] = [0xD0, 0xCF, 0x11, 0xE0]
+
     /// Opens a file, or standard input for `-`.
     ///
-    /// For a workbook, it opens the named sheet, or else the first visible one.
-    /// An import reads its file several times, so piped input is copied to a temporary file.
-    package init(_ path: String, sheet: String? = nil) throws(ByteSourceError) {
-        var file = try OwnedFile(path)
-        var spool: AnonymousFile?
-        if path == "-" || file.bytes == nil {
-            let copy = try AnonymousFile()
-            var buffer: [UInt8] = []
-            while try file.read(into: &buffer, max: 256 * 1_024) > 0 {
-                try copy.append(buffer)
-                buffer.removeAll(keepingCapacity: true)
-            }
-            file = try copy.open()
-            spool = copy
+    /// For a workbook, it opens the named sheet, or else the first visible one. Only text needs an `encoding`.
+    package init(
+        _ path: String,
+        sheet: String? = nil,
+        encoding: TextEncoding = .utf8
+    ) throws(ByteSourceError) {
+        let spool = try Self.spool(path)
+        let open = { @Sendable () throws(ByteSourceError) in
+            try FileSource(spool?.path ?? path, name: path)
         }
-        let size = file.bytes
-        var head: [UInt8] = []
-        _ = try file.read(into: &head, max: 4)
-        if ZipArchive.begins(head) {
-            input = try Self.sheet(path, spool, sheet)
+        let file = try open()
+        if file.signature.starts(with: Self.compoundSignature) { throw .lockedWorkbook(path) }
+        if file.signature.starts(with: Self.zipSignature) {
+            input = try SheetInput(ZipArchive(file), name: path, sheet: sheet)
             bytes = nil
             return
         }
@@ -36,29 +34,24 @@ package struct TableFile: Sendable {
                 description: "\(path) is not a workbook, so --sheet can't be used"
             )
         }
-        bytes = size
-        input = TextInput { [spool] () throws(ByteSourceError) -> OwnedFile in
-            if let spool { return try spool.open() }
-            return try OwnedFile(path)
-        }
+        bytes = file.bytes
+        input = TextInput(encoding: encoding, open)
     }
 
-    private static func sheet(
-        _ path: String,
-        _ spool: AnonymousFile?,
-        _ sheet: String?
-    ) throws(ByteSourceError) -> SheetInput {
-        let file: FileDescriptor
-        do {
-            file = try FileDescriptor.open(
-                FilePath(spool?.path ?? path),
-                .readOnly,
-                options: .closeOnExec
-            )
-        } catch {
-            throw ByteSourceError(description: "\(path) can't be opened: \(error)")
-        }
+    /// Copies standard input or a pipe to a temporary file, because an import reads its file several times.
+    private static func spool(_ path: String) throws(ByteSourceError) -> AnonymousFile? {
+        let file = try FileSource.open(path)
         defer { try? file.close() }
-        return try SheetInput(file, name: path, sheet: sheet)
+        guard path == "-" || (try? file.seek(offset: 0, from: .current)) == nil else { return nil }
+        let copy = try AnonymousFile()
+        var buffer = [UInt8](repeating: 0, count: 256 << 10)
+        while true {
+            let count: Int
+            do { count = try buffer.withUnsafeMutableBytes { try file.read(into: $0) } } catch {
+                throw ByteSourceError(description: "\(path) can't be read: \(error)")
+            }
+            guard count > 0 else { return copy }
+            try copy.append(buffer[..<count])
+        }
     }
 }

@@ -15,8 +15,6 @@ package struct TableRow: Sendable {
     package var problem: CSVProblem?
 
     /// The bytes of all fields, each followed by a comma.
-    ///
-    /// The commas keep the two halves of a broken UTF-8 sequence in adjacent fields from passing as valid.
     package private(set) var bytes: [UInt8] = []
     /// The offset in `bytes` at which each field ends.
     private(set) var ends: [Int] = []
@@ -168,30 +166,6 @@ package struct TableRow: Sendable {
     /// Records a problem, unless the row already has one.
     mutating func note(_ next: CSVProblem) {
         if problem == nil { problem = next }
-    }
-
-    /// Converts the fields from Windows-1252 to UTF-8.
-    ///
-    /// Records a problem if they aren't valid in that encoding either.
-    mutating func decodeWindows1252() {
-        let (old, oldEnds) = (bytes, ends)
-        var start = 0
-        bytes.removeAll(keepingCapacity: true)
-        ends.removeAll(keepingCapacity: true)
-        for end in oldEnds {
-            for byte in old[start..<end] {
-                guard byte >= 0x80 else {
-                    bytes.append(byte)
-                    continue
-                }
-                guard let letter = Windows1252.scalar(byte).flatMap(UTF8.encode) else {
-                    return note(.invalidUTF8)
-                }
-                bytes.append(contentsOf: letter)
-            }
-            endField()
-            start = end + 1
-        }
     }
 
     package init() {}

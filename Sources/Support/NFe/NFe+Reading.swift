@@ -58,7 +58,7 @@ extension NFe {
                 "the file is a <\(root.element.name.unicodeScalars.prefix(40).map(String.init).joined())> and holds no NF-e; use the file that starts with <nfeProc>"
             )
         }
-        guard element.attribute("versao") == "4.00" else {
+        guard element.attributes["versao"] == "4.00" else {
             throw InvoiceError(
                 .otherVersion,
                 "the file is not an NF-e of version 4.00; enter its goods as a purchase order"
@@ -115,7 +115,7 @@ extension NFe {
     }
 
     private static func key(of note: Fields) throws(InvoiceError) -> String {
-        let id = note.element.attribute("Id") ?? ""
+        let id = note.element.attributes["Id"] ?? ""
         let key = Array(id.utf8.dropFirst(3))
         guard id.hasPrefix("NFe"), key.count == 44, key.allSatisfy(\.isDigitOrCapital),
             (key[..<6] + key[18...]).allSatisfy(\.isDigit), checkDigit(of: key[..<43]) == key[43]

@@ -1,18 +1,15 @@
-import CExpat
+import XML
 
-/// An element of an XML document that Expat has parsed within fixed limits.
-///
-/// Names lose their namespace prefix. Expat's own namespace processing is off, because it copies a namespace's URI for
-/// each attribute, so that a small file could take gigabytes.
+/// An element of an XML document that was parsed within fixed limits.
 struct XMLElement {
     /// The deepest element of an invoice is at level 11.
     static let depthMax = 32
     static let countMax = 250_000
 
     let name: String
-    var attributes: [(name: String, value: String)] = []
+    var attributes: [String: String] = [:]
     var children: [XMLElement] = []
-    fileprivate var bytes: [UInt8] = []
+    private var bytes: [UInt8] = []
 
     /// The element's own text, with each run of spaces and control characters reduced to one inner space.
     var text: String {
@@ -24,106 +21,54 @@ struct XMLElement {
     /// Returns the first child with this name.
     subscript(name: Substring) -> XMLElement? { children.first { $0.name == name } }
 
-    func attribute(_ name: String) -> String? { attributes.first { $0.name == name }?.value }
-
     /// Parses a whole document, and returns its root.
     static func parse(_ document: [UInt8]) throws(InvoiceError) -> XMLElement {
-        guard let parser = XML_ParserCreate(nil) else { preconditionFailure("out of memory") }
-        defer { XML_ParserFree(parser) }
-        let builder = TreeBuilder(parser)
-        XML_SetUserData(parser, Unmanaged.passUnretained(builder).toOpaque())
-        // Only a DTD can declare entities, and this handler runs before Expat reads the first declaration.
-        XML_SetStartDoctypeDeclHandler(parser) { builder, _, _, _, _ in
-            TreeBuilder.at(builder).stop(
+        do { return try tree(of: document) } catch let error as InvoiceError {
+            throw error
+        } catch XMLReader.Failure.hasDoctype {
+            throw InvoiceError(
                 .hasDoctype,
                 "the file has a DTD, which no invoice has; ask the supplier for the original XML file"
             )
-        }
-        XML_SetElementHandler(
-            parser,
-            { builder, name, attributes in TreeBuilder.at(builder).open(name, attributes) },
-            { builder, _ in TreeBuilder.at(builder).close() }
-        )
-        XML_SetCharacterDataHandler(parser) { builder, text, count in
-            TreeBuilder.at(builder).append(UnsafeRawBufferPointer(start: text, count: Int(count)))
-        }
-        // One call for the whole document, because older versions of Expat rescan a long token for each chunk.
-        let status = document.withUnsafeBytes { bytes in
-            let start = bytes.baseAddress?.assumingMemoryBound(to: CChar.self)
-            return XML_Parse(parser, start, Int32(bytes.count), 1)
-        }
-        if let failure = builder.failure { throw failure }
-        guard status == XML_STATUS_OK, let root = builder.root else {
-            let cause = String(cString: XML_ErrorString(XML_GetErrorCode(parser)))
+        } catch XMLReader.Failure.malformed(let line, let cause) {
             throw InvoiceError(
                 .notXML,
-                "the file is not valid XML at line \(XML_GetCurrentLineNumber(parser)): \(cause); use the invoice's XML file, not its PDF"
+                "the file is not valid XML at line \(line): \(cause); use the invoice's XML file, not its PDF"
             )
-        }
-        return root
-    }
-}
-
-/// Builds the tree from Expat's callbacks, some of which still arrive after the parser was stopped.
-private final class TreeBuilder {
-    private let parser: XML_Parser
-    private var openElements: [XMLElement] = []
-    private var count = 0
-    private(set) var root: XMLElement?
-    private(set) var failure: InvoiceError?
-
-    init(_ parser: XML_Parser) { self.parser = parser }
-
-    static func at(_ userData: UnsafeMutableRawPointer?) -> TreeBuilder {
-        guard let userData else { preconditionFailure("the parser has no builder") }
-        return Unmanaged.fromOpaque(userData).takeUnretainedValue()
-    }
-
-    func stop(_ reason: InvoiceError.Reason, _ message: String) {
-        failure = InvoiceError(reason, message)
-        XML_StopParser(parser, 0)
-    }
-
-    func open(
-        _ name: UnsafePointer<CChar>?,
-        _ attributes: UnsafeMutablePointer<UnsafePointer<CChar>?>?
-    ) {
-        guard failure == nil, let name else { return }
-        count += 1
-        guard openElements.count < XMLElement.depthMax else {
-            return stop(
+        } catch {
+            throw InvoiceError(
                 .tooDeep,
-                "the file nests more than \(XMLElement.depthMax) elements, which no invoice does"
+                "the file nests more than \(depthMax) elements, which no invoice does"
             )
         }
-        guard count <= XMLElement.countMax else {
-            return stop(
-                .tooLarge,
-                "the file has more than \(XMLElement.countMax) elements, which no invoice has"
-            )
-        }
-        let local = String(cString: name).utf8.split(separator: UInt8(ascii: ":")).last
-        var element = XMLElement(name: local.flatMap { String($0) } ?? "")
-        var next = attributes
-        while let pair = next, let name = pair[0], let value = pair[1] {
-            element.attributes.append((String(cString: name), String(cString: value)))
-            next = pair + 2
-        }
-        openElements.append(element)
     }
 
-    func append(_ text: UnsafeRawBufferPointer) {
-        guard failure == nil, let last = openElements.indices.last else { return }
-        // Text after a child is only indentation.
-        if openElements[last].children.isEmpty { openElements[last].bytes += text }
-    }
-
-    func close() {
-        guard failure == nil, let element = openElements.popLast() else { return }
-        if let last = openElements.indices.last {
-            openElements[last].children.append(element)
-        } else {
-            root = element
+    private static func tree(of document: [UInt8]) throws -> XMLElement {
+        // The first entry stands for the document, whose only child is the root.
+        var open = [XMLElement(name: "")]
+        var count = 0
+        // One chunk for the whole document, because older versions of Expat rescan a long token for each chunk.
+        var unread: [UInt8]? = document
+        let nextChunk = { unread.take() ?? [] }
+        try XMLReader.read(depthMax: depthMax, from: nextChunk) { event in
+            let last = open.count - 1
+            switch event {
+            case .start(let name, let attributes):
+                count += 1
+                guard count <= countMax else {
+                    throw InvoiceError(
+                        .tooLarge,
+                        "the file has more than \(countMax) elements, which no invoice has"
+                    )
+                }
+                open.append(XMLElement(name: name, attributes: attributes))
+            // Text after a child is only indentation.
+            case .text(let text): if open[last].children.isEmpty { open[last].bytes += text }
+            case .end:
+                let element = open.removeLast()
+                open[last - 1].children.append(element)
+            }
         }
+        return open[0].children[0]
     }
 }

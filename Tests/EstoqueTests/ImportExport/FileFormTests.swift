@@ -44,13 +44,25 @@ import Testing
 
     private static func utf8(_ text: String) -> [UInt8] { Array(text.utf8) }
 
+    private static func imported(
+        _ bytes: [UInt8],
+        _ encoding: TextEncoding,
+        into cluster: FakeCluster
+    ) async throws -> ImportResult {
+        let input = TextInput(encoding: encoding) { () throws(ByteSourceError) in
+            ChunkedSource(bytes, sizes: [13, 64])
+        }
+        return try await runImport(AnalyzedFile<ItemRows>(input, at: cluster), into: cluster)
+    }
+
     @Test(arguments: 0..<6)
     func `files in different formats import the same item, and the report says how each was read`(
         form: Int
     ) async throws {
         let (_, bytes, understood) = Self.forms[form]
         let cluster = FakeCluster()
-        let report = try await runImport(bytes, as: ItemRows.self, into: cluster)
+        let encoding = [1: TextEncoding.windows1252, 2: .utf16][form] ?? .utf8
+        let report = try await Self.imported(bytes, encoding, into: cluster)
         #expect(report.tally.imported == 1)
         #expect(report.tallyAddsUp)
         #expect(report.understood == understood)
@@ -60,10 +72,19 @@ import Testing
         #expect(item.currency == "BRL")
     }
 
-    @Test func `a Windows-1252 character in a UTF-8 file refuses only its own line`() async throws {
-        let bytes = Self.utf8("sku,title\na,Chá\nb,Ch") + [0xE1, 0x0A]
-        let report = try await runImport(bytes, as: ItemRows.self, into: FakeCluster())
-        #expect(report.summaries == ["2 ok", "3 MALFORMED_CSV"])
+    @Test(arguments: [(1, TextEncoding.utf8), (2, .utf8), (0, .windows1252)])
+    func
+        `a file that is read in the wrong encoding imports nothing, and the error names the option`(
+            form: Int,
+            encoding: TextEncoding
+        ) async throws
+    {
+        let cluster = FakeCluster()
+        let error = await #expect(throws: (any Error).self) {
+            try await Self.imported(Self.forms[form].bytes, encoding, into: cluster)
+        }
+        #expect(error.map { "\($0)" }?.contains("--encoding") == true)
+        #expect(cluster.journalCount == 0)
     }
 
     @Test func `columns with unknown names are imported once the user maps them`() async throws {
@@ -118,6 +139,8 @@ import Testing
             #expect(report.tallyAddsUp)
         } catch let error as FileError {
             #expect(!error.description.isEmpty)
+        } catch let error as ByteSourceError {
+            #expect(seed % 3 == 0 && error.description.contains("--encoding"))
         }
     }
 }

@@ -1,5 +1,6 @@
 import Ledger
 import LedgerClient
+import Tabular
 import Testing
 
 @testable import Lab
@@ -20,7 +21,7 @@ import Testing
                 return
                     "\(parts[0]),\(parts[1]),Thing,\(parts[2]),2010-12-01 08:26:00,1.5,,\(parts[3])\n"
             }.joined()
-        var invoices = RetailInvoices(ChunkedSource(text, sizes: [7, 100]))
+        var invoices = RetailInvoices(CSVReader(ChunkedSource(text, sizes: [7, 100])))
         var found: [RetailInvoice] = []
         while let invoice = try invoices.next() { found.append(invoice) }
         return (found, invoices.linesRead, invoices.refused)

@@ -81,18 +81,22 @@ import Testing
         #expect(try FileManager.default.destinationOfSymbolicLink(atPath: link) == "export.csv")
     }
 
-    @Test func `replacing a file keeps all of its hard links`() throws {
-        try put("a longer text than the new one", at: path)
+    @Test func `another hard link to a replaced file keeps the old content`() throws {
+        try put("old", at: path)
         let other = directory.path("other.csv")
         try FileManager.default.linkItem(atPath: path, toPath: other)
-        do {
-            let file = try AtomicFile(path)
-            try file.descriptor.writeAll("half of".utf8)
-        }
-        #expect(try text(other) == "a longer text than the new one")
         try write("new", to: path)
-        #expect(try text(other) == "new")
+        #expect(try [text(path), text(other)] == ["new", "old"])
         #expect(try names() == ["export.csv", "other.csv"])
+    }
+
+    @Test(arguments: [false, true])
+    func `other users can't read a private file`(exists: Bool) throws {
+        if exists { try put("old", at: path) }
+        if exists { #expect(chmod(path, 0o666) == 0) }
+        try AtomicFile(path, isPrivate: true).finish()
+        let mode = try FileManager.default.attributesOfItem(atPath: path)[.posixPermissions]
+        #expect(try #require(mode as? Int) & 0o607 == 0o600)
     }
 
     @Test func `writing to one of this process's descriptors leaves the descriptor open`() throws {
@@ -118,14 +122,11 @@ import Testing
         #expect(error?.description.hasPrefix("\(path) can't be written") == true)
     }
 
-    @Test(.enabled(if: SmallDisk.isAvailable), arguments: [1, 2])
-    func `a file keeps its old content when the disk is full`(names: Int) throws {
+    @Test(.enabled(if: SmallDisk.isAvailable))
+    func `a file keeps its old content when the disk is full`() throws {
         let disk = try SmallDisk(bytes: 1 << 20)
         let path = disk.path + "/export.csv"
         try put("good", at: path)
-        if names > 1 {
-            try FileManager.default.linkItem(atPath: path, toPath: disk.path + "/other")
-        }
         try disk.fill()
         #expect(throws: (any Error).self) {
             try write(String(repeating: "x", count: 64 << 10), to: path)

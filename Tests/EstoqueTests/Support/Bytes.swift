@@ -35,9 +35,10 @@ struct Row: Equatable, CustomStringConvertible {
 /// Reads all CSV records of a source.
 func rows(
     of source: ChunkedSource,
-    limits: CSVLimits = CSVLimits()
+    limits: CSVLimits = CSVLimits(),
+    encoding: TextEncoding = .utf8
 ) throws -> [Row] {
-    var reader = CSVReader(source, limits: limits)
+    var reader = CSVReader(source, limits: limits, encoding: encoding)
     var record = TableRow()
     var rows: [Row] = []
     while try reader.next(&record) {

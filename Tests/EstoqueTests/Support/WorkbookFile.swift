@@ -105,7 +105,7 @@ struct WorkbookFile {
 
     /// Reads all rows of a workbook, each with its number in front.
     static func rows(of bytes: [UInt8]) throws -> [[String]] {
-        var reader = try open(bytes).reader(separator: UInt8(ascii: ","), encoding: nil)
+        var reader = try open(bytes).reader(separator: UInt8(ascii: ","))
         var row = TableRow()
         var rows: [[String]] = []
         while try reader.next(&row) { rows.append(["\(row.line)"] + row.fields) }

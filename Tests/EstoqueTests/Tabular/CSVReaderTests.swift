@@ -107,32 +107,39 @@ import Testing
             [0x61, 0x0A, 0xED, 0xA0, 0x80, 0x0A, 0x62], [0x61, 0x0A, 0xC0, 0x80, 0x0A, 0x62],
         ] as [[UInt8]]
     )
-    func `a line with invalid UTF-8 is reported, and the other lines are read`(
+    func `invalid UTF-8 ends the reading, with an error that names the line and the option`(
         _ bytes: [UInt8]
     ) throws {
+        let error = #expect(throws: ByteSourceError.self) { try rows(of: ChunkedSource(bytes)) }
+        #expect(error?.description.hasPrefix("line 2 is not UTF-8 text") == true)
+        #expect(error?.description.contains("--encoding windows-1252") == true)
+    }
+
+    @Test func `a file that ends within a character is an error, however late that is`() {
+        let bytes = Array(String(repeating: "é\n", count: 3_000).utf8) + [0xC3]
+        let error = #expect(throws: ByteSourceError.self) { try rows(of: ChunkedSource(bytes)) }
+        #expect(error?.description.hasPrefix("line 3001 is not UTF-8 text") == true)
+    }
+
+    @Test(arguments: [false, true], [[1], [3, 2], [4_096]])
+    func `a UTF-16 file gives the same records as UTF-8`(isBigEndian: Bool, sizes: [Int]) throws {
+        let bytes = "\u{FEFF}sku,título\r\na,\"🫖, é\"\r\n".utf16.flatMap { unit in
+            let pair = [UInt8(unit & 0xFF), UInt8(unit >> 8)]
+            return isBigEndian ? Array(pair.reversed()) : pair
+        }
         #expect(
-            try rows(of: ChunkedSource(bytes)) == [
-                Row(line: 1, fields: ["a"]), Row(line: 2, problem: .invalidUTF8),
-                Row(line: 3, fields: ["b"]),
+            try rows(of: ChunkedSource(bytes, sizes: sizes), encoding: .utf16) == [
+                Row(line: 1, fields: ["sku", "título"]), Row(line: 2, fields: ["a", "🫖, é"]),
             ]
         )
     }
 
-    @Test(arguments: [true, false], [[1], [3, 2], [4_096]])
-    func `a UTF-16 file gives the same records as UTF-8`(hasMark: Bool, sizes: [Int]) throws {
-        let text = "sku,título\r\na,\"🫖, é\"\r\n"
-        let units = (hasMark ? [0xFEFF] : []) + Array(text.utf16)
-        for bigEndian in [false, true] {
-            let bytes = units.flatMap { unit in
-                let pair = [UInt8(unit & 0xFF), UInt8(unit >> 8)]
-                return bigEndian ? Array(pair.reversed()) : pair
-            }
-            #expect(
-                try rows(of: ChunkedSource(bytes, sizes: sizes)) == [
-                    Row(line: 1, fields: ["sku", "título"]), Row(line: 2, fields: ["a", "🫖, é"]),
-                ]
-            )
-        }
+    @Test func `a Windows-1252 file has its own signs where Latin-1 has control characters`() throws
+    {
+        let source = ChunkedSource([0x80, 0x2C, 0x93, 0xE3, 0x94])
+        #expect(
+            try rows(of: source, encoding: .windows1252) == [Row(line: 1, fields: ["€", "“ã”"])]
+        )
     }
 
     @Test func `lines that end with a bare carriage return, as on old Macs, are read`() throws {
@@ -216,13 +223,11 @@ import Testing
         seed: UInt64
     ) throws {
         var random = SplitMix(seed: seed)
-        let alphabet = Array("ab,,\"\"\n\n\r\u{E9}".utf8) + [0xFF, 0x00]
-        // No line may pass the limit of a record, because that ends the reading. A zero at the start would turn the
-        // whole input into one line of UTF-16.
+        let alphabet = Array("ab,,\"\"\n\n\r\0".utf8)
+        // No line may pass the limit of a record, because that ends the reading.
         let bytes = (0..<Int.random(in: 0...400, using: &random)).map { index -> UInt8 in
             if index % 50 == 49 { return UInt8(ascii: "\n") }
-            let byte = alphabet[Int.random(in: 0..<alphabet.count, using: &random)]
-            return index < 2 && byte == 0 ? UInt8(ascii: "a") : byte
+            return alphabet[Int.random(in: 0..<alphabet.count, using: &random)]
         }
         let whole = try rows(of: ChunkedSource(bytes, sizes: [1_000]), limits: Self.small)
         let chunked = try rows(of: ChunkedSource(bytes, sizes: [1, 5, 2]), limits: Self.small)

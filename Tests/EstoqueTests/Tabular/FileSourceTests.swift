@@ -7,6 +7,12 @@ import Testing
 @testable import Tabular
 
 @Suite struct `Reading compressed files` {
+    /// The formats, named like the programs that write them.
+    enum Compression: String, CaseIterable {
+        case gzip
+        case xz
+    }
+
     private static let text =
         "sku,location,receive\n" + (0..<20_000).map { "a,s1,\($0 * $0 % 99_991 + 1)\n" }.joined()
 
@@ -38,7 +44,6 @@ import Testing
 
     private func records(_ path: String) throws -> (count: Int, progress: [Int], bytes: Int?) {
         let file = try FileSource(path)
-        defer { file.close() }
         var reader = CSVReader(file)
         var record = TableRow()
         var count = 0
@@ -78,7 +83,7 @@ import Testing
         process.waitUntilExit()
         let part = try Data(contentsOf: URL(fileURLWithPath: path))
         try Data(repeatElement(part, count: 100).joined()).write(to: URL(fileURLWithPath: path))
-        var file = try OwnedFile(path)
+        let file = try FileSource(path)
         var (buffer, total) = ([UInt8](), 0)
         let error = #expect(throws: ByteSourceError.self) {
             while try file.read(into: &buffer, max: 65_536) > 0 {
@@ -125,23 +130,18 @@ import Testing
         }
     }
 
-    @Test func `a compressed file can be closed before it has been read to its end`() async throws {
-        try await withFile(packedBy: .gzip) { path in
-            let file = try FileSource(path)
-            var bytes: [UInt8] = []
-            var reading = file
-            _ = try reading.read(into: &bytes, max: 16)
-            file.close()
-            #expect(String(decoding: bytes, as: UTF8.self).hasPrefix("sku,"))
-        }
-    }
-
-    @Test func `compressed input from a pipe gives an error that says how to decompress it`() {
-        let error = #expect(throws: ByteSourceError.self) {
-            var reader = CSVReader(ChunkedSource([0x1F, 0x8B, 8, 0], sizes: [1]))
-            var record = TableRow()
-            _ = try reader.next(&record)
-        }
-        #expect(error?.description.contains("gzip -dc") == true)
+    @Test(arguments: Compression.allCases)
+    func `compressed input from a pipe is read`(compression: Compression) throws {
+        let (process, pipe) = (Process(), Pipe())
+        process.executableURL = URL(fileURLWithPath: "/bin/sh")
+        process.arguments = ["-c", "echo a,b | \(compression.rawValue)"]
+        process.standardOutput = pipe
+        try process.run()
+        defer { process.waitUntilExit() }
+        let file = try TableFile("/dev/fd/\(pipe.fileHandleForReading.fileDescriptor)")
+        var reader = try file.input.reader(separator: UInt8(ascii: ","))
+        var row = TableRow()
+        #expect(try reader.next(&row))
+        #expect(row.fields == ["a", "b"])
     }
 }

@@ -17,7 +17,7 @@ import Testing
     }
 
     private static func rows(_ path: String) throws -> [TableRow] {
-        var reader = try TableFile(path).input.reader(separator: UInt8(ascii: ","), encoding: nil)
+        var reader = try TableFile(path).input.reader(separator: UInt8(ascii: ","))
         var rows: [TableRow] = []
         var row = TableRow()
         while try reader.next(&row) { rows.append(row) }

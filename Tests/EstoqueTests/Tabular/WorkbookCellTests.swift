@@ -1,3 +1,4 @@
+import Foundation
 import Ledger
 import TestSupport
 import Testing
@@ -117,10 +118,13 @@ import Testing
                 + (0..<4).map { _ in alphabet[Int.random(in: alphabet.indices, using: &random)] }
                 .joined()
         }
-        var writer = try WorkbookWriter()
+        let directory = try TemporaryDirectory()
+        defer { withExtendedLifetime(directory) {} }
+        let path = directory.path("texts.xlsx")
+        var writer = try WorkbookWriter(path)
         for text in texts { try writer.write([text], isNumber: [false]) }
-        var bytes: [UInt8] = []
-        try writer.finish { bytes += $0 }
+        try writer.close()
+        let bytes = Array(try Data(contentsOf: URL(filePath: path)))
         #expect(try WorkbookFile.rows(of: bytes).map { $0[1] } == texts)
         #expect(
             CellText.escaped("\r\u{1}\u{FFFF}_x0041") == Array("&#13;_x0001__xFFFF__x0041".utf8)

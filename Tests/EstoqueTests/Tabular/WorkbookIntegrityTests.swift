@@ -39,7 +39,8 @@ import Testing
     {
         var bytes = Self.delivery.bytes
         let entry = try #require(bytes.firstRange(of: [0x50, 0x4B, 1, 2] as [UInt8]))
-        bytes[entry.lowerBound + 27] = 0x40
+        // The part's own header and its entry in the directory both have the size.
+        (bytes[25], bytes[entry.lowerBound + 27]) = (0x40, 0x40)
         let error = #expect(throws: ByteSourceError.self) { try WorkbookFile.open(bytes) }
         #expect(error?.description.contains("more than 200 times its size") == true)
     }
@@ -50,6 +51,40 @@ import Testing
         let file = WorkbookFile(sheet: "<row>" + cells, texts: [text])
         let error = #expect(throws: ByteSourceError.self) { try file.rows() }
         #expect(error?.description.contains("row 1 is longer than") == true)
+    }
+
+    @Test func `a workbook with a password is refused with the remedy`() throws {
+        var bytes = Self.delivery.bytes
+        let entry = try #require(bytes.firstRange(of: [0x50, 0x4B, 1, 2] as [UInt8]))
+        (bytes[6], bytes[entry.lowerBound + 8]) = (1, 1)
+        let asExcelSavesIt: [UInt8] = [0xD0, 0xCF, 0x11, 0xE0, 0xA1, 0xB1, 0x1A, 0xE1]
+        for file in [bytes, asExcelSavesIt] {
+            let error = #expect(throws: ByteSourceError.self) { try WorkbookFile.open(file) }
+            #expect(error?.description.contains("without a password") == true)
+        }
+    }
+
+    @Test func `a truncated workbook is refused`() {
+        let bytes = Array(Self.delivery.bytes.dropLast(30))
+        let error = #expect(throws: ByteSourceError.self) { try WorkbookFile.open(bytes) }
+        #expect(error?.description.contains("truncated") == true)
+    }
+
+    @Test func `a file with an accented name doesn't disturb the workbook's parts`() throws {
+        var file = Self.delivery
+        file.parts["xl/media/café.png"] = "picture"
+        #expect(try file.rows() == Self.rows)
+    }
+
+    @Test(arguments: [
+        "<!DOCTYPE a [<!ENTITY b \"c\">]><a/>",
+        String(repeating: "<a>", count: 300) + String(repeating: "</a>", count: 300),
+    ])
+    func `a sheet with a DTD or with very deep elements is refused`(sheet: String) {
+        var file = Self.delivery
+        file.parts["xl/sheet.xml"] = sheet
+        let error = #expect(throws: ByteSourceError.self) { try file.rows() }
+        #expect(error?.description.contains("not complete and valid XML") == true)
     }
 
     @Test func `a zip64 workbook is read`() throws {

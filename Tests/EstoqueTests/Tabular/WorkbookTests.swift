@@ -31,18 +31,12 @@ import Testing
             "xl/styles.xml": "<styleSheet>\(styles)</styleSheet>",
         ]
         try await withFile { path in
-            var bytes: [UInt8] = []
-            var archive = ZipWriter()
+            let archive = try ZipWriter(path)
             for (name, text) in parts.sorted(by: { $0.key < $1.key }) {
-                // Supply small chunks, as a long file would arrive.
-                var rest = Array(text.utf8)[...]
-                try archive.add(name, to: { bytes += $0 }) {
-                    defer { rest = rest.dropFirst(7) }
-                    return rest.isEmpty ? nil : Array(rest.prefix(7))
-                }
+                try archive.begin(name)
+                try archive.write(Array(text.utf8))
             }
-            try archive.finish { bytes += $0 }
-            try Data(bytes).write(to: URL(fileURLWithPath: path))
+            try archive.close()
             try await body(path)
         }
     }
@@ -56,7 +50,7 @@ import Testing
 
     private static func rows(_ path: String, sheet: String? = nil) throws -> [[String]] {
         let file = try TableFile(path, sheet: sheet)
-        var reader = try file.input.reader(separator: UInt8(ascii: ","), encoding: nil)
+        var reader = try file.input.reader(separator: UInt8(ascii: ","))
         var row = TableRow()
         var rows: [[String]] = []
         while try reader.next(&row) { rows.append(["\(row.line)"] + row.fields) }

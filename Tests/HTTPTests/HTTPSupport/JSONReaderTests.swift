@@ -26,19 +26,12 @@ struct JSONReaderTests {
         #expect(try read(#"{"a": \#(text)}"#.utf8) == .object(["a": value]))
     }
 
-    @Test(
-        arguments: [
-            String.Encoding.utf8, .utf16BigEndian, .utf16LittleEndian, .utf32BigEndian,
-            .utf32LittleEndian,
-        ],
-        ["", "\u{FEFF}", "\r\n"]
-    )
-    func `the JSON reader accepts UTF-8, UTF-16 and UTF-32`(
-        encoding: String.Encoding,
-        start: String
-    ) throws {
-        let bytes = try #require((start + #"{"chá":"🍵"}"#).data(using: encoding))
-        #expect(try read(bytes) == .object(["chá": .text("🍵")]))
+    @Test(arguments: ["", "\u{FEFF}", "\r\n"])
+    func `the JSON reader accepts UTF-8 and refuses UTF-16`(start: String) throws {
+        let text = start + #"{"chá":"🍵"}"#
+        #expect(try read(text.utf8) == .object(["chá": .text("🍵")]))
+        let wide = try #require(text.data(using: .utf16LittleEndian))
+        #expect(throws: JSONReader.Failure.self) { try read(wide) }
     }
 
     @Test(arguments: [

@@ -1,4 +1,5 @@
 import ArgumentParser
+import CLI
 import CLIOutput
 import Ledger
 import LedgerClient
@@ -44,6 +45,8 @@ struct ReplayCommand: AsyncParsableCommand {
     @Option(name: .long, help: "The output format: table or json.")
     var output: OutputFormat = .table
 
+    @OptionGroup var text: EncodingOption
+
     func validate() throws {
         try BenchPlan.check(local, "--local", BenchPlan.Bounds.nodes)
         try BenchPlan.check(invoicesAtOnce, "--invoices-at-once", 1...5_000)
@@ -55,7 +58,8 @@ struct ReplayCommand: AsyncParsableCommand {
     }
 
     func run() async throws {
-        let (file, local, count, totals) = (file, local, invoicesAtOnce, totals)
+        let file = RetailFile(path: file, encoding: text.encoding)
+        let (local, count, totals) = (local, invoicesAtOnce, totals)
         let report = try await Interruption.ending {
             let cluster = try await LocalCluster.start(nodes: local)
             do {
@@ -82,7 +86,7 @@ struct ReplayCommand: AsyncParsableCommand {
     }
 
     private static func replay(
-        _ file: String,
+        _ file: RetailFile,
         on cluster: LocalCluster,
         invoicesAtOnce: Int,
         totals: String?
@@ -91,7 +95,7 @@ struct ReplayCommand: AsyncParsableCommand {
         do {
             let run = ReplayRun(
                 session: client.session,
-                path: file,
+                file: file,
                 invoicesAtOnce: invoicesAtOnce
             )
             let start = ContinuousClock.now

@@ -12,7 +12,7 @@ import Tabular
 /// sale that it undoes.
 struct ReplayRun: Sendable {
     let session: Session
-    let path: String
+    let file: RetailFile
     let invoicesAtOnce: Int
 
     /// The timeout for one command, including any failovers.
@@ -21,12 +21,10 @@ struct ReplayRun: Sendable {
 
     /// Loads the catalogue and the stock, and returns the SKUs for the final audit.
     func prepare() async throws -> [SKU] {
-        let path = path
+        let file = file
         let (catalogue, cover) = try await NIOThreadPool.singleton.runIfActive {
-            let catalogue = try OnlineRetailCatalogue.read(path)
-            let again = try FileSource(path)
-            defer { again.close() }
-            var invoices = RetailInvoices(again)
+            let catalogue = try OnlineRetailCatalogue.read(file.path, file.encoding)
+            var invoices = RetailInvoices(try file.reader())
             var cover = RetailCover()
             while let invoice = try invoices.next() { cover.add(invoice) }
             return (catalogue, cover)
@@ -55,9 +53,7 @@ struct ReplayRun: Sendable {
     func play(
         onProgress: (ReplayTally) -> Void
     ) async throws -> (tally: ReplayTally, linesRead: Int, refused: [String: Int]) {
-        let file = try FileSource(path)
-        defer { file.close() }
-        let invoices = Mutex(RetailInvoices(file))
+        let invoices = Mutex(RetailInvoices(try file.reader()))
         var names = RetailNames()
         var sold = RetailSales()
         var tally = ReplayTally()

@@ -15,9 +15,7 @@ struct RetailInvoices<Source: ByteSource>: Sendable {
     /// The number of invalid lines, by reason.
     private(set) var refused: [String: Int] = [:]
 
-    init(_ source: Source, limits: CSVLimits = CSVLimits()) {
-        reader = CSVReader(source, limits: limits)
-    }
+    init(_ reader: CSVReader<Source>) { self.reader = reader }
 
     /// Returns the next invoice, or nil at the end of the file.
     mutating func next() throws -> RetailInvoice? {

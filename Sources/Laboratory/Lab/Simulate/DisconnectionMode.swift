@@ -9,12 +9,12 @@ struct DisconnectionMode {
         ("1 day", 86_400), ("2 days", 172_800), ("4 days", 345_600), ("7 days", 604_800),
     ]
 
-    private let path: String
+    private let file: RetailFile
 
-    init(_ path: String) { self.path = path }
+    init(_ file: RetailFile) { self.file = file }
 
     func run(as format: OutputFormat) throws {
-        let demands = try RetailDemand.read(path)
+        let demands = try RetailDemand.read(file)
         let study = DisconnectionStudy(demands)
         var results: [JSONValue] = []
         var table = Table(

@@ -18,15 +18,15 @@ struct ReorderingMode {
             + [5, 10, 20, 40, 80, 120].map { ("uniform", $0, .uniform(minimum: $0)) }
     }()
 
-    private let path: String
+    private let file: RetailFile
 
-    init(_ path: String) { self.path = path }
+    init(_ file: RetailFile) { self.file = file }
 
     func run(as format: OutputFormat) throws {
         let items = try readItems()
         let backtest = Backtest(items)
         guard backtest.days > 0 else {
-            throw CommandFailure("\(path) must cover more than \(Backtest.warmUpDays) days")
+            throw CommandFailure("\(file.path) must cover more than \(Backtest.warmUpDays) days")
         }
         var results: [JSONValue] = []
         var table = Table(
@@ -67,7 +67,7 @@ struct ReorderingMode {
     /// Returns the goods in the order of their SKUs, each at its median price.
     private func readItems() throws -> [Backtest.Item] {
         var found: [SKU: (lines: [Backtest.Line], prices: [Double])] = [:]
-        try RetailDemand.forEach(in: path) { demand, price in
+        try RetailDemand.forEach(in: file) { demand, price in
             // Postage and fees have codes that begin with a letter, and stock corrections have no price.
             guard demand.sku.text.first?.isNumber == true, let price = Double(price),
                 price > 0, price < 1e9

@@ -19,17 +19,17 @@ struct RetailDemand {
     private let price: Int
 
     /// Reads all demand from a file.
-    static func read(_ path: String) throws -> [Demand] {
+    static func read(_ file: RetailFile) throws -> [Demand] {
         var demands: [Demand] = []
-        try forEach(in: path) { demand, _ in demands.append(demand) }
-        guard !demands.isEmpty else { throw CommandFailure("no orders in \(path)") }
+        try forEach(in: file) { demand, _ in demands.append(demand) }
+        guard !demands.isEmpty else { throw CommandFailure("no orders in \(file.path)") }
         return demands
     }
 
     /// Calls `body` with each line's demand and the text of its unit price.
-    static func forEach(in path: String, _ body: (Demand, String) -> Void) throws {
+    static func forEach(in file: RetailFile, _ body: (Demand, String) -> Void) throws {
         do {
-            try parse(path, body)
+            try parse(file, body)
         } catch let error as ByteSourceError {
             throw CommandFailure(error.description)
         } catch let error as FileError {
@@ -37,8 +37,8 @@ struct RetailDemand {
         }
     }
 
-    private static func parse(_ path: String, _ body: (Demand, String) -> Void) throws {
-        var reader = CSVReader(try FileSource(path))
+    private static func parse(_ file: RetailFile, _ body: (Demand, String) -> Void) throws {
+        var reader = try file.reader()
         var record = TableRow()
         var columns: RetailDemand?
         while try reader.next(&record) {

@@ -58,8 +58,7 @@ struct ScriptMode {
     /// Reads a file, and stops just past the size limit so that the parser can refuse a file that is too large.
     private func content(of file: String) throws -> [UInt8] {
         do {
-            var source = try FileSource(file)
-            defer { source.close() }
+            let source = try FileSource(file)
             var bytes: [UInt8] = []
             while bytes.count <= limits.fileBytesMax {
                 guard try source.read(into: &bytes, max: 64 << 10) > 0 else { break }

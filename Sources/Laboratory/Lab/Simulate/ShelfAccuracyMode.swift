@@ -4,12 +4,12 @@ import Simulation
 
 /// Simulates every shelf policy with and without outages, and prints how often online stock was wrong.
 struct ShelfAccuracyMode {
-    private let path: String
+    private let file: RetailFile
 
-    init(_ path: String) { self.path = path }
+    init(_ file: RetailFile) { self.file = file }
 
     func run(as format: OutputFormat) throws {
-        let study = ShelfAccuracyStudy(try RetailDemand.read(path))
+        let study = ShelfAccuracyStudy(try RetailDemand.read(file))
         var results: [JSONValue] = []
         var table = Table(
             ("POLICY", .left),

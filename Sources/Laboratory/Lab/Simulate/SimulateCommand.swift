@@ -66,11 +66,11 @@ struct SimulateCommand: ParsableCommand {
         if scripts.isSelected {
             try ScriptMode(scripts).run()
         } else if let file = study.disconnections {
-            try DisconnectionMode(file).run(as: study.output)
+            try DisconnectionMode(study.file(at: file)).run(as: study.output)
         } else if let file = study.shelfAccuracy {
-            try ShelfAccuracyMode(file).run(as: study.output)
+            try ShelfAccuracyMode(study.file(at: file)).run(as: study.output)
         } else if let file = study.reordering {
-            try ReorderingMode(file).run(as: study.output)
+            try ReorderingMode(study.file(at: file)).run(as: study.output)
         } else if seeds.agents {
             try AgentSeedRun(seeds, isTraced: scripts.trace).run()
         } else {

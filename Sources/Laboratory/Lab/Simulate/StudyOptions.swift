@@ -1,4 +1,5 @@
 import ArgumentParser
+import CLI
 import CLIOutput
 
 /// The options of the studies that replay an Online Retail file.
@@ -38,4 +39,8 @@ struct StudyOptions: ParsableArguments {
         help: "The output format of the replays of a file: table or json."
     )
     var output: OutputFormat = .table
+
+    @OptionGroup var text: EncodingOption
+
+    func file(at path: String) -> RetailFile { RetailFile(path: path, encoding: text.encoding) }
 }

@@ -1,12 +1,6 @@
-#if canImport(FoundationEssentials)
-import FoundationEssentials
-#else
-import Foundation
-#endif
-
 /// Parses JSON in one pass over its bytes.
 ///
-/// Beyond RFC 8259, it accepts a trailing comma, a byte order mark, UTF-16 and UTF-32. If a member name is repeated,
+/// Beyond RFC 8259, it accepts a trailing comma and the byte order mark of UTF-8. If a member name is repeated,
 /// the first value wins.
 package struct JSONReader {
     /// The reason why the bytes aren't a valid JSON object.
@@ -21,26 +15,11 @@ package struct JSONReader {
     private var index: Int
 
     package static func object(in bytes: [UInt8]) throws(Failure) -> BodyValue {
-        let bytes = inUTF8(bytes)
         var reader = JSONReader(bytes: bytes, index: bytes.starts(with: "\u{FEFF}".utf8) ? 3 : 0)
         guard reader.next() == UInt8(ascii: "{") else { throw reader.unexpected }
         let value = try reader.value(depth: 1)
         guard reader.next() == nil else { throw reader.unexpected }
         return value
-    }
-
-    /// Converts UTF-16 or UTF-32 to UTF-8, detecting the encoding from the first character, which is a BOM or ASCII.
-    private static func inUTF8(_ bytes: [UInt8]) -> [UInt8] {
-        let encoding: String.Encoding
-        guard bytes.count >= 4 else { return bytes }
-        switch (bytes[0], bytes[1], bytes[2], bytes[3]) {
-        case (0, 0, _, _): encoding = .utf32BigEndian
-        case (_, 0, 0, 0), (0xFF, 0xFE, 0, 0): encoding = .utf32LittleEndian
-        case (0, _, _, _), (0xFE, 0xFF, _, _): encoding = .utf16BigEndian
-        case (_, 0, _, _), (0xFF, 0xFE, _, _): encoding = .utf16LittleEndian
-        default: return bytes
-        }
-        return String(bytes: bytes, encoding: encoding).map { Array($0.utf8) } ?? bytes
     }
 
     // MARK: Values

@@ -173,6 +173,10 @@ extension StaffHandler {
             ("decimal", "The decimal separator, if the file doesn't show it."),
             ("currency", "The currency of prices that have none."),
             ("sheet", "The sheet of a workbook."),
+            (
+                "encoding",
+                "The encoding of a text file: `UTF-8` (the default), `UTF-16` or `Windows-1252`."
+            ),
             ("at", "The location of all lines, for a file that names none."),
             ("perStore", "What the numbers mean in a file with a column for each store."),
             ("perSize", "What the numbers mean in a file with a column for each size."),

@@ -56,6 +56,8 @@ struct CompareCommand: AsyncParsableCommand {
     @Option(help: ArgumentHelp("The workbook's sheet (default: the first).", valueName: "name"))
     var sheet: String?
 
+    @OptionGroup var text: EncodingOption
+
     @Option(help: "The decimal separator that the file uses.")
     var decimal: DecimalSign?
 
@@ -78,8 +80,8 @@ struct CompareCommand: AsyncParsableCommand {
         }
         if let note = asOf.note { Terminal.err(note) }
         try await ImportJob.reportingFailures(as: connection.output) {
-            let table = try await ImportJob.onThread { [file, sheet] in
-                try TableFile(file, sheet: sheet)
+            let table = try await ImportJob.onThread { [file, sheet, encoding = text.encoding] in
+                try TableFile(file, sheet: sheet, encoding: encoding)
             }
             try await connection.withClient { client in
                 let position = try await client.position()

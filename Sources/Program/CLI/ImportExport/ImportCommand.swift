@@ -13,8 +13,8 @@ struct ImportCommand: AsyncParsableCommand {
             "Import items, locations, stock and purchasing from CSV files or workbooks, or an invoice from its XML file.",
         discussion: """
             Files can be imported as spreadsheets save them: workbooks (.xlsx), or text separated by commas, \
-            semicolons or tabs. Text may be UTF-8, UTF-16 or Windows-1252, may use decimal points or commas, and may \
-            be compressed with gzip or xz. One of the first lines must name the columns, in any order, in English, \
+            semicolons or tabs. Text is UTF-8 unless --encoding names another encoding, may use decimal points or \
+            commas, and may be compressed with gzip or xz. One of the first lines must name the columns, in any order, in English, \
             Portuguese or Spanish. The exports of Shopify, WooCommerce, Magento and Loyverse are recognized: import \
             one as items, and then as stock. The command reports how it read the file. If the file is ambiguous, nothing is imported, and \
             the error names the option that resolves it. Every line is either imported, or reported with its number \

@@ -55,8 +55,8 @@ struct ImportJob {
         _ rows: Rows.Type,
         _ options: ImportOptions
     ) async throws -> (TableFile, FileAnalysis<Rows>) {
-        let (path, sheet) = (options.file, options.sheet)
-        let file = try await onThread { try TableFile(path, sheet: sheet) }
+        let (path, sheet, encoding) = (options.file, options.sheet, options.text.encoding)
+        let file = try await onThread { try TableFile(path, sheet: sheet, encoding: encoding) }
         func analyzed(_ fileOptions: FileOptions) async throws -> FileAnalysis<Rows> {
             try await onThread { [preview = options.preview] in
                 if let preview {

@@ -127,6 +127,8 @@ struct ImportOptions: ParsableArguments {
     )
     var sheet: String?
 
+    @OptionGroup var text: EncodingOption
+
     @Option(
         help: ArgumentHelp(
             "The location of all lines, for a file that names none.",

@@ -29,7 +29,7 @@ struct ExportColumns: Sendable {
     ) throws -> ExportColumns? {
         guard let kind = ListKind(rawValue: rows.kind) else { return nil }
         for separator in input.separators {
-            var reader = try input.reader(separator: separator, encoding: nil)
+            var reader = try input.reader(separator: separator)
             var row = TableRow()
             var rowsChecked = 0
             while rowsChecked < HeaderSearch.rowsMax, try reader.next(&row) {

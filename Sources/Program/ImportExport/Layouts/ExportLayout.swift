@@ -55,7 +55,7 @@ struct ExportLayout: FileLayout {
 
     private func forEachRow(of input: some TableInput, _ body: (TableRow) -> Void) throws {
         var reader = LineReader(
-            try input.reader(separator: export.separator, encoding: nil),
+            try input.reader(separator: export.separator),
             below: export.line,
             width: export.texts.count,
             totals: TotalsRow(export)

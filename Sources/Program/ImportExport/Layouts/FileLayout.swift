@@ -77,9 +77,9 @@ struct FileShape: Sendable {
         found.header = try TableHeader(list.header(on: found.line), of: rows, map: options.columns)
     }
 
-    func lines(of input: some TableInput, encoding: TextEncoding?) throws -> LineReader {
+    func lines(of input: some TableInput) throws -> LineReader {
         LineReader(
-            try input.reader(separator: found.separator, encoding: encoding),
+            try input.reader(separator: found.separator),
             below: found.line,
             width: width,
             layout: layout,

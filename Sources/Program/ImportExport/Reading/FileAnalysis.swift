@@ -42,7 +42,7 @@ package struct FileAnalysis<Rows: RowMapping>: Sendable {
         format.currency = options.currency
         format.clearsEmpty = options.clearsEmpty
         let rows = try Rows(header, format)
-        var reader = try shape.lines(of: input, encoding: nil)
+        var reader = try shape.lines(of: input)
         var row = TableRow()
         var numbers = DecimalSignDetector(separator: shape.found.separator, options.measures)
         var letters = MojibakeDetector()
@@ -71,7 +71,7 @@ package struct FileAnalysis<Rows: RowMapping>: Sendable {
                 subjects.note(row, rows.subject)
             }
         }
-        try letters.check()
+        try letters.check(readAs: input.encoding)
         // The known systems write no thousands separators, but a spreadsheet that has saved the file again may.
         let isAsExported = shape.system != nil && shape.found.separator == UInt8(ascii: ",")
         if options.decimal == nil, !isAsExported {
@@ -84,7 +84,7 @@ package struct FileAnalysis<Rows: RowMapping>: Sendable {
         )
         format.guessedBarcodes = barcodes
         self.format = format
-        encoding = reader.source.encoding
+        encoding = input.encoding
         repeated = subjects.repeated
         notes += input.notes
         digest = "\(sum.0) \(sum.1)"
@@ -94,14 +94,14 @@ package struct FileAnalysis<Rows: RowMapping>: Sendable {
 
     /// Returns a new reader for the file's lines.
     func lines(of input: some TableInput) throws -> LineReader {
-        try shape.lines(of: input, encoding: encoding)
+        try shape.lines(of: input)
     }
 
-    /// Returns a new reader for the file, with the detected separator and encoding.
+    /// Returns a new reader for the file, with the detected separator.
     ///
     /// It starts at the file's first row.
     func reader(of input: some TableInput) throws(ByteSourceError) -> any TableReader {
-        try input.reader(separator: found.separator, encoding: encoding)
+        try input.reader(separator: found.separator)
     }
 
     /// The column names of the lines, which are the file's own unless it has a layout.

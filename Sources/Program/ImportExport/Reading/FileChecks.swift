@@ -1,9 +1,10 @@
 import CLIOutput
+import Foundation
 import Ledger
 import ProcessSupport
 import Tabular
 
-/// Detects UTF-8 text that another program has read as Windows-1252 and saved again.
+/// Stops an import of UTF-8 text that was read as Windows-1252, by another program or because of a wrong `--encoding`.
 struct MojibakeDetector {
     private var misread: (line: Int, text: String, original: String)?
     /// Whether some non-ASCII text can't be the result of such a misreading, which shows that the file is fine.
@@ -12,7 +13,7 @@ struct MojibakeDetector {
     mutating func note(_ row: TableRow) {
         guard !isSound, row.bytes.contains(where: { $0 >= 0x80 }) else { return }
         for text in row.fields where text.utf8.contains(where: { $0 >= 0x80 }) {
-            guard let original = Windows1252.original(of: text) else {
+            guard let original = Self.original(of: text) else {
                 isSound = true
                 return
             }
@@ -20,13 +21,25 @@ struct MojibakeDetector {
         }
     }
 
-    func check() throws(FileError) {
+    /// Returns the UTF-8 text that gives `text` when it is read as Windows-1252, or nil if there is none.
+    private static func original(of text: String) -> String? {
+        // Windows reads the five bytes that the code page lacks as the control characters of the same number.
+        let bytes = text.unicodeScalars.map {
+            UInt8(exactly: $0.value) ?? String($0).data(using: .windowsCP1252)?.first ?? 0xFF
+        }
+        return String(validating: bytes, as: UTF8.self)
+    }
+
+    func check(readAs encoding: TextEncoding) throws(FileError) {
         guard !isSound, let misread else { return }
+        let remedy =
+            encoding == .windows1252
+            ? "the file was read as Windows-1252. It is UTF-8, so leave out --encoding"
+            : "a program misread the file as Windows-1252 and saved it. Open the original file as UTF-8, or use a workbook (.xlsx)"
         throw FileError(
             """
             '\(Printable.shortened(misread.text))' on line \(misread.line) was \
-            '\(Printable.shortened(misread.original))' before a program misread the file as Windows-1252 and saved \
-            it. Open the original file as UTF-8, or use a workbook (.xlsx); nothing was imported
+            '\(Printable.shortened(misread.original))' before \(remedy); nothing was imported
             """
         )
     }

@@ -36,7 +36,7 @@ package enum FilePreview {
             ?? found.map({ ($0.separator, $0.line) })
             ?? HeaderSearch.guess(in: input, of: rows, map: map)
         {
-            var reader = try input.reader(separator: separator, encoding: nil)
+            var reader = try input.reader(separator: separator)
             var row = TableRow()
             while cells.count < rowsMax, try reader.next(&row) {
                 guard row.line >= line, row.problem == nil, !row.isBlank else { continue }

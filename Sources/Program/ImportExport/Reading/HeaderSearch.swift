@@ -23,7 +23,7 @@ enum HeaderSearch {
         var nearest: (score: Int, error: FileError)?
         var best: (score: Int, found: Found)?
         for separator in input.separators {
-            var reader = try input.reader(separator: separator, encoding: nil)
+            var reader = try input.reader(separator: separator)
             var row = TableRow()
             var rowsChecked = 0
             while rowsChecked < rowsMax, try reader.next(&row) {
@@ -62,7 +62,7 @@ enum HeaderSearch {
     ) throws -> (separator: UInt8, line: Int)? {
         var best: (rank: (Int, Int), separator: UInt8, line: Int)?
         for separator in input.separators {
-            var reader = try input.reader(separator: separator, encoding: nil)
+            var reader = try input.reader(separator: separator)
             var row = TableRow()
             var rowsChecked = 0
             while rowsChecked < rowsMax, try reader.next(&row) {

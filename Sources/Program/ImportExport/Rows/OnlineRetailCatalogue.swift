@@ -111,8 +111,8 @@ package struct OnlineRetailCatalogue: Sendable {
 }
 
 extension OnlineRetailCatalogue {
-    package static func read(_ path: String) throws -> Self {
-        let file = try TableFile(path)
+    package static func read(_ path: String, _ encoding: TextEncoding) throws -> Self {
+        let file = try TableFile(path, encoding: encoding)
         return try read(file.input, FileAnalysis<OnlineRetailRows>(of: file.input))
     }
 }

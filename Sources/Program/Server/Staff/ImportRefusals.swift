@@ -13,10 +13,7 @@ enum ImportRefusals {
         var refusals: [JSONValue] = []
         if FileManager.default.fileExists(atPath: path) {
             do {
-                var reader = try TableFile(path).input.reader(
-                    separator: UInt8(ascii: ","),
-                    encoding: .utf8
-                )
+                var reader = try TableFile(path).input.reader(separator: UInt8(ascii: ","))
                 var row = TableRow()
                 while refusals.count <= countMax, try reader.next(&row) {
                     // This skips the header, and a line that is still being written.

@@ -44,7 +44,7 @@ struct StaffImportJob: Codable, Equatable, Sendable {
     private static let valueOptions = [
         "decimal": "--decimal", "currency": "--currency", "sheet": "--sheet",
         "columns": "--map", "delivery": "--import-id", "at": "--at", "perStore": "--per-store",
-        "perSize": "--per-size",
+        "perSize": "--per-size", "encoding": "--encoding",
     ]
     private static let flags = [
         "continue": "--continue", "clearEmpty": "--clear-empty", "newCodes": "--new-codes",

@@ -11,7 +11,6 @@ package enum CSVProblem: Equatable, Sendable, CustomStringConvertible {
     case recordTooLong(max: Int)
     case fieldTooLong(max: Int)
     case tooManyFields(max: Int)
-    case invalidUTF8
 
     /// An English phrase that describes the problem to the user.
     package var description: String {
@@ -23,7 +22,6 @@ package enum CSVProblem: Equatable, Sendable, CustomStringConvertible {
         case .recordTooLong(let max): "longer than \(max) bytes"
         case .fieldTooLong(let max): "a field longer than \(max) bytes"
         case .tooManyFields(let max): "more than \(max) fields"
-        case .invalidUTF8: "not UTF-8"
         }
     }
 }

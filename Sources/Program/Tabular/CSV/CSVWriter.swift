@@ -23,12 +23,6 @@ package struct CSVWriter {
         if buffer.count >= Self.bufferBytes { try flush() }
     }
 
-    /// Appends raw bytes, for writing another format such as a workbook.
-    package mutating func write(bytes: [UInt8]) throws(FileError) {
-        buffer += bytes
-        if buffer.count >= Self.bufferBytes { try flush() }
-    }
-
     private mutating func flush() throws(FileError) {
         do {
             try file.descriptor.writeAll(buffer)

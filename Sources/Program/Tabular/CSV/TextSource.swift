@@ -1,137 +1,79 @@
-/// A `ByteSource` that converts UTF-16 text to UTF-8, and CR line ends to LF.
+import Glibc
+
+/// The character encoding of a text file, by its name in `iconv`.
 ///
-/// UTF-16 is detected by its byte-order mark, or by the zero bytes between its letters. CR line ends, as on old Macs,
-/// are detected by the absence of LF. UTF-8 and Windows-1252 text passes through unchanged.
-struct TextSource<Source: ByteSource>: ByteSource {
-    private enum Form {
-        case asItIs
-        case utf16(bigEndian: Bool)
+/// The user names the encoding, because the bytes of a short file don't show it.
+package enum TextEncoding: String, CaseIterable, Sendable {
+    case utf8 = "UTF-8"
+    case utf16 = "UTF-16"
+    case windows1252 = "Windows-1252"
+}
+
+/// Converts a source's bytes to valid UTF-8.
+struct TextSource<Source: ByteSource>: Sendable {
+    /// A conversion state of `iconv`, which only the source that owns it uses.
+    private final class Converter: @unchecked Sendable {
+        let state: iconv_t
+
+        init?(from encoding: TextEncoding) {
+            guard let state = iconv_open("UTF-8", encoding.rawValue), Int(bitPattern: state) != -1
+            else { return nil }
+            self.state = state
+        }
+
+        deinit { iconv_close(state) }
     }
 
+    let encoding: TextEncoding
     private var source: Source
-    private var form: Form?
-    private var endsLinesWithCR = false
-    /// The bytes that were read to detect the encoding, and have not been passed on yet.
-    private var head: [UInt8] = []
-    private var rawBytesRead = 0
-    /// The first byte of a UTF-16 code unit whose second byte hasn't been read yet.
-    private var half: UInt8?
-    private var surrogate: UInt16?
+    private let converter: Converter?
+    /// The bytes that have been read and not converted, such as the first half of a character.
+    private var pending: [UInt8] = []
+    private var bytesRead = 0
 
-    /// The number of leading bytes that are examined to detect the encoding.
-    private static var headBytes: Int { 4_096 }
-
-    init(_ source: Source) { self.source = source }
-
-    var compressedBytesRead: Int? {
-        if let packed = source.compressedBytesRead { return packed }
-        if case .utf16? = form { return rawBytesRead }
-        return nil
+    init(_ source: Source, _ encoding: TextEncoding) {
+        (self.source, self.encoding, converter) = (source, encoding, Converter(from: encoding))
     }
 
-    /// Whether the source is encoded as UTF-16.
-    var isUTF16: Bool { if case .utf16? = form { true } else { false } }
+    /// The number of bytes read from the file, or nil if they are the text itself.
+    var fileBytesRead: Int? { source.compressedBytesRead ?? (encoding == .utf8 ? nil : bytesRead) }
 
-    mutating func read(into buffer: inout [UInt8], max: Int) throws(ByteSourceError) -> Int {
-        if form == nil { try detectEncoding(max: max) }
-        let start = buffer.count
-        switch form {
-        case .utf16(let bigEndian)?:
-            var raw: [UInt8] = []
-            // A chunk may hold only half of a character, and produce no output yet.
-            while buffer.count == start {
-                raw.removeAll(keepingCapacity: true)
-                guard try readRaw(into: &raw, max: max) > 0 else {
-                    finish(&buffer)
-                    break
-                }
-                rawBytesRead += raw.count
-                decode(raw, bigEndian: bigEndian, into: &buffer)
-            }
-        case .asItIs?, nil: _ = try readRaw(into: &buffer, max: max)
-        }
-        if endsLinesWithCR {
-            for index in start..<buffer.count where buffer[index] == UInt8(ascii: "\r") {
-                buffer[index] = UInt8(ascii: "\n")
-            }
-        }
-        return buffer.count - start
-    }
-
-    private mutating func readRaw(
-        into buffer: inout [UInt8],
-        max: Int
-    ) throws(ByteSourceError) -> Int {
-        guard !head.isEmpty else { return try source.read(into: &buffer, max: max) }
-        let count = min(max, head.count)
-        buffer.append(contentsOf: head[..<count])
-        head.removeFirst(count)
-        return count
-    }
-
-    private mutating func detectEncoding(max: Int) throws(ByteSourceError) {
-        while head.count < Self.headBytes, try source.read(into: &head, max: max) > 0 {}
-        let seen = head.prefix(Self.headBytes)
-        if seen.starts(with: [0xFF, 0xFE]) {
-            form = .utf16(bigEndian: false)
-        } else if seen.starts(with: [0xFE, 0xFF]) {
-            form = .utf16(bigEndian: true)
-        } else if seen.count >= 4, seen[0] != 0, seen[1] == 0, seen[2] != 0, seen[3] == 0 {
-            form = .utf16(bigEndian: false)
-        } else if seen.count >= 4, seen[0] == 0, seen[1] != 0, seen[2] == 0, seen[3] != 0 {
-            form = .utf16(bigEndian: true)
-        } else {
-            form = .asItIs
-        }
-        endsLinesWithCR =
-            seen.contains(UInt8(ascii: "\r")) && !seen.contains(UInt8(ascii: "\n"))
-            && seen.dropLast().contains(UInt8(ascii: "\r"))
-    }
-
-    // MARK: - UTF-16
-
-    private mutating func decode(_ raw: [UInt8], bigEndian: Bool, into buffer: inout [UInt8]) {
-        for byte in raw {
-            guard let first = half else {
-                half = byte
-                continue
-            }
-            half = nil
-            let unit =
-                bigEndian
-                ? UInt16(first) << 8 | UInt16(byte) : UInt16(byte) << 8 | UInt16(first)
-            take(unit, into: &buffer)
-        }
-    }
-
-    private mutating func take(_ unit: UInt16, into buffer: inout [UInt8]) {
-        if let high = surrogate {
-            surrogate = nil
-            if UTF16.isTrailSurrogate(unit) {
-                let code = 0x10000 + (UInt32(high) - 0xD800) << 10 + UInt32(unit) - 0xDC00
-                return append(Unicode.Scalar(code), to: &buffer)
-            }
-            append(nil, to: &buffer)
-        }
-        if UTF16.isLeadSurrogate(unit) {
-            surrogate = unit
-        } else {
-            append(Unicode.Scalar(unit), to: &buffer)
-        }
-    }
-
-    /// Emits an invalid byte if the UTF-16 text ended in the middle of a character.
-    private mutating func finish(_ buffer: inout [UInt8]) {
-        guard half != nil || surrogate != nil else { return }
-        (half, surrogate) = (nil, nil)
-        append(nil, to: &buffer)
-    }
-
-    /// Appends a character as UTF-8.
+    /// Appends the text of up to `max` more bytes.
     ///
-    /// An invalid character becomes the byte 0xFF, so that its row is reported as malformed.
-    private func append(_ scalar: Unicode.Scalar?, to buffer: inout [UInt8]) {
-        guard let scalar, let bytes = UTF8.encode(scalar) else { return buffer.append(0xFF) }
-        buffer.append(contentsOf: bytes)
+    /// Returns its size, which is 0 at the end, or nil if the next bytes are not valid in the encoding.
+    mutating func read(into text: inout [UInt8], max: Int) throws(ByteSourceError) -> Int? {
+        guard let converter else {
+            throw ByteSourceError(
+                description:
+                    "this system's iconv can't read \(encoding.rawValue): install glibc's gconv modules, or use UTF-8"
+            )
+        }
+        while true {
+            let count = try source.read(into: &pending, max: max)
+            bytesRead += count
+            let (converted, isInvalid) = convert(with: converter)
+            text += converted
+            if !converted.isEmpty { return converted.count }
+            if isInvalid || count == 0 { return pending.isEmpty ? 0 : nil }
+        }
+    }
+
+    /// Takes all whole characters from `pending`, up to the first invalid one.
+    private mutating func convert(with converter: Converter) -> ([UInt8], isInvalid: Bool) {
+        var (unread, isInvalid) = (pending.count, false)
+        // One byte becomes three at most.
+        let text = [UInt8](unsafeUninitializedCapacity: 3 * unread + 1) { output, count in
+            pending.withUnsafeMutableBytes { input in
+                var from = input.baseAddress?.assumingMemoryBound(to: CChar.self)
+                var to = UnsafeMutableRawPointer(output.baseAddress)?
+                    .assumingMemoryBound(to: CChar.self)
+                var free = output.count
+                isInvalid =
+                    iconv(converter.state, &from, &unread, &to, &free) == -1 && errno == EILSEQ
+                count = output.count - free
+            }
+        }
+        pending.removeFirst(pending.count - unread)
+        return (text, isInvalid)
     }
 }

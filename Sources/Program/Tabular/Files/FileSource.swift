@@ -1,75 +1,89 @@
+import CZlib
+import Glibc
 import SystemPackage
 
-/// A `ByteSource` for a file or standard input.
+/// A `ByteSource` for a file or standard input, which decompresses gzip and xz.
 ///
-/// A gzip or xz file is decompressed as it is read.
-package struct FileSource: ByteSource {
-    private let descriptor: FileDescriptor
-    private let unpacker: Decompressor?
-    private let name: String
-    private var chunk: [UInt8] = []
+/// zlib reads gzip, because libarchive doesn't check that format's checksum. zlib passes other files through unchanged.
+/// The class is `Sendable` only so that its one reader can move between threads.
+package final class FileSource: ByteSource, @unchecked Sendable {
+    let descriptor: FileDescriptor
+    let name: String
+    /// The file's size on disk, before any decompression.
+    let bytes: Int
+    /// The first bytes on disk, which show the format; none for a pipe, which can't be read twice.
+    let signature: [UInt8]
+    private let stream: gzFile
+    private var xz: ArchiveReader?
     private var bytesRead = 0
 
     /// Opens the file; `-` is standard input.
-    package init(_ path: String) throws(ByteSourceError) {
-        name = path
-        guard path != "-" else {
-            descriptor = .standardInput
-            unpacker = nil
-            return
+    ///
+    /// Errors call the file `name`, if that is given.
+    package init(_ path: String, name: String? = nil) throws(ByteSourceError) {
+        let descriptor = try Self.open(path)
+        guard let stream = gzdopen(descriptor.rawValue, "r") else {
+            preconditionFailure("out of memory")
         }
+        gzbuffer(stream, 64 << 10)
+        (self.descriptor, self.stream, self.name) = (descriptor, stream, name ?? path)
+        bytes = Int((try? descriptor.stat().size) ?? 0)
+        signature = [UInt8](unsafeUninitializedCapacity: 6) { buffer, count in
+            count = max(0, pread(descriptor.rawValue, buffer.baseAddress, 6, 0))
+        }
+        guard signature == [0xFD, 0x37, 0x7A, 0x58, 0x5A, 0x00] else { return }
+        xz = try? ArchiveReader(descriptor, .xz)
+        guard (try? xz?.nextEntry()) != nil else { throw damaged }
+    }
+
+    // This closes the descriptor too.
+    deinit { gzclose(stream) }
+
+    /// Returns a new descriptor for a path, or for standard input.
+    static func open(_ path: String) throws(ByteSourceError) -> FileDescriptor {
         do {
-            descriptor = try FileDescriptor.open(FilePath(path), .readOnly, options: .closeOnExec)
+            if path == "-" { return try FileDescriptor.standardInput.duplicate() }
+            return try FileDescriptor.open(FilePath(path), .readOnly, options: .closeOnExec)
         } catch {
             throw ByteSourceError(description: "\(path) can't be opened: \(error)")
         }
-        guard let compression = Compression(of: descriptor) else {
-            unpacker = nil
-            return
-        }
-        do {
-            unpacker = try Decompressor(compression, descriptor, name: path)
-        } catch {
-            try? descriptor.close()
-            throw error
-        }
     }
 
-    /// The file's size on disk, before any decompression, or nil for a pipe.
-    var bytes: Int? {
-        guard unpacker == nil else { return unpacker?.bytes }
-        guard let end = try? descriptor.seek(offset: 0, from: .end),
-            (try? descriptor.seek(offset: 0, from: .start)) != nil
-        else { return nil }
-        return Int(end)
+    package var compressedBytesRead: Int? {
+        xz?.bytesRead ?? (signature.starts(with: [0x1F, 0x8B]) ? gzoffset(stream) : nil)
     }
 
-    package var compressedBytesRead: Int? { unpacker?.bytesRead }
-
-    package mutating func read(into buffer: inout [UInt8], max: Int) throws(ByteSourceError) -> Int
-    {
-        if chunk.count != max { chunk = [UInt8](repeating: 0, count: max) }
-        let source = unpacker?.output ?? descriptor
-        let count: Int
-        do {
-            count = try chunk.withUnsafeMutableBytes { try source.read(into: $0) }
-        } catch {
-            throw ByteSourceError(description: "\(name) can't be read: \(error)")
+    package func read(into buffer: inout [UInt8], max: Int) throws(ByteSourceError) -> Int {
+        guard let chunk = xz == nil ? try readStream(max: max) : try? xz?.read(max: max) else {
+            throw damaged
         }
-        // A truncated compressed file must not be mistaken for a complete one.
-        if count == 0 { try unpacker?.checkEnd() }
-        bytesRead += count
+        bytesRead += chunk.count
         if let packed = compressedBytesRead {
             try UnpackingLimit.check(unpacked: bytesRead, packed: packed, of: name)
         }
-        buffer.append(contentsOf: chunk[..<count])
-        return count
+        buffer += chunk
+        return chunk.count
     }
 
-    package func close() {
-        unpacker?.close()
-        guard descriptor != .standardInput else { return }
-        // Errors from closing don't matter, because the file was only read.
-        try? descriptor.close()
+    /// Returns the next bytes from zlib, or nil if the file is damaged or truncated.
+    private func readStream(max: Int) throws(ByteSourceError) -> [UInt8]? {
+        let chunk = [UInt8](unsafeUninitializedCapacity: max) { buffer, count in
+            count = Swift.max(0, Int(gzread(stream, buffer.baseAddress, UInt32(max))))
+        }
+        let cause = Errno(rawValue: errno)
+        // Only the status tells a truncated file from a complete one.
+        var status = Z_OK
+        gzerror(stream, &status)
+        guard status != Z_ERRNO else {
+            throw ByteSourceError(description: "\(name) can't be read: \(cause)")
+        }
+        return status == Z_OK ? chunk : nil
+    }
+
+    private var damaged: ByteSourceError {
+        ByteSourceError(
+            description:
+                "\(name) can't be fully decompressed, because it is damaged or truncated: get the file again"
+        )
     }
 }

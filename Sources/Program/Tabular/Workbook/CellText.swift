@@ -1,3 +1,5 @@
+import XML
+
 /// The `_xHHHH_` escapes by which workbooks store characters that XML can't hold.
 ///
 /// `HHHH` is a UTF-16 code unit. Text that looks like an escape has its underscore escaped, as `_x005F_`.
@@ -89,10 +91,10 @@ enum CellText {
 struct RichText {
     private(set) var bytes: [UInt8] = []
     private var run: [UInt8]?
-    /// Whether the scanner is inside a phonetic guide, which is stored beside the text but isn't part of it.
+    /// Whether the reader is inside a phonetic guide, which is stored beside the text but isn't part of it.
     private var isPhonetic = false
 
-    mutating func take(_ event: XMLScanner.Event) {
+    mutating func take(_ event: XMLReader.Event) {
         switch event {
         case .text(let text): run? += text
         case .start("t", _): run = isPhonetic ? nil : []

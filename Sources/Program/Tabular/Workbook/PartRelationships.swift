@@ -1,3 +1,5 @@
+import XML
+
 /// The links from one part of a workbook to others, which say where those parts are stored.
 struct PartRelationships {
     private var links: [(id: String, type: String, path: String)] = []
@@ -11,7 +13,7 @@ struct PartRelationships {
     }
 
     /// Processes an XML event from the `.rels` file of `part`.
-    mutating func take(_ event: XMLScanner.Event, of part: String) {
+    mutating func take(_ event: XMLReader.Event, of part: String) {
         guard case .start("Relationship", let attributes) = event, let id = attributes["Id"],
             let target = attributes["Target"], attributes["TargetMode"] != "External"
         else { return }

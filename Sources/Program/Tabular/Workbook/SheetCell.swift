@@ -1,3 +1,5 @@
+import XML
+
 /// One cell of a sheet, collected from its XML.
 struct SheetCell {
     /// The content of a cell.
@@ -27,7 +29,7 @@ struct SheetCell {
     }
 
     /// Processes an XML event from inside the cell's element.
-    mutating func take(_ event: XMLScanner.Event) {
+    mutating func take(_ event: XMLReader.Event) {
         switch event {
         case .start("v", _): (stored, isInValue) = ([], true)
         case .end("v"): isInValue = false

@@ -1,19 +1,14 @@
 import ProcessSupport
-import SystemPackage
 
 /// One sheet of a workbook, unpacked into an unlinked temporary file.
 struct SheetInput: TableInput {
     let separators = [UInt8(ascii: ",")]
+    let encoding = TextEncoding.utf8
     let notes: [String]
     private let rows: AnonymousFile
 
     /// Unpacks the named sheet, or else the first visible one.
-    init(
-        _ file: FileDescriptor,
-        name: String,
-        sheet wanted: String?
-    ) throws(ByteSourceError) {
-        let archive = try ZipArchive(file, name: name)
+    init(_ archive: ZipArchive, name: String, sheet wanted: String?) throws(ByteSourceError) {
         let workbook = try Workbook(archive, name: name)
         let sheet = try workbook.sheet(named: wanted, in: name)
         let spool = try AnonymousFile()
@@ -48,24 +43,20 @@ struct SheetInput: TableInput {
         self.notes = notes
     }
 
-    func reader(
-        separator: UInt8,
-        encoding: TextEncoding?
-    ) throws(ByteSourceError) -> any TableReader {
+    func reader(separator: UInt8) throws(ByteSourceError) -> any TableReader {
         SheetReader(try rows.open())
     }
 }
 
 /// Reads the rows that `SheetRows` wrote.
 private struct SheetReader: TableReader {
-    private var reader: CSVReader<OwnedFile>
+    private var reader: CSVReader<FileSource>
     private var line = TableRow()
 
-    init(_ file: OwnedFile) { reader = CSVReader(file) }
+    init(_ file: FileSource) { reader = CSVReader(file) }
 
     var bytesConsumed: Int { reader.bytesConsumed }
     var fileBytesConsumed: Int { reader.fileBytesConsumed }
-    var encoding: TextEncoding { .utf8 }
 
     mutating func next(_ row: inout TableRow) throws(ByteSourceError) -> Bool {
         guard try reader.next(&line) else { return false }

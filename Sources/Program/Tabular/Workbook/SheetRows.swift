@@ -1,3 +1,5 @@
+import XML
+
 /// Converts a sheet's XML into an internal CSV format, so that the sheet is unpacked once, can be read repeatedly, and
 /// is never wholly in memory.
 ///
@@ -34,7 +36,7 @@ struct SheetRows {
     init(_ workbook: Workbook) { self.workbook = workbook }
 
     /// Processes an XML event of the sheet, and returns a CSV line whenever a row is complete.
-    mutating func take(_ event: XMLScanner.Event) throws(Invalid) -> [UInt8]? {
+    mutating func take(_ event: XMLReader.Event) throws(Invalid) -> [UInt8]? {
         switch event {
         case .start("row", let facts):
             // Require ascending rows: a row numbered below the header would be skipped as a title.

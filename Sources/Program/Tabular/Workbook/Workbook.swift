@@ -1,5 +1,6 @@
 import Foundation
 import ProcessSupport
+import XML
 
 /// An `.xlsx` workbook from Excel, LibreOffice or Google Sheets: its sheets, cell formats and shared strings.
 struct Workbook {
@@ -135,18 +136,17 @@ struct Workbook {
     /// Passes the XML of a part to `handle`, and throws if the part is damaged or incomplete.
     func read(
         _ path: String,
-        _ handle: (XMLScanner.Event) throws -> Void
+        _ handle: (XMLReader.Event) throws -> Void
     ) throws(ByteSourceError) {
-        var scanner = XMLScanner()
-        var failure: (any Error)?
-        // Unpacking continues after a failure, because a wrong checksum is the better explanation.
-        try archive.unpack(path) { chunk in
-            guard failure == nil else { return }
-            do { try scanner.take(chunk, handle) } catch { failure = error }
-        }
+        let nextChunk = try archive.open(path)
         do {
-            if let failure { throw failure }
-            try scanner.finish()
+            do { try XMLReader.read(depthMax: 256, from: nextChunk, handle) } catch
+                where !(error is ByteSourceError)
+            {
+                // Unpack the rest, because a wrong checksum is the better explanation.
+                while try !nextChunk().isEmpty {}
+                throw error
+            }
         } catch let error as ByteSourceError {
             throw error
         } catch let error as SheetRows.Invalid {

@@ -6,7 +6,7 @@ import ProcessSupport
 /// Cells outside the numeric columns are typed as text, so that spreadsheets neither round codes nor evaluate a title
 /// as a formula.
 struct WorkbookWriter {
-    private let rows: AnonymousFile
+    private let archive: ZipWriter
     private var buffer: [UInt8] = []
     private var row = 0
 
@@ -14,8 +14,14 @@ struct WorkbookWriter {
     /// The maximum number of rows that spreadsheets can open.
     private static let rowsMax = 1_048_576
 
-    init() throws(ByteSourceError) {
-        rows = try AnonymousFile()
+    /// Starts a workbook, which replaces any existing file when it is closed.
+    init(_ path: String) throws(FileError) {
+        archive = try ZipWriter(path)
+        for (path, text) in Self.parts {
+            try archive.begin(path)
+            try archive.write(Array(text.utf8))
+        }
+        try archive.begin("xl/worksheets/sheet1.xml")
         buffer += Self.sheetStart.utf8
     }
 
@@ -46,28 +52,14 @@ struct WorkbookWriter {
     }
 
     private mutating func flush() throws {
-        try rows.append(buffer)
+        try archive.write(buffer)
         buffer.removeAll(keepingCapacity: true)
     }
 
-    /// Writes the complete workbook to `sink`, as a ZIP archive.
-    mutating func finish(to sink: ZipWriter.Sink) throws {
+    mutating func close() throws {
         buffer += "</sheetData></worksheet>".utf8
         try flush()
-        var archive = ZipWriter()
-        for (path, text) in Self.parts {
-            var rest: [UInt8]? = Array(text.utf8)
-            try archive.add(path, to: sink) {
-                defer { rest = nil }
-                return rest
-            }
-        }
-        var sheet = try rows.open()
-        try archive.add("xl/worksheets/sheet1.xml", to: sink) {
-            var chunk: [UInt8] = []
-            return try sheet.read(into: &chunk, max: Self.bufferBytes) > 0 ? chunk : nil
-        }
-        try archive.finish(to: sink)
+        try archive.close()
     }
 
     // MARK: - Parts
