@@ -1,4 +1,5 @@
 package import HTTPCommon
+import JSON
 import LedgerAPI
 package import NodeInterface
 
@@ -17,7 +18,7 @@ extension HTTPProblem {
         case .notKept: self.init(.notKept)
         case .summing(let percent):
             self.init(.notReady, detail: Problem.summingText(percent: percent))
-            members = [.init(name: "progress", value: .number(UInt64(percent)))]
+            members = ["progress": .integer(Int64(percent))]
         case .store: self.init(.storeFailed)
         }
     }
