@@ -41,8 +41,8 @@ def code_of(folder):
 
 def imports():
     """Returns the modules that each module imports. A type in a comment is no import."""
-    return {path: {(path.parent / name).resolve() for name in re.findall(r'^(?:import|export) (?:[^;]* from )?"(.+)";', path.read_text(), re.M)}
-            for path in WEB.rglob("*.js")}
+    statement = re.compile(r'^(?:import|export) (?:[^;]* from )?"(.+)";', re.MULTILINE)
+    return {path: {(path.parent / name).resolve() for name in statement.findall(path.read_text())} for path in WEB.rglob("*.js")}
 
 
 @check
@@ -99,6 +99,8 @@ def every_text_is_used():
         words = set(re.findall(r"\w+", code)) | codes | (server if folder == "ops" else set())
         # A key may be built from parts, as in `importKind_${kind}` or `${step}Title`.
         prefixes = tuple(re.findall(r"`(\w{4,})\$\{", code))
+        # The screens "Reports" and "Costs" put their own name in front.
+        prefixes += tuple(screen + middle for middle in re.findall(r"`\$\{screen\}(\w+)", code) for screen in ("reports", "costs"))
         suffixes = "|".join(re.findall(r"`\$\{\w+\}([A-Z]\w+)`", code))
         unused = {key for key in texts(folder).keys() - words - ONLY_IN_SETTINGS
                   if not key.startswith(prefixes) and re.sub(f"({suffixes})+$", "", key) not in words}

@@ -8,6 +8,7 @@ from playwright.sync_api import expect
 from checks.harness import check
 from pages.accessible import assert_accessible, narrow_enough
 from pages.imports import desk, do
+from pages.office import row
 from pages.office_desk import go_to, upload
 from pages.operations import _refused
 from pages.shop import intercept, ready, speak
@@ -159,6 +160,6 @@ def the_import_screen_asks_and_rejects_in_portuguese_and_without_flags(shop):
         assert "reason" in pathlib.Path(download.value.path()).read_text()
 
         upload(page, "stock", "entrada.csv", "sku,location,receive,document\nnone,lisbon,5,N1\n")
-        expect(page.locator('tr[data-key="line-2"]')).to_contain_text("Produto não encontrado. Confira o código ou importe o produto primeiro.")
+        expect(row(page, "line-2")).to_contain_text("Produto não encontrado. Confira o código ou importe o produto primeiro.")
         go_to(page, "/files").locator('input[type="file"]').set_input_files({"name": "vazio.csv", "mimeType": "text/csv", "buffer": b""})
         expect(notice).to_contain_text("O arquivo está vazio")

@@ -25,7 +25,7 @@ const CONFLICTS_MAX = 100;
 
 /**
  * Returns the values for the placeholders of a conflict's texts.
- * @param {any} conflict
+ * @param {API.ListedConflict} conflict
  */
 const wording = ({ location, sku, title, quantity, wanted, price, mismatch, ...measure }) => ({
   store: locationName(location), product: title || sku || t("conflictSomeGoods"), change: signed(quantity, measure),
@@ -35,7 +35,7 @@ const wording = ({ location, sku, title, quantity, wanted, price, mismatch, ...m
 
 /**
  * Returns a button that resolves a conflict after a dialog has said what will happen.
- * @param {any} conflict
+ * @param {API.ListedConflict} conflict
  * @param {"APPLY" | "DISMISS"} decision
  * @param {string} reason The code for the journal.
  * @param {string} label
@@ -49,7 +49,7 @@ const decide = (conflict, decision, reason, label, effect = "conflictStockStays"
   },
 }));
 
-/** @param {any} conflict */
+/** @param {API.ListedConflict} conflict */
 const receive = (conflict) => may("stock") && button(t("conflictReceive"), () => {
   const { location, sku, quantity } = conflict;
   const unusual = unusualQuantities();
@@ -64,7 +64,7 @@ const receive = (conflict) => may("stock") && button(t("conflictReceive"), () =>
   });
 });
 
-/** @param {any} conflict */
+/** @param {API.ListedConflict} conflict */
 const createProduct = (conflict) => may("catalogue") && button(t("conflictCreate"), () => dialog({
   title: t("conflictCreate"), lead: t("conflictCreateText", wording(conflict)), submit: t("conflictCreate"),
   body: field(t("conflictProductName"), input("title", { required: true, maxlength: 128 })),
@@ -74,15 +74,15 @@ const createProduct = (conflict) => may("catalogue") && button(t("conflictCreate
   },
 }));
 
-/** @param {any} conflict */
+/** @param {API.ListedConflict} conflict */
 const count = ({ location, sku }) => may("stock")
   && link(url(`/office/counts/${segment(location)}`, { q: sku }), t(sku ? "conflictRecount" : "conflictCountStore"), "button");
 
-/** @param {any} conflict */
+/** @param {API.ListedConflict} conflict */
 const movements = ({ sku }) => sku && link(`/office/stock/product/${segment(sku)}`, t("conflictMovements"), "button quiet");
 
 /**
- * @param {any} conflict
+ * @param {API.ListedConflict} conflict
  * @returns {Explanation}
  */
 function explainMismatch(conflict) {
@@ -98,7 +98,7 @@ function explainMismatch(conflict) {
 }
 
 /**
- * @param {any} conflict
+ * @param {API.ListedConflict} conflict
  * @returns {Explanation}
  */
 function explain(conflict) {
@@ -132,7 +132,7 @@ function explain(conflict) {
   }
 }
 
-/** @param {any} conflict */
+/** @param {API.ListedConflict} conflict */
 function conflictCard(conflict) {
   const { title, text, decisions = [], steps = [], closesItself } = explain(conflict);
   const remark = closesItself ? "conflictClosesItself" : decisions.length > 0 && !may("conflicts") && "conflictNeedsManager";

@@ -2,14 +2,14 @@
 import { unitPrice } from "../shared/amounts.js";
 import { h } from "../shared/dom.js";
 import { formatQuantity, unitSymbol } from "../shared/measure.js";
-import { locationName, may, readReport, url } from "./data.js";
-import { dialog, field, filter, input, Invalid, locationFilter, productPicker, numberInput, toolbar } from "./forms.js";
-import { button, card, emptyState, exportLink, figures, link, locationCell, notice, productCell, table, tabs } from "./parts.js";
+import { money, number, t } from "../shared/text.js";
+import { locationName, may, url } from "./data.js";
+import { dialog, field, filter, input, Invalid, locationFilter, numberInput } from "./forms.js";
+import { button, card, emptyState, exportLink, figures, link, locationCell, notice, productCell, table } from "./parts.js";
 import { priceEditor } from "./products-fields.js";
-import { caveats, period, periodFilter } from "./reports.js";
+import { chooseReport, detailsCard, period, periodFilter, showReport } from "./reports.js";
 import { dayLabel, periodLabel } from "./reports-kinds.js";
 import { write } from "./write.js";
-import { money, number, t } from "../shared/text.js";
 
 /**
  * @typedef {import("./view.js").View} View
@@ -17,18 +17,15 @@ import { money, number, t } from "../shared/text.js";
  * @typedef {{ title: string, summary: unknown, columns: (Column | false)[] }} Content
  */
 
-const ROWS_MAX = 100;
-const POLL_INTERVAL = 1000;
-
 /**
- * @param {any} answer
+ * @param {{ currency: string | null }} answer
  * @param {number | null} amount
  */
 const amountOf = ({ currency }, amount) => (currency && amount !== null ? money({ amount, currency }) : "–");
 
 /**
  * Returns the columns or the figures for some amounts, of which those after the first two appear only if they aren't 0.
- * @param {any} answer
+ * @param {{ currency: string | null, total: Record<string, number>, rows: Record<string, unknown>[] }} answer
  * @param {string[]} names
  */
 function amounts(answer, names) {
@@ -44,7 +41,7 @@ function amounts(answer, names) {
 /**
  * Opens the dialog that gives a level an opening cost, or with `revalue` replaces its cost.
  * @param {View} view
- * @param {any} row
+ * @param {API.StockValueReport["rows"][number]} row
  * @param {string | null} currency
  * @param {boolean} revalue
  */
@@ -70,7 +67,7 @@ function editCost(view, row, currency, revalue) {
 
 /**
  * @param {View} view
- * @param {any} answer
+ * @param {API.StockValueReport | API.CostReport} answer
  * @param {boolean} revalue
  * @returns {Column | false}
  */
@@ -106,7 +103,7 @@ const CONTENTS = {
   margin(answer) {
     const { totals, columns } = amounts(answer, ["revenue", "costOfSales", "margin"]);
     const { uncostedRevenue, unpricedCost } = answer.total;
-    /** @param {any} row */
+    /** @param {API.CostReport["rows"][number]} row */
     const share = ({ margin, revenue }) => (revenue > 0 ? number(margin / revenue, { style: "percent", maximumFractionDigits: 1 }) : "–");
     return {
       title: periodLabel(answer),
@@ -130,7 +127,7 @@ const CONTENTS = {
 
 /**
  * Returns the sum that leads from the stock's value before the period to its value at the end.
- * @param {any} answer
+ * @param {API.CostReport} answer
  */
 function balance(answer) {
   const { opening, purchases, transfers, costOfSales, shrinkage, differences } = answer.total;
@@ -179,61 +176,21 @@ const nameColumns = (by) => [
 /** @param {View} view */
 export function show(view) {
   const [name = "value"] = view.path;
-  const isKnown = Object.hasOwn(CONTENTS, name);
-  const links = () => {
-    const { days, from, to, location, sku } = view.query;
-    return tabs(t("officeScreen_costs"), Object.keys(CONTENTS).map((one) => ({
-      href: url(`/office/costs/${one}`, { days, from, to, location, sku }), label: t(`costsName_${one}`), isCurrent: one === name })));
-  };
-  view.title(t("officeScreen_costs"), { lead: isKnown && t(`costsLead_${name}`) });
-  view.add(view.live(async () => null, links, { isLive: false }));
-  if (!isKnown) {
-    view.add(emptyState(t("officeNoScreen"), t("reportsChoose")));
-    return;
-  }
-  /** @type {ReturnType<typeof setTimeout>} */
-  let timer;
-  view.onClose(() => clearTimeout(timer));
-  const reloadSoon = () => {
-    clearTimeout(timer);
-    if (!view.isClosed) timer = setTimeout(() => view.reload(), POLL_INTERVAL);
-  };
-  const load = async () => {
-    const address = addressOf(name, view.query);
-    if (!address) return null;
-    const answer = await readReport(address, { page_size: ROWS_MAX }).catch((failure) => {
-      // A report isn't live, so nothing else would load it once the node is back.
-      if (failure.reason === "UNREACHABLE") reloadSoon();
-      throw failure;
-    });
-    if (answer.progress < 100) reloadSoon();
-    return { address, answer };
-  };
-  /** @param {{ address: string, answer: any } | null} data */
-  const draw = (data) => {
-    if (!data) return notice("bad", t("reportsDatesReversed"));
-    const { address, answer } = data;
-    const { sku } = view.query;
-    if (answer.progress < 100) return caveats(answer);
-    const { title, summary, columns } = CONTENTS[name](answer, view);
-    const { by, rows, rowCount } = answer;
-    return [
-      Boolean(sku) && notice("plain", t("reportsOneProduct", { sku }), button(t("reportsAllProducts"), () => view.setQuery({ sku: "" }))),
-      caveats(answer),
-      [
-        card({ title, actions: rows.length > 0 && exportLink(address) }, summary),
-        rows.length ? card(t("reportsDetails"), table({
-          label: t(`costsName_${name}`), rows: by === "day" ? [...rows].reverse() : rows, columns: [...nameColumns(by), ...columns],
-          key: (row) => [row.day, row.sku, row.location].filter(Boolean).join("@"),
-        }), rowCount > rows.length && h("p", { class: "muted small" }, t("reportsFirstRows", { shown: rows.length, count: rowCount })))
-          : card(null, emptyState(t(`costsEmpty_${name}`), name !== "uncosted" && t(answer.currency ? "reportsEmptyHint" : "costsNoneYet")))],
-    ];
-  };
+  if (!chooseReport(view, "costs", Object.keys(CONTENTS), name)) return;
   const hasPeriod = name === "margin" || name === "shrinkage";
   const groupings = ["", "product", "level", ...(hasPeriod ? ["day"] : [])].map((by) => [by, t(`costsBy_${by || "store"}`)]);
-  view.add(
-    h("div", { class: "report-filters" }, toolbar(hasPeriod && periodFilter(view), name === "value" && dayFilter(view), locationFilter(view),
-      name !== "uncosted" && filter(view, "by", t("reportsBy"), groupings),
-      productPicker((item) => view.setQuery({ sku: item.sku }), t("officeProduct")))),
-    view.live(load, draw, { isLive: false }));
+  const filters = [hasPeriod && periodFilter(view), name === "value" && dayFilter(view), locationFilter(view),
+    name !== "uncosted" && filter(view, "by", t("reportsBy"), groupings)];
+  showReport(view, filters, () => addressOf(name, view.query), (answer, address) => {
+    const { title, summary, columns } = CONTENTS[name](answer, view);
+    const { by, rows } = answer;
+    return [
+      card({ title, actions: rows.length > 0 && exportLink(address) }, summary),
+      rows.length ? detailsCard(table({
+        label: t(`costsName_${name}`), rows: by === "day" ? [...rows].reverse() : rows, columns: [...nameColumns(by), ...columns],
+        key: (row) => [row.day, row.sku, row.location].filter(Boolean).join("@"),
+      }), answer)
+        : card(null, emptyState(t(`costsEmpty_${name}`), name !== "uncosted" && t(answer.currency ? "reportsEmptyHint" : "costsNoneYet"))),
+    ];
+  });
 }

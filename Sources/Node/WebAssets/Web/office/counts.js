@@ -88,7 +88,7 @@ function showSheet(view, location) {
   const showProgress = () => say(progress, [t("countProgress", { count: draftAt(location).lines.length }), isUnsaved(location) ? t("countNotSaved") : ""].join(" "));
 
   /**
-   * @param {any} product
+   * @param {API.Product} product
    * @param {Map<string, number>} counts
    */
   function countField(product, counts) {

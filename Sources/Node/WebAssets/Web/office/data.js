@@ -3,8 +3,7 @@ import { get, including, list } from "../shared/api.js";
 import { knownZone, todayIn } from "../shared/text.js";
 
 /**
- * @typedef {{ name: string | null, role: string | null, locations: string[] | null, may: string[] }} Caller
- * @typedef {{ id: string, name: string, kind: string, state: string, timeZone?: string, version: number }} Place
+ * @typedef {API.Location & { id: string }} Place
  * @typedef {Record<string, string | number | boolean | null | undefined>} Parameters
  */
 
@@ -13,7 +12,7 @@ const POLL_INTERVAL = 1000;
 const RELOAD_INTERVAL = 15_000;
 const READ_TIMEOUT = 15_000;
 
-/** @type {{ caller: Caller, locations: Map<string, Place>, settings: { timeZone?: string, currency?: string } }} */
+/** @type {{ caller: API.Caller, locations: Map<string, Place>, settings: Partial<API.Settings> }} */
 export const session = { caller: { name: null, role: null, locations: [], may: [] }, locations: new Map(), settings: {} };
 
 export async function loadLocations() {
@@ -30,7 +29,7 @@ export async function loadSession() {
   await loadLocations();
 }
 
-/** @param {string} permission An entry of `may` in `/v1/caller`. */
+/** @param {API.Caller["may"][number]} permission */
 export const may = (permission) => session.caller.may.includes(permission);
 
 /** @param {string} id */

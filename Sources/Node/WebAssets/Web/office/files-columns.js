@@ -5,14 +5,6 @@ import { checkbox, field, form, input, Invalid, locationOptions, select } from "
 import { card, table } from "./parts.js";
 import { hasText, t } from "../shared/text.js";
 
-/**
- * @typedef {object} Preview
- * @property {{ name: string, required: boolean }[]} fields
- * @property {string | null} prefix With this prefix, any name is a field.
- * @property {{ name: string, field: string | null }[]} columns
- * @property {string[][]} rows
- */
-
 const SAMPLES = 3;
 const SAMPLE_LENGTH = 60;
 const QUANTITIES = ["receive", "counted", "adjust", "opening"];
@@ -25,7 +17,7 @@ const fieldLabel = (name) => (hasText(`filesField_${name}`) ? t(`filesField_${na
 /**
  * Returns what the user must change in a choice of fields, or null if the file can be checked with it.
  * @param {string} kind
- * @param {Preview["fields"]} fields
+ * @param {API.ImportPreview["fields"]} fields
  * @param {(string | null)[]} chosen
  * @param {Record<string, string>} options The import's options, some of which stand in for a column of locations or quantities.
  */
@@ -48,7 +40,7 @@ const mappable = (name) => name.replace(/[\s=]+/g, " ").trim();
 
 /**
  * Returns the table of the file's columns, and their drop-downs.
- * @param {Preview} preview
+ * @param {API.ImportPreview} preview
  */
 function columnTable({ fields, prefix, columns, rows }) {
   const controls = columns.map((column) => {
@@ -81,7 +73,7 @@ function columnTable({ fields, prefix, columns, rows }) {
   return { node, controls };
 }
 
-/** @param {any} job */
+/** @param {API.Import} job */
 function optionFields({ kind, name, wishes, message, report }) {
   /**
    * @param {string} option
@@ -113,8 +105,8 @@ function optionFields({ kind, name, wishes, message, report }) {
 
 /**
  * Returns the form, and a function that says whether it differs from what the last check used.
- * @param {any} job
- * @param {Preview | null} preview
+ * @param {API.Import} job
+ * @param {API.ImportPreview | null} preview
  * @param {(options: Record<string, string>) => Promise<void>} check
  */
 export function readingForm(job, preview, check) {

@@ -31,15 +31,15 @@ export const phaseBadge = (phase) => badge(TONES[phase] ?? "plain", named(`impor
 /** @param {any} failure */
 export const importFailure = (failure) => (hasText(`importFailed_${failure.reason}`) ? t(`importFailed_${failure.reason}`) : failureText(failure));
 
-/** @param {any} job */
+/** @param {API.Import} job */
 const progress = (job) => card(null,
   h("progress", { max: 1, value: job.bytesTotal > 0 ? Math.min(1, job.bytes / job.bytesTotal) : null, "aria-label": t(`importPhase_${job.phase}`) }),
   h("p", { class: "muted" }, `${t("importLines", { count: job.lines ?? 0 })} · ${t("importCloseLaptop")}`));
 
 /**
  * Returns why a check or an import stopped, in the reader's language.
- * @param {any} job
- * @param {import("./files-columns.js").Preview | null} preview
+ * @param {API.Import} job
+ * @param {API.ImportPreview | null} preview
  */
 function problem({ phase, kind, name, wishes, message: original = "" }, preview) {
   // The server names the file by the path of its own copy.
@@ -62,7 +62,7 @@ function lineCounts({ lines, dryRun }) {
 
 /**
  * Returns what the check or the import found, and the next step.
- * @param {any} job
+ * @param {API.Import} job
  * @param {string | null} complaint
  * @param {unknown} nextStep
  */
@@ -84,7 +84,7 @@ function outcome({ phase, message, report }, complaint, nextStep) {
 
 /**
  * @param {string} path
- * @param {{ refusals: { line: number, reason: string, message: string }[], more: boolean }} answer
+ * @param {API.ImportRefusals} answer
  */
 const refusedLines = (path, { refusals, more }) => card(
   { title: t("filesRefused"), lead: t("filesRefusedLead"),
@@ -165,7 +165,7 @@ export function showImport(view, id) {
     }
   };
 
-  /** @param {{ job: any, preview: any, refused: any }} data */
+  /** @param {{ job: API.Import, preview: API.ImportPreview | null, refused: API.ImportRefusals | null }} data */
   const draw = ({ job, preview, refused }) => {
     view.title(job.name, { back, lead: [named(`importKind_${job.kind}`), " ", h("span", { "data-phase": job.phase }, phaseBadge(job.phase))] });
     if (isRunning(job.phase)) return progress(job);

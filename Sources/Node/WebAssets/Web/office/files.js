@@ -13,7 +13,7 @@ import { named, t, uploadParameters } from "../shared/text.js";
 /** @typedef {import("./view.js").View} View */
 
 const UPLOAD_TIMEOUT = 600_000;
-/** The kinds of file, each with the permission that its lines need. */
+/** @type {[string, API.Caller["may"][number]][]} The kinds of file, each with the permission that its lines need. */
 const KINDS = [["stock", "stock"], ["items", "catalogue"], ["offers", "stock"], ["locations", "catalogue"], ["reservations", "stock"],
   ["suppliers", "purchasing"], ["supplier-items", "purchasing"], ["minmax", "stock"], ["purchase-orders", "purchasing"], ["opening-costs", "purchasing"]];
 const EXPORTS = [
@@ -62,7 +62,7 @@ const exportsCard = (view) => card({ title: t("filesExports"), lead: t("filesExp
     SUPPLIER_EXPORTS.map(([name, path]) => h("li", {}, h("a", { href: url(path, { format: "csv" }), download: true }, t(`filesExport_${name}`)))),
     may("audit") && h("li", {}, h("a", { href: "/v1/audit?topic=access&format=csv", download: true }, t("filesExport_audit")))), { isLive: false }));
 
-/** @param {{ imports: any[] }} answer */
+/** @param {API.ImportList} answer */
 const recentFiles = ({ imports }) => imports.length > 0 && card(t("importEarlier"), table({
   label: t("importEarlier"), rows: imports, key: (job) => job.id,
   columns: [

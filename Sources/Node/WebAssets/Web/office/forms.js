@@ -122,7 +122,7 @@ export function searchFilter(view, label, placeholder, onEnter) {
 
 /**
  * Returns a field that finds products by title, SKU or barcode. Enter picks the best match, so a scanner works too.
- * @param {(item: any) => void} onPick Receives an item of `/v1/items`.
+ * @param {(item: API.Item) => void} onPick Receives an item of `/v1/items`.
  * @param {string} [label]
  */
 export function productPicker(onPick, label = t("officeFindProduct")) {
@@ -135,7 +135,7 @@ export function productPicker(onPick, label = t("officeFindProduct")) {
       read(`/v1/items/${segment(text)}`).catch(() => null), read("/v1/items", { q: text, match: "forgiving", page_size: 6 })]);
     return exact?.sku ? [exact, ...items.filter((/** @type {any} */ item) => item.sku !== exact.sku)] : items;
   };
-  /** @param {any} item */
+  /** @param {API.Item} item */
   const pick = (item) => {
     control.value = "";
     results.replaceChildren();

@@ -32,22 +32,22 @@ const base64 = (file) => new Promise((resolve, reject) => {
 /** @param {{ reason: string, message: string }} refusal The node's message is in English, and names the invoice or field. */
 const refusalText = ({ reason, message }) => (currentLanguage() === "en" ? `${message}.` : named(`invoiceRefused_${reason}`));
 
-/** @param {any} line */
+/** @param {API.InvoiceReviewLine} line */
 const isOpen = (line) => !line.skipped && line.quantity === null;
 
-/** @param {any} line */
+/** @param {API.InvoiceReviewLine} line */
 const soldText = (line) => `${number(line.count, { maximumFractionDigits: 4 })} ${line.countUnit}`;
 
 /**
  * Asks which product a line is, and how much of it one invoiced unit holds.
- * @param {any} line
- * @param {(answer: Answer) => Promise<any>} send Returns the line as the node matches it with this answer.
+ * @param {API.InvoiceReviewLine} line
+ * @param {(answer: Answer) => Promise<API.InvoiceReviewLine>} send Returns the line as the node matches it with this answer.
  */
 function askAbout(line, send) {
   const chosen = h("div", { class: "fields" });
   /** @type {{ sku: string, pack: ReturnType<typeof decimalField> } | undefined} */
   let product;
-  /** @param {any} item */
+  /** @param {API.Item | API.InvoiceReviewLine} item */
   const choose = (item) => {
     const pack = decimalField(null, item);
     product = { sku: item.sku, pack };
@@ -72,11 +72,11 @@ function askAbout(line, send) {
 }
 
 /**
- * @param {any} invoice
- * @param {(answer: Answer) => Promise<any>} send
+ * @param {API.InvoiceReview} invoice
+ * @param {(answer: Answer) => Promise<API.InvoiceReviewLine>} send
  */
 const linesTable = ({ lines, currency }, send) => table({
-  label: t("invoiceLines"), key: (line) => `line-${line.line}`, rows: [...lines.filter(isOpen), ...lines.filter((/** @type {any} */ line) => !isOpen(line))],
+  label: t("invoiceLines"), key: (line) => `line-${line.line}`, rows: [...lines.filter(isOpen), ...lines.filter((line) => !isOpen(line))],
   columns: [
     { label: t("invoiceLine"), cell: (line) => h("div", { class: "named" }, `${line.line}. ${line.description}`, h("span", { class: "muted small" }, line.code)) },
     { label: t("purchaseInvoiced"), kind: "number", cell: soldText },
@@ -93,7 +93,7 @@ const linesTable = ({ lines, currency }, send) => table({
  * Shows an invoice's review in `place`, or returns a notice that says why the file can't be booked.
  * @param {import("./view.js").View} view
  * @param {File} file
- * @param {any[]} sellers
+ * @param {API.Supplier[]} sellers
  * @param {HTMLElement} place
  * @returns {Promise<HTMLElement | undefined>}
  */

@@ -9,7 +9,7 @@ import { named, onLanguage, startLanguage, t } from "../shared/text.js";
 
 /**
  * The screens, in the order of the menu. `/office/NAME` is shown by `show` in NAME.js.
- * @type {{ name: string, icon: string, needs?: string }[]}
+ * @type {{ name: string, icon: string, needs?: API.Caller["may"][number] }[]}
  */
 const SCREENS = [
   { name: "today", icon: "M3 10l7-6.5 7 6.5M5 8.5V16h10V8.5" },

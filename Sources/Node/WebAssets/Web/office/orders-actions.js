@@ -9,31 +9,33 @@ import { notice } from "./parts.js";
 import { write } from "./write.js";
 import { money, t } from "../shared/text.js";
 
-/** @param {any} order */
+/** @typedef {API.ListedOrder["lines"][number]} Line */
+
+/** @param {API.ListedOrder} order */
 export const numberOf = (order) => order.order ?? order.reservation;
-/** @param {any} order */
+/** @param {API.ListedOrder} order */
 export const isDelivery = (order) => order.handover === "DELIVERY";
-/** @param {any} line */
+/** @param {Line} line */
 export const returnable = (line) => line.fulfilled - line.returned;
 /** @param {{ amount: number, currency: string }[]} prices One for each currency. */
 export const amounts = (prices) => prices.map((price) => money(price)).join(" + ") || "–";
 
 /**
  * Returns the most by which the hand-over of a line may differ from its open quantity, as the ledger calculates it.
- * @param {any} line
+ * @param {Line} line
  */
 const allowance = (line) => (isMeasured(line) ? Math.floor(((line.requested - line.released) * line.tolerance) / 100) : 0);
 
 /**
- * @param {any[]} lines
- * @param {(line: any) => number} [excess]
+ * @param {Line[]} lines
+ * @param {(line: Line) => number} [excess]
  */
 const openUnits = (lines, excess) => unitsTable({ lines, limitLabel: t("orderOpen"), limit: (line) => line.open, excess, columns: { quantity: t("orderUnits") } });
 
 /**
- * @param {any} order
+ * @param {API.ListedOrder} order
  * @param {string} location
- * @param {any[]} lines The order's lines at that location.
+ * @param {Line[]} lines The order's lines at that location.
  */
 export function fulfil(order, location, lines) {
   const units = openUnits(lines, allowance);
@@ -50,10 +52,10 @@ export function fulfil(order, location, lines) {
   });
 }
 
-/** @param {any} order */
+/** @param {API.ListedOrder} order */
 export function cancel(order) {
-  const isSplit = order.lines.some((/** @type {any} */ line) => line.location !== order.lines[0].location);
-  const units = openUnits(order.lines.map((/** @type {any} */ line) => (isSplit ? { ...line, title: `${line.title || line.sku} (${locationName(line.location)})` } : line)));
+  const isSplit = order.lines.some((line) => line.location !== order.lines[0].location);
+  const units = openUnits(order.lines.map((line) => (isSplit ? { ...line, title: `${line.title || line.sku} (${locationName(line.location)})` } : line)));
   dialog({
     title: t("orderCancelTitle", { number: numberOf(order) }), lead: t("orderCancelText"), isWide: true, isDangerous: true,
     submit: t("orderCancel"), dismiss: t("orderKeep"),
@@ -65,7 +67,7 @@ export function cancel(order) {
   });
 }
 
-/** @param {any} order */
+/** @param {API.ListedOrder} order */
 export const markPaid = (order) => dialog({
   title: t("orderMarkPaid"), lead: t("orderMarkPaidText"), submit: t("orderMarkPaid"),
   body: field(t("orderPaymentId"), referenceInput("payment", { required: true }), t("orderPaymentIdHint")),
@@ -77,7 +79,7 @@ export const markPaid = (order) => dialog({
 
 /**
  * Returns the value of a further part of a line that comes back. It is a share of the line's total, so all parts add up to that.
- * @param {any} line
+ * @param {Line} line
  * @param {number} part
  */
 function refundOf(line, part) {
@@ -105,9 +107,9 @@ function refundField(currency, units) {
 }
 
 /**
- * @param {any} order
+ * @param {API.ListedOrder} order
  * @param {string} soldAt
- * @param {any[]} lines The order's lines at that location.
+ * @param {Line[]} lines The order's lines at that location.
  */
 export function takeReturn(order, soldAt, lines) {
   const returnId = `R-${uuid().slice(0, 13)}`;
@@ -133,7 +135,7 @@ export function takeReturn(order, soldAt, lines) {
   });
 }
 
-/** @param {any} [order] Without an order, the dialog asks for the customer's contact. */
+/** @param {API.ListedOrder} [order] Without an order, the dialog asks for the customer's contact. */
 export function erase(order) {
   const scopes = [...(order?.recipientContact ? [["contact", t("orderEraseAll")]] : []), ["order", t("orderEraseOne")]];
   dialog({

@@ -12,29 +12,31 @@ import { quantityColumn } from "./quantities.js";
 import { go } from "./view.js";
 import { t } from "../shared/text.js";
 
+/** @typedef {API.ListedOrder["lines"][number]} Line */
+
 /** @typedef {import("./view.js").View} View */
 
 const PICKING_ORDERS_MAX = 500;
 
-/** @param {any} line */
+/** @param {Line} line */
 const open = (line) => line.open;
-/** @param {any} order */
+/** @param {API.ListedOrder} order */
 const orderLink = (order) => link(`/office/orders/${segment(order.reservation)}`, numberOf(order));
-/** @param {any[]} lines */
+/** @param {Line[]} lines */
 const locationsOf = (lines) => [...new Set(lines.map((line) => line.location))].sort((one, other) => locationName(one).localeCompare(locationName(other)));
-/** @param {any} order */
+/** @param {API.ListedOrder} order */
 const customer = (order) => order.recipientName || h("span", { class: "muted" }, t(order.handover ? "orderErasedCustomer" : "orderNoCustomer"));
 
-/** @param {any} order */
+/** @param {API.ListedOrder} order */
 function status(order) {
   if (order.state === "CONFIRMED") return badge("info", t(isDelivery(order) ? "orderToShip" : "orderToHandOver"));
   if (order.state === "EXPIRED") return badge("plain", t("orderWasNotPaid"));
   if (order.state === "RELEASED") return badge("plain", t("orderWasCancelled"));
-  if (order.lines.some((/** @type {any} */ line) => line.returned > 0)) return badge("warn", t("orderHasReturns"));
+  if (order.lines.some((line) => line.returned > 0)) return badge("warn", t("orderHasReturns"));
   return badge("good", t(isDelivery(order) ? "orderWasShipped" : "orderWasHandedOver"));
 }
 
-/** @param {any} order */
+/** @param {API.ListedOrder} order */
 function payment({ paid, amountDue, state }) {
   if (paid) return badge("good", t("orderIsPaid"));
   const isDue = amountDue.length > 0 && (state === "CONFIRMED" || state === "FULFILLED");
@@ -42,15 +44,15 @@ function payment({ paid, amountDue, state }) {
 }
 
 /** Whether the caller may change the order, which takes access to the locations of all its lines. */
-const mayChange = (/** @type {any} */ order) => may("stock") && order.otherLines === 0;
+const mayChange = (/** @type {API.ListedOrder} */ order) => may("stock") && order.otherLines === 0;
 
 /**
  * Returns the lines at one location, because each location ships and takes back its own goods.
- * @param {any} order
+ * @param {API.ListedOrder} order
  * @param {string} location
  */
 function goods(order, location) {
-  const lines = order.lines.filter((/** @type {any} */ line) => line.location === location);
+  const lines = order.lines.filter((line) => line.location === location);
   const title = t("orderGoodsAt", { store: locationName(location) });
   const actions = [
     mayChange(order) && sum(lines, open) > 0 && button(t(isDelivery(order) ? "orderShip" : "orderHandOver"), () => fulfil(order, location, lines), { kind: "primary" }),
@@ -69,7 +71,7 @@ function goods(order, location) {
   return node;
 }
 
-/** @param {any} order */
+/** @param {API.ListedOrder} order */
 function details(order) {
   const isOpen = order.state === "CONFIRMED";
   const actions = [
@@ -114,7 +116,7 @@ function showOrder(view, id) {
 
 /**
  * Adds up the open units of each product at one location.
- * @param {any[]} lines Open lines, each with its order.
+ * @param {Line[]} lines Open lines, each with its order.
  * @param {string} location
  */
 function pickingCard(lines, location) {

@@ -152,7 +152,7 @@ addEventListener("resize", fitTables);
 
 /**
  * Returns a product's title as a link to its stock, with its SKU below.
- * @param {{ sku: string, title?: string | null }} product
+ * @param {{ sku?: string, title?: string | null }} product
  * @param {string} [href]
  */
 export const productCell = ({ sku, title }, href = `/office/stock/product/${segment(sku)}`) => h("div", { class: "named" },

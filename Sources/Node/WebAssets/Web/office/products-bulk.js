@@ -12,8 +12,8 @@ import { t } from "../shared/text.js";
 /**
  * @typedef {object} Change
  * @property {HTMLElement} node
- * @property {(item: any) => object | null} of Returns the members to replace, or null to skip the item; may throw `Invalid`.
- * @property {(item: any) => string} describe
+ * @property {(item: API.Item) => object | null} of Returns the members to replace, or null to skip the item; may throw `Invalid`.
+ * @property {(item: API.Item) => string} describe
  */
 
 /** The most writes that `/v1/batches` takes. */
@@ -27,7 +27,7 @@ function changes(currency) {
   const percent = input("", { type: "number", step: "any" });
   const price = priceEditor(currency);
   const [name, value] = [input(""), input("")];
-  /** @param {any} item */
+  /** @param {API.Item} item */
   const priceText = (item) => unitPrice(item.price, item) || "–";
   /** @param {string} state */
   const stateChange = (state) => ({
@@ -70,7 +70,7 @@ function changes(currency) {
 
 /**
  * Opens the dialog that previews a change of these items, and applies it to all of them or to none.
- * @param {any[]} items
+ * @param {API.Item[]} items
  * @param {() => void} onDone
  */
 function changeAll(items, onDone) {
@@ -80,7 +80,7 @@ function changeAll(items, onDone) {
   const draw = () => {
     const change = all[kind.value];
     for (const { node } of Object.values(all)) node.hidden = node !== change.node;
-    /** @param {any} item */
+    /** @param {API.Item} item */
     const after = (item) => {
       try {
         return change.describe({ ...item, ...change.of(item) });
@@ -119,9 +119,9 @@ function changeAll(items, onDone) {
 
 /** Returns the parts of a selection, which lasts across pages and searches: the table's column, and the bar above it. */
 export function selection() {
-  /** @type {Map<string, any>} */
+  /** @type {Map<string, API.Item>} */
   const chosen = new Map();
-  /** @type {any[]} */
+  /** @type {API.Item[]} */
   let page = [];
   const refresh = () => {
     for (const box of document.querySelectorAll("input")) {
@@ -134,7 +134,7 @@ export function selection() {
     say(change, chosen.size ? t("productsBulkTitle", { count: chosen.size }) : t("productsBulkNone"));
   };
   /**
-   * @param {any[]} items
+   * @param {API.Item[]} items
    * @param {boolean} isChosen
    */
   const choose = (items, isChosen) => {
@@ -157,7 +157,7 @@ export function selection() {
     column: { label: t("productsSelect"), kind: "check", cell: (item) => h("input", {
       type: "checkbox", checked: chosen.has(item.sku), "data-sku": item.sku, "aria-label": `${t("productsSelect")} ${item.title || item.sku}`,
       onchange: () => choose([item], !chosen.has(item.sku)) }) },
-    /** @param {any[]} items The products that the list shows now. */
+    /** @param {API.Item[]} items The products that the list shows now. */
     showing(items) {
       page = items;
       for (const item of items) {

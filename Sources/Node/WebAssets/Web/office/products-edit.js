@@ -13,6 +13,7 @@ import { presentable } from "../shared/reasons.js";
 import { t } from "../shared/text.js";
 
 /** @typedef {import("./view.js").View} View */
+/** @typedef {Partial<API.Item> & Record<string, unknown>} Members An item, whose members the editors read by name. */
 
 /** @returns {[string, string]} */
 const backToList = () => ["/office/products", t("officeScreen_products")];
@@ -23,7 +24,7 @@ class Draft {
   #untouched = {};
 
   /**
-   * @param {any} item
+   * @param {Members} item
    * @param {string} [currency]
    */
   constructor(item, currency) {
@@ -50,7 +51,7 @@ class Draft {
 
   /**
    * Bases the draft on another version, whose values replace all but the `kept` members.
-   * @param {any} item
+   * @param {Members} item
    * @param {string[]} kept
    */
   adopt(item, kept) {
@@ -78,7 +79,7 @@ class Draft {
 
   /**
    * Lists the members in which a newer version differs from the draft's base.
-   * @param {any} item
+   * @param {Members} item
    */
   differences(item) {
     return Object.entries(this.editors).filter(([name, { describe }]) => describe(item[name]) !== describe(this.item[name]))
@@ -88,7 +89,7 @@ class Draft {
 
 /**
  * Returns the members that a new variant takes over from another variant of its product.
- * @param {any} sibling
+ * @param {Members} sibling
  */
 const inherited = (sibling) => Object.fromEntries(["price", "unit", "decimals", "tolerance", "product", "productTitle", "options", "image", "attributes"]
   .filter((name) => sibling[name]).map((name) => [name, sibling[name]]));
@@ -124,7 +125,7 @@ async function showNew(view) {
   view.title(label, { back: backToList() });
   const start = like ? inherited(await read(`/v1/items/${segment(like)}`)) : {};
   const { items } = await read("/v1/items", { page_size: 20 });
-  const draft = new Draft(start, items.find((/** @type {any} */ item) => item.price)?.price.currency);
+  const draft = new Draft(start, items.find((/** @type {API.Item} */ item) => item.price)?.price.currency);
   if (start.product) suggestTitle(draft);
   const sku = input("sku", { required: true, autocapitalize: "none", spellcheck: "false" });
   // A variant's name starts as a suggestion, which is no work of the user's.
@@ -149,7 +150,7 @@ async function showNew(view) {
 
 /**
  * Asks before it archives a product, or restores an archived one.
- * @param {any} item
+ * @param {Members} item
  */
 function toggleArchived({ sku, title, state, version }) {
   const verb = state === "ARCHIVED" ? "Restore" : "Archive";
@@ -165,7 +166,7 @@ function toggleArchived({ sku, title, state, version }) {
 /**
  * Saves a draft. If someone else saved first, it shows their changes, and the user's next save is based on those.
  * @param {Draft} draft
- * @param {() => Promise<any>} load
+ * @param {() => Promise<API.Item>} load
  */
 async function save(draft, load) {
   const only = draft.changed;

@@ -11,10 +11,10 @@ import { t } from "../shared/text.js";
 /**
  * @param {import("./view.js").View} view
  * @param {string} sku
- * @param {() => any} current Returns the item.
+ * @param {() => Partial<API.Item>} current Returns the item.
  */
 export function storePrices(view, sku, current) {
-  /** @type {any[]} */
+  /** @type {API.ListedOffer[]} */
   let shown = [];
   const load = async (consistency = "") => (await readRows("/v1/offers", "offers", { sku, consistency }, Infinity)).rows;
 

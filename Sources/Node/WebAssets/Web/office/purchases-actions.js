@@ -12,7 +12,7 @@ import { t } from "../shared/text.js";
 
 /**
  * Asks for confirmation, and then changes the order's state.
- * @param {any} order
+ * @param {API.ListedPurchaseOrder} order
  * @param {"PLACE" | "CLOSE" | "CANCEL"} action
  */
 const confirmAction = (order, action) => dialog({
@@ -24,12 +24,12 @@ const confirmAction = (order, action) => dialog({
   },
 });
 
-/** @param {any} line */
+/** @param {API.ListedPurchaseOrder["lines"][number]} line */
 const arrived = (line) => line.received + line.rejected;
 
-/** @param {any} order */
+/** @param {API.ListedPurchaseOrder} order */
 function receive(order) {
-  const rows = order.lines.map((/** @type {any} */ line) => {
+  const rows = order.lines.map((line) => {
     /** @param {string} key */
     const attributes = (key) => ({ placeholder: "0", "aria-label": t("linesField", { column: t(key), title: titleOf(line) }) });
     // An invoice says what is on its way, which may be a part of the order.
@@ -46,12 +46,12 @@ function receive(order) {
       { label: t("purchaseDamaged"), kind: "number", cell: (row) => row.damaged.node },
     ] }), checkbox(t("purchaseCloses"), { name: "closes" })],
     action: async ({ closes }) => {
-      const lines = rows.map((/** @type {any} */ row) => ({ sku: row.sku, ok: row.good.get() ?? 0, rejected: row.damaged.get() ?? 0 }))
-        .filter((/** @type {any} */ line) => line.ok + line.rejected > 0);
+      const lines = rows.map((row) => ({ sku: row.sku, ok: row.good.get() ?? 0, rejected: row.damaged.get() ?? 0 }))
+        .filter((line) => line.ok + line.rejected > 0);
       if (!lines.length) throw new Invalid(t("linesNothing"), rows[0].good.control);
       await write(`/v1/purchase-orders/${segment(order.order)}/receive`, { location: order.location, lines, closes: Boolean(closes) })
         .catch((failure) => {
-          const row = failure.reason === "EXCEEDS_ORDERED" && rows.find((/** @type {any} */ one) => one.sku === failure.problem.sku);
+          const row = failure.reason === "EXCEEDS_ORDERED" && rows.find((one) => one.sku === failure.problem.sku);
           if (!row) throw failure;
           const allowed = formatQuantity(Number(failure.problem.limit), row);
           throw new Invalid(t("purchaseTooMuch", { title: titleOf(row), allowed }), row.good.control);
@@ -63,7 +63,7 @@ function receive(order) {
 
 /**
  * Returns the buttons that the order's state and the caller's role allow.
- * @param {any} order
+ * @param {API.ListedPurchaseOrder} order
  */
 export function orderActions(order) {
   const buys = may("purchasing");

@@ -14,7 +14,7 @@ import { t } from "../shared/text.js";
 
 /**
  * @typedef {object} Line
- * @property {any} item
+ * @property {API.Item | API.ListedPurchaseOrder["lines"][number]} item
  * @property {ReturnType<typeof decimalField>} quantity
  * @property {ReturnType<typeof decimalField>} cost
  * @property {number} pack The quantity that one more scan adds.
@@ -22,7 +22,7 @@ import { t } from "../shared/text.js";
 
 /**
  * Returns the fields of a line, whose cost follows its quantity until the user types a cost.
- * @param {any} item
+ * @param {API.Item | API.ListedPurchaseOrder["lines"][number]} item
  * @param {string} currency
  * @param {{ quantity: number, cost: number | null, pack: number }} start
  * @returns {Line}
@@ -44,7 +44,7 @@ function lineFields(item, currency, start) {
 /**
  * Returns the editable lines of an order. `entered` returns them for the API, or throws `Invalid`.
  * @param {{ supplier: string, currency: string }} seller
- * @param {any[]} given
+ * @param {API.ListedPurchaseOrder["lines"][number][]} given
  */
 function linesEditor({ supplier, currency }, given) {
   // Without the supplier's products, a line starts at one unit, and the ledger fills in its cost.
@@ -73,7 +73,7 @@ function linesEditor({ supplier, currency }, given) {
     }) : h("p", { class: "muted" }, t("purchaseNoLines")));
   }
 
-  /** @param {any} item */
+  /** @param {API.Item} item */
   async function add(item) {
     const offer = (await offers).find(({ sku }) => sku === item.sku);
     const known = lines.get(item.sku);
@@ -106,7 +106,7 @@ const dateAndNote = ({ expected, note }) => h("div", { class: "row" },
 
 /**
  * Opens the form of an order's date and note, and of its lines while it is a draft.
- * @param {any} order
+ * @param {API.ListedPurchaseOrder} order
  */
 export function editOrder(order) {
   const lines = order.state === "DRAFT" ? linesEditor(order, order.lines) : null;

@@ -15,26 +15,26 @@ const FILTERS = ["draft", "expected", "closed", "all"];
 /** @type {Record<string, import("./parts.js").Tone>} */
 const TONES = { ORDERED: "info", PARTLY_RECEIVED: "info", CLOSED: "good" };
 
-/** @param {any} order */
+/** @param {API.ListedPurchaseOrder} order */
 function status({ state, expected, location }) {
   const isLate = TONES[state] === "info" && expected !== null && expected < today(location);
   return h("div", { class: "states" }, badge(TONES[state] ?? "plain", t(`purchase_${state}`)), isLate && badge("warn", t("purchaseLate")));
 }
 
 /**
- * @param {any} order
- * @param {any[]} invoices
+ * @param {API.ListedPurchaseOrder} order
+ * @param {API.Invoice[]} invoices
  */
 function details(order, invoices) {
   const { lines, currency } = order;
-  const { address, taxId } = /** @type {any} */ (session.locations.get(order.location) ?? {});
+  const { address, taxId } = /** @type {Partial<API.Location>} */ (session.locations.get(order.location) ?? {});
   /**
    * Returns a column unless it is zero in every line, so that a new order prints as the supplier needs it.
    * @param {string} key
-   * @param {string} member
+   * @param {keyof API.ListedPurchaseOrder["lines"][number]} member
    */
-  const optional = (key, member) => lines.some((/** @type {any} */ line) => line[member]) && quantityColumn(key, member);
-  const hasChanged = lines.some((/** @type {any} */ line) => line.open !== line.ordered);
+  const optional = (key, member) => lines.some((line) => line[member]) && quantityColumn(key, member);
+  const hasChanged = lines.some((line) => line.open !== line.ordered);
   return [
     card(null, facts([
       [t("officeStatus"), status(order)],
@@ -51,7 +51,7 @@ function details(order, invoices) {
       label: t("buyProducts"), rows: lines, key: (line) => line.sku,
       columns: [
         { label: t("officeProduct"), cell: (line) => productCell(line) },
-        lines.some((/** @type {any} */ line) => line.code) && { label: t("supplierCode"), cell: (line) => line.code || "–" },
+        lines.some((line) => line.code) && { label: t("supplierCode"), cell: (line) => line.code || "–" },
         quantityColumn("purchaseOrdered", "ordered"), optional("purchaseInvoiced", "invoiced"), optional("purchaseGood", "received"),
         optional("purchaseDamaged", "rejected"), optional("purchaseSurplus", "surplus"), optional("purchaseCancelled", "cancelled"),
         hasChanged && quantityColumn("purchaseOpen", "open"),

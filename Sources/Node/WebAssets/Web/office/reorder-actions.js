@@ -3,9 +3,10 @@ import { segment, uuid } from "../shared/api.js";
 import { h } from "../shared/dom.js";
 import { isMeasured, parseQuantity, quantityText, unitSymbol } from "../shared/measure.js";
 import { isMine, locationName, may } from "./data.js";
-import { dialog, field, input, Invalid } from "./forms.js";
+import { dialog, field, Invalid } from "./forms.js";
 import { failureText, toast } from "./parts.js";
 import { write } from "./write.js";
+import { quantityField } from "../shared/quantity.js";
 import { t } from "../shared/text.js";
 
 /** @typedef {import("./view.js").View} View */
@@ -14,21 +15,21 @@ import { t } from "../shared/text.js";
 const transferIDs = new Map();
 let isWriting = false;
 
-/** @param {any} row */
+/** @param {API.ReorderSuggestion} row */
 export const isChanged = ({ stored, suggested }) => Boolean(suggested)
   && (suggested.minimum !== (stored?.minimum ?? 0) || suggested.maximum !== (stored?.maximum ?? 0));
 
 /**
  * Returns the parts of a suggestion that the caller may draft; a store's staff can't buy, or take another store's goods.
- * @param {any} row
+ * @param {API.ReorderSuggestion} row
  * @returns {{ from?: string, supplier?: string, quantity: number }[]}
  */
 const refills = (row) => [
-  ...row.transfers.filter((/** @type {any} */ { from }) => isMine(from)),
+  ...row.transfers.filter(({ from }) => isMine(from)),
   ...(row.purchase && row.supplier && may("purchasing") ? [{ supplier: row.supplier, quantity: row.purchase }] : []),
 ];
 
-/** @param {any} row */
+/** @param {API.ReorderSuggestion} row */
 export const canDraft = (row) => refills(row).length > 0;
 
 /**
@@ -50,7 +51,7 @@ async function act(view, { currentTarget }, work) {
 /**
  * Creates one draft for each pair of a source and a location, and passes the links of those that were created.
  * @param {View} view
- * @param {any[]} rows
+ * @param {API.ReorderSuggestion[]} rows
  * @param {MouseEvent} event
  * @param {(drafts: string[][]) => void} onDrafted
  */
@@ -86,7 +87,7 @@ export function draft(view, rows, event, onDrafted) {
 /**
  * Stores the rows' suggested minimums and maximums.
  * @param {View} view
- * @param {any[]} rows
+ * @param {API.ReorderSuggestion[]} rows
  * @param {MouseEvent} event
  */
 export const accept = (view, rows, event) => act(view, event, async () => {
@@ -97,12 +98,12 @@ export const accept = (view, rows, event) => act(view, event, async () => {
 /**
  * Opens the form for a level's minimum and maximum.
  * @param {View} view
- * @param {any} row
+ * @param {API.ReorderSuggestion} row
  */
 export function editBounds(view, row) {
   const current = row.stored ?? row.suggested;
-  const [minimum, maximum] = ["minimum", "maximum"].map((name) => input(name, {
-    inputmode: isMeasured(row) ? "decimal" : "numeric", required: true, value: current ? quantityText(current[name], row) : "" }));
+  const [minimum, maximum] = /** @type {const} */ (["minimum", "maximum"]).map((name) => (
+    quantityField(row, { name, isText: true, required: true, value: current?.[name] }).control));
   /** @param {HTMLInputElement} control */
   const parse = (control) => {
     const quantity = parseQuantity(control.value, row);

@@ -12,19 +12,19 @@ import { currentLanguage, t } from "../shared/text.js";
 /** @param {unknown} text */
 const note = (text) => h("span", { class: "muted small" }, text);
 
-/** @param {any} row */
+/** @param {API.ReorderSuggestion} row */
 const basis = (row) => t("reorderBasis", {
   sold: formatQuantity(row.sold, row), days: t("reorderDays", { count: row.daysInStock }), lead: t("reorderDays", { count: row.leadDays }) });
 
 /**
  * Says why a level needs its refills, as the row's `reason` does in English.
- * @param {any} row
+ * @param {API.ReorderSuggestion} row
  * @param {Map<string, string>} suppliers The names by id.
  */
 function reason(row, suppliers) {
   /** @param {number} quantity */
   const text = (quantity) => formatQuantity(quantity, row);
-  const steps = row.transfers.map((/** @type {any} */ { from, quantity }) => t("reorderTransfer", { quantity: text(quantity), from: locationName(from) }));
+  const steps = row.transfers.map(({ from, quantity }) => t("reorderTransfer", { quantity: text(quantity), from: locationName(from) }));
   if (row.purchase) steps.push(t(row.supplier ? "reorderBuy" : "reorderBuyLater", { quantity: text(row.purchase), from: suppliers.get(row.supplier) ?? row.supplier }));
   const planned = row.incoming + row.drafted;
   const stockKey = planned === 0 ? "reorderStock" : planned > 0 ? "reorderStockComing" : "reorderStockLeaving";
@@ -35,7 +35,7 @@ function reason(row, suppliers) {
 }
 
 /**
- * @param {any} row
+ * @param {API.ReorderSuggestion} row
  * @param {{ minimum: number, maximum: number } | null} bounds
  */
 const range = (row, bounds) => (bounds ? `${formatQuantity(bounds.minimum, row)}\u00a0/\u00a0${formatQuantity(bounds.maximum, row)}` : "–");
@@ -66,7 +66,7 @@ function columns(view, suppliers, onDrafted) {
 /**
  * Returns the buttons that act on all rows of the page.
  * @param {View} view
- * @param {any} page
+ * @param {API.ReorderSuggestionPage} page
  * @param {(drafts: string[][]) => void} onDrafted
  */
 function pageActions(view, { suggestions, waitingFor }, onDrafted) {

@@ -57,11 +57,11 @@ function ranking(label, points, format = number) {
 
 /**
  * Returns one amount of a row in each of its currencies, which are never added up.
- * @param {any} row
+ * @param {API.SalesFigures} row
  * @param {"net" | "discounts" | "refunds"} name
  */
 const amounts = (row, name) => (row.money.length
-  ? row.money.map((/** @type {any} */ one) => h("div", {}, money({ amount: one[name], currency: one.currency }))) : "–");
+  ? row.money.map((one) => h("div", {}, money({ amount: one[name], currency: one.currency }))) : "–");
 
 /**
  * Returns a row's true quantity if it is about one measured product, and otherwise its units.
@@ -71,9 +71,9 @@ const amounts = (row, name) => (row.money.length
  */
 const counted = (row, units, quantity) => formatQuantity(row[isMeasured(row) ? quantity : units], row);
 
-/** @param {any} row */
+/** @param {API.SalesFigures} row */
 const sold = (row) => counted(row, "units", "quantity");
-/** @param {any} row */
+/** @param {API.SalesFigures} row */
 const returned = (row) => counted(row, "returnedUnits", "returnedQuantity");
 /** @param {any} row */
 const missing = (row) => counted(row, "missingUnits", "missingQuantity");
@@ -104,7 +104,7 @@ const restockColumn = (isWanted) => may("stock") && {
 
 /**
  * Returns the name of a row of sales.
- * @param {any} row
+ * @param {API.SalesRow} row
  */
 function salesLabel({ day, month, name, location, title, sku }) {
   if (month) return calendar(month, { month: "long", year: "numeric" });
@@ -112,7 +112,7 @@ function salesLabel({ day, month, name, location, title, sku }) {
 }
 
 /**
- * @param {any} answer
+ * @param {API.SalesReport} answer
  * @param {View} view
  * @param {string} preferred The currency to chart, or "units". It applies if the period has sales in it.
  * @returns {Content | null}
@@ -121,23 +121,23 @@ function sales(answer, view, preferred) {
   const { by, total, rows } = answer;
   if (!total.sales && !total.units && !total.returnedUnits) return null;
   /** @type {string[]} */
-  const currencies = total.money.map((/** @type {any} */ one) => one.currency);
+  const currencies = total.money.map((one) => one.currency);
   const measures = [...currencies.map((currency) => [currency, t("reportsNetIn", { currency })]), ["units", t("reportsNetUnits")]];
   const [measure, label] = measures.find(([value]) => value === preferred) ?? measures[0];
   /** @param {number} amount */
   const format = (amount) => (measure === "units" ? formatQuantity(amount, total) : money({ amount, currency: measure }));
-  /** @param {any} row */
+  /** @param {API.SalesRow} row */
   const pointOf = (row) => {
-    if (measure !== "units") return { value: row.money.find((/** @type {any} */ one) => one.currency === measure)?.net ?? 0 };
+    if (measure !== "units") return { value: row.money.find((one) => one.currency === measure)?.net ?? 0 };
     // The total has a unit only if the whole report is about one measured product.
     if (isMeasured(total)) return { value: row.quantity - row.returnedQuantity };
     const value = row.units - row.returnedUnits;
     return { value, text: isMeasured(row) ? `${number(value)} (${formatQuantity(row.quantity - row.returnedQuantity, row)})` : undefined };
   };
-  const points = rows.map((/** @type {any} */ row) => ({ label: salesLabel(row), isIncomplete: row.incomplete, ...pointOf(row) }));
+  const points = rows.map((row) => ({ label: salesLabel(row), isIncomplete: row.incomplete, ...pointOf(row) }));
   const isOverTime = by === "day" || by === "month";
   const control = select("measure", measures, { value: measure, onchange: () => view.setQuery({ measure: control.value }) });
-  /** @param {any} row */
+  /** @param {API.SalesRow} row */
   const name = (row) => (row.sku ? productCell(row) : [salesLabel(row), " ", row.incomplete && badge("warn", t("officeIncomplete"))]);
   return {
     title: periodLabel(answer),
@@ -157,7 +157,7 @@ function sales(answer, view, preferred) {
         { label: t("reportsSales"), kind: "number", cell: (row) => row.sales },
         { label: t("reportsUnits"), kind: "number", cell: sold },
         total.returnedUnits > 0 && { label: t("reportsReturned"), kind: "number", cell: returned },
-        ...(/** @type {const} */ (["discounts", "refunds"])).map((kind) => total.money.some((/** @type {any} */ one) => one[kind] !== 0)
+        ...(/** @type {const} */ (["discounts", "refunds"])).map((kind) => total.money.some((one) => one[kind] !== 0)
           && /** @type {Column} */ ({ label: t(`reportsMoney_${kind}`), kind: "number", cell: (row) => amounts(row, kind) })),
       ],
     }),

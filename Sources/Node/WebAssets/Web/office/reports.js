@@ -58,10 +58,10 @@ const idleFilter = (view) => filter(view, "idle", t("reportsIdleFor"),
 
 /**
  * Returns the notices that say why a report isn't there yet, or may lack sales.
- * @param {any} answer
+ * @param {Partial<API.SalesReport | API.TodayReport> & { from?: string }} answer
  */
-export function caveats({ progress, waitingFor = [], historyStart, from }) {
-  const stores = waitingFor.slice(0, STORES_NAMED).map((/** @type {any} */ { name, location, knownThrough }) => (knownThrough
+function caveats({ progress, waitingFor = [], historyStart, from }) {
+  const stores = waitingFor.slice(0, STORES_NAMED).map(({ name, location, knownThrough }) => (knownThrough
     ? t("reportsKnownThrough", { name: name || location, time: when(knownThrough) }) : name || location));
   if (waitingFor.length > STORES_NAMED) stores.push(t("reportsMoreStores", { count: waitingFor.length - STORES_NAMED }));
   return [
@@ -71,22 +71,35 @@ export function caveats({ progress, waitingFor = [], historyStart, from }) {
   ];
 }
 
-/** @param {View} view */
-export function show(view) {
-  const [name = "sales"] = view.path;
-  const report = REPORTS.find((one) => one.name === name);
+/**
+ * Shows a screen's title and the links to its reports, and returns whether it has the named report.
+ * @param {View} view
+ * @param {"reports" | "costs"} screen
+ * @param {string[]} names
+ * @param {string} name
+ */
+export function chooseReport(view, screen, names, name) {
+  const isKnown = names.includes(name);
   // The links are drawn again after each change of a filter, so that the filters apply to the next report too.
   const links = () => {
     const { days, from, to, location, sku } = view.query;
-    return tabs(t("officeScreen_reports"), REPORTS.map((one) => ({
-      href: url(`/office/reports/${one.name}`, { days, from, to, location, sku }), label: t(`reportsName_${one.name}`), isCurrent: one === report })));
+    return tabs(t(`officeScreen_${screen}`), names.map((one) => ({
+      href: url(`/office/${screen}/${one}`, { days, from, to, location, sku }), label: t(`${screen}Name_${one}`), isCurrent: one === name })));
   };
-  view.title(t("officeScreen_reports"), { lead: report && t(`reportsLead_${name}`) });
+  view.title(t(`officeScreen_${screen}`), { lead: isKnown && t(`${screen}Lead_${name}`) });
   view.add(view.live(async () => null, links, { isLive: false }));
-  if (!report) {
-    view.add(emptyState(t("officeNoScreen"), t("reportsChoose")));
-    return;
-  }
+  if (!isKnown) view.add(emptyState(t("officeNoScreen"), t("reportsChoose")));
+  return isKnown;
+}
+
+/**
+ * Shows a report below its filters, and loads it again until the node has added up its history.
+ * @param {View} view
+ * @param {unknown[]} filters
+ * @param {() => string | null} addressOf Returns null if the period ends before it starts.
+ * @param {(answer: any, address: string) => unknown} draw
+ */
+export function showReport(view, filters, addressOf, draw) {
   /** @type {ReturnType<typeof setTimeout>} */
   let timer;
   view.onClose(() => clearTimeout(timer));
@@ -96,10 +109,8 @@ export function show(view) {
   };
   const load = async () => {
     clearTimeout(timer);
-    const { location, sku, idle = DEFAULT_DAYS } = view.query;
-    const days = report.hasPeriod ? period(view.query) : { days: idle };
-    if ("from" in days && days.from > days.to) return null;
-    const address = url(report.path, { ...days, location, sku, ...report.parameters?.(view.query) });
+    const address = addressOf();
+    if (!address) return null;
     const answer = await readReport(address, { page_size: ROWS_MAX }).catch((failure) => {
       // A report isn't live, so nothing else would load it once the node is back.
       if (failure.reason === "UNREACHABLE") reloadSoon();
@@ -108,24 +119,44 @@ export function show(view) {
     if (answer.progress < 100) reloadSoon();
     return { address, answer };
   };
-  /** @param {{ address: string, answer: any } | null} data */
-  const draw = (data) => {
+  /** @param {Awaited<ReturnType<typeof load>>} data */
+  const drawAll = (data) => {
     if (!data) return notice("bad", t("reportsDatesReversed"));
-    const { address, answer } = data;
     const { sku } = view.query;
-    const isReady = answer.progress === 100;
-    const content = isReady && report.draw(answer, view);
     return [
       Boolean(sku) && notice("plain", t("reportsOneProduct", { sku }), button(t("reportsAllProducts"), () => view.setQuery({ sku: "" }))),
-      caveats(answer),
-      content && card({ title: content.title, actions: exportLink(address) }, content.summary),
-      content && card(t("reportsDetails"), content.table, answer.rowCount > answer.rows.length
-        && h("p", { class: "muted small" }, t("reportsFirstRows", { shown: answer.rows.length, count: answer.rowCount }))),
-      !content && isReady && card(null, emptyState(t(`reportsEmpty_${name}`), t("reportsEmptyHint"))),
+      caveats(data.answer),
+      data.answer.progress === 100 && draw(data.answer, data.address),
     ];
   };
   view.add(
-    h("div", { class: "report-filters" }, toolbar(report.hasPeriod ? periodFilter(view) : idleFilter(view), locationFilter(view), report.filter?.(view),
-      productPicker((item) => view.setQuery({ sku: item.sku }), t("officeProduct")))),
-    view.live(load, draw, { isLive: false }));
+    h("div", { class: "report-filters" }, toolbar(filters, productPicker((item) => view.setQuery({ sku: item.sku }), t("officeProduct")))),
+    view.live(load, drawAll, { isLive: false }));
+}
+
+/**
+ * Returns the card with a report's table, which says so if the report has more rows.
+ * @param {unknown} table
+ * @param {{ rows: unknown[], rowCount: number }} answer
+ */
+export const detailsCard = (table, { rows, rowCount }) => card(t("reportsDetails"), table,
+  rowCount > rows.length && h("p", { class: "muted small" }, t("reportsFirstRows", { shown: rows.length, count: rowCount })));
+
+/** @param {View} view */
+export function show(view) {
+  const [name = "sales"] = view.path;
+  if (!chooseReport(view, "reports", REPORTS.map((one) => one.name), name)) return;
+  const report = REPORTS.find((one) => one.name === name);
+  const addressOf = () => {
+    const { location, sku, idle = DEFAULT_DAYS } = view.query;
+    const days = report.hasPeriod ? period(view.query) : { days: idle };
+    return "from" in days && days.from > days.to ? null : url(report.path, { ...days, location, sku, ...report.parameters?.(view.query) });
+  };
+  const filters = [report.hasPeriod ? periodFilter(view) : idleFilter(view), locationFilter(view), report.filter?.(view)];
+  showReport(view, filters, addressOf, (answer, address) => {
+    const content = report.draw(answer, view);
+    return content
+      ? [card({ title: content.title, actions: exportLink(address) }, content.summary), detailsCard(content.table, answer)]
+      : card(null, emptyState(t(`reportsEmpty_${name}`), t("reportsEmptyHint")));
+  });
 }

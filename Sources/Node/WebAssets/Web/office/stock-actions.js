@@ -44,14 +44,14 @@ function confirmable() {
 /**
  * Opens the dialog for a delivery.
  * @param {string} [location]
- * @param {any} [firstItem]
+ * @param {API.Item} [firstItem]
  */
 export function receiveGoods(location, firstItem) {
-  /** @type {Map<string, { item: any, quantity: ReturnType<typeof quantityField> }>} */
+  /** @type {Map<string, { item: API.Item, quantity: ReturnType<typeof quantityField> }>} */
   const quantities = new Map();
   const rows = h("div", { class: "pairs" });
   const unusual = confirmable();
-  /** @param {any} item */
+  /** @param {API.Item} item */
   const add = (item) => {
     const { sku, title } = item;
     if (quantities.has(sku)) return pickAgain(quantities.get(sku).quantity, item);
@@ -85,7 +85,7 @@ export function receiveGoods(location, firstItem) {
 /**
  * Returns the action that sets safety stock. Every sale changes a level's version, so a mismatch is an error only if
  * the policy itself has changed.
- * @param {any} level
+ * @param {API.ListedLevel} level
  * @returns {Action}
  */
 function policyAction(level) {
@@ -116,7 +116,7 @@ function policyAction(level) {
 
 /**
  * Returns what can be done to a level; each entry builds its fields when it is chosen.
- * @param {any} level
+ * @param {API.ListedLevel} level
  * @returns {Record<string, () => Action>}
  */
 function levelActions(level) {
@@ -158,7 +158,7 @@ function levelActions(level) {
 
 /**
  * Opens the dialog that changes one product's stock at one location.
- * @param {any} level A row of `/v1/levels`.
+ * @param {API.ListedLevel} level A row of `/v1/levels`.
  */
 export function updateLevel(level) {
   const actions = levelActions(level);
@@ -173,7 +173,7 @@ export function updateLevel(level) {
   choose();
   dialog({
     title: `${level.title || level.sku}\u00a0· ${locationName(level.location)}`, submit: t("officeSave"),
-    body: [figures(["sellable", "onHand", "unavailable"].map((bucket) => [t(`stockBucket_${bucket}`), formatQuantity(level[bucket], level)])), field(t("stockWhat"), kind), fields],
+    body: [figures(/** @type {const} */ (["sellable", "onHand", "unavailable"]).map((bucket) => [t(`stockBucket_${bucket}`), formatQuantity(level[bucket], level)])), field(t("stockWhat"), kind), fields],
     action: async (values) => {
       await chosen.send(values);
       return t("stockUpdated");

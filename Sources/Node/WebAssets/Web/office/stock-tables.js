@@ -9,13 +9,13 @@ import { quantityColumn } from "./quantities.js";
 import { updateLevel } from "./stock-actions.js";
 import { hasText, named, t } from "../shared/text.js";
 
-const BUCKETS = ["onHand", "reserved", "unavailable", "incoming", "allotted", "safetyStock"];
+const BUCKETS = /** @type {const} */ (["onHand", "reserved", "unavailable", "incoming", "allotted", "safetyStock"]);
 
 /** Returns the explanation of every bucket, which opens on request. */
 export const legend = () => h("details", {}, h("summary", {}, t("stockLegend")),
   facts(["sellable", ...BUCKETS, "freshness"].map((bucket) => [t(`stockBucket_${bucket}`), t(`stockAbout_${bucket}`)])));
 
-/** @param {any} level */
+/** @param {API.ListedLevel} level */
 const sellableCell = ({ sellable, status, archived, ...level }) => h("span", { class: "sellable" },
   archived ? badge("plain", t("stockArchived")) : status !== "IN_STOCK" && badge(status === "LOW_STOCK" ? "warn" : "bad", t(status === "LOW_STOCK" ? "stockLow" : "stockSoldOut")),
   h("strong", {}, formatQuantity(sellable, level)));
@@ -39,7 +39,7 @@ export function levelColumns({ hasProduct, hasLocation, isPast }) {
   ];
 }
 
-/** @param {any} movement */
+/** @param {API.ListedMovement} movement */
 function causeCell({ kind, reason, document, transfer }) {
   const label = named(`stockKind_${kind}`, "stockKindOther");
   // Other programs' reasons are shown as they are, and the ledger's own codes not at all.
@@ -48,7 +48,7 @@ function causeCell({ kind, reason, document, transfer }) {
   return h("div", { class: "named" }, transfer ? link(`/office/transfers/${segment(transfer)}`, label) : label, note ? h("span", { class: "muted small" }, note) : null);
 }
 
-/** @param {any} movement */
+/** @param {API.ListedMovement & { safetyStock?: number }} movement */
 function changeCell(movement) {
   const others = BUCKETS.filter((bucket) => bucket !== "onHand" && movement[bucket]);
   return [movement.onHand !== 0 && h("strong", {}, signed(movement.onHand, movement)),

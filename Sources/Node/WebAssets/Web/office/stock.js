@@ -45,7 +45,7 @@ const pastNotice = (view) => Boolean(view.query.as_of) && notice("info", t("stoc
 
 /**
  * @param {View} view
- * @param {any} [item]
+ * @param {API.Item} [item]
  */
 const receiveButton = (view, item) => may("stock") && myLocations().length > 0
   && button(t("stockReceiveGoods"), () => receiveGoods(view.query.location, item), { kind: "primary" });
@@ -82,11 +82,11 @@ function showLevels(view) {
 /**
  * Returns the chart of the units for sale over time.
  * @param {View} view
- * @param {any} item
+ * @param {API.Item} item
  */
 function history(view, item) {
   const { sku } = item;
-  let cached = { key: "", points: /** @type {any[]} */ ([]) };
+  let cached = { key: "", points: /** @type {API.LevelPoint[]} */ ([]) };
   const load = async () => {
     const { location, as_of: until, days = "30" } = view.query;
     // A history costs many look-ups, so it is read again only when this product has moved.
@@ -98,7 +98,7 @@ function history(view, item) {
     cached = { key, points };
     return points;
   };
-  return view.live(load, (/** @type {any[]} */ points) => chart({
+  return view.live(load, (/** @type {API.LevelPoint[]} */ points) => chart({
     label: t("stockHistory"), kind: "steps", format: (quantity) => formatQuantity(quantity, item, { minimumFractionDigits: 0 }),
     points: points.map(({ time, sellable }) => ({ time: Date.parse(time), label: when(time), value: sellable })) }));
 }

@@ -12,7 +12,7 @@ const BACKLOG_MIN = 60_000;
 /** @param {unknown} text */
 const note = (text) => h("span", { class: "muted small" }, text);
 
-/** @param {any} store */
+/** @param {API.LocationStatus} store */
 function connection({ connected, frozen, silent, lastSeen }) {
   if (connected === null) return badge("plain", t("storesNoTill"));
   if (connected && !frozen && !silent) return badge("good", t("storesConnected"));
@@ -21,14 +21,14 @@ function connection({ connected, frozen, silent, lastSeen }) {
     lastSeen && note(t("storesLastSeen", { time: ago(lastSeen) })));
 }
 
-/** @param {any} store */
+/** @param {API.LocationStatus} store */
 function backlog({ connected, knownThrough, behindMs }) {
   if (connected === null) return t("storesUpToDate");
   if (!knownThrough) return t("officeNeverReported");
   return connected && behindMs < BACKLOG_MIN ? t("storesUpToDate") : t("storesBehind", { time: when(knownThrough) });
 }
 
-/** @param {any} store */
+/** @param {API.LocationStatus} store */
 function attention({ location, frozen, silent, openConflicts, quarantined }) {
   const steps = [
     openConflicts > 0 && link(url("/office/conflicts", { location }), t("storesConflicts", { count: openConflicts })),
@@ -38,13 +38,13 @@ function attention({ location, frozen, silent, openConflicts, quarantined }) {
   return steps.length ? h("div", { class: "named" }, steps) : null;
 }
 
-/** @param {any} store */
+/** @param {API.LocationStatus} store */
 const name = ({ location, kind, state }) => h("div", { class: "named" }, locationCell(location),
   state === "CLOSED" ? note(t("storesClosed")) : kind === "WAREHOUSE" && note(t("storesWarehouse")));
 
 /**
  * Opens the form of a location's tax number and scale labels.
- * @param {any} store
+ * @param {API.LocationStatus} store
  */
 function editSettings({ location, version, ...store }) {
   const labels = input("scaleLabels", { value: store.scaleLabels, autocapitalize: "characters", spellcheck: "false" });

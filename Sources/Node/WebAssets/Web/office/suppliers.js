@@ -16,7 +16,7 @@ import { t } from "../shared/text.js";
 
 /**
  * Opens the form of a supplier, or of a new one.
- * @param {any} [known]
+ * @param {API.Supplier} [known]
  */
 function editSupplier(known) {
   // A new supplier gets an id of its own, so that the form can't overwrite another one.
@@ -47,7 +47,7 @@ function editSupplier(known) {
  * Replaces or removes one of the supplier's codes for a product. A write replaces all of them, so it repeats the others.
  * @param {string} supplier
  * @param {string} sku
- * @param {any} old The entry to replace, if there is one.
+ * @param {API.SupplierItem} old The entry to replace, if there is one.
  * @param {object | null} entry
  */
 async function replaceEntry(supplier, sku, old, entry) {
@@ -60,15 +60,15 @@ async function replaceEntry(supplier, sku, old, entry) {
 
 /**
  * Opens the form of a supplier's product, or of a new one.
- * @param {any} seller
- * @param {any} [known]
+ * @param {API.Supplier} seller
+ * @param {API.SupplierItem} [known]
  */
 function editItem({ supplier, currency }, known) {
   const chosen = h("div", { class: "fields" });
   const cost = costField(known?.packCost, currency);
   /** @type {{ sku: string, pack: ReturnType<typeof decimalField> } | undefined} */
   let product;
-  /** @param {any} item */
+  /** @param {API.Item | API.SupplierItem} item */
   const choose = (item) => {
     const pack = decimalField(known?.packSize ?? wholeUnit(item), item, { required: true });
     product = { sku: item.sku, pack };
@@ -93,8 +93,8 @@ function editItem({ supplier, currency }, known) {
 }
 
 /**
- * @param {any} seller
- * @param {any} item
+ * @param {API.Supplier} seller
+ * @param {API.SupplierItem} item
  */
 const removeItem = ({ supplier }, item) => dialog({
   title: t("supplierRemoveItem", { title: titleOf(item) }), lead: t("supplierRemoveText"), submit: t("officeRemove"), isDangerous: true,

@@ -14,7 +14,7 @@ const CONFLICT_TITLES = new Map([
 
 /**
  * The sections of `/v1/attention`, the most urgent first. `row` returns a link's target, its text and a note.
- * @type {{ name: string, tone: import("./parts.js").Tone, href: string, row: (row: any) => string[] }[]}
+ * @type {{ name: Exclude<keyof API.Attention, "time" | "position">, tone: import("./parts.js").Tone, href: string, row: (row: any) => string[] }[]}
  */
 const TASKS = [
   { name: "conflicts", tone: "bad", href: "/office/conflicts", row: (conflict) => [
@@ -35,7 +35,7 @@ const TASKS = [
     [locationName(level.location), level.incoming > 0 && t("todayComing", { quantity: formatQuantity(level.incoming, level) })].filter(Boolean).join(" · ")] },
 ];
 
-/** @param {any} attention */
+/** @param {API.Attention} attention */
 function drawTasks(attention) {
   const open = TASKS.filter(({ name }) => attention[name].count > 0 || attention[name].more);
   if (!open.length) return emptyState(t("todayAllClear"), t("todayAllClearHint"));
@@ -52,12 +52,12 @@ function drawTasks(attention) {
 /** @param {{ money: { currency: string, net: number }[] }} sales */
 const takings = (sales) => sales.money.map(({ currency, net }) => money({ amount: net, currency })).join(" + ") || "–";
 
-/** @param {any} report */
+/** @param {API.TodayReport} report */
 function drawSales({ progress, total, rows, waitingFor }) {
   if (progress < 100) return h("p", { class: "muted loading" }, t("todayPreparing", { progress }));
   const stores = rows
-    .filter((/** @type {any} */ row) => row.sales || row.returnedUnits || allLocations().some(({ id, kind }) => id === row.location && kind === "STORE"))
-    .sort((/** @type {any} */ one, /** @type {any} */ other) => other.units - one.units);
+    .filter((row) => row.sales || row.returnedUnits || allLocations().some(({ id, kind }) => id === row.location && kind === "STORE"))
+    .sort((one, other) => other.units - one.units);
   return [
     figures([[t("todayTakings"), takings(total)], [t("todaySalesCount"), total.sales], [t("todayUnits"), total.units]]),
     waitingFor.length > 0 && notice("warn", t("todayWaiting", { count: waitingFor.length })),

@@ -67,7 +67,7 @@ export function newTransfer(given) {
 
   /**
    * Adds a product, or one more unit of it, as a second scan should.
-   * @param {any} item
+   * @param {Partial<API.Item>} item
    */
   function add(item) {
     const { sku, title } = item;

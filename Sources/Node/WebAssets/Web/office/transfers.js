@@ -10,23 +10,25 @@ import { newTransfer } from "./transfers-new.js";
 import { write } from "./write.js";
 import { t } from "../shared/text.js";
 
+/** @typedef {API.ListedTransfer["lines"][number]} Line */
+
 /** @typedef {import("./view.js").View} View */
 
 const FILTERS = ["overdue", "closed", "all"];
 
-/** @param {any} line */
+/** @param {Line} line */
 const unshipped = (line) => line.requested - line.shipped;
-/** @param {any} line */
+/** @param {Line} line */
 const inTransit = (line) => line.inTransit;
 
-/** @param {any} transfer */
+/** @param {API.ListedTransfer} transfer */
 function status({ state, lines, overdue }) {
   const label = state === "IN_TRANSIT" && !sum(lines, inTransit) ? "transferPartlyShipped" : `transfer_${state}`;
   return h("div", { class: "actions" },
     badge(state === "IN_TRANSIT" ? "info" : state === "CLOSED" ? "good" : "plain", t(label)), overdue && badge("warn", t("transferOverdue")));
 }
 
-/** @param {any} transfer */
+/** @param {API.ListedTransfer} transfer */
 function ship({ transfer, from, lines }) {
   const units = unitsTable({ lines, limitLabel: t("transferLeftToShip"), limit: unshipped, columns: { quantity: t("transferUnits") } });
   dialog({
@@ -39,7 +41,7 @@ function ship({ transfer, from, lines }) {
   });
 }
 
-/** @param {any} transfer */
+/** @param {API.ListedTransfer} transfer */
 function receive({ transfer, to, lines }) {
   const columns = { ok: t("transferGood"), rejected: t("transferDamaged"), lost: t("transferLost") };
   const units = unitsTable({ lines, limitLabel: t("transferInTransit"), limit: inTransit, columns });
@@ -53,7 +55,7 @@ function receive({ transfer, to, lines }) {
   });
 }
 
-/** @param {any} transfer */
+/** @param {API.ListedTransfer} transfer */
 function cancel({ transfer, from, lines }) {
   const count = quantityTotal(lines, inTransit);
   dialog({
@@ -68,7 +70,7 @@ function cancel({ transfer, from, lines }) {
 
 /**
  * Returns the buttons for the caller's side of an open transfer: the source ships and cancels, and the destination receives.
- * @param {any} transfer
+ * @param {API.ListedTransfer} transfer
  */
 function actions(transfer) {
   if (!may("stock") || !["DRAFT", "IN_TRANSIT"].includes(transfer.state)) return null;
@@ -80,7 +82,7 @@ function actions(transfer) {
   ];
 }
 
-/** @param {any} transfer */
+/** @param {API.ListedTransfer} transfer */
 const details = (transfer) => [
   card(null, facts([
     [t("officeStatus"), status(transfer)],

@@ -64,7 +64,7 @@ export async function write(path, body, label = (document.querySelector("dialog[
  * @param {string} address
  * @param {File | null} [file]
  * @param {number} [timeout]
- * @returns {Promise<any>} The import's state.
+ * @returns {Promise<API.Import>} The import's state.
  */
 export async function writeImport(address, file = null, timeout = TIMEOUT) {
   const headers = { "idempotency-key": uuid(), ...(file && { "content-type": "application/octet-stream" }) };

@@ -25,7 +25,7 @@ export const optionsText = (item) => (item.options ?? []).map(({ name, value }) 
 
 /**
  * Returns whether an availability lets a customer order now, or may once an offline store is back.
- * @param {any} entry
+ * @param {API.Availability} entry
  */
 export const isOnOffer = (entry) => ["IN_STOCK", "LOW_STOCK", "BACKORDER"].includes(entry?.status);
 
@@ -83,7 +83,7 @@ function choicesFor(item, variants) {
 
 /**
  * Returns a table's cell with the stock of one variant at one store.
- * @param {any} entry
+ * @param {API.Availability} entry
  */
 function stockCell(entry) {
   const { kind, key, values } = entry ? shelf(entry) : { kind: "out", key: "outOfStock", values: {} };
