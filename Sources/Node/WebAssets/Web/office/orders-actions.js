@@ -1,7 +1,7 @@
 // The dialogs that change an order: ship or hand over, cancel, record a payment, take a return, and erase its customer.
 import { segment, uuid } from "../shared/api.js";
 import { h } from "../shared/dom.js";
-import { formatQuantity, isMeasured, lineTotal } from "../shared/measure.js";
+import { allowanceOf, formatQuantity, lineTotal } from "../shared/measure.js";
 import { locationName, myLocations } from "./data.js";
 import { dialog, field, input, locationOptions, select } from "./forms.js";
 import { referenceInput, sum, titleOf, unitsTable } from "./lines.js";
@@ -21,10 +21,10 @@ export const returnable = (line) => line.fulfilled - line.returned;
 export const amounts = (prices) => prices.map((price) => money(price)).join(" + ") || "–";
 
 /**
- * Returns the most by which the hand-over of a line may differ from its open quantity, as the ledger calculates it.
+ * Returns the most by which the hand-over of a line may differ from its open quantity.
  * @param {Line} line
  */
-const allowance = (line) => (isMeasured(line) ? Math.floor(((line.requested - line.released) * line.tolerance) / 100) : 0);
+const allowance = (line) => allowanceOf(line.requested - line.released, line);
 
 /**
  * @param {Line[]} lines

@@ -5,6 +5,7 @@ import { isMeasured, parseQuantity, quantityText, unitSymbol } from "../shared/m
 import { isMine, locationName, may } from "./data.js";
 import { dialog, field, Invalid } from "./forms.js";
 import { failureText, toast } from "./parts.js";
+import { draftsOf } from "./refills.js";
 import { write } from "./write.js";
 import { quantityField } from "../shared/quantity.js";
 import { t } from "../shared/text.js";
@@ -20,17 +21,13 @@ export const isChanged = ({ stored, suggested }) => Boolean(suggested)
   && (suggested.minimum !== (stored?.minimum ?? 0) || suggested.maximum !== (stored?.maximum ?? 0));
 
 /**
- * Returns the parts of a suggestion that the caller may draft; a store's staff can't buy, or take another store's goods.
- * @param {API.ReorderSuggestion} row
- * @returns {{ from?: string, supplier?: string, quantity: number }[]}
+ * Returns whether the caller may draft from a source; a store's staff can't buy, or take another store's goods.
+ * @param {import("./refills.js").Source} source
  */
-const refills = (row) => [
-  ...row.transfers.filter(({ from }) => isMine(from)),
-  ...(row.purchase && row.supplier && may("purchasing") ? [{ supplier: row.supplier, quantity: row.purchase }] : []),
-];
+const isAllowed = ({ from }) => (from ? isMine(from) : may("purchasing"));
 
 /** @param {API.ReorderSuggestion} row */
-export const canDraft = (row) => refills(row).length > 0;
+export const canDraft = (row) => draftsOf([row], isAllowed).length > 0;
 
 /**
  * Runs a button's writes unless others are in flight, and then reloads the list.
@@ -56,18 +53,9 @@ async function act(view, { currentTarget }, work) {
  * @param {(drafts: string[][]) => void} onDrafted
  */
 export function draft(view, rows, event, onDrafted) {
-  /** @type {Map<string, { from?: string, supplier?: string, location: string, lines: object[] }>} */
-  const documents = new Map();
-  for (const row of rows) {
-    for (const { quantity, ...source } of refills(row)) {
-      const key = JSON.stringify([source, row.location]);
-      if (!documents.has(key)) documents.set(key, { ...source, location: row.location, lines: [] });
-      documents.get(key).lines.push({ sku: row.sku, quantity });
-    }
-  }
   return act(view, event, async () => {
     const drafts = [];
-    for (const { from, supplier, location, lines } of documents.values()) {
+    for (const { from, supplier, location, lines } of draftsOf(rows, isAllowed)) {
       if (supplier) {
         const { purchaseOrder: { order } } = await write("/v1/purchase-orders", { supplier, location, lines });
         drafts.push([`/office/purchases/${segment(order)}`, `${order} → ${locationName(location)}`]);

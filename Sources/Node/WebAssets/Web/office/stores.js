@@ -53,7 +53,7 @@ function editSettings({ location, version, ...store }) {
     body: [field(t("storesTaxId"), input("taxId", { value: store.taxId, maxlength: 32 }), t("storesTaxIdHint")),
       field(t("storesScaleLabels"), labels, t("storesScaleLabelsHint"))],
     action: async (values) => {
-      const settings = { taxId: values.taxId.toUpperCase().replace(/[^0-9A-Z]/g, ""), scaleLabels: values.scaleLabels.toUpperCase().split(/[\s,;]+/).filter(Boolean).join(" ") };
+      const settings = { taxId: values.taxId, scaleLabels: values.scaleLabels.toUpperCase().split(/[\s,;]+/).filter(Boolean).join(" ") };
       await write("/v1/locations:upsert", { location, ...settings, only: Object.keys(settings), expectedVersion: version }).catch((failure) => {
         throw /^scale/.test(failure.problem?.violations?.[0]?.field) ? new Invalid(t("storesBadScaleLabels"), labels) : failure;
       });

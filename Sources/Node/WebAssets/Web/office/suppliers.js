@@ -3,7 +3,7 @@ import { uuid } from "../shared/api.js";
 import { h } from "../shared/dom.js";
 import { formatQuantity, wholeUnit } from "../shared/measure.js";
 import { costField, costText, supplierLink } from "./buying.js";
-import { may, read, readRows, url } from "./data.js";
+import { may, read, url } from "./data.js";
 import { dialog, field, input, Invalid, productPicker, numberInput } from "./forms.js";
 import { productName, titleOf } from "./lines.js";
 import { button, card, emptyState, facts, link, productCell } from "./parts.js";
@@ -34,28 +34,13 @@ function editSupplier(known) {
     ],
     action: async ({ name, taxId, contact, currency, leadDays, tolerance }) => {
       await write("/v1/suppliers:upsert", {
-        supplier, name, contact, taxId: taxId.toUpperCase().replace(/[^0-9A-Z]/g, ""), currency: currency.toUpperCase(),
+        supplier, name, contact, taxId, currency: currency.toUpperCase(),
         leadDays: Number(leadDays), tolerance: Number(tolerance), expectedVersion: known?.version,
       });
       if (!known) go(`/office/suppliers/${supplier}`);
       return t("officeSaved");
     },
   });
-}
-
-/**
- * Replaces or removes one of the supplier's codes for a product. A write replaces all of them, so it repeats the others.
- * @param {string} supplier
- * @param {string} sku
- * @param {API.SupplierItem} old The entry to replace, if there is one.
- * @param {object | null} entry
- */
-async function replaceEntry(supplier, sku, old, entry) {
-  const { rows } = await readRows("/v1/supplier-items", "items", { supplier, consistency: "linearizable" }, Infinity);
-  const others = rows.filter((row) => row.sku === sku && row.code !== old?.code && row.code !== /** @type {any} */ (entry)?.code)
-    .map(({ code, packSize, packUnit, packCost }) => ({ sku, code, packSize, packUnit, packCost: packCost ?? undefined }));
-  const items = entry ? [entry, ...others] : others;
-  await write("/v1/suppliers:upsert", items.length ? { supplier, items } : { supplier, removing: [sku] });
 }
 
 /**
@@ -84,9 +69,8 @@ function editItem({ supplier, currency }, known) {
       if (!product) throw new Invalid(t("buyChooseProduct"), picker.querySelector("input"));
       const { sku, pack } = product;
       if (!pack.get()) throw new Invalid(t("buyAboveZero"), pack.control);
-      // The name that invoices gave the pack doesn't describe a pack of another size.
-      const packUnit = pack.get() === known?.packSize ? known.packUnit : undefined;
-      await replaceEntry(supplier, sku, known, { sku, code, packSize: pack.get(), packUnit, packCost: cost.get() ?? undefined });
+      const item = { sku, replaces: known?.code, code, packSize: pack.get(), packCost: cost.get() ?? null };
+      await write("/v1/suppliers:upsert", { supplier, items: [item] });
       return t("officeSaved");
     },
   }).classList.add("growing");
@@ -99,7 +83,7 @@ function editItem({ supplier, currency }, known) {
 const removeItem = ({ supplier }, item) => dialog({
   title: t("supplierRemoveItem", { title: titleOf(item) }), lead: t("supplierRemoveText"), submit: t("officeRemove"), isDangerous: true,
   action: async () => {
-    await replaceEntry(supplier, item.sku, item, null);
+    await write("/v1/suppliers:upsert", { supplier, items: [{ sku: item.sku, code: item.code, remove: true }] });
     return t("officeSaved");
   },
 });

@@ -99,6 +99,13 @@ export function lineTotal(amount, quantity, measure) {
 }
 
 /**
+ * Returns the most by which a hand-over may differ from an ordered quantity, rounded down.
+ * @param {number} ordered
+ * @param {Measured & { tolerance?: number }} item
+ */
+export const allowanceOf = (ordered, item) => (isMeasured(item) ? Math.floor((ordered * (item.tolerance ?? 0)) / 100) : 0);
+
+/**
  * Returns a line's total as a price that `money` can show, or null if the line has no price.
  * @param {{ amount: number, currency: string } | null | undefined} price The price of one whole unit.
  * @param {number} quantity

@@ -1,5 +1,5 @@
 // What people do to the slip: lines come and go, and it becomes a sale, a return, a count.
-import { isMeasured, measureOf } from "../shared/measure.js";
+import { allowanceOf, isMeasured, measureOf } from "../shared/measure.js";
 import { refuse } from "./answer.js";
 import { quantityMax } from "./ask.js";
 import { askCount } from "./count.js";
@@ -37,7 +37,7 @@ export const ordered = (sku) => orderLine(sku)?.quantity ?? 0;
  * Returns by how much the weight that is handed over may differ from an order's line.
  * @param {import("./order.js").OpenLine} line
  */
-export const allowance = (line) => (isMeasured(line) ? Math.floor((line.requested * (known.get(line.sku)?.tolerance ?? 0)) / 100) : 0);
+export const allowance = (line) => allowanceOf(line.requested, { ...line, tolerance: known.get(line.sku)?.tolerance });
 
 export const least = () => (slip.mode === "count" || slip.sale || slip.order ? 0 : 1);
 
