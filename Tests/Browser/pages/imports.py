@@ -46,7 +46,11 @@ def staff_bring_in_files_see_what_would_change_and_then_do_it(shop):
         page = loaded(visitor.page)
         expect(page.get_by_role("heading", level=1)).to_have_text("Files")
         assert_accessible(page, "import")
-        upload(page, "locations", "lojas.csv", "id;nome\nlisbon;Lisboa\n")
+        upload(page, "locations", "lojas.csv", "id;nome\nlisbon;Lisboa, Belém\n", encoding="cp1252")
+        expect(page.locator(".notice")).to_contain_text("Choose its encoding below")
+        page.get_by_label("Text encoding").select_option("Windows-1252")
+        check_again(page, {})
+        expect(page.locator(".mapping")).to_contain_text("Lisboa, Belém")
         do(page)
         # A price that may be two things: nobody guesses.
         upload(page, "items", "precos.csv", "sku;title;price\ntea;Tea;12.900\ncup;Cup;8.500\n")

@@ -76,10 +76,10 @@ def reaches(page, *phases):
     expect(page.locator(", ".join(f'[data-phase="{phase}"]' for phase in phases))).to_be_visible(timeout=IMPORT_MS)
 
 
-def upload(page, kind, name, text):
+def upload(page, kind, name, text, encoding="utf-8"):
     """Uploads a file, and waits until it is checked."""
     go_to(page, f"/files?kind={kind}")
-    page.locator('input[type="file"]').set_input_files({"name": name, "mimeType": "text/csv", "buffer": text.encode()})
+    page.locator('input[type="file"]').set_input_files({"name": name, "mimeType": "text/csv", "buffer": text.encode(encoding)})
     reaches(page, "checked", "asks")
 
 

@@ -140,19 +140,17 @@ struct Workbook {
     ) throws(ByteSourceError) {
         let nextChunk = try archive.open(path)
         do {
-            do { try XMLReader.read(depthMax: 256, from: nextChunk, handle) } catch
-                where !(error is ByteSourceError)
-            {
-                // Unpack the rest, because a wrong checksum is the better explanation.
-                while try !nextChunk().isEmpty {}
-                throw error
-            }
+            try XMLReader.read(depthMax: 256, from: nextChunk, handle)
         } catch let error as ByteSourceError {
             throw error
-        } catch let error as SheetRows.Invalid {
-            throw .damagedWorkbook(name, error.cause)
         } catch {
-            throw .damagedWorkbook(name, "\(Printable.text(path)) is not complete and valid XML")
+            // Unpack the rest, because a wrong checksum is the better explanation.
+            while try !nextChunk().isEmpty {}
+            let cause = (error as? SheetRows.Invalid)?.cause
+            throw .damagedWorkbook(
+                name,
+                cause ?? "\(Printable.text(path)) is not complete and valid XML"
+            )
         }
     }
 }

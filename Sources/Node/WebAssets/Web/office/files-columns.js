@@ -97,7 +97,8 @@ function optionFields({ kind, name, wishes, message, report }) {
       && field(t("filesAt"), select("at", [["", t("filesAtColumn")], ...locationOptions()], { value: wishes.at })),
     ["items", "offers", "stock", "suppliers", "opening-costs"].includes(kind) && text("currency", "importCurrency"),
     kind === "purchase-orders" && flag("place", "filesPlace"),
-    /\.xlsx$/i.test(name) && text("sheet", "importSheet"),
+    /\.xlsx$/i.test(name) ? text("sheet", "importSheet") : field(t("importEncoding"),
+      select("encoding", [["", t("importUTF8")], ["Windows-1252", t("importWindows1252")], ["UTF-16", t("importUTF16")]], { value: wishes.encoding })),
     kind === "stock" ? [text("delivery", "importDelivery"), flag("continue", "importContinue")] : flag("clearEmpty", "importClearEmpty"),
     Boolean(isHistoryShort) && flag("acceptShortHistory", "importShortHistory"),
     kind === "items" && flag("newCodes", "importNewCodes"));
@@ -116,8 +117,8 @@ export function readingForm(job, preview, check) {
   const isMatched = !preview || !columnProblem(job.kind, preview.fields, checked, job.wishes);
   /** @param {Record<string, string>} options */
   const action = (options) => {
-    // Another sheet has other columns, so the choices for this one don't apply to it.
-    if (!preview || (options.sheet ?? "") !== (job.wishes.sheet ?? "")) return check(options);
+    // Another sheet or encoding gives other columns, so the present choices don't apply.
+    if (!preview || ["sheet", "encoding"].some((name) => (options[name] ?? "") !== (job.wishes[name] ?? ""))) return check(options);
     const problem = columnProblem(job.kind, preview.fields, chosen(), options);
     if (problem) throw new Invalid(problem);
     // A choice applies to every column of that name.
@@ -128,7 +129,7 @@ export function readingForm(job, preview, check) {
     const lines = chosen().flatMap((name, index) => (name === checked[index] ? [] : [`${mappable(preview.columns[index].name)}=${name}`]));
     return check({ ...options, columns: [job.wishes.columns, ...lines].filter(Boolean).join("\n") });
   };
-  const options = h("details", { open: job.phase === "asks" && (isMatched || /--at|--per-size/.test(job.message ?? "")) }, h("summary", {}, t("importDecide")), optionFields(job));
+  const options = h("details", { open: job.phase === "asks" && (isMatched || /--at|--per-size|--encoding/.test(job.message ?? "")) }, h("summary", {}, t("importDecide")), optionFields(job));
   const node = form({ body: [columns?.node, options], submit: t("importAgain"), action });
   if (job.phase === "checked") node.querySelector(".primary").classList.remove("primary");
   const snapshot = () => JSON.stringify([chosen(), [...options.querySelectorAll("input, select")].map((one) => [one.value, one.checked])]);

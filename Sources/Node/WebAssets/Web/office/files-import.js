@@ -46,7 +46,7 @@ function problem({ phase, kind, name, wishes, message: original = "" }, preview)
   const message = original.replace(/\S*\/imports\/[\w-]+\/file(\.\w+)?/g, () => name);
   if (phase === "stopped") return [t("importStopped"), presentable(message)].filter(Boolean).join(" ");
   if (phase !== "asks") return null;
-  if (message.includes("--at")) return question(message);
+  if (/--at|--encoding/.test(message)) return question(message);
   const mismatch = preview && columnProblem(kind, preview.fields, preview.columns.map(({ field }) => field), wishes);
   return mismatch ?? (message.includes("--map") ? t("filesMatchColumns") : question(message));
 }

@@ -8,6 +8,7 @@ import { hasText, named, t } from "../shared/text.js";
 const QUESTIONS = new Map([
   ["--decimal", "importAskDecimal"], ["--map", "importAskColumns"], ["--import-id", "importAskDelivery"],
   ["--accept-short-history", "importAskHistory"], ["--new-codes", "importAskZeros"], ["--per-size", "importAskSizes"],
+  ["--encoding", "importAskEncoding"],
 ]);
 
 /** The fields whose values are fixed words, not the shop's own data. */
