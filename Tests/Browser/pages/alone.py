@@ -48,7 +48,6 @@ class Alone:
                  "--members", f"n1={self.peer}", "--peer-address", self.peer, "--rpc-address", self.rpc,
                  "--http-address", self.http, *self.settings],
                 stdout=log, stderr=log, stdin=subprocess.DEVNULL, env=environment)
-        (self.directory.parent / f"{self.directory.name}.pid").write_text(str(self.process.pid))
         eventually(self._is_ready, 30, "the node takes writes")
 
     def _is_ready(self):

@@ -54,8 +54,6 @@ def chain_of_three(shop, has_roles):
         yield cluster, Office(shop, f"http://{staff[cluster.followers()[0]]}", token)
     finally:
         cluster.end()
-        for node in cluster.nodes:
-            (node.directory / f"{node.name}.pid").unlink()
         for one in reserved + cluster.reserved:
             one.close()
 

@@ -46,13 +46,11 @@ class Agent:
                  "--node", ",".join(f"127.0.0.1:{port}" for port in ports),
                  "--rpc-address", f"127.0.0.1:{self.rpc_port}", "--http-address", f"127.0.0.1:{self.http_port}"],
                 stdout=output, stderr=output, stdin=subprocess.DEVNULL, env=environment)
-        (self.directory / f"{self.place}.pid").write_text(str(self.process.pid))
         eventually(lambda: "store agent started" in log.read_text(), 30, "the agent runs")
 
     def kill(self):
         self.process.kill()
         self.process.wait()
-        (self.directory / f"{self.place}.pid").unlink(missing_ok=True)
 
     def wait_for_allotment(self, sku, units):
         eventually(lambda: asking.level(self.shop.node, sku, self.place).allotted == units, 120, f"{units} are allotted")

@@ -80,7 +80,6 @@ def till_at(shop, place, sku, seller=None, node_ports=None, node_token=None, **o
              "--rpc-address", f"127.0.0.1:{rpc}", "--http-address", f"127.0.0.1:{http}",
              "--access", "roles" if seller else "open"],
             stdout=log, stderr=log, stdin=subprocess.DEVNULL, env=environment)
-    (directory / f"{place}.pid").write_text(str(process.pid))
     context = shop.browser.new_context(**{"locale": "en-GB", "viewport": {"width": 1280, "height": 900}, **options})
     context.add_init_script(WATCH_POLICY)
     try:

@@ -20,14 +20,12 @@ def agent(cluster, location, data, ports=None):
             [cluster.binary, "store", "run", "--location", location, "--data", data, "--node", nodes, "--patience", "2s",
              "--policy", "overdraw", "--rpc-address", "127.0.0.1:0", "--http-address", f"127.0.0.1:{port}"],
             stdout=log, stderr=log, stdin=subprocess.DEVNULL)
-        data.with_suffix(".pid").write_text(str(process.pid))
         try:
             eventually(lambda: listens(port), 30, "the agent listens")
             yield types.SimpleNamespace(http_port=port)
         finally:
             process.kill()
             process.wait()
-            data.with_suffix(".pid").unlink()
 
 
 def has_told_all(till, at_least=1):

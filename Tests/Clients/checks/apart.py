@@ -63,7 +63,6 @@ def apart(cluster, settings_of=lambda node: (), credentials=None, has_one_port=F
             if node.process and node.process.poll() is None:
                 node.process.kill()
                 node.process.wait()
-            (node.directory / f"{node.name}.pid").unlink(missing_ok=True)
         for one in own.reserved:
             one.close()
 

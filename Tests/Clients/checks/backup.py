@@ -31,7 +31,6 @@ def kill(node):
         node.channel.close()
         node.process.kill()
         node.process.wait()
-        (node.directory / f"{node.name}.pid").unlink()
 
 
 @contextlib.contextmanager

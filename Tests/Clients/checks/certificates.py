@@ -87,8 +87,6 @@ def running(folders, names, *settings, has_staff=False):
         yield own
     finally:
         own.end()
-        for node in own.nodes:
-            (node.directory / f"{node.name}.pid").unlink()
         for one in own.reserved:
             one.close()
 

@@ -114,7 +114,6 @@ class Node:
                  *(["--staff-address", f"127.0.0.1:{self.staff_port}"] if self.reserved else []),
                  *(["--join", "--cluster-id", joining] if joining else [])],
                 stdout=log, stderr=log, stdin=subprocess.DEVNULL, env=environment)
-        (self.directory / f"{self.name}.pid").write_text(str(self.process.pid))
         self.call()
 
     def call(self):
@@ -186,7 +185,6 @@ class Cluster:
             node.channel.close()
             node.process.kill()
             node.process.wait()
-            (node.directory / f"{name}.pid").unlink()
             for one in reserved:
                 one.close()
 

@@ -84,7 +84,6 @@ class Connector:
         self.reserved = reserve_ports(1)[0]
         self.port = self.reserved.getsockname()[1]
         self.program = f"{ledger.binary}-connect"
-        self.pid_file = ledger.node.directory / f"{ledger.node.name}-{name}.pid"
         self.log = ledger.directory / f"{name}.log"
         self.data = ledger.directory / name
         self.settings = ledger.file(f"{name}.toml", f'data = "{name}"\nlisten = "127.0.0.1:{self.port}"\n{top}\n'
@@ -102,14 +101,12 @@ class Connector:
     def start(self):
         with open(self.log, "ab") as log:
             self.process = subprocess.Popen([self.program, "run", "--config", self.settings], stdout=log, stderr=log)
-        self.pid_file.write_text(str(self.process.pid))
         eventually(lambda: listens(self.port) or self.process.poll() is not None, 30, "the connector listens")
         assert self.process.poll() is None, self.log.read_text()
 
     def kill(self):
         self.process.kill()
         self.process.wait()
-        self.pid_file.unlink(missing_ok=True)
 
     def stop(self):
         self.process.terminate()

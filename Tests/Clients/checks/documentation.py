@@ -17,6 +17,8 @@ import sys
 import tempfile
 import urllib.request
 
+import pytest
+
 from checks.harness import check, eventually, missing
 from checks.tour import free_base
 
@@ -297,6 +299,7 @@ def run_page(binary, page, base):
 
 
 @check
+@pytest.mark.timeout(1800)
 def the_docs_commands_run_as_written(cluster):
     unused = [(page, text) for page, text in NOT_RUN if not any(text in block for _, block in shell_blocks(page))]
     assert not unused, f"NOT_RUN lists blocks that don't exist: {unused}"

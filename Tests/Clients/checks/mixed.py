@@ -61,7 +61,6 @@ def both_programs_give_each_other_copies_and_step_back_until_all_are_upgraded(cl
             assert level(old, sku, location).on_hand == 98
             restart(old, released)
             assert old.process.wait(timeout=30) != 0
-            (old.directory / "v2.pid").unlink()
             assert "later version" in old.log, old.log
             assert not any("is damaged;" in node.log for node in (first, old, new))
 

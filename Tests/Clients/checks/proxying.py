@@ -26,11 +26,9 @@ def running(program, settings, directory, *ports):
     (directory / "proxy.conf").write_text(settings.replace("\nhttp {", "\nhttp { " + OWN_FOLDERS))
     with open(directory / f"{name}.log", "ab") as log:
         process = subprocess.Popen([*limited(FILES), program, *FLAGS[name], "proxy.conf"], cwd=directory, stdout=log, stderr=log)
-    (directory / "proxy.pid").write_text(str(process.pid))
     try:
         eventually(lambda: all(map(listens, ports)), 10, f"{name} listens")
         yield
     finally:
         process.kill()
         process.wait()
-        (directory / "proxy.pid").unlink()

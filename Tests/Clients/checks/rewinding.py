@@ -54,7 +54,6 @@ def story(cluster, seed, size):
 
         start(rewound, *away)
         assert rewound.process.wait(timeout=30) == 70, rewound.log
-        (rewound.directory / f"{rewound.name}.pid").unlink()
         assert f"estoque cluster replace {rewound.name}" in rewound.log, rewound.log
         start(*knowing)
         for node in others:

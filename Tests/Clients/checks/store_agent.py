@@ -47,13 +47,11 @@ class StoreAgent:
     def start(self):
         with open(self.data.with_suffix(".log"), "ab") as log:
             self.process = subprocess.Popen(self.command, stdout=log, stderr=log, stdin=subprocess.DEVNULL)
-        self.data.with_suffix(".pid").write_text(str(self.process.pid))
         eventually(lambda: listens(self.http_port), 30, "the agent listens")
 
     def kill(self):
         self.process.kill()
         self.process.wait()
-        self.data.with_suffix(".pid").unlink(missing_ok=True)
 
     def sell(self, sku, quantity, request_id=None):
         body = json.dumps({"lines": [{"sku": sku, "quantity": quantity}]})

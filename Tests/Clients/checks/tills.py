@@ -48,7 +48,6 @@ class Agent:
                  "--certificates", str(self.roots), "--token-file", str(self.token_file),
                  "--patience", "2s", "--access", "roles"],
                 stdout=log, stderr=log, stdin=subprocess.DEVNULL, env=environment)
-        self.directory.with_suffix(".pid").write_text(str(self.process.pid))
         eventually(lambda: self.log.read_text().count("store agent started") > begun, 30, "the agent runs")
 
     def stop(self):
@@ -78,7 +77,6 @@ def running(own, place, token):
         if agent.process.poll() is None:
             agent.process.kill()
             agent.process.wait()
-        agent.directory.with_suffix(".pid").unlink()
         for one in agent.reserved:
             one.close()
 
