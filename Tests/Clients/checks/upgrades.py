@@ -71,8 +71,8 @@ def the_data_that_the_release_stored_opens_whole(cluster):
             assert rows.pop()["kind"] == "SUBMIT_FACTS"
         holds_what(work / f"{what}.csv", rows)
     assert [file.read_bytes() for file in database] == stored, "an export has changed the node's database"
-    # Without its database, n3 is as far behind as a follower can be: it must apply every old entry again.
-    for file in (work / "data/n3").glob("*ledger.sqlite*"):
+    # n3 must apply old entries again: all of them, or since its last checkpoint if an erasure has purged its log.
+    for file in (work / "data/n3").glob("ledger.sqlite-*" if RELEASE == "0.3.0" else "*ledger.sqlite*"):
         file.unlink()
     old = Cluster(cluster.binary, work / "data")
     *early, late = old.nodes
