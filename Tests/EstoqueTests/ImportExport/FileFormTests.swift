@@ -72,7 +72,7 @@ import Testing
         #expect(item.currency == "BRL")
     }
 
-    @Test(arguments: [(1, TextEncoding.utf8), (2, .utf8), (0, .windows1252)])
+    @Test(arguments: [(1, TextEncoding.utf8), (2, .utf8), (0, .windows1252), (0, .utf16)])
     func
         `a file that is read in the wrong encoding imports nothing, and the error names the option`(
             form: Int,
@@ -140,7 +140,8 @@ import Testing
         } catch let error as FileError {
             #expect(!error.description.isEmpty)
         } catch let error as ByteSourceError {
-            #expect(seed % 3 == 0 && error.description.contains("--encoding"))
+            #expect(seed % 3 == 0 || bytes.prefix(2).contains(0))
+            #expect(error.description.contains("--encoding"))
         }
     }
 }

@@ -115,6 +115,12 @@ import Testing
         #expect(error?.description.contains("--encoding windows-1252") == true)
     }
 
+    @Test(arguments: ["a\0,\0b\0", "\0a\0,\0b"])
+    func `UTF-16 without a byte-order mark doesn't pass for UTF-8`(text: String) {
+        let error = #expect(throws: ByteSourceError.self) { try rows(of: ChunkedSource(text)) }
+        #expect(error?.description.hasPrefix("line 1 is not UTF-8 text") == true)
+    }
+
     @Test func `a file that ends within a character is an error, however late that is`() {
         let bytes = Array(String(repeating: "é\n", count: 3_000).utf8) + [0xC3]
         let error = #expect(throws: ByteSourceError.self) { try rows(of: ChunkedSource(bytes)) }
@@ -224,10 +230,11 @@ import Testing
     ) throws {
         var random = SplitMix(seed: seed)
         let alphabet = Array("ab,,\"\"\n\n\r\0".utf8)
-        // No line may pass the limit of a record, because that ends the reading.
+        // A line beyond the limit of a record would end the reading, and so would a zero at the start.
         let bytes = (0..<Int.random(in: 0...400, using: &random)).map { index -> UInt8 in
             if index % 50 == 49 { return UInt8(ascii: "\n") }
-            return alphabet[Int.random(in: 0..<alphabet.count, using: &random)]
+            let byte = alphabet[Int.random(in: 0..<alphabet.count, using: &random)]
+            return index < 2 && byte == 0 ? UInt8(ascii: "a") : byte
         }
         let whole = try rows(of: ChunkedSource(bytes, sizes: [1_000]), limits: Self.small)
         let chunked = try rows(of: ChunkedSource(bytes, sizes: [1, 5, 2]), limits: Self.small)

@@ -51,7 +51,11 @@ enum HeaderSearch {
         let cause =
             nearest?.error.description ?? "the file is empty; its first line must name the columns"
         // Add the notes, which name the sheet that was read: it may be only a cover sheet.
-        throw FileError(([cause] + input.notes).joined(separator: "; "))
+        var phrases = [cause] + input.notes
+        if input.encoding != .utf8 {
+            phrases.append("the file was read with --encoding \(input.encoding.rawValue)")
+        }
+        throw FileError(phrases.joined(separator: "; "))
     }
 
     /// Returns the row that most resembles a header, for a file in which ``find(in:of:map:)`` finds no valid one.

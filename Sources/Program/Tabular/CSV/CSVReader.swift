@@ -83,16 +83,16 @@ package struct CSVReader<Source: ByteSource>: TableReader {
         buffer.removeSubrange(..<start)
         start = 0
         guard let count = try source.read(into: &buffer, max: scanner.limits.chunkBytes) else {
-            throw wrongEncoding
+            throw wrongEncoding(after: buffer)
         }
         convertLineEnds(from: buffer.count - count)
         isAtEnd = count == 0
         return !isAtEnd
     }
 
-    /// The error for the bytes that follow `buffer`.
-    private var wrongEncoding: ByteSourceError {
-        let lineEnds = ["\n", "\r"].map { end in buffer.count { $0 == UInt8(ascii: end) } }
+    /// Returns the error for invalid bytes that follow the given unread text.
+    private func wrongEncoding(after text: [UInt8]) -> ByteSourceError {
+        let lineEnds = ["\n", "\r"].map { end in text.count { $0 == UInt8(ascii: end) } }
         return ByteSourceError(
             description: """
                 line \(line + (lineEnds.max() ?? 0)) is not \(source.encoding.rawValue) text: name the file's \
@@ -108,6 +108,8 @@ package struct CSVReader<Source: ByteSource>: TableReader {
         isStarted = true
         while buffer.count < headBytes, try fill() {}
         let head = buffer.prefix(headBytes)
+        // No table begins with a zero, but UTF-16 without a byte-order mark can pass for valid UTF-8 that does.
+        guard !head.prefix(2).contains(0) else { throw wrongEncoding(after: []) }
         endsLinesWithCR =
             head.dropLast().contains(UInt8(ascii: "\r")) && !head.contains(UInt8(ascii: "\n"))
         if head.starts(with: "\u{FEFF}".utf8) { consume(3) }
