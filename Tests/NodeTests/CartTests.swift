@@ -3,6 +3,7 @@ import Foundation
 import Ledger
 import NIOCore
 import NodeHTTP
+import NodeRoutes
 import TestSupport
 import Testing
 
