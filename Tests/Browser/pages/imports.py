@@ -150,9 +150,8 @@ def staff_sign_in_and_bring_in_what_the_ledger_lets_them(shop):
         assert {entry["actor"] for entry in history} == {"lisbon/staff"}, history
         page.get_by_role("button", name="Sign out").click()
         sign_in(page, node.grant("rita", "reader"))
-        expect(page.locator("#caller")).to_contain_text("rita")
-        expect(page.get_by_role("link", name="Files", exact=True)).to_have_count(0)
-        expect(loaded(visitor.go("/")).locator(".dropzone, tbody tr")).to_have_count(0)
+        expect(page.locator("main")).to_contain_text("Your role doesn’t allow this.")
+        expect(page.locator(".dropzone, tbody tr")).to_have_count(0)
 
 
 @check
