@@ -8,12 +8,12 @@ import Node
 import NodeHTTP
 import NodeRoutes
 import ServiceLifecycle
+import StaffHTTP
 
 #if canImport(Glibc)
 import Glibc
 #else
 import Darwin
-import StaffHTTP
 #endif
 
 /// Runs an HTTP server for `node` on a free port while `body` runs, then shuts it down gracefully.
