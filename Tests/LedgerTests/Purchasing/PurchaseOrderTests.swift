@@ -18,7 +18,7 @@ struct PurchaseOrderTests {
         #expect(try scene.purchase().lines == [PurchaseOrderLine(sku: .pear, ordered: 7)])
         scene.run(.act(.place))
         #expect(scene.level(.pear).incoming == 7 && scene.level().incoming == 0)
-        #expect(try scene.expectedDate(.pear)?.description == "1970-01-04")
+        #expect(try scene.expectedDate(.pear) == CalendarDate(days: 3))
         #expect(scene.state.journal.suffix(3).map(\.document?.text) == ["PO1", "PO1", "PO1"])
         try scene.expectSoundJournal()
     }
