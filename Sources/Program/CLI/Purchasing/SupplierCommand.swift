@@ -139,7 +139,17 @@ struct SupplierItemSet: AsyncParsableCommand {
                 packSize: try pack?.steps(of: sku, measures, named: "--pack"),
                 packCost: try cost.map { try minorUnits($0, in: found.currency) }
             )
-            return .setSupplier(SetSupplier(supplier: supplier, edits: [edit]))
+            // Send whole entries: during an upgrade, an older node would ignore `edits` and report success.
+            let listed = try await client.supplierItems(of: supplier).map(\.item).filter {
+                $0.sku == sku
+            }
+            let item = edit.applied(
+                to: listed.first ?? SupplierItem(sku: sku, packSize: measures[sku].one)
+            )
+            let items = [item] + listed.dropFirst().filter { $0.code != item.code }
+            return .setSupplier(
+                SetSupplier(supplier: supplier, items: items, expectedVersion: found.version)
+            )
         })
     }
 }
