@@ -118,6 +118,7 @@ struct OldRowTests {
         #expect(try Checkpoint(shop.twin.file).copy(holding: .writer).isComplete)
         let file = try #require(FileManager.default.contents(atPath: shop.twin.file.path))
         #expect(!OrderShop.marks(in: [UInt8](file)).isEmpty)
+        try shop.forgetMigration()
         try shop.adoptStoreLinks()
         try await shop.runThreads(until: { try !$0.isMovingRecipients() })
         #expect(try shop.customersInFiles() == [])
