@@ -99,7 +99,7 @@ struct SupplierItemEditTests {
     @Test mutating func `an invoice that changes an item raises the supplier's version`() throws {
         let line = InvoiceLine(sku: .apple, quantity: 24, cost: 180, code: "A 24", packSize: 24)
         let stale = SetSupplier(supplier: .farm, items: [Self.single], expectedVersion: 2).command
-        for key in ["new code", "nothing new"] {
+        for key in ["new-code", "nothing-new"] {
             scene.run(BookInvoice(key, order: nil, line).command)
             scene.expectRefused(stale, .versionMismatch(current: 3))
         }
