@@ -80,7 +80,13 @@ final class NodeConnection: HTTPConnectionDelegate {
 
     func admit(_ head: inout HTTPRequestHead) -> Bool {
         guard let request = current else { return false }
-        if let problem = objection(to: &head, request.target, from: request.origin) {
+        // Refusing an oversized file here closes the connection, so that a public port never reads it to its end.
+        let length = request.route.takesFile ? head.headers.first(name: "content-length") : nil
+        let problem =
+            length.flatMap { Int($0) } ?? 0 > UploadLimit.bytesMax
+            ? HTTPProblem(ImportRefusal.tooLong)
+            : objection(to: &head, request.target, from: request.origin)
+        if let problem {
             send(problem.reply, closes: true)
             return false
         }
