@@ -7,7 +7,7 @@ import PackagePlugin
 @main struct EmbedPages: BuildToolPlugin {
     func createBuildCommands(context: PluginContext, target: any Target) throws -> [Command] {
         let web = target.directoryURL.appending(path: "Web")
-        let script = context.package.directoryURL.appending(path: "Plugins/EmbedPages/embed")
+        let script = context.package.directoryURL.appending(path: "Sources/Node/EmbedPages/embed")
         let output = context.pluginWorkDirectoryURL.appending(path: "EmbeddedFiles.swift")
         // The pattern leaves out folders, and the hidden files and backups of editors.
         let names = try FileManager.default.subpathsOfDirectory(atPath: web.path).sorted()
