@@ -127,7 +127,7 @@ extension ByteBuffer {
 extension PurchaseOrder {
     /// The order with a node's member names, but only what a store needs to receive it.
     static let expectedShape = Shape<Self> {
-        shape.only(["order", "supplierName", "state", "expected", "invoices"]).properties
+        shape.only(["order", "supplierName", "state", "expected", "note", "invoices"]).properties
         Property("lines", .list(of: .object(expectedLine))) { order in
             order.lines.map { ($0, order.receivable($0)) }
         }

@@ -27,7 +27,7 @@ def place_order(shop, place, quantities):
     ask(shop, "SetSupplier", supplier_id=supplier, name="Leaf & <b>Co</b>", currency="EUR", lead_days=2, tolerance=10)
     lines = [{"sku": sku, "quantity": quantity} for sku, quantity in quantities.items()]
     return ask(shop, "CreatePurchaseOrder", supplier_id=supplier, location_id=place, lines=lines, expected="2031-02-03",
-               place=True).purchase_order
+               note="At the <i>back</i> door", place=True).purchase_order
 
 
 def booked_lines(shop, order):
@@ -48,6 +48,7 @@ def the_till_receives_a_purchase_order_by_its_invoice_in_two_deliveries(shop):
         writes, read, press = record_writes(page), Scanner(page).read, page.keyboard.press
         page.get_by_role("radio", name="Receive").click()
         expect(page.locator(".waiting")).to_contain_text(f"{order.order} from Leaf & <b>Co</b> Invoiced, expected on 3 February 2031")
+        expect(page.locator(".waiting")).to_contain_text("At the <i>back</i> door")
         expect(page.locator(".waiting li")).to_have_text(["10 × Green tea", "12 × Stoneware mug, blue, 350 ml"])
         assert_readable(shop, page, "purchase-list")
         read(key_of(0))

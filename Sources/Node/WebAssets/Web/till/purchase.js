@@ -17,6 +17,7 @@ import { batched } from "./transfer-plan.js";
  * @property {string} order
  * @property {string} supplierName
  * @property {string} expected
+ * @property {string} note
  * @property {string[]} invoices
  * @property {{sku: string, invoiced: number, received: number, rejected: number, open: number, receivable: number, unit?: string}[]} lines
  */

@@ -61,7 +61,8 @@ function orderButtons(card) {
 /** @param {PurchaseCard} card */
 function purchaseHead(card) {
   const date = calendarDay(new Date(`${card.day}T12:00`));
-  return [h("h3", {}, t("tillDeliverTitle", card)), " ", h("p", { class: "muted" }, t(card.open[0].isInvoiced ? "tillInvoicedFor" : "tillExpectedOn", { date }))];
+  return [h("h3", {}, t("tillDeliverTitle", card)), " ", h("p", { class: "muted" }, t(card.open[0].isInvoiced ? "tillInvoicedFor" : "tillExpectedOn", { date })),
+    card.note ? [" ", h("p", {}, card.note)] : []].flat();
 }
 
 /** @param {Card} card */

@@ -13,7 +13,7 @@ import { agent } from "./status.js";
 /** @typedef {{sku: string, quantity: number, unit?: string, decimals?: number}} Line */
 /** @typedef {import("./order.js").Card & {act: "handOver", about: string, recipient?: Row, isDelivery: boolean}} OrderCard */
 /** @typedef {{act: "ship" | "arrive", id: string, title: string, about: string, open: OpenLine[], lines: Line[]}} TransferCard */
-/** @typedef {{act: "deliver", id: string, title: string, open: OpenLine[], lines: Line[], invoices: string[], day: string, unlisted: number}} PurchaseCard */
+/** @typedef {{act: "deliver", id: string, title: string, open: OpenLine[], lines: Line[], invoices: string[], day: string, note: string, unlisted: number}} PurchaseCard */
 /** @typedef {OrderCard | TransferCard | PurchaseCard} Card */
 
 const PAGE = 100;
@@ -91,7 +91,7 @@ function purchase(found) {
   const open = receivableLines(found);
   const lines = expectedLines(open);
   return {
-    act: "deliver", id: found.order, title: found.supplierName, open, invoices: found.invoices, day: found.expected,
+    act: "deliver", id: found.order, title: found.supplierName, open, invoices: found.invoices, day: found.expected, note: found.note,
     lines: lines.slice(0, PREVIEW), unlisted: Math.max(0, lines.length - PREVIEW),
   };
 }
