@@ -173,7 +173,12 @@ let node: [Target] = [
         exclude: ["Web"],
         plugins: ["EmbedPages"]
     ),
-    .plugin(name: "EmbedPages", capability: .buildTool(), path: "Sources/Node/EmbedPages", exclude: ["embed"]),
+    .plugin(
+        name: "EmbedPages",
+        capability: .buildTool(),
+        path: "Sources/Node/EmbedPages",
+        exclude: ["embed"]
+    ),
     module(
         "ChangeFeed",
         in: "Sources/Node",
