@@ -50,7 +50,6 @@ NOT_RUN = {
     ("docs/running.md", "--data /var/lib/estoque"): "uses a server's paths and addresses",
     ("docs/testing.md", "estoque simulate"): "takes minutes in a debug build",
     ("docs/till.md", "estoque store run"): "uses the agent's default ports; docs/stores.md runs an agent",
-    ("docs/till.md", "Tests/Browser/run"): "needs Chromium",
 }
 
 # A block runs only if each command starts like this, so that a new block can't change the machine that runs the tests.
