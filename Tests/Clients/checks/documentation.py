@@ -113,7 +113,9 @@ def the_docs_name_only_metrics_and_alerts_that_exist(cluster):
     texts = [get(f"http://127.0.0.1:{cluster.nodes[0].staff_port}/metrics").decode(),
              *map(read, tracked("Sources/*.swift", "Package.swift", "cluster/monitoring/alerts.yml"))]
     known = set(re.findall(r"\b(?:estoque_|Estoque)\w+", "\n".join(texts)))
-    unknown = [(page, name) for page in tracked("*.md") for name in re.findall(r"`((?:estoque_|Estoque)\w+)`", read(page))
+    # The changelog also names the metrics that are gone.
+    pages = [page for page in tracked("*.md") if not str(page).endswith("changelog.md")]
+    unknown = [(page, name) for page in pages for name in re.findall(r"`((?:estoque_|Estoque)\w+)`", read(page))
                if name not in known]
     assert not unknown, unknown
 
