@@ -46,7 +46,7 @@ export const least = () => (slip.mode === "count" || slip.sale || slip.order ? 0
  * @param {string} sku
  */
 export function most(sku) {
-  if (slip.order) return ordered(sku) + allowance(orderLine(sku));
+  if (slip.order) return orderLine(sku) ? ordered(sku) + allowance(orderLine(sku)) : 0;
   const sold = soldLine(sku);
   return sold ? Math.max(0, sold.quantity - sold.returned) : slip.sale ? 0 : quantityMax(known.get(sku));
 }
