@@ -147,9 +147,8 @@ struct SupplierItemSet: AsyncParsableCommand {
                 to: listed.first ?? SupplierItem(sku: sku, packSize: measures[sku].one)
             )
             let items = [item] + listed.dropFirst().filter { $0.code != item.code }
-            return .setSupplier(
-                SetSupplier(supplier: supplier, items: items, expectedVersion: found.version)
-            )
+            // With an expected version, a retry would be another request, and be refused.
+            return .setSupplier(SetSupplier(supplier: supplier, items: items))
         })
     }
 }
