@@ -11,7 +11,10 @@ package enum TextEncoding: String, CaseIterable, Sendable {
 
 /// Converts a source's bytes to valid UTF-8.
 struct TextSource<Source: ByteSource>: Sendable {
-    /// A conversion state of `iconv`, which only the source that owns it uses.
+    /// A conversion state of `iconv`, which belongs to no thread but must not be used by two at once.
+    ///
+    /// That can't happen: only the mutating `read` uses it, which Swift makes exclusive for one value. Each
+    /// ``CSVReader`` creates its own source, and a reader is handed on, never read through two copies.
     private final class Converter: @unchecked Sendable {
         let state: iconv_t
 

@@ -5,7 +5,10 @@ import SystemPackage
 /// A `ByteSource` for a file or standard input, which decompresses gzip and xz.
 ///
 /// zlib reads gzip, because libarchive doesn't check that format's checksum. zlib passes other files through unchanged.
-/// The class is `Sendable` only so that its one reader can move between threads.
+///
+/// Its streams belong to no thread, but must not be used by two at once. That can't happen, because every pass over a
+/// file opens a source of its own and gives it to one reader, whose mutating methods Swift makes exclusive.
+/// ``ZipArchive`` uses only the constants.
 package final class FileSource: ByteSource, @unchecked Sendable {
     let descriptor: FileDescriptor
     let name: String
