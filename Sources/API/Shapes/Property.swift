@@ -112,7 +112,7 @@ extension Property {
 }
 
 extension Property where Record: FieldOwner & SendableMetatype {
-    fileprivate static func field(_ field: Field<Record>) -> Self {
+    package static func field(_ field: Field<Record>) -> Self {
         let name = field.jsonName
         return switch field.shape {
         case .text(let path): Self(name, .text) { $0[path] }

@@ -67,7 +67,7 @@ package enum Feed: String, CaseIterable, Sendable {
                 case 1...2: "limited_availability"
                 default: "out_of_stock"
                 }
-            let price = row.price.map { Price(amount: $0.amount, currency: $0.currency).text }
+            let price = row.price?.text
             let cells = [
                 row.location.text, row.sku.text, availability, "\(units)", price ?? "",
             ]

@@ -101,8 +101,8 @@ package enum Arguments {
 
     /// Parses a currency code in any letter case, and returns it in upper case.
     package static func currency(_ text: String) throws -> String {
-        guard Price.isCurrency(text.uppercased()) else {
-            throw ValidationError("'\(Printable.text(text))' \(Price.ParseError.notACurrency)")
+        guard Money.isCurrency(text.uppercased()) else {
+            throw ValidationError("'\(Printable.text(text))' \(Money.ParseError.notACurrency)")
         }
         return text.uppercased()
     }

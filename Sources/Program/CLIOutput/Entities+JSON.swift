@@ -56,7 +56,7 @@ extension ItemAvailability {
         return head + measures[sku].json(["available": available, "guaranteed": guaranteed]) + [
             "connected": .bool(isConnected),
             "knownThrough": .text(knownThrough?.text),
-            "price": Price(amount: price, currency: currency).json,
+            "price": currency.isEmpty ? .null : Money(amount: price, currency: currency).json,
             "version": .number(version),
         ]
     }

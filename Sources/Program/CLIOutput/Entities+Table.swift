@@ -50,7 +50,7 @@ extension Table {
             .left("STATUS") { Cell($0.status.word, $0.status.tone) },
             .right("AVAILABLE") { measures[$0.sku].cell($0.available) },
             .right("PRICE") {
-                Cell(Price(amount: $0.price, currency: $0.currency).text(per: measures[$0.sku]))
+                Cell(Money(amount: $0.price, currency: $0.currency).text(per: measures[$0.sku]))
             },
         ]
         if availabilities.contains(where: { !$0.isConnected }) {

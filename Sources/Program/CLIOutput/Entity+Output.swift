@@ -1,5 +1,6 @@
 package import JSON
 package import Ledger
+import Shapes
 
 extension Entity {
     package var json: JSONValue {
@@ -19,24 +20,7 @@ extension Offer {
 /// Renders items, locations and offers as JSON, table cells and export cells, driven by their lists of fields.
 extension FieldOwner {
     fileprivate var members: JSONValue {
-        .object(presentFields.map { JSONValue.Member(name: $0.jsonName, value: json($0)) })
-    }
-
-    private func json(_ field: Field<Self>) -> JSONValue {
-        switch field.shape {
-        case .text, .choice: .string(text(field))
-        case .codes(let path): .array(self[path].map(JSONValue.string))
-        case .attributes(let path):
-            .object(
-                self[path].map { JSONValue.Member(name: $0.name, value: .string($0.value)) }
-            )
-        case .options(let path):
-            .array(self[path].map { ["name": .string($0.name), "value": .string($0.value)] })
-        case .price(let path): price(self[path]).json
-        case .ownPrice(let path): price(self[path]).json
-        case .number(let path): .integer(Int64(self[path]))
-        case .flag(let path): .bool(self[path])
-        }
+        Shape<Self> { presentFields.map(Property.field) }.json(self, .commandLine())
     }
 
     package func text(_ field: Field<Self>) -> String {
@@ -46,8 +30,8 @@ extension FieldOwner {
         case .attributes(let path):
             self[path].map { "\($0.name)=\($0.value)" }.joined(separator: " ")
         case .options(let path): self[path].optionsText
-        case .price(let path): price(self[path]).text
-        case .ownPrice(let path): price(self[path]).text
+        case .price(let path): self[path].text
+        case .ownPrice(let path): self[path]?.text ?? ""
         case .number(let path): "\(self[path])"
         case .flag(let path): self[path] ? "yes" : "no"
         case .choice(let path, let words): words[Int(self[path]) - 1]
@@ -58,15 +42,11 @@ extension FieldOwner {
     package func cells(_ field: Field<Self>) -> [String] {
         switch field.shape {
         case .attributes: []
-        case .price(let path): [price(self[path]).number, self[path].currency]
-        case .ownPrice(let path): [price(self[path]).number, price(self[path]).currency]
+        case .price(let path): [self[path].number, self[path].currency]
+        case .ownPrice(let path): [self[path]?.number ?? "", self[path]?.currency ?? ""]
         case .choice: [text(field).lowercased()]
         case .text, .codes, .options, .number, .flag: [text(field)]
         }
-    }
-
-    private func price(_ money: Money?) -> Price {
-        Price(amount: money?.amount ?? 0, currency: money?.currency ?? "")
     }
 
     /// The fields that every list and every export shows.

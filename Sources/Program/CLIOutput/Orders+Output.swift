@@ -76,22 +76,6 @@ extension OrderPolicy {
     }
 }
 
-extension Money {
-    /// The amount with its currency, such as `2.50 GBP`.
-    var text: String { Price(amount: amount, currency: currency).text }
-
-    func text(per measure: Measure) -> String {
-        Price(amount: amount, currency: currency).text(per: measure)
-    }
-
-    /// The amount without its currency, such as `2.50`.
-    package var number: String { Price(amount: amount, currency: currency).number }
-}
-
-extension [Money] {
-    var text: String { map(\.text).joined(separator: " + ") }
-}
-
 /// Table output for orders and sales.
 extension Table {
     /// Returns the tables that show a reservation, with its prices, payments and recipient if it has any.

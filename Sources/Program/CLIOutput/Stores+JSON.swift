@@ -91,10 +91,6 @@ extension Payment {
     }
 }
 
-extension Money {
-    package var json: JSONValue { ["amount": .integer(amount), "currency": .string(currency)] }
-}
-
 extension OpenConflict {
     private static let printed = Conflict.shape.only(
         [

@@ -120,8 +120,7 @@ extension Conflict {
         }
         if let mismatch { return mismatch.word }
         if kind == .edit {
-            let price = wanted.map { Price(amount: $0.amount, currency: $0.currency).text }
-            return "the store asked for \(price ?? "no price of its own")"
+            return "the store asked for \(wanted?.text ?? "no price of its own")"
         }
         guard !promises.isEmpty else { return "" }
         return "at risk: " + promises.map(\.text).joined(separator: " ")

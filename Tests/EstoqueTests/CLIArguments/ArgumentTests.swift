@@ -137,11 +137,11 @@ import Testing
         currency: String,
         amount: Int64
     ) throws {
-        #expect(try Price(text, currency: currency).amount == amount)
+        #expect(try Money(text, currency: currency).amount == amount)
     }
 
     @Test(arguments: [
-        ("", "GBP", Price.ParseError.notANumber), (".5", "GBP", .notANumber),
+        ("", "GBP", Money.ParseError.notANumber), (".5", "GBP", .notANumber),
         ("5.", "GBP", .notANumber),
         ("1,5", "GBP", .notANumber), ("--1", "GBP", .notANumber), ("-", "GBP", .notANumber),
         ("1e3", "GBP", .notANumber), ("1.2.3", "GBP", .notANumber), ("£1", "GBP", .notANumber),
@@ -153,9 +153,9 @@ import Testing
     func `an invalid price or currency is refused with the matching error`(
         text: String,
         currency: String,
-        parseError: Price.ParseError
+        parseError: Money.ParseError
     ) {
-        #expect(throws: parseError) { try Price(text, currency: currency) }
+        #expect(throws: parseError) { try Money(text, currency: currency) }
     }
 
     @Test(arguments: [
@@ -167,6 +167,6 @@ import Testing
         currency: String,
         text: String
     ) {
-        #expect(Price(amount: amount, currency: currency).text == text)
+        #expect(Money(amount: amount, currency: currency).text == text)
     }
 }

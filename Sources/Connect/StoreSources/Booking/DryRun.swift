@@ -132,7 +132,7 @@ extension SourceEntry {
 extension Money {
     /// The amount as a decimal number, such as `2.50`.
     var number: String {
-        let decimals = Price.decimals(of: currency)
+        let decimals = Money.decimals(of: currency)
         guard decimals > 0 else { return "\(amount)" }
         let digits = padded(amount)
         return "\(Int64(digits.dropLast(decimals)) ?? 0).\(digits.suffix(decimals))"

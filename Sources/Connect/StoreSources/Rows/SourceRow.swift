@@ -57,7 +57,7 @@ struct SourceRow: Equatable, Sendable {
     /// Returns a price that is rounded to the currency's smallest unit, or nil if the row has none.
     func price(_ column: String?, in currency: String?) throws(BadRow) -> Money? {
         guard let column, let currency, let text = values[column] else { return nil }
-        guard let number = ScaledNumber(text, decimals: Price.decimals(of: currency)),
+        guard let number = ScaledNumber(text, decimals: Money.decimals(of: currency)),
             (0...LedgerLimits.priceMax).contains(number.value)
         else { throw BadRow("\(column) is not a price") }
         return Money(amount: number.value, currency: currency)

@@ -89,7 +89,7 @@ package struct SourceSettings: Sendable {
         let hasPrices =
             movements?.columns.price != nil || products?.columns.price != nil
             || priceStatement != nil
-        guard currency.map(Price.isCurrency) ?? !hasPrices else {
+        guard currency.map(Money.isCurrency) ?? !hasPrices else {
             throw table.error("currency", #"must name the prices' currency, such as "EUR""#)
         }
         guard let secret = debeziumSecret?.utf8 else { return }

@@ -4,7 +4,6 @@ import CLIOutput
 import JSON
 import Ledger
 import LedgerClient
-import ProcessSupport
 
 struct OfferCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -134,24 +133,6 @@ struct OfferList: AsyncParsableCommand {
             try await client.offers(request)
         } report: { offers in
             (["offers": .array(offers.map(\.json))], [.offers(offers)])
-        }
-    }
-}
-
-extension Money {
-    /// Parses the values of `--price` and `--currency`.
-    ///
-    /// Returns nil unless both are given.
-    init?(price: String?, currency: String?) throws {
-        guard let price, let currency else { return nil }
-        do throws(Price.ParseError) {
-            self.init(amount: try Price(price, currency: currency).amount, currency: currency)
-        } catch {
-            throw ValidationError(
-                error == .notACurrency
-                    ? "--currency '\(Printable.text(currency))' \(error)"
-                    : "--price '\(Printable.text(price))' \(error)"
-            )
         }
     }
 }

@@ -153,15 +153,11 @@ struct CompareCommand: AsyncParsableCommand {
             asOf: asOf.time,
             onHand: onHand
         ) { level in
-            let price = Price(
-                amount: level.price?.amount ?? 0,
-                currency: level.price?.currency ?? ""
-            )
             var record = [level.sku.text, level.location.text]
             record += [level.shown, level.actual, level.shown - level.actual].map(
                 level.measure.text
             )
-            record += [price.number, price.currency]
+            record += [level.price?.number ?? "", level.price?.currency ?? ""]
             try list?.write(hasUnits ? record + [level.measure.unit] : record)
         }
         try list?.close()
@@ -261,10 +257,7 @@ extension StockGap.Side {
         return Table.Cell(texts.joined(separator: " + "))
     }
 
-    fileprivate var valueCell: Table.Cell {
-        let texts = amounts.map { Price(amount: $0.amount, currency: $0.currency).text }
-        return Table.Cell(texts.isEmpty ? "-" : texts.joined(separator: " + "))
-    }
+    fileprivate var valueCell: Table.Cell { Table.Cell(amounts.isEmpty ? "-" : amounts.text) }
 
     fileprivate var json: JSONValue {
         let json: JSONValue = [

@@ -31,7 +31,7 @@ extension Report {
                 }
                 return Table.Cell(item.measure.label(quantity))
             },
-            .right("COST") { Table.Cell(Price(amount: $0.line.cost, currency: NFe.currency).text) }
+            .right("COST") { Table.Cell(Money(amount: $0.line.cost, currency: NFe.currency).text) }
         )
         let json = review.json
         self.init(

@@ -75,8 +75,8 @@ extension Arguments {
 
     /// Parses a decimal amount; an error message starts with `name`.
     static func money(_ text: String, _ currency: String, named name: String) throws -> Money {
-        do throws(Price.ParseError) {
-            return Money(amount: try Price(text, currency: currency).amount, currency: currency)
+        do throws(Money.ParseError) {
+            return try Money(text, currency: currency)
         } catch {
             throw ValidationError("\(name) \(error)")
         }

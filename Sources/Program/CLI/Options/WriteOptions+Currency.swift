@@ -1,8 +1,10 @@
 import ArgumentParser
 import CLIArguments
+import CLIOutput
 import Ledger
 import LedgerAPI
 import LedgerClient
+import ProcessSupport
 
 extension WriteOptions {
     /// Returns the currency of typed amounts: the `given` one, else the `present` one of what they replace, else the ledger's.
@@ -29,8 +31,14 @@ extension WriteOptions {
         currency given: String?,
         present: (EstoqueClient) async throws -> String? = { _ in nil }
     ) async throws -> Money? {
-        guard price != nil else { return nil }
-        return try Money(price: price, currency: try await currency(given, present: present))
+        guard let price else { return nil }
+        let currency = try await currency(given, present: present)
+        guard Money.isCurrency(currency) else {
+            throw ValidationError(
+                "--currency '\(Printable.text(currency))' \(Money.ParseError.notACurrency)"
+            )
+        }
+        return try Arguments.money(price, currency, named: "--price '\(Printable.text(price))'")
     }
 }
 

@@ -87,11 +87,7 @@ struct PairArgument: ItemArgument {
 
 /// Parses a cost such as `30.00`.
 func minorUnits(_ text: String, in currency: String) throws -> Int64 {
-    do {
-        return try Price(text, currency: currency).amount
-    } catch {
-        throw ValidationError("the cost '\(Printable.text(text))' \(error)")
-    }
+    try Arguments.money(text, currency, named: "the cost '\(Printable.text(text))'").amount
 }
 
 extension WriteOptions {

@@ -19,12 +19,11 @@ extension CurrentState {
         func money(in currency: String?) throws(Rejection) -> Money? {
             guard let (text, sign, standard) = completion.barePrice else { return nil }
             let present = currency ?? ""
-            let price = try FieldText.price(
+            return try FieldText.price(
                 text,
                 sign,
                 currency: present.isEmpty ? standard : present
             )
-            return Money(amount: price.amount, currency: price.currency)
         }
         switch command {
         case .upsertItem(var edit):

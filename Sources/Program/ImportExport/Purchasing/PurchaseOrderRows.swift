@@ -244,7 +244,7 @@ extension PurchaseOrderRows: PurchasingRows {
     private func record(_ order: CreatePurchaseOrder, _ name: OrderName) -> PlannedEntry.Record {
         let costs = order.lines.compactMap(\.cost)
         let currency = cells.state.suppliers[order.supplier]?.currency ?? ""
-        let total = Price(amount: costs.reduce(0, &+), currency: currency)
+        let total = Money(amount: costs.reduce(0, &+), currency: currency)
         return PlannedEntry.Record(
             noun: "order",
             name: "\(name.number): \(order.supplier) → \(order.location)",

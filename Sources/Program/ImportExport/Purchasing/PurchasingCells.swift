@@ -113,12 +113,7 @@ struct PurchasingCells: Sendable {
             return try unitCost(row, currency: currency)?.total(of: quantity, measure)
         }
         do {
-            let price = try FieldText.price(
-                row.trimmed(index),
-                sign(index, row),
-                currency: currency
-            )
-            return Money(amount: price.amount, currency: price.currency)
+            return try FieldText.price(row.trimmed(index), sign(index, row), currency: currency)
         } catch {
             throw error.aboutCost
         }

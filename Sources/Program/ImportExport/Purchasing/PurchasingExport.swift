@@ -78,6 +78,6 @@ package enum PurchasingExport {
     }
 
     private static func number(_ amount: Int64?, _ currency: String) -> String {
-        amount.map { Price(amount: $0, currency: currency).number } ?? ""
+        amount.map { Money(amount: $0, currency: currency).number } ?? ""
     }
 }

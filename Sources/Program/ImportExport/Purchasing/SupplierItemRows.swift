@@ -151,7 +151,7 @@ extension SupplierItemRows: PurchasingRows {
     private func facts(_ items: [SupplierItem], _ key: Key<SKU>) -> PlannedEntry.Facts {
         let currency = cells.state.suppliers[key.supplier]?.currency ?? ""
         let packs = items.map { item -> String in
-            let cost = item.packCost.map { Price(amount: $0, currency: currency).text } ?? ""
+            let cost = item.packCost.map { Money(amount: $0, currency: currency).text } ?? ""
             let parts = [cells.format.measures[key.name].label(item.packSize), item.packUnit, cost]
             let code = item.code.isEmpty ? "" : item.code + " "
             return "\(code)(\(parts.filter { !$0.isEmpty }.joined(separator: ", ")))"

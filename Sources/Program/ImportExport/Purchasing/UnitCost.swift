@@ -35,7 +35,7 @@ struct UnitCost: Equatable {
         var (text, sign) = (text, sign)
         var extra: Int64 = 0
         if let number = try? NumberText(text, sign), !number.digits.hasPrefix("-") {
-            let places = Price.decimals(
+            let places = Money.decimals(
                 of: currency.isEmpty ? CurrencyMark.currency(number.mark) ?? "" : currency
             )
             let parts = number.digits.split(separator: ".")
@@ -57,7 +57,7 @@ struct UnitCost: Equatable {
 
     /// The cost without its currency, such as `2.10` or `2.1250`.
     var number: String {
-        let whole = Price(amount: cost.amount / per, currency: cost.currency).number
+        let whole = Money(amount: cost.amount / per, currency: cost.currency).number
         guard per > 1 else { return whole }
         let text =
             whole + (whole.contains(".") ? "" : ".") + "\(per + cost.amount % per)".dropFirst()

@@ -102,10 +102,9 @@ struct FieldColumns<Thing: FieldOwner> {
         case .price where isBare(row, index), .ownPrice where isBare(row, index): break
         case .price(let path):
             guard let price = try FieldText.price(row, index, currency, format) else { return }
-            thing[path] = Money(amount: price.amount, currency: price.currency)
+            thing[path] = price
         case .ownPrice(let path):
             thing[path] = try FieldText.price(row, index, currency, format)
-                .map { Money(amount: $0.amount, currency: $0.currency) }
         case .number(let path):
             let range = Quantity(Int32.min)...Quantity(Int32.max)
             thing[path] = Int32(

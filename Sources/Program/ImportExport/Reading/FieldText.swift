@@ -98,7 +98,7 @@ enum FieldText {
         _ index: Int,
         _ currencyIndex: Int?,
         _ format: FieldFormat
-    ) throws(Rejection) -> Price? {
+    ) throws(Rejection) -> Money? {
         let text = row.trimmed(index)
         guard !text.isEmpty else { return nil }
         let sign = row.isNumber(index) ? .point : format.decimal
@@ -116,14 +116,14 @@ enum FieldText {
         _ text: String,
         _ sign: DecimalSign,
         currency: String
-    ) throws(Rejection) -> Price {
+    ) throws(Rejection) -> Money {
         var currency = currency
         let number: NumberText
         do throws(NumberText.ParseError) {
             number = try NumberText(
                 text,
                 sign,
-                decimals: Price.decimals(of: currency)
+                decimals: Money.decimals(of: currency)
             )
         } catch {
             throw Rejection(.invalidPrice, "price '\(Printable.shortened(text))' \(error)")
@@ -147,10 +147,10 @@ enum FieldText {
         _ digits: String,
         _ text: String,
         _ currency: String
-    ) throws(Rejection) -> Price {
-        let price: Price
-        do throws(Price.ParseError) {
-            price = try Price(digits, currency: currency)
+    ) throws(Rejection) -> Money {
+        let price: Money
+        do throws(Money.ParseError) {
+            price = try Money(digits, currency: currency)
         } catch {
             let isMissing = error == .notACurrency && currency.isEmpty
             throw Rejection(

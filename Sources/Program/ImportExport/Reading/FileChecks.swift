@@ -77,7 +77,7 @@ struct DecimalSignDetector {
         case .open(let sign):
             // A price isn't ambiguous if its currency has three decimals or none.
             let currency = field.currency.map(row.trimmed)?.uppercased() ?? ""
-            let decimals = Price.decimals(of: currency)
+            let decimals = Money.decimals(of: currency)
             guard field.currency == nil || decimals == 2 else { return }
             if sign == usual, let unit = unit(of: row, field) {
                 weight = weight ?? (example, unit)

@@ -1,4 +1,5 @@
 import CLIOutput
+import Ledger
 import Tabular
 
 /// A number parsed from the way that people and spreadsheets write it, with separators and a currency sign.
@@ -182,11 +183,11 @@ enum CurrencyMark {
     }
 
     static func isKnown(_ mark: String) -> Bool {
-        mark == "$" || signs[mark] != nil || Price.isCurrency(mark)
+        mark == "$" || signs[mark] != nil || Money.isCurrency(mark)
     }
 
     /// Returns the ISO 4217 code for a sign or code, or nil if it is unknown or ambiguous, like `$`.
     static func currency(_ mark: String) -> String? {
-        signs[mark] ?? (Price.isCurrency(mark) ? mark : nil)
+        signs[mark] ?? (Money.isCurrency(mark) ? mark : nil)
     }
 }

@@ -13,7 +13,7 @@ package struct OnlineRetailCatalogue: Sendable {
         var title: String?
         /// Whether the title came from a line with a price.
         var isSold = false
-        var price: Price?
+        var price: Money?
     }
 
     private var items: [Entry] = []

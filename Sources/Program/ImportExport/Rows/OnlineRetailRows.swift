@@ -17,7 +17,7 @@ package struct OnlineRetailRows: RowMapping {
         /// The customer's id, which many lines leave empty.
         package var customer: String
         /// The unit price, or nil if it is zero, negative or has fractions of a penny.
-        var price: Price?
+        var price: Money?
         var country: String
         package var location: LocationID
 
@@ -100,9 +100,9 @@ package struct OnlineRetailRows: RowMapping {
         )
     }
 
-    private static func price(_ text: String) throws(Rejection) -> Price? {
-        do throws(Price.ParseError) {
-            let price = try Price(text, currency: currency)
+    private static func price(_ text: String) throws(Rejection) -> Money? {
+        do throws(Money.ParseError) {
+            let price = try Money(text, currency: currency)
             return price.amount > 0 ? price : nil
         } catch {
             if case .tooManyDecimals = error { return nil }

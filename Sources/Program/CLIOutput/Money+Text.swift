@@ -1,9 +1,9 @@
 import CSVText
-import JSON
-import Ledger
+package import JSON
+package import Ledger
 
-/// An amount of money in a currency's minor units, as ISO 4217 defines them.
-package struct Price: Equatable, Sendable {
+/// Parsing and output of prices and other amounts; an empty currency means that there is no price.
+extension Money {
     /// The reason why a text is not a valid price.
     package enum ParseError: Error, Equatable, CustomStringConvertible {
         case notANumber
@@ -23,20 +23,10 @@ package struct Price: Equatable, Sendable {
         }
     }
 
-    /// The amount in minor units, such as pence or cents.
-    package var amount: Int64
-    /// The ISO 4217 currency code, or empty if there is no price.
-    package var currency: String
-
-    package init(amount: Int64, currency: String) {
-        self.amount = amount
-        self.currency = currency
-    }
-
     /// Parses a decimal number such as `2.50` or `-2` exactly, without floating point.
     package init(_ text: String, currency: String) throws(ParseError) {
         guard Self.isCurrency(currency) else { throw .notACurrency }
-        let decimals = Self.decimals(of: currency)
+        let decimals = MinorUnits.decimals(of: currency)
         let bytes = text.utf8
         var digits = 0
         var pointAt: Int?
@@ -62,8 +52,7 @@ package struct Price: Equatable, Sendable {
         let given = min(pointAt.map { digits - $0 } ?? 0, decimals)
         for _ in given..<decimals { amount *= 10 }
         guard amount <= LedgerLimits.priceMax else { throw .tooLarge }
-        self.amount = bytes.first == UInt8(ascii: "-") ? -amount : amount
-        self.currency = currency
+        self.init(amount: bytes.first == UInt8(ascii: "-") ? -amount : amount, currency: currency)
     }
 
     /// The price with its currency, such as `2.50 GBP`, or empty if there is no price.
@@ -79,11 +68,8 @@ package struct Price: Equatable, Sendable {
     /// The price without its currency, such as `2.50`, or empty if there is no price.
     package var number: String { String(text.prefix { $0 != " " }) }
 
-    /// The price as `{"amount":250,"currency":"GBP"}` in minor units, or null if there is no price.
-    var json: JSONValue {
-        currency.isEmpty
-            ? .null : ["amount": .integer(amount), "currency": .string(currency)]
-    }
+    /// The amount as `{"amount":250,"currency":"GBP"}`, in minor units.
+    package var json: JSONValue { ["amount": .integer(amount), "currency": .string(currency)] }
 
     package static func isCurrency(_ text: String) -> Bool {
         text.utf8.count == 3
@@ -94,4 +80,8 @@ package struct Price: Equatable, Sendable {
     package static func decimals(of currency: String) -> Int {
         MinorUnits.decimals(of: currency)
     }
+}
+
+extension [Money] {
+    package var text: String { map(\.text).joined(separator: " + ") }
 }
