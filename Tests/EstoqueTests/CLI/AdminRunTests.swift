@@ -20,7 +20,7 @@ import Testing
         .leading(
             ["n1": .voter, "n2": .voter, "n3": .voter, "n4": .learner],
             configuration: 10,
-            joining: NodeReport.Joining(node: "n4", round: round, target: 99)
+            joining: ProtoJoining(node: "n4", round: round, target: 99)
         )
     }
 
@@ -61,10 +61,10 @@ import Testing
     @Test func `without a leader, a change expects the newest configuration of any current member`()
         async
     {
-        let old = before.changed { $0.configuration = 3 }
+        let old = before.changed { $0.configurationPosition = 3 }
         let gone = before.changed { report in
-            report.configuration = 9
-            report.isRemoved = true
+            report.configurationPosition = 9
+            report.removed = true
         }
         let admin = FakeAdmin([nil, grown], nodes: [old, before, gone])
         let result = await admin.run(add)
@@ -81,7 +81,7 @@ import Testing
     }
 
     @Test func `an uncommitted membership change does not count as done`() async {
-        let uncommitted = grown.changed { $0.commit = 20 }
+        let uncommitted = grown.changed { $0.commitPosition = 20 }
         let result = await FakeAdmin([before, uncommitted]).run(add, limit: .milliseconds(300))
         #expect(result.outcome == .timedOut)
         #expect(result.failure?.isUnavailable == true)
@@ -92,9 +92,9 @@ import Testing
         async
     {
         let givenUp = joining().changed { report in
-            report.joining = nil
-            report.configuration = 15
-            report.givenUp = NodeReport.GivenUp(
+            report.clearJoining()
+            report.configurationPosition = 15
+            report.givenUp = ProtoGivenUp(
                 node: "n4",
                 reason: .noProgress,
                 configuration: 15
@@ -119,9 +119,9 @@ import Testing
         async
     {
         let givenUp = joining().changed { report in
-            report.joining = nil
-            report.configuration = 15
-            report.givenUp = NodeReport.GivenUp(node: "n4", reason: .tooSlow, configuration: 5)
+            report.clearJoining()
+            report.configurationPosition = 15
+            report.givenUp = ProtoGivenUp(node: "n4", reason: .tooSlow, configuration: 5)
         }
         let result = await FakeAdmin([before, givenUp]).run(add)
         #expect(result.outcome == .givenUp)
@@ -130,8 +130,8 @@ import Testing
 
     @Test func `a change that was lost with its leader is reported as undone`() async {
         let other = before.changed { report in
-            report.node = "n2"
-            report.leader = "n2"
+            report.nodeID = "n2"
+            report.leaderID = "n2"
             report.term = 4
         }
         let result = await FakeAdmin([before, nil, other]).run(add)
@@ -149,11 +149,11 @@ import Testing
                 ["n1": .voter, "n2": .voter, "n3": .voter, "n4": .learner]
             ),
             (.promote("n3"), ["n1": .voter, "n2": .voter, "n3": .voter]),
-        ] as [(MemberChange, KeyValuePairs<String, NodeReport.Part>)]
+        ] as [(MemberChange, KeyValuePairs<String, ProtoMember.Part>)]
     )
     func `each kind of membership change is done only when the members match its goal`(
         change: MemberChange,
-        parts: KeyValuePairs<String, NodeReport.Part>
+        parts: KeyValuePairs<String, ProtoMember.Part>
     ) {
         let goal = ChangeGoal(change)
         let report = NodeReport.leading(parts, configuration: 12)
@@ -172,13 +172,13 @@ import Testing
         change: MemberChange
     ) {
         let goal = ChangeGoal(change)
-        var parts: [NodeReport.Peer] = NodeReport.leading(
+        var parts: [ProtoMember] = NodeReport.leading(
             ["n2": .voter, "n3": .voter],
             by: "n2",
             configuration: 12
         ).members
-        if case .demote = change { parts.append(peer("n1", .learner)) }
-        if case .replace = change { parts.append(peer("n4", .voter)) }
+        if case .demote = change { parts.append(ProtoMember("n1", .learner)) }
+        if case .replace = change { parts.append(ProtoMember("n4", .voter)) }
         let leading = NodeReport.leading([:], by: "n1", configuration: 12)
             .changed { $0.members = parts }
         #expect(goal.verdict(in: leading, accepted: 10) == .inProgress(.handingOver(from: "n1")))
@@ -188,23 +188,13 @@ import Testing
         #expect(goal.verdict(in: after, accepted: 10) == .done)
     }
 
-    private func peer(_ node: String, _ part: NodeReport.Part) -> NodeReport.Peer {
-        NodeReport.Peer(
-            node: node,
-            address: "",
-            isVoter: part != .learner,
-            connection: "connected",
-            part: part
-        )
-    }
-
     @Test func `a removed node's report confirms its own removal, but not that of another node`()
         async
     {
         let alone = before.changed { report in
-            report.role = "learner"
-            report.isRemoved = true
-            report.leader = nil
+            report.role = .learner
+            report.removed = true
+            report.clearLeaderID()
         }
         let result = await FakeAdmin([before, nil], nodes: [alone]).run(.change(.remove("n1")))
         #expect(result.outcome == .done)
@@ -299,7 +289,7 @@ import Testing
     func `a leadership transfer is done when the new leader reports that it leads`(
         target: String?
     ) async {
-        let moving = before.changed { $0.transferTarget = "n2" }
+        let moving = before.changed { $0.transferTargetID = "n2" }
         let after = NodeReport.leading(["n1": .voter, "n2": .voter], by: "n2", configuration: 7)
         let admin = FakeAdmin([before, moving, nil, after])
         let result = await admin.run(.transfer(to: target))
@@ -310,7 +300,7 @@ import Testing
     }
 
     @Test func `an abandoned leadership transfer fails, and names the old leader`() async {
-        let moving = before.changed { $0.transferTarget = "n2" }
+        let moving = before.changed { $0.transferTargetID = "n2" }
         let result = await FakeAdmin([before, moving, before]).run(.transfer(to: "n2"))
         #expect(result.outcome == .givenUp)
         #expect(result.failure?.description.contains("n1 is the leader and accepts writes") == true)

@@ -1,4 +1,5 @@
 import ArgumentParser
+import LedgerAPI
 import Testing
 
 @testable import CLI
@@ -7,17 +8,12 @@ import Testing
     private func catchingUp(
         _ match: UInt64,
         round: UInt32 = 1,
-        connectionError: String? = nil
+        connection: String = "connected"
     ) -> ChangePhase {
-        .catchingUp(
-            ChangePhase.CatchingUp(
-                node: "n4",
-                round: round,
-                match: match,
-                target: 9_000,
-                connectionError: connectionError
-            )
-        )
+        var member = ProtoMember("n4", .learner)
+        (member.peerAddress, member.connection, member.matchPosition) = ("h:4", connection, match)
+        let joining = ProtoJoining(node: "n4", round: round, target: 9_000)
+        return .catchingUp(.init(joining: joining, member: member))
     }
 
     @Test func `without a terminal, progress prints one line for each step`() {
@@ -27,7 +23,7 @@ import Testing
         progress.show(catchingUp(100), after: .seconds(1))
         progress.show(catchingUp(200), after: .seconds(2))
         progress.show(catchingUp(300, round: 2), after: .seconds(3))
-        progress.show(catchingUp(300, round: 2, connectionError: "h:4: closed"), after: .seconds(4))
+        progress.show(catchingUp(300, round: 2, connection: "closed"), after: .seconds(4))
         progress.show(.deciding(old: ["n1"], new: ["n1", "n4"]), after: .seconds(5))
         progress.end()
         #expect(
@@ -59,18 +55,11 @@ import Testing
 
     @Test func `snapshot progress is shown in megabytes`() {
         func bringing(_ sent: UInt64?) -> ChangePhase {
-            .catchingUp(
-                ChangePhase.CatchingUp(
-                    node: "n4",
-                    round: 1,
-                    match: 0,
-                    target: 9_000,
-                    isReceivingSnapshot: true,
-                    state: sent.map {
-                        NodeReport.SnapshotProgress(sentBytes: $0, bytes: 280_000_000)
-                    }
-                )
-            )
+            var member = ProtoMember("n4", .learner)
+            (member.mode, member.matchPosition) = (.snapshot, 0)
+            if let sent { (member.stateSentBytes, member.stateBytes) = (sent, 280_000_000) }
+            let joining = ProtoJoining(node: "n4", round: 1, target: 9_000)
+            return .catchingUp(.init(joining: joining, member: member))
         }
         let output = Collected()
         var progress = ChangeProgress(.line, log: output.add, rewrite: output.add)

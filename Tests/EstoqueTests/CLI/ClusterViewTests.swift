@@ -1,6 +1,7 @@
 import CLIOutput
 import Foundation
 import JSON
+import LedgerAPI
 import LedgerClient
 import ProcessSupport
 import Testing
@@ -8,7 +9,7 @@ import Testing
 @testable import CLI
 
 @Suite struct `The cluster status report` {
-    private let three: KeyValuePairs<String, NodeReport.Part> = [
+    private let three: KeyValuePairs<String, ProtoMember.Part> = [
         "n1": .voter, "n2": .voter, "n3": .voter,
     ]
 
@@ -18,14 +19,14 @@ import Testing
 
     private func following(_ node: String, _ leader: NodeReport) -> NodeReport {
         leader.changed { report in
-            report.node = node
-            report.role = "follower"
-            report.applied = 90
+            report.nodeID = node
+            report.role = .follower
+            report.appliedPosition = 90
             for index in report.members.indices {
                 report.members[index].connection =
-                    report.members[index].node == node ? "self" : "connected"
-                report.members[index].match = nil
-                report.members[index].mode = nil
+                    report.members[index].nodeID == node ? "self" : "connected"
+                report.members[index].clearMatchPosition()
+                report.members[index].mode = .unspecified
             }
         }
     }
@@ -59,9 +60,9 @@ import Testing
         #expect(view.members.map(\.role) == ["follower", "leader", "learner"])
         #expect(view.members.map(\.position) == [90, 100, 80])
         #expect(view.members.map(\.lag) == [10, 0, 20])
-        #expect(view.members.map(\.term) == [3, 3, nil])
+        #expect(view.members.map(\.own?.term) == [3, 3, nil])
         #expect(view.members.map(\.connection) == ["connected", "connected", "connected"])
-        #expect(view.members.map(\.match) == [80, 80, 80])
+        #expect(view.members.map(\.peer.match) == [80, 80, 80])
         #expect(view.notes.first == "Cluster f5c1b947, members as of position 7.")
         #expect(view.notes.last == "n4:1 doesn't answer: UNREACHABLE: gone")
         let json = view.json.rendered
@@ -74,8 +75,8 @@ import Testing
         ledger: String?,
         isNamed: Bool
     ) {
-        let leader = NodeReport.leading(three, configuration: 7).changed { $0.ledger = "aa" }
-        let other = following("n2", leader).changed { $0.ledger = ledger }
+        let leader = NodeReport.leading(three, configuration: 7).changed { $0.ledgerID = "aa" }
+        let other = following("n2", leader).changed { $0.ledgerID = ledger ?? "" }
         let view = ClusterView(ClusterReports(queried: [queried(other, at: "n2")], leader: leader))
         #expect(
             view.notes.contains { $0.hasPrefix("n2 at n2:1 holds a different ledger") } == isNamed
@@ -106,13 +107,11 @@ import Testing
         var leader = NodeReport.leading(
             ["n1": .voter, "n2": .voter, "n3": .voter, "n4": .learner],
             configuration: 9,
-            joining: NodeReport.Joining(node: "n4", replacing: "n2", round: 2, target: 90)
+            joining: ProtoJoining(node: "n4", replacing: "n2", round: 2, target: 90)
         )
-        leader.members[1].mode = "snapshot"
-        leader.members[1].state = NodeReport.SnapshotProgress(
-            sentBytes: 1_000_000,
-            bytes: 3_000_000
-        )
+        leader.members[1].mode = .snapshot
+        leader.members[1].stateSentBytes = 1_000_000
+        leader.members[1].stateBytes = 3_000_000
         leader.members[3].connection = "closed"
         let view = ClusterView(ClusterReports(leader))
         #expect(
@@ -130,18 +129,18 @@ import Testing
     }
 
     @Test(arguments: [
-        (NodeReport.GivenUp.Reason.noProgress, "made no progress"),
-        (.tooSlow, "too slow for the current load"), (.unknown, "log messages say why"),
+        (ProtoGivenUp.Reason.noProgress, "made no progress"),
+        (.tooSlow, "too slow for the current load"), (.unspecified, "log messages say why"),
     ])
     func `cluster status explains an abandoned promotion for as long as the node is a learner`(
-        reason: NodeReport.GivenUp.Reason,
+        reason: ProtoGivenUp.Reason,
         words: String
     ) {
         var leader = NodeReport.leading(
             ["n1": .voter, "n2": .voter, "n3": .voter, "n4": .learner],
             configuration: 9
         )
-        leader.givenUp = NodeReport.GivenUp(node: "n4", reason: reason, configuration: 9)
+        leader.givenUp = ProtoGivenUp(node: "n4", reason: reason, configuration: 9)
         let givenUpNotes = ClusterView(ClusterReports(leader)).notes.filter {
             $0.hasPrefix("The leader gave up: n4")
         }
@@ -161,16 +160,16 @@ import Testing
     {
         let leader = NodeReport.leading(three, configuration: 9)
         let gone = following("n9", leader).changed { report in
-            report.isRemoved = true
-            report.configuration = 20
+            report.removed = true
+            report.configurationPosition = 20
             report.term = 9
-            report.leader = "n9"
+            report.leaderID = "n9"
         }
         let waiting = following("n4", leader).changed { report in
             report.members = []
-            report.leader = nil
+            report.clearLeaderID()
         }
-        let foreign = following("n1", leader).changed { $0.cluster = "0000" }
+        let foreign = following("n1", leader).changed { $0.clusterID = "0000" }
         let clusterReports = ClusterReports(
             queried: [
                 queried(gone, at: "a"), queried(waiting, at: "b"), queried(foreign, at: "c"),
@@ -194,10 +193,10 @@ import Testing
     @Test func `cluster status says that its view is outdated when only a removed node answers`() {
         let gone = NodeReport.leading(["n1": .voter, "n2": .outgoing], configuration: 9)
             .changed { report in
-                report.node = "n2"
-                report.role = "candidate"
-                report.isRemoved = true
-                report.leader = nil
+                report.nodeID = "n2"
+                report.role = .candidate
+                report.removed = true
+                report.clearLeaderID()
             }
         let view = ClusterView(ClusterReports(queried: [queried(gone, at: "a")]))
         #expect(
@@ -213,10 +212,10 @@ import Testing
         let old = NodeReport.leading(three, configuration: 9)
         let new = NodeReport.leading(["n1": .voter, "n2": .voter], configuration: 12)
         let reports = [following("n3", old), following("n2", new)].map { report in
-            report.changed { $0.leader = nil }
+            report.changed { $0.clearLeaderID() }
         }
         let view = ClusterView(
-            ClusterReports(queried: reports.map { queried($0, at: $0.node) })
+            ClusterReports(queried: reports.map { queried($0, at: $0.nodeID) })
         )
         #expect(view.members.map(\.node) == ["n1", "n2"])
         #expect(view.notes.contains { $0.hasPrefix("No leader is known") })
@@ -232,12 +231,13 @@ import Testing
     {
         let day: Int64 = 86_400_000
         let leader = NodeReport.leading(three, configuration: 9).changed { report in
-            report.clocks.wrong = [
-                .init(node: "n1", aheadMilliseconds: 3 * day),
-                .init(node: "n3", aheadMilliseconds: -1_400),
-            ]
-            report.clocks.isDisputed = true
-            report.clocks.ledgerAheadMilliseconds = UInt64(3 * day)
+            report.clocks.wrong = [("n1", 3 * day), ("n3", -1_400)].map { node, ahead in
+                var clock = ProtoWrongClock()
+                (clock.nodeID, clock.aheadMs) = (node, ahead)
+                return clock
+            }
+            report.clocks.disputed = true
+            report.clocks.ledgerAheadMs = UInt64(3 * day)
         }
         let view = ClusterView(ClusterReports(leader))
         #expect(view.warnings.count == 4)
@@ -257,20 +257,18 @@ import Testing
         let now = Date(timeIntervalSince1970: 1_000 * 86_400)
         let leader = NodeReport.leading(three, configuration: 9)
         let first = following("n1", leader).changed { report in
-            report.ports = .init(certificatesEnd: 1_013 * 86_400 + 5)
+            report.ports.certificatesEndSeconds = 1_013 * 86_400 + 5
         }
         let second = following("n2", leader).changed { report in
-            report.ports = .init(
-                certificatesEnd: 1_090 * 86_400,
-                plaintext: ["10.0.0.2:7001"],
-                unguarded: ["10.0.0.2:7001", "10.0.0.2:7002"]
-            )
+            report.ports.certificatesEndSeconds = 1_090 * 86_400
+            report.ports.plaintext = ["10.0.0.2:7001"]
+            report.ports.unguarded = ["10.0.0.2:7001", "10.0.0.2:7002"]
         }
         let third = following("n3", leader).changed { report in
-            report.ports = .init(certificatesEnd: 999 * 86_400)
+            report.ports.certificatesEndSeconds = 999 * 86_400
         }
         let clusterReports = ClusterReports(
-            queried: [first, second, third].map { queried($0, at: $0.node) },
+            queried: [first, second, third].map { queried($0, at: $0.nodeID) },
             leader: leader
         )
         let view = ClusterView(clusterReports, now: now)

@@ -94,42 +94,30 @@ extension NodeReport {
     ///
     /// `parts` lists the members, such as `["n1": .voter]`.
     static func leading(
-        _ parts: KeyValuePairs<String, NodeReport.Part>,
+        _ parts: KeyValuePairs<String, ProtoMember.Part>,
         by node: String = "n1",
         configuration: UInt64,
         commit: UInt64 = 100,
         term: UInt64 = 3,
-        joining: NodeReport.Joining? = nil
+        joining: ProtoJoining? = nil
     ) -> NodeReport {
-        var report = NodeReport(
-            node: node,
-            role: "leader",
-            term: term,
-            leader: node,
-            commit: commit,
-            applied: commit,
-            stored: commit,
-            logFirst: 1,
-            logLast: commit,
-            stalenessMilliseconds: 40,
-            isReady: true,
-            writeRefusal: "",
-            members: parts.map { peer, part in
-                NodeReport.Peer(
-                    node: peer,
-                    address: "\(peer):1",
-                    isVoter: part != .learner,
-                    connection: peer == node ? "self" : "connected",
-                    match: 80,
-                    part: part,
-                    mode: peer == node ? nil : "replicate"
-                )
-            },
-            cluster: "f5c1b947",
-            configuration: configuration
-        )
-        report.isJoint = parts.contains { [.incoming, .outgoing].contains($0.value) }
-        report.joining = joining
+        var report = NodeReport()
+        (report.nodeID, report.leaderID, report.role, report.term) = (node, node, .leader, term)
+        (report.commitPosition, report.appliedPosition) = (commit, commit)
+        (report.storedPosition, report.logLastPosition) = (commit, commit)
+        report.logFirstPosition = 1
+        report.stalenessMs = 40
+        report.ready = true
+        report.members = parts.map { peer, part in
+            var member = ProtoMember(peer, part)
+            member.matchPosition = 80
+            if peer == node { member.connection = "self" } else { member.mode = .replicate }
+            return member
+        }
+        report.clusterID = "f5c1b947"
+        report.configurationPosition = configuration
+        report.joint = parts.contains { [.incoming, .outgoing].contains($0.value) }
+        if let joining { report.joining = joining }
         return report
     }
 
@@ -137,5 +125,29 @@ extension NodeReport {
         var report = self
         body(&report)
         return report
+    }
+}
+
+extension ProtoMember {
+    /// Creates a connected member.
+    init(_ node: String, _ part: Part) {
+        self.init()
+        (nodeID, peerAddress, connection) = (node, "\(node):1", "connected")
+        (self.part, voter) = (part, part != .learner)
+    }
+}
+
+extension ProtoJoining {
+    init(node: String, replacing: String? = nil, round: UInt32, target: UInt64) {
+        self.init()
+        (nodeID, self.round, targetPosition) = (node, round, target)
+        if let replacing { replacingID = replacing }
+    }
+}
+
+extension ProtoGivenUp {
+    init(node: String, reason: Reason, configuration: UInt64) {
+        self.init()
+        (nodeID, self.reason, configurationPosition) = (node, reason, configuration)
     }
 }

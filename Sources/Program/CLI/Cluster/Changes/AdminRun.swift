@@ -43,8 +43,8 @@ struct AdminRun<Admin: ClusterAdmin> {
     private func newest() async -> NodeReport? {
         if let report = await admin.leaderReport() { return report }
         return await admin.nodes().compactMap(\.report)
-            .filter { !$0.isRemoved && !$0.members.isEmpty }
-            .max { $0.configuration < $1.configuration }
+            .filter { !$0.removed && !$0.members.isEmpty }
+            .max { $0.configurationPosition < $1.configurationPosition }
     }
 
     // MARK: - Members
@@ -55,7 +55,7 @@ struct AdminRun<Admin: ClusterAdmin> {
             accepted =
                 try await admin.change(
                     change,
-                    expecting: seen.map { Position($0.configuration) },
+                    expecting: seen.map { Position($0.configurationPosition) },
                     timeout: min(limit, Self.requestTimeout)
                 ).rawValue
         } catch {
@@ -94,7 +94,7 @@ struct AdminRun<Admin: ClusterAdmin> {
             error.problem.metadata[MetadataName.isChangeSeen] == "true",
             let position = error.problem.metadata[MetadataName.configurationPosition]
                 .flatMap({ UInt64($0) }),
-            position > seen.configuration
+            position > seen.configurationPosition
         else { return nil }
         return position
     }
@@ -120,7 +120,7 @@ struct AdminRun<Admin: ClusterAdmin> {
                 givenUp.explanation(in: report),
                 report,
                 accepted: accepted,
-                reason: givenUp.reason.rawValue
+                reason: givenUp.reason.word
             )
         case .over(_, let report):
             return result(
@@ -145,7 +145,7 @@ struct AdminRun<Admin: ClusterAdmin> {
     // MARK: - Leadership
 
     private mutating func transfer(to wanted: String?, seen: NodeReport?) async -> AdminResult {
-        if let wanted, seen?.node == wanted, seen?.role == "leader" {
+        if let wanted, seen?.nodeID == wanted, seen?.role == .leader {
             return result(.done, "\(wanted) is already the leader.", seen)
         }
         let target: String
@@ -166,7 +166,7 @@ struct AdminRun<Admin: ClusterAdmin> {
                 return .over(.done, report)
             }
             // Only the leader knows whether the transfer has been abandoned.
-            if let report = reports.first(where: { $0.role == "leader" }),
+            if let report = reports.first(where: { $0.role == .leader }),
                 report.transferTarget != target
             {
                 return .over(.undone, report)
@@ -179,7 +179,7 @@ struct AdminRun<Admin: ClusterAdmin> {
             return result(
                 .givenUp,
                 """
-                \(target) did not take over within an election timeout; \(report.node) is the leader and accepts \
+                \(target) did not take over within an election timeout; \(report.nodeID) is the leader and accepts \
                 writes. 'estoque cluster status' shows whether \(target) is reachable and up to date
                 """,
                 report,
@@ -242,7 +242,7 @@ struct AdminRun<Admin: ClusterAdmin> {
             message: message,
             accepted: accepted,
             // A removed node's view of the members is out of date.
-            report: report.flatMap { $0.isRemoved ? nil : $0 },
+            report: report.flatMap { $0.removed ? nil : $0 },
             elapsed: elapsed
         )
     }

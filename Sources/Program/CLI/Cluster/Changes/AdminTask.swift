@@ -1,5 +1,6 @@
 import CLIOutput
 import JSON
+import LedgerAPI
 import LedgerClient
 import ProcessSupport
 
@@ -93,10 +94,10 @@ struct AdminResult: Equatable, Sendable {
             "reason": .text(reason),
             "message": .string(message),
             "acceptedPosition": .number(accepted),
-            "configurationPosition": .number(report?.configuration),
+            "configurationPosition": .number(report?.configurationPosition),
             "voters": report.map { .array($0.voters.map(JSONValue.string)) } ?? .null,
             "learners": report.map { .array($0.learners.map(JSONValue.string)) } ?? .null,
-            "joint": report.map { .bool($0.isJoint) } ?? .null,
+            "joint": report.map { .bool($0.joint) } ?? .null,
             "leader": .text(report?.leader),
             "term": .number(report?.term),
             "elapsedMs": .integer(elapsed.milliseconds),

@@ -1,3 +1,4 @@
+import LedgerAPI
 import LedgerClient
 
 /// The membership state that a change is meant to reach.
@@ -69,7 +70,7 @@ enum ChangeVerdict: Equatable, Sendable {
     case inProgress(ChangePhase)
     case done
     /// The leader gave up waiting for the new voter, which stays a learner.
-    case givenUp(NodeReport.GivenUp)
+    case givenUp(ProtoGivenUp)
     /// The log is committed past the change's position, but the change has no effect.
     ///
     /// Either the leader stepped down before the change was committed, or another change reverted it.
@@ -82,36 +83,32 @@ extension ChangeGoal {
     /// `accepted` is the position of the change's first entry in the leader's log.
     func verdict(in report: NodeReport, accepted: UInt64) -> ChangeVerdict {
         // A removed node learned of its removal when peers rejected it, so its member list is out of date.
-        if report.isRemoved, report.role != "leader" {
-            return leaver == report.node ? .done : .inProgress(.unseen(by: report.node))
+        if report.removed, report.role != .leader {
+            return leaver == report.nodeID ? .done : .inProgress(.unseen(by: report.nodeID))
         }
-        guard report.commit >= accepted else { return .inProgress(.begun(at: accepted)) }
-        if report.isJoint {
+        guard report.commitPosition >= accepted else { return .inProgress(.begun(at: accepted)) }
+        if report.joint {
             return .inProgress(.deciding(old: report.outgoingVoters, new: report.voters))
         }
-        if let joining = report.joining, joining.node == newVoter {
-            return .inProgress(.catchingUp(joining, in: report))
+        if report.hasJoining, report.joining.nodeID == newVoter {
+            return .inProgress(.catchingUp(.init(in: report)))
         }
         guard report.isConfigurationCommitted else {
-            return .inProgress(.begun(at: report.configuration))
+            return .inProgress(.begun(at: report.configurationPosition))
         }
         if isReached(in: report) {
             guard let leader = report.leader, leader == voteless else { return .done }
             return .inProgress(.handingOver(from: leader))
         }
-        if let newVoter, report.part(of: newVoter) == .learner, report.configuration > accepted {
-            if let reported = report.givenUp, reported.node == newVoter,
-                reported.configuration > accepted
-            {
-                return .givenUp(reported)
+        if let newVoter, report.part(of: newVoter) == .learner,
+            report.configurationPosition > accepted
+        {
+            var givenUp = report.givenUp
+            if givenUp.nodeID != newVoter || givenUp.configurationPosition <= accepted {
+                // The reported reason, if there is one, belongs to another change.
+                (givenUp.nodeID, givenUp.reason) = (newVoter, .unspecified)
             }
-            return .givenUp(
-                NodeReport.GivenUp(
-                    node: newVoter,
-                    reason: .unknown,
-                    configuration: report.configuration
-                )
-            )
+            return .givenUp(givenUp)
         }
         return .undone
     }

@@ -1,3 +1,5 @@
+import LedgerAPI
+
 /// The step that a membership change or leadership transfer has reached.
 enum ChangePhase: Equatable, Sendable {
     /// The change's entry is in the leader's log.
@@ -16,38 +18,9 @@ enum ChangePhase: Equatable, Sendable {
 
     /// The progress of a learner that must catch up before it becomes a voter.
     struct CatchingUp: Equatable, Sendable {
-        var node: String
-        var round: UInt32?
-        var match: UInt64?
-        var target: UInt64?
-        /// Whether the learner first needs a snapshot, because the leader's log has dropped entries that it lacks.
-        var isReceivingSnapshot = false
-        var state: NodeReport.SnapshotProgress?
-        /// The learner's address and connection state, if the leader can't reach it.
-        var connectionError: String?
-    }
-
-    static func catchingUp(_ joining: NodeReport.Joining, in report: NodeReport) -> ChangePhase {
-        let peer = report.members.first { $0.node == joining.node }
-        let isReached = peer.map { ["connected", "self"].contains($0.connection) } ?? true
-        return .catchingUp(
-            CatchingUp(
-                node: joining.node,
-                round: joining.round,
-                match: peer?.match,
-                target: joining.target,
-                isReceivingSnapshot: peer?.mode == "snapshot",
-                state: peer?.state,
-                connectionError: isReached ? nil : peer.map { "\($0.address): \($0.connection)" }
-            )
-        )
-    }
-
-    /// Returns progress text such as `n4 is receiving a snapshot, 120 of 280 MB`.
-    static func snapshotText(to node: String, _ state: NodeReport.SnapshotProgress?) -> String {
-        let text = "\(node) is receiving a snapshot"
-        guard let state else { return text }
-        return text + ", \(state.sentBytes / 1_000_000) of \(state.bytes / 1_000_000) MB"
+        let joining: ProtoJoining
+        /// The learner as the reporting node sees it, or nil if that node doesn't list it.
+        let member: ProtoMember?
     }
 
     /// A key that changes only when the phase deserves a new line in non-interactive progress output.
@@ -55,7 +28,7 @@ enum ChangePhase: Equatable, Sendable {
         switch self {
         case .begun: "begun"
         case .catchingUp(let progress):
-            "catching up \(progress.round ?? 0) \(progress.isReceivingSnapshot) \(progress.connectionError == nil)"
+            "catching up \(progress.joining.round) \(progress.isReceivingSnapshot) \(progress.connectionError == nil)"
         case .deciding: "deciding"
         case .handingOver: "handing over"
         case .transferring: "transferring"
@@ -83,13 +56,28 @@ enum ChangePhase: Equatable, Sendable {
 }
 
 extension ChangePhase.CatchingUp {
+    init(in report: NodeReport) {
+        self.init(joining: report.joining, member: report.member(report.joining.nodeID))
+    }
+
+    /// Whether the learner first needs a snapshot, because the leader's log has dropped entries that it lacks.
+    var isReceivingSnapshot: Bool { member?.mode == .snapshot }
+
+    /// The learner's address and connection state, if the leader can't reach it.
+    var connectionError: String? {
+        guard let member, !["connected", "self"].contains(member.connection) else { return nil }
+        return "\(member.peerAddress): \(member.connection)"
+    }
+
     var text: String {
-        var text = "\(node) is catching up"
-        if isReceivingSnapshot {
-            text = ChangePhase.snapshotText(to: node, state)
+        var text = "\(joining.nodeID) is catching up"
+        if let member, isReceivingSnapshot {
+            text = member.snapshotText
         } else {
-            if let round { text += ", round \(round)" }
-            if let match, let target { text += ", at \(match) of \(target)" }
+            if joining.hasRound { text += ", round \(joining.round)" }
+            if let match = member?.match, joining.hasTargetPosition {
+                text += ", at \(match) of \(joining.targetPosition)"
+            }
         }
         if let connectionError { text += "; it is unreachable at \(connectionError)" }
         return text

@@ -40,8 +40,8 @@ struct ChangeProgress {
 
     mutating func show(_ phase: ChangePhase, after elapsed: Duration) {
         if case .catchingUp(let progress) = phase {
-            entries.note(progress.isReceivingSnapshot ? nil : progress.match, at: elapsed)
-            bytes.note(progress.state?.sentBytes, at: elapsed)
+            entries.note(progress.isReceivingSnapshot ? nil : progress.member?.match, at: elapsed)
+            bytes.note(progress.member?.snapshotBytesSent, at: elapsed)
         }
         switch style {
         case .silent: break

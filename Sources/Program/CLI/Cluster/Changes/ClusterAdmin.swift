@@ -87,8 +87,7 @@ struct ClientClusterAdmin: ClusterAdmin {
     }
 
     func leaderReport() async -> NodeReport? {
-        let status = try? await client.leaderStatus(timeout: min(timeout, Self.leaderTimeout))
-        return status.map(NodeReport.init)
+        try? await client.leaderStatus(timeout: min(timeout, Self.leaderTimeout))
     }
 
     func change(
@@ -113,7 +112,7 @@ struct ClientClusterAdmin: ClusterAdmin {
                 of: address,
                 timeout: timeout
             )
-            return QueriedNode(address: address, report: NodeReport(answer))
+            return QueriedNode(address: address, report: answer)
         } catch {
             return QueriedNode(
                 address: address,

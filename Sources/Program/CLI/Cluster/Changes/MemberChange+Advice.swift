@@ -1,3 +1,4 @@
+import LedgerAPI
 import LedgerClient
 
 /// Advice that explains the outcome of a membership change, based on the leader's view of the member.
@@ -16,14 +17,14 @@ extension MemberChange {
     /// Returns nil if the report does not list the member.
     func explainExistingMember(in report: NodeReport?) -> String? {
         let node = AdminTask.change(self).node
-        guard let member = report?.members.first(where: { $0.node == node }) else { return nil }
+        guard let member = report?.member(node) else { return nil }
         let role = member.part == .learner ? "learner" : "voter"
-        let fact = "\(member.node) is already a \(role), at \(member.address)."
+        let fact = "\(member.nodeID) is already a \(role), at \(member.peerAddress)."
         guard newcomer != nil else { return fact }
         guard member.part == .learner else { return fact + " A new node needs a new name." }
         return fact + " "
             + (explainUnchangedAddress(in: report)
-                ?? "To make it a voter, run 'estoque cluster promote \(member.node)'.")
+                ?? "To make it a voter, run 'estoque cluster promote \(member.nodeID)'.")
     }
 
     /// Explains why a learner did not get the address that the admin gave.
@@ -31,8 +32,8 @@ extension MemberChange {
     /// Returns nil if it has that address.
     func explainUnchangedAddress(in report: NodeReport?) -> String? {
         guard let (node, address) = newcomer, let address,
-            let member = report?.members.first(where: { $0.node == node }),
-            member.address != address
+            let member = report?.member(node),
+            member.peerAddress != address
         else { return nil }
         let cause =
             member.connection == "connected"
@@ -45,7 +46,7 @@ extension MemberChange {
     /// Returns the message for removing a learner that never received an entry, or nil for any other change.
     func explainUnusedRemoval(before report: NodeReport?) -> String? {
         guard case .remove(let node) = self,
-            let member = report?.members.first(where: { $0.node == node }),
+            let member = report?.member(node),
             member.part == .learner, member.match == 0
         else { return nil }
         return

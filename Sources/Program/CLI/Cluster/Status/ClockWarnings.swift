@@ -1,41 +1,18 @@
 import LedgerAPI
 
-extension NodeReport {
-    /// A node's assessment of the members' wall clocks.
-    struct Clocks: Equatable, Sendable {
-        struct Wrong: Equatable, Sendable {
-            var node: String
-            /// How far this member's clock is ahead of the others; negative if it is behind.
-            var aheadMilliseconds: Int64
-        }
-
-        var wrong: [Wrong] = []
-        /// Whether no majority of the members' clocks agree with each other.
-        var isDisputed = false
-        /// How far the ledger's time is ahead of the members' clocks.
-        var ledgerAheadMilliseconds: UInt64 = 0
-    }
-}
-
-extension NodeReport.Clocks {
-    init(_ proto: ProtoClocks) {
-        wrong = proto.wrong.map { Wrong(node: $0.nodeID, aheadMilliseconds: $0.aheadMs) }
-        isDisputed = proto.disputed
-        ledgerAheadMilliseconds = proto.ledgerAheadMs
-    }
-
+extension ProtoClocks {
     /// The warnings about wrong clocks that `estoque cluster status` prints.
     var warnings: [String] {
         var warnings = wrong.map { clock in
-            let side = clock.aheadMilliseconds < 0 ? "behind" : "ahead of"
-            let distance = Self.span(clock.aheadMilliseconds.magnitude)
+            let side = clock.aheadMs < 0 ? "behind" : "ahead of"
+            let distance = Self.span(clock.aheadMs.magnitude)
             return
                 """
-                The clock of \(clock.node) is \(distance) \(side) the others: correct it, and turn on time \
+                The clock of \(clock.nodeID) is \(distance) \(side) the others: correct it, and turn on time \
                 synchronization ('timedatectl').
                 """
         }
-        if isDisputed {
+        if disputed {
             warnings.append(
                 """
                 No majority of the clocks agree, so the cluster can't tell which are right. The ledger's time \
@@ -43,9 +20,9 @@ extension NodeReport.Clocks {
                 """
             )
         }
-        if ledgerAheadMilliseconds > 0 {
-            let distance = Self.span(ledgerAheadMilliseconds)
-            let rest = Self.span(ledgerAheadMilliseconds.multipliedReportingOverflow(by: 10).0)
+        if ledgerAheadMs > 0 {
+            let distance = Self.span(ledgerAheadMs)
+            let rest = Self.span(ledgerAheadMs.multipliedReportingOverflow(by: 10).0)
             warnings.append(
                 """
                 The ledger's time is \(distance) ahead because clocks were wrong. It will be correct in \(rest). \

@@ -1,4 +1,5 @@
 import JSON
+import LedgerAPI
 
 /// The JSON output of `estoque cluster status`.
 extension ClusterView {
@@ -8,11 +9,11 @@ extension ClusterView {
             "term": .number(term),
             "commitPosition": .number(commit),
             "ledgerID": .text(best?.ledger),
-            "clusterID": .text(best?.cluster),
-            "configurationPosition": .number(best?.configuration),
-            "joint": .bool(best?.isJoint ?? false),
-            "joining": best?.joining.map(\.json) ?? .null,
-            "givenUp": best?.givenUp.map(\.json) ?? .null,
+            "clusterID": .text(best?.clusterID),
+            "configurationPosition": .number(best?.configurationPosition),
+            "joint": .bool(best?.joint ?? false),
+            "joining": best.flatMap { $0.hasJoining ? $0.joining.json : nil } ?? .null,
+            "givenUp": best.flatMap { $0.hasGivenUp ? $0.givenUp.json : nil } ?? .null,
             "transferTarget": .text(best?.transferTarget),
             "warnings": .array(warnings.map(JSONValue.string)),
             "members": .array(members.map { $0.json + ["version": .text(version(of: $0.node))] }),
@@ -26,41 +27,41 @@ extension ClusterView.Member {
         [
             "node": .string(node),
             "role": .string(role),
-            "part": .string(part.rawValue),
-            "voter": .bool(isVoter),
+            "part": .string(peer.part.word),
+            "voter": .bool(peer.voter),
             "joining": .bool(isJoining),
-            "term": .number(term),
+            "term": .number(own?.term),
             "position": .number(position),
             "lag": .number(lag),
-            "matchPosition": .number(match),
-            "mode": .text(mode),
-            "stateSentBytes": .number(state?.sentBytes),
-            "stateBytes": .number(state?.bytes),
-            "silentMs": .number(silentMilliseconds),
+            "matchPosition": .number(peer.match),
+            "mode": .text(peer.mode.word),
+            "stateSentBytes": .number(peer.snapshotBytesSent),
+            "stateBytes": .number(peer.snapshotBytesSent == nil ? nil : peer.stateBytes),
+            "silentMs": .number(peer.hasSilentMs ? peer.silentMs : nil),
             "connection": .string(connection),
-            "stalenessMs": .number(stalenessMilliseconds),
-            "peerAddress": .string(address),
+            "stalenessMs": .number(own?.stalenessMilliseconds),
+            "peerAddress": .string(peer.peerAddress),
         ]
     }
 }
 
-extension NodeReport.Joining {
+extension ProtoJoining {
     fileprivate var json: JSONValue {
         [
-            "node": .string(node),
-            "replacing": .text(replacing),
-            "round": .number(round.map { UInt64($0) }),
-            "targetPosition": .number(target),
+            "node": .string(nodeID),
+            "replacing": .text(hasReplacingID ? replacingID : nil),
+            "round": .number(hasRound ? UInt64(round) : nil),
+            "targetPosition": .number(hasTargetPosition ? targetPosition : nil),
         ]
     }
 }
 
-extension NodeReport.GivenUp {
-    var json: JSONValue {
+extension ProtoGivenUp {
+    fileprivate var json: JSONValue {
         [
-            "node": .string(node),
-            "reason": .string(reason.rawValue),
-            "configurationPosition": .number(configuration),
+            "node": .string(nodeID),
+            "reason": .string(reason.word),
+            "configurationPosition": .number(configurationPosition),
         ]
     }
 }
@@ -71,29 +72,29 @@ extension QueriedNode {
         guard let report else { return head + ["error": .text(failure)] }
         return head
             + [
-                "node": .string(report.node),
-                "role": .string(report.role),
+                "node": .string(report.nodeID),
+                "role": .string(report.role.word),
                 "term": .number(report.term),
                 "leader": .text(report.leader),
-                "commitPosition": .number(report.commit),
-                "appliedPosition": .number(report.applied),
-                "storedPosition": .number(report.stored),
-                "logFirstPosition": .number(report.logFirst),
-                "logLastPosition": .number(report.logLast),
+                "commitPosition": .number(report.commitPosition),
+                "appliedPosition": .number(report.appliedPosition),
+                "storedPosition": .number(report.storedPosition),
+                "logFirstPosition": .number(report.logFirstPosition),
+                "logLastPosition": .number(report.logLastPosition),
                 "stalenessMs": .number(report.stalenessMilliseconds),
-                "ready": .bool(report.isReady),
+                "ready": .bool(report.ready),
                 "writeRefusal": report.writeRefusal.isEmpty
                     ? .null : .string(report.writeRefusal),
                 "ledgerID": .text(report.ledger),
-                "clusterID": .string(report.cluster),
-                "configurationPosition": .number(report.configuration),
-                "joint": .bool(report.isJoint),
-                "removed": .bool(report.isRemoved),
+                "clusterID": .string(report.clusterID),
+                "configurationPosition": .number(report.configurationPosition),
+                "joint": .bool(report.joint),
+                "removed": .bool(report.removed),
                 "certificatesEndSeconds": .number(
-                    report.ports?.certificatesEnd.map { UInt64(clamping: $0) }
+                    report.ports.certificatesEnd.map { UInt64(clamping: $0) }
                 ),
-                "plaintext": .array((report.ports?.plaintext ?? []).map(JSONValue.string)),
-                "unguarded": .array((report.ports?.unguarded ?? []).map(JSONValue.string)),
+                "plaintext": .array(report.ports.plaintext.map(JSONValue.string)),
+                "unguarded": .array(report.ports.unguarded.map(JSONValue.string)),
             ]
     }
 }

@@ -1,15 +1,19 @@
+import LedgerAPI
+
 /// The notes and warnings that `estoque cluster status` prints below its table.
 extension ClusterView {
     var notes: [String] {
         var notes: [String] = []
-        if let best, best.isRemoved {
-            notes.append("\(best.node) shows the cluster as it was when \(best.node) was removed.")
+        if let best, best.removed {
+            notes.append(
+                "\(best.nodeID) shows the cluster as it was when \(best.nodeID) was removed."
+            )
         } else if let best, !best.members.isEmpty {
             notes.append(
-                "Cluster \(best.cluster), members as of position \(best.configuration)."
+                "Cluster \(best.clusterID), members as of position \(best.configurationPosition)."
             )
         } else if let best, best.hidesMembers {
-            notes.append("\(best.node) is ready. Only admins and operators can see the members.")
+            notes.append("\(best.nodeID) is ready. Only admins and operators can see the members.")
         }
         // A node that was removed or has not been added yet can't know whether there is a leader.
         if leader == nil, reports.contains(where: \.isInside) {
@@ -27,7 +31,7 @@ extension ClusterView {
 
     /// Warnings about the cluster's setup: the number of voters, wrong clocks, certificates and open ports.
     var warnings: [String] {
-        guard let best, !best.isJoint, !best.isRemoved else { return portWarnings }
+        guard let best, !best.joint, !best.removed else { return portWarnings }
         return Self.warnings(voters: best.voters.count) + best.clocks.warnings + portWarnings
     }
 
@@ -46,9 +50,9 @@ extension ClusterView {
     }
 
     private var inProgress: [String] {
-        guard let best, !best.isRemoved else { return [] }
+        guard let best, !best.removed else { return [] }
         var notes: [String] = []
-        if best.isJoint {
+        if best.joint {
             notes.append(
                 """
                 A change of voters is in progress: decisions need a majority of the old voters \
@@ -57,19 +61,17 @@ extension ClusterView {
                 """
             )
         }
-        if let joining = best.joining {
-            notes.append(ChangePhase.catchingUp(joining, in: best).text + ".")
-        }
-        for member in members where member.mode == "snapshot" && !member.isJoining {
-            notes.append(ChangePhase.snapshotText(to: member.node, member.state) + ".")
+        if best.hasJoining { notes.append(ChangePhase.CatchingUp(in: best).text + ".") }
+        for member in members where member.peer.mode == .snapshot && !member.isJoining {
+            notes.append(member.peer.snapshotText + ".")
         }
         if let target = best.transferTarget {
             notes.append("Leadership is being transferred to \(target).")
         }
-        if let givenUp = best.givenUp, best.part(of: givenUp.node) == .learner,
-            best.joining == nil, !best.isJoint
+        if best.hasGivenUp, best.part(of: best.givenUp.nodeID) == .learner, !best.hasJoining,
+            !best.joint
         {
-            notes.append("The leader gave up: " + givenUp.explanation(in: best))
+            notes.append("The leader gave up: " + best.givenUp.explanation(in: best))
         }
         return notes
     }
@@ -81,28 +83,28 @@ extension ClusterView {
                 notes.append("\(node.address) doesn't answer: \(failure)")
             }
             guard let report = node.report else { continue }
-            if report.isRemoved {
+            if report.removed {
                 notes.append(
-                    "\(report.node) at \(node.address) was removed from the cluster: stop it, and "
+                    "\(report.nodeID) at \(node.address) was removed from the cluster: stop it, and "
                         + "delete its data."
                 )
-            } else if let best, best.cluster != report.cluster {
+            } else if let best, best.clusterID != report.clusterID {
                 notes.append(
-                    "\(report.node) at \(node.address) belongs to another cluster, "
-                        + "\(report.cluster)."
+                    "\(report.nodeID) at \(node.address) belongs to another cluster, "
+                        + "\(report.clusterID)."
                 )
             } else if let best, let ledger = best.ledger, let other = report.ledger, other != ledger
             {
                 notes.append(
                     """
-                    \(report.node) at \(node.address) holds a different ledger (\(other)) from \(best.node) \
+                    \(report.nodeID) at \(node.address) holds a different ledger (\(other)) from \(best.nodeID) \
                     (\(ledger)). One of them was started on an empty data directory.
                     """
                 )
-            } else if let best, !best.hidesMembers, best.part(of: report.node) == nil {
+            } else if let best, !best.hidesMembers, best.part(of: report.nodeID) == nil {
                 notes.append(
                     """
-                    \(report.node) at \(node.address), of cluster \(report.cluster), is waiting to be added. Run \
+                    \(report.nodeID) at \(node.address), of cluster \(report.clusterID), is waiting to be added. Run \
                     'estoque cluster add'.
                     """
                 )
@@ -114,17 +116,17 @@ extension ClusterView {
 
 extension NodeReport {
     /// Whether the node is a current member: it has not been removed, and it isn't waiting to be added.
-    fileprivate var isInside: Bool { !isRemoved && !members.isEmpty }
+    fileprivate var isInside: Bool { !removed && !members.isEmpty }
 
     /// Whether the node left the members out because of the caller's role; a ready node always knows some.
-    fileprivate var hidesMembers: Bool { isReady && members.isEmpty }
+    fileprivate var hidesMembers: Bool { ready && members.isEmpty }
 }
 
-extension NodeReport.GivenUp {
+extension ProtoGivenUp {
     /// Explains why the node was not promoted to a voter, and what the admin can do about it.
     func explanation(in report: NodeReport?) -> String {
-        let peer = report?.members.first { $0.node == node }
-        var text = "\(node) stays a learner: "
+        let peer = report?.member(nodeID)
+        var text = "\(nodeID) stays a learner: "
         switch reason {
         case .noProgress:
             text +=
@@ -133,15 +135,15 @@ extension NodeReport.GivenUp {
                 text +=
                     " Check that it is running with --join, and that the other nodes can reach it at "
                 text +=
-                    "\(peer.address) (connection: \(peer.connection)). If that address is wrong, "
+                    "\(peer.peerAddress) (connection: \(peer.connection)). If that address is wrong, "
                 text += "repeat the command with the right one. Otherwise, fix the cause."
             }
         case .tooSlow:
             text +=
                 "in ten rounds it never caught up within an election timeout, so it is too slow for the current load."
-        case .unknown: text += "the leader's log messages say why."
+        case .unspecified, .UNRECOGNIZED: text += "the leader's log messages say why."
         }
         return text
-            + " Then run 'estoque cluster promote \(node)' or 'estoque cluster remove \(node)'."
+            + " Then run 'estoque cluster promote \(nodeID)' or 'estoque cluster remove \(nodeID)'."
     }
 }

@@ -1,3 +1,5 @@
+import LedgerAPI
+
 /// The versions of Estoque that the members run.
 extension ClusterView {
     /// Returns a node's program version, or nil if the node is unreachable.

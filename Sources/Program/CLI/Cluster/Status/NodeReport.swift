@@ -1,125 +1,54 @@
 import LedgerAPI
-import LedgerClient
 
 /// One node's status report, covering the node itself and its view of the cluster.
-struct NodeReport: Equatable, Sendable {
-    /// A member of the cluster, as the reporting node sees it.
-    struct Peer: Equatable, Sendable {
-        var node: String
-        var address: String
-        var isVoter: Bool
-        /// The state of the connection to this member: `self`, `connected`, `connecting`, or the last error.
-        var connection: String
-        /// The last log position that this member is known to have.
-        ///
-        /// Only a leader reports it.
-        var match: UInt64?
-        var part = Part.voter
-        /// How the leader replicates to this member: `probe`, `replicate` or `snapshot`.
-        ///
-        /// Only a leader reports it.
-        var mode: String?
-        /// The time since the last message from this member.
-        ///
-        /// Only a leader reports it.
-        var silentMilliseconds: UInt64?
-        /// The progress of the snapshot that is being sent to this member.
-        ///
-        /// Only a leader reports it.
-        var state: SnapshotProgress?
-    }
-
-    /// The progress of a snapshot that the leader is sending to a member.
-    struct SnapshotProgress: Equatable, Sendable {
-        var sentBytes: UInt64
-        var bytes: UInt64
-    }
-
-    /// A member's role in the membership configuration.
-    enum Part: String, Sendable {
-        case voter
-        case learner
-        /// During joint consensus, `incoming` is a voter only in the new set, and `outgoing` only in the old set.
-        case incoming
-        case outgoing
-        case unknown
-    }
-
-    /// A learner that is catching up in order to become a voter.
-    struct Joining: Equatable, Sendable {
-        var node: String
-        /// The voter that this learner will replace, if any.
-        var replacing: String?
-        /// The current catch-up round, counted from 1, which ends at position `target`.
-        ///
-        /// Only a leader reports both.
-        var round: UInt32?
-        var target: UInt64?
-    }
-
-    /// A promotion of a learner that the leader abandoned.
-    struct GivenUp: Equatable, Sendable {
-        enum Reason: String, Sendable {
-            case tooSlow = "too_slow"
-            case noProgress = "no_progress"
-            case unknown
-        }
-
-        var node: String
-        var reason: Reason
-        var configuration: UInt64
-    }
-
-    var node: String
-    var role: String
-    var term: UInt64
-    var leader: String?
-    var commit: UInt64
-    var applied: UInt64
-    var stored: UInt64
-    var logFirst: UInt64
-    var logLast: UInt64
-    var stalenessMilliseconds: UInt64?
-    var isReady: Bool
-    /// The reason why the node refuses writes, or empty if it accepts them.
-    var writeRefusal: String
-    var members: [Peer]
-    /// The cluster id, as 32 hexadecimal digits.
-    var cluster = ""
-    /// The ledger's id, or nil if the node has no state yet.
-    var ledger: String?
-    /// The log position of the active membership configuration.
-    var configuration: UInt64 = 0
-    var isJoint = false
-    var joining: Joining?
-    var givenUp: GivenUp?
-    var transferTarget: String?
-    /// Whether the node has been removed from the cluster.
-    var isRemoved = false
-    var clocks = Clocks()
-    /// The security of the node's ports, or nil if another node relayed this report.
-    var ports: Ports?
-    /// The program version of each member, keyed by node name.
-    var versions: [String: String] = [:]
-}
+///
+/// `cluster.proto` describes the fields. The extensions here turn absent ones into nil, and enums into words.
+typealias NodeReport = ProtoGetStatusResponse
 
 extension NodeReport {
-    /// Whether the active configuration is committed, and so can't be rolled back.
-    var isConfigurationCommitted: Bool { commit >= configuration }
+    var leader: String? { hasLeaderID ? leaderID : nil }
+    /// The ledger's id, or nil if the node has no state yet.
+    var ledger: String? { ledgerID.isEmpty ? nil : ledgerID }
+    var transferTarget: String? { hasTransferTargetID ? transferTargetID : nil }
+    var stalenessMilliseconds: UInt64? { hasStalenessMs ? stalenessMs : nil }
 
-    func part(of node: String) -> Part? { members.first { $0.node == node }?.part }
+    /// Whether the active configuration is committed, and so can't be rolled back.
+    var isConfigurationCommitted: Bool { commitPosition >= configurationPosition }
+
+    func member(_ node: String?) -> ProtoMember? { members.first { $0.nodeID == node } }
+
+    func part(of node: String) -> ProtoMember.Part? { member(node)?.part }
 
     /// The voters or, during joint consensus, the voters of the new set.
-    var voters: [String] {
-        members.filter { [.voter, .incoming].contains($0.part) }.map(\.node)
-    }
+    var voters: [String] { nodes(in: .voter, .incoming) }
 
     /// The voters of the old set during joint consensus.
-    var outgoingVoters: [String] {
-        members.filter { [.voter, .outgoing].contains($0.part) }.map(\.node)
-    }
+    var outgoingVoters: [String] { nodes(in: .voter, .outgoing) }
 
-    var learners: [String] { members.filter { $0.part == .learner }.map(\.node) }
+    var learners: [String] { nodes(in: .learner) }
+
+    private func nodes(in parts: ProtoMember.Part...) -> [String] {
+        members.filter { parts.contains($0.part) }.map(\.nodeID)
+    }
+}
+
+extension ProtoMember {
+    var match: UInt64? { hasMatchPosition ? matchPosition : nil }
+
+    /// The bytes sent so far of the snapshot that the leader is sending to this member, if there is one.
+    var snapshotBytesSent: UInt64? { hasStateSentBytes && hasStateBytes ? stateSentBytes : nil }
+
+    /// Progress text such as `n4 is receiving a snapshot, 120 of 280 MB`.
+    var snapshotText: String {
+        let text = "\(nodeID) is receiving a snapshot"
+        guard let snapshotBytesSent else { return text }
+        return text + ", \(snapshotBytesSent / 1_000_000) of \(stateBytes / 1_000_000) MB"
+    }
+}
+
+extension ProtoPorts {
+    /// The time at which the node's certificates expire, in seconds since 1970.
+    var certificatesEnd: Int64? { hasCertificatesEndSeconds ? certificatesEndSeconds : nil }
 }
 
 extension ProtoNodeRole {
@@ -129,6 +58,39 @@ extension ProtoNodeRole {
         case .follower: "follower"
         case .candidate: "candidate"
         case .learner: "learner"
+        case .unspecified, .UNRECOGNIZED: "unknown"
+        }
+    }
+}
+
+extension ProtoMember.Part {
+    var word: String {
+        switch self {
+        case .voter: "voter"
+        case .learner: "learner"
+        case .incoming: "incoming"
+        case .outgoing: "outgoing"
+        case .unspecified, .UNRECOGNIZED: "unknown"
+        }
+    }
+}
+
+extension ProtoMember.Mode {
+    var word: String? {
+        switch self {
+        case .probe: "probe"
+        case .replicate: "replicate"
+        case .snapshot: "snapshot"
+        case .unspecified, .UNRECOGNIZED: nil
+        }
+    }
+}
+
+extension ProtoGivenUp.Reason {
+    var word: String {
+        switch self {
+        case .tooSlow: "too_slow"
+        case .noProgress: "no_progress"
         case .unspecified, .UNRECOGNIZED: "unknown"
         }
     }

@@ -2,26 +2,7 @@ import Foundation
 import LedgerAPI
 import Server
 
-extension NodeReport {
-    /// The security status of a node's listening ports: certificate expiry, TLS and access control.
-    struct Ports: Equatable, Sendable {
-        /// The time at which the node's certificates expire, in seconds since 1970.
-        var certificatesEnd: Int64?
-        /// The non-loopback addresses on which the node listens without TLS.
-        var plaintext: [String] = []
-        /// The non-loopback addresses on which the node listens without access control.
-        var unguarded: [String] = []
-    }
-}
-
-extension NodeReport.Ports {
-    init(_ proto: ProtoPorts) {
-        certificatesEnd =
-            proto.hasCertificatesEndSeconds ? proto.certificatesEndSeconds : nil
-        plaintext = proto.plaintext
-        unguarded = proto.unguarded
-    }
-
+extension ProtoPorts {
     /// Returns the number of whole days until the certificates expire, which is negative if they have expired.
     func days(at now: Date) -> Int? {
         certificatesEnd.map { end in
@@ -66,19 +47,19 @@ extension ClusterView {
     /// The reports of the nodes that were queried directly, one for each node.
     private var own: [NodeReport] {
         var seen: Set<String> = []
-        return queried.compactMap(\.report).filter { seen.insert($0.node).inserted }
+        return queried.compactMap(\.report).filter { seen.insert($0.nodeID).inserted }
     }
 
     /// A note with the days until each node's certificates expire, or nil if no node has certificates.
     var certificateNote: String? {
         let entries = own.compactMap { report in
-            report.ports?.days(at: now).map { "\(report.node) \($0)" }
+            report.ports.days(at: now).map { "\(report.nodeID) \($0)" }
         }
         guard !entries.isEmpty else { return nil }
         return "Days until the certificates expire: \(entries.joined(separator: ", "))."
     }
 
     var portWarnings: [String] {
-        own.flatMap { $0.ports?.warnings(of: $0.node, at: now) ?? [] }
+        own.flatMap { $0.ports.warnings(of: $0.nodeID, at: now) }
     }
 }
