@@ -1,6 +1,5 @@
-import Glibc
+import Foundation
 import NodeInterface
-import SystemPackage
 
 /// Metrics for the node's memory and disk usage.
 ///
@@ -11,18 +10,8 @@ enum MachineSamples {
     }
 
     private static var memory: [NodeMetrics.Sample] {
-        guard
-            let file = try? FileDescriptor.open(
-                "/proc/self/statm",
-                .readOnly,
-                options: .closeOnExec
-            )
-        else { return [] }
-        defer { try? file.close() }
-        var bytes = [UInt8](repeating: 0, count: 128)
-        _ = try? bytes.withUnsafeMutableBytes { try file.read(into: $0) }
-        let resident = String(decoding: bytes, as: UTF8.self).split(separator: " ").dropFirst()
-            .first
+        let sizes = try? String(contentsOfFile: "/proc/self/statm", encoding: .utf8)
+        let resident = sizes?.split(separator: " ").dropFirst().first
         guard let pages = resident.flatMap({ Double($0) }) else { return [] }
         return [
             .init(

@@ -180,7 +180,7 @@ package struct NodeProcess {
         )
         // Services stop in reverse order: first clients are sent elsewhere, then calls in flight end, then the node
         // stops.
-        var running: [any Service] = [ReplicaService(node: node), httpServer]
+        var running: [any Service] = [ShutdownStep { await node.shutdown() }, httpServer]
         // With a shared port, gRPC must stop first, because the HTTP server waits for every connection that it
         // accepted.
         running.insert(rpc, at: configuration.sharesPort ? 2 : 1)
@@ -190,7 +190,7 @@ package struct NodeProcess {
         }
         warn(of: configuration.ports(), logger)
         configuration.volumes?.noteStart(logger)
-        if let imports { running.append(ImportLifecycle(imports: imports)) }
+        if let imports { running.append(ShutdownStep { await imports.close() }) }
         if let staff = configuration.staff {
             running.append(
                 StaffServer(
@@ -213,7 +213,11 @@ package struct NodeProcess {
         running += [
             ReportFollower(reports: reports),
             HaltService(halts: halts.stream, logger: logger),
-            DrainService(node: node, health: health),
+            // Drain the node: fail its health checks, and hand over leadership.
+            ShutdownStep {
+                health.shutDown()
+                await node.handOverLeadership(within: .seconds(1))
+            },
         ]
         let group = ServiceGroup(
             services: running,
@@ -287,28 +291,6 @@ extension Authorizer {
         } certificateName: { channel in
             SecureWire.callerName(on: channel).flatMap { Ledger.Actor($0) }
         }
-    }
-}
-
-/// Shuts the node down cleanly when the process stops.
-private struct ReplicaService: Service {
-    let node: ReplicaNode
-
-    func run() async throws {
-        try? await gracefulShutdown()
-        await node.shutdown()
-    }
-}
-
-/// Drains the node before it stops: fails its health checks, and hands over leadership.
-private struct DrainService: Service {
-    let node: ReplicaNode
-    let health: ServiceHealth
-
-    func run() async throws {
-        try? await gracefulShutdown()
-        health.shutDown()
-        await node.handOverLeadership(within: .seconds(1))
     }
 }
 

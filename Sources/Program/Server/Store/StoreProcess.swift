@@ -100,10 +100,14 @@ package struct StoreProcess {
                 ]
             )
         }
+        let stopRPC = ShutdownStep {
+            health.shutDown()
+            await rpc.shutdown(within: .seconds(2))
+        }
         // Services stop in reverse order: first no new work is accepted, then calls in flight end, then the agent
         // stops.
         var running: [any Service] = [
-            agent, till, TillRPCService(server: rpc, health: health), http,
+            agent, till, stopRPC, http,
             StoreProfilePoller(cluster: cluster, agent: agent),
             AgentStateLogger(agent: agent, logger: logger),
         ]
@@ -223,17 +227,5 @@ extension DatabaseError {
     /// The agent's exit code, which tells a service manager whether a restart can help.
     fileprivate var exitStatus: ExitStatus {
         isDamage || code == .unknownSchema ? .halted : .failed
-    }
-}
-
-/// The service that shuts down an agent's gRPC server when the process stops.
-private struct TillRPCService: Service {
-    let server: GRPCServer
-    let health: ServiceHealth
-
-    func run() async throws {
-        try? await gracefulShutdown()
-        health.shutDown()
-        await server.shutdown(within: .seconds(2))
     }
 }

@@ -1,17 +1,6 @@
 import Node
 import RaftTransport
 import SecureWire
-import ServiceLifecycle
-
-/// Stops the staff's imports when the node stops.
-struct ImportLifecycle: Service {
-    let imports: ImportJobService
-
-    func run() async {
-        try? await gracefulShutdown()
-        await imports.close()
-    }
-}
 
 extension ImportJobService {
     /// Creates the service for a node, whose gRPC port receives the imports.
