@@ -1,4 +1,4 @@
-import ArgumentParser
+package import ArgumentParser
 import CLIOutput
 import Foundation
 package import Ledger
@@ -46,8 +46,8 @@ package enum Arguments {
             !overflow, product <= durationMillisecondsMax
         else {
             throw ValidationError(
-                "'\(Printable.text(text))' must be a number with its unit, such as 250ms, 5s, "
-                    + "10m, 2h or 7d"
+                text,
+                mustBe: "a number with its unit, such as 250ms, 5s, 10m, 2h or 7d"
             )
         }
         return .milliseconds(product)
@@ -59,7 +59,7 @@ package enum Arguments {
     package static func ttl(_ text: String) throws -> Milliseconds {
         let ttl = Milliseconds(UInt64(try duration(text).milliseconds))
         guard ttl >= LedgerLimits.ttlMin, ttl <= LedgerLimits.ttlMax else {
-            throw ValidationError("'\(Printable.text(text))' must be 1ms to 1d")
+            throw ValidationError(text, mustBe: "1ms to 1d")
         }
         return ttl
     }
@@ -81,9 +81,7 @@ package enum Arguments {
             default: nil
             }
         guard parts.count == 2, let kind else {
-            throw ValidationError(
-                "'\(Printable.text(text))' must be customer:REF, store:REF or order:REF"
-            )
+            throw ValidationError(text, mustBe: "customer:REF, store:REF or order:REF")
         }
         return Owner(kind: kind, reference: try identifier(String(parts[1])))
     }
@@ -94,7 +92,7 @@ package enum Arguments {
     package static func attribute(_ text: String) throws -> Attribute {
         let parts = text.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
         guard parts.count == 2, !parts[0].isEmpty else {
-            throw ValidationError("'\(Printable.text(text))' must be NAME=VALUE")
+            throw ValidationError(text, mustBe: "NAME=VALUE")
         }
         return Attribute(name: String(parts[0]), value: String(parts[1]))
     }
@@ -112,9 +110,7 @@ package enum Arguments {
         var nodes: [NodeAddress] = []
         for part in text.split(separator: ",", omittingEmptySubsequences: false) {
             guard let node = NodeAddress(String(part)) else {
-                throw ValidationError(
-                    "'\(Printable.text(String(part)))' must be HOST:PORT, such as 127.0.0.1:7011"
-                )
+                throw ValidationError(part, mustBe: "HOST:PORT, such as 127.0.0.1:7011")
             }
             if !nodes.contains(node) { nodes.append(node) }
         }
@@ -123,8 +119,15 @@ package enum Arguments {
 
     package static func position(_ text: String) throws -> Position {
         guard let number = UInt64(text) else {
-            throw ValidationError("'\(Printable.text(text))' must be a position: a whole number")
+            throw ValidationError(text, mustBe: "a position: a whole number")
         }
         return Position(number)
+    }
+}
+
+extension ValidationError {
+    /// Creates an error that quotes what the user typed, without control characters, and names the expected form.
+    package init(_ text: some StringProtocol, mustBe form: String) {
+        self.init("'\(Printable.text(String(text)))' must be \(form)")
     }
 }

@@ -242,9 +242,7 @@ extension ColumnMap {
     /// Parses a `--map` value such as `Qty=receive`.
     static func parsed(_ text: String) throws -> (name: String, meaning: String) {
         guard let equals = text.lastIndex(of: "="), equals != text.startIndex else {
-            throw ValidationError(
-                "'\(Printable.text(text))' must be NAME=COLUMN, such as Qty=receive"
-            )
+            throw ValidationError(text, mustBe: "NAME=COLUMN, such as Qty=receive")
         }
         return (String(text[..<equals]), String(text[text.index(after: equals)...]))
     }

@@ -1,7 +1,6 @@
 import ArgumentParser
 import CLIArguments
 import Ledger
-import ProcessSupport
 
 /// The options that `item upsert` and `item edit` share.
 struct ItemDetails: ParsableArguments {
@@ -86,7 +85,8 @@ struct ItemDetails: ParsableArguments {
     @Sendable private static func parsedUnit(_ text: String) throws -> String {
         guard let unit = Measure.unit(named: text) else {
             throw ValidationError(
-                "'\(Printable.text(text))' must be piece, or one of \(Measure.units.joined(separator: ", "))"
+                text,
+                mustBe: "piece, or one of \(Measure.units.joined(separator: ", "))"
             )
         }
         return unit

@@ -1,7 +1,6 @@
 import ArgumentParser
 import CLIArguments
 import Ledger
-import ProcessSupport
 
 /// The arguments that name an item at a location: either `SKU@LOCATION`, or the two separately.
 struct LevelTarget: ParsableArguments {
@@ -16,9 +15,7 @@ struct LevelTarget: ParsableArguments {
     func level() throws -> (sku: SKU, location: LocationID) {
         if let location { return (try Arguments.identifier(item), location) }
         guard let level = try Arguments.level(item[...]) else {
-            throw ValidationError(
-                "'\(Printable.text(item))' must be SKU@LOCATION, such as TEA-250@store-7"
-            )
+            throw ValidationError(item, mustBe: "SKU@LOCATION, such as TEA-250@store-7")
         }
         return level
     }

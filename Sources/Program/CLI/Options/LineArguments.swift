@@ -10,7 +10,7 @@ extension Arguments {
     static func itemLine(_ text: String) throws -> TypedLine<ItemLine> {
         let form = "SKU=QUANTITY, such as TEA-250=3"
         let (name, numbers) = try named(text, form)
-        guard numbers.count == 1 else { throw malformed(text, form) }
+        guard numbers.count == 1 else { throw ValidationError(text, mustBe: form) }
         let sku: SKU = try identifier(name)
         return try TypedLine(sku) {
             ItemLine(sku: sku, quantity: try quantity(numbers[0], in: text, of: sku, $0, from: 1))
@@ -21,7 +21,7 @@ extension Arguments {
     static func arrivalLine(_ text: String) throws -> TypedLine<ArrivalLine> {
         let form = "SKU=OK:REJECTED:LOST, such as TEA-250=10 or TEA-250=8:1:1"
         let (name, texts) = try named(text, form)
-        guard 1...3 ~= texts.count else { throw malformed(text, form) }
+        guard 1...3 ~= texts.count else { throw ValidationError(text, mustBe: form) }
         let sku: SKU = try identifier(name)
         return try TypedLine(sku) { measures in
             let numbers = try texts.map { try quantity($0, in: text, of: sku, measures, from: 0) }
@@ -39,10 +39,10 @@ extension Arguments {
         let form = "SKU@LOCATION=COUNTED:BOOK, such as TEA-250@store-7=12:14, or with :VERSION"
         let (name, numbers) = try named(text, form)
         guard let (sku, location) = try level(name), 2...3 ~= numbers.count else {
-            throw malformed(text, form)
+            throw ValidationError(text, mustBe: form)
         }
         let version = numbers.count > 2 ? UInt64(numbers[2]) : nil
-        guard numbers.count < 3 || version != nil else { throw malformed(text, form) }
+        guard numbers.count < 3 || version != nil else { throw ValidationError(text, mustBe: form) }
         let max = LedgerLimits.bucketMax
         return try TypedLine(sku) {
             CountLine(
@@ -60,7 +60,7 @@ extension Arguments {
         let form = "SKU@LOCATION=QUANTITY:UNIT-PRICE, such as TEA-250@store-7=2:4.90"
         let (name, numbers) = try named(text, form)
         guard let (sku, location) = try level(name), numbers.count == 2 else {
-            throw malformed(text, form)
+            throw ValidationError(text, mustBe: form)
         }
         let price = try money(
             String(numbers[1]),
@@ -86,7 +86,9 @@ extension Arguments {
         _ text: String,
         _ form: String
     ) throws -> (name: Substring, numbers: [Substring]) {
-        guard let equals = text.lastIndex(of: "=") else { throw malformed(text, form) }
+        guard let equals = text.lastIndex(of: "=") else {
+            throw ValidationError(text, mustBe: form)
+        }
         let numbers = text[text.index(after: equals)...]
             .split(separator: ":", omittingEmptySubsequences: false)
         return (text[..<equals], numbers)
@@ -108,7 +110,4 @@ extension Arguments {
         return try TypedQuantity(digits).steps(of: sku, measures, in: min...max, named: name)
     }
 
-    private static func malformed(_ text: String, _ form: String) -> ValidationError {
-        ValidationError("'\(Printable.text(text))' must be \(form)")
-    }
 }

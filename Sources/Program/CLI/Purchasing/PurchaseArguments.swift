@@ -55,7 +55,7 @@ struct PairArgument: ItemArgument {
                 text[$0...].dropFirst().split(separator: ":", omittingEmptySubsequences: false)
             } ?? []
         guard let equals, parts.count <= 2, !parts.contains(where: \.isEmpty) else {
-            throw ValidationError("\(shown) must be \(form)")
+            throw ValidationError(text, mustBe: form)
         }
         sku = try Arguments.identifier(String(text[..<equals]))
         first = TypedQuantity(parts[0])

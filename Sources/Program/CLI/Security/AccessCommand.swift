@@ -52,7 +52,7 @@ struct AccessGrantCommand: AsyncParsableCommand {
         transform: { text in
             guard let role = NamedRole(name: text) else {
                 let known = NamedRole.allCases.map { "\($0)" }.joined(separator: ", ")
-                throw ValidationError("'\(Printable.text(text))' must be one of \(known)")
+                throw ValidationError(text, mustBe: "one of \(known)")
             }
             return role
         }

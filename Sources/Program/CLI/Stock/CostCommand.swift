@@ -59,7 +59,7 @@ struct CostSet: AsyncParsableCommand {
             let form = "SKU@LOCATION=COST, such as TEA-250@store-7=2.10"
             let (name, cost) = try Arguments.cost(text, currency: currency, form: form)
             guard let level = try Arguments.level(name) else {
-                throw ValidationError("'\(Printable.text(text))' must be \(form)")
+                throw ValidationError(text, mustBe: form)
             }
             return SetOpeningCost.Line(
                 sku: level.sku,
@@ -133,7 +133,7 @@ extension Arguments {
     ) throws -> (name: Substring, cost: Money) {
         let shown = "'\(Printable.text(text))'"
         guard let equals = text.lastIndex(of: "=") else {
-            throw ValidationError("\(shown) must be \(form)")
+            throw ValidationError(text, mustBe: form)
         }
         let amount = String(text[text.index(after: equals)...])
         return (text[..<equals], try money(amount, currency, named: "\(shown): the cost"))

@@ -91,7 +91,7 @@ struct ReorderList: AsyncParsableCommand {
             "The levels to list: needed (those that need a refill), changed (those with another suggested minimum or maximum) or all.",
         transform: { text in
             guard let filter = ReorderSuggestion.Filter(rawValue: text) else {
-                throw ValidationError("'\(Printable.text(text))' must be needed, changed or all")
+                throw ValidationError(text, mustBe: "needed, changed or all")
             }
             return filter
         }

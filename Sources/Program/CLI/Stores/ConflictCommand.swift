@@ -4,7 +4,6 @@ import CLIOutput
 import JSON
 import Ledger
 import LedgerClient
-import ProcessSupport
 
 struct ConflictCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -65,7 +64,8 @@ struct ConflictResolve: AsyncParsableCommand {
         transform: { text in
             guard let key = StoreRecordKey(text), key.isConflict else {
                 throw ValidationError(
-                    "'\(Printable.text(text))' must be a conflict's name, as 'estoque conflict list' shows it"
+                    text,
+                    mustBe: "a conflict's name, as 'estoque conflict list' shows it"
                 )
             }
             return key

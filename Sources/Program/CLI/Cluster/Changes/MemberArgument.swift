@@ -1,6 +1,6 @@
 import ArgumentParser
+import CLIArguments
 import LedgerClient
-import ProcessSupport
 import Raft
 
 /// A command-line argument with a node's name and peer address, such as `n4=10.0.0.4:7001`.
@@ -15,9 +15,7 @@ struct MemberArgument: Equatable, Sendable {
         node = try Self.name(String(parts.first ?? ""))
         guard parts.count == 2 else { return }
         guard let address = NodeAddress(String(parts[1])) else {
-            throw ValidationError(
-                "'\(Printable.text(String(parts[1])))' must be HOST:PORT, such as 10.0.0.4:7001"
-            )
+            throw ValidationError(parts[1], mustBe: "HOST:PORT, such as 10.0.0.4:7001")
         }
         self.address = "\(address)"
     }
@@ -27,8 +25,9 @@ struct MemberArgument: Equatable, Sendable {
         let member = try MemberArgument(text)
         guard member.address != nil else {
             throw ValidationError(
-                "'\(Printable.text(text))' must be ID=HOST:PORT, such as n4=10.0.0.4:7001: the "
-                    + "address where the other nodes reach it"
+                text,
+                mustBe:
+                    "ID=HOST:PORT, such as n4=10.0.0.4:7001: the address where the other nodes reach it"
             )
         }
         return member
@@ -38,8 +37,8 @@ struct MemberArgument: Equatable, Sendable {
     static func name(_ text: String) throws -> String {
         guard let id = NodeID(text) else {
             throw ValidationError(
-                "'\(Printable.text(text))' must be a node's name: 1 to 64 printable ASCII "
-                    + "characters without spaces"
+                text,
+                mustBe: "a node's name: 1 to 64 printable ASCII characters without spaces"
             )
         }
         return id.name
