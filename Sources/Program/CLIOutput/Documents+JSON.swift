@@ -19,7 +19,7 @@ extension Sale {
             "id": .string(id.text), "lines": .array(lines), "version": .number(version),
         ]
         if let payment = receipt?.payment {
-            json = json + ["payment": payment.json, "paid": payment.amount.json]
+            json += ["payment": payment.json, "paid": payment.amount.json]
         }
         return json + refunds.json
     }

@@ -7,28 +7,27 @@ extension Reservation {
     /// The members that only an order has, each left out if there is nothing to say.
     var orderJSON: JSONValue {
         var json: JSONValue = [:]
-        if let recipient { json = json + ["recipient": recipient.json] }
+        if let recipient { json += ["recipient": recipient.json] }
         if let payment {
             let value: JSONValue = [
                 "reference": .string(payment.reference.text), "time": .string(payment.time.text),
             ]
-            json = json + ["payment": value]
+            json += ["payment": value]
         }
         if let terms {
-            json =
-                json + [
-                    "agreedTotal": .array(agreedTotal.map(\.json)),
-                    "currentTotal": .array(currentTotal.map(\.json)),
-                    "amountDue": .array(amountDue.map(\.json)),
-                    "payBy": .text(terms.payBy?.text),
-                    "expired": .bool(terms.isExpired),
-                ]
+            json += [
+                "agreedTotal": .array(agreedTotal.map(\.json)),
+                "currentTotal": .array(currentTotal.map(\.json)),
+                "amountDue": .array(amountDue.map(\.json)),
+                "payBy": .text(terms.payBy?.text),
+                "expired": .bool(terms.isExpired),
+            ]
         }
         if !tillPayments.isEmpty {
             let values: [JSONValue] = tillPayments.map {
                 ["receipt": .string($0.receipt.text), "amount": $0.amount.json]
             }
-            json = json + ["tillPayments": .array(values)]
+            json += ["tillPayments": .array(values)]
         }
         return json + refunds.json
     }

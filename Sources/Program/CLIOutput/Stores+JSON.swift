@@ -69,8 +69,8 @@ extension FactTrace {
             "prices": .array(prices.map(\.json)),
             "fate": fate.json,
         ]
-        if let reason { trace = trace + ["reason": .string(reason.text)] }
-        if let document { trace = trace + ["document": .string(document.text)] }
+        if let reason { trace += ["reason": .string(reason.text)] }
+        if let document { trace += ["document": .string(document.text)] }
         guard let payment else { return trace }
         return trace + ["payment": payment.json]
     }

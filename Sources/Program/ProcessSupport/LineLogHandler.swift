@@ -21,19 +21,24 @@ package struct LineLogHandler: LogHandler {
 
     package func log(event: LogEvent) { LogOutput.write(event, as: isJSON ? json : text) }
 
+    /// The current time, in UTC with milliseconds.
+    private var time: String {
+        Date().formatted(Date.ISO8601FormatStyle(includingFractionalSeconds: true))
+    }
+
     /// Formats an event for people: time, level, message, and then the metadata.
     private func text(_ event: LogEvent) -> String {
         let facts = metadata.merging(event.metadata ?? [:]) { $1 }
             .sorted { $0.key < $1.key }
             .map { "\($0.key)=\($0.value)" }
             .joined(separator: " ")
-        return "\(LogTimes.now()) \(event.level) \(event.message) \(facts)"
+        return "\(time) \(event.level) \(event.message) \(facts)"
     }
 
     /// Formats an event as one JSON object.
     private func json(_ event: LogEvent) -> String {
         var fields = metadata.merging(event.metadata ?? [:]) { $1 }.mapValues { "\($0)" }
-        fields["time"] = LogTimes.now()
+        fields["time"] = time
         fields["level"] = event.level.rawValue
         fields["message"] = "\(event.message)"
         let members = fields.map { JSONValue.Member(name: $0.key, value: .string($0.value)) }
@@ -64,14 +69,5 @@ private enum LogOutput {
             dropped = 0
             Terminal.err(line(event))
         }
-    }
-}
-
-/// Formats the timestamps of log lines, in UTC with milliseconds.
-enum LogTimes {
-    static func now() -> String {
-        Date().formatted(
-            Date.ISO8601FormatStyle(includingFractionalSeconds: true)
-        )
     }
 }

@@ -44,10 +44,9 @@ package struct WorkDirectory: Sendable {
                     "\(path) is not empty: give the name of a new or an empty directory"
                 )
             }
-        } catch let failure as CommandFailure {
-            throw failure
         } catch {
-            throw CommandFailure("\(path): \(error.localizedDescription)")
+            throw error as? CommandFailure
+                ?? CommandFailure("\(path): \(error.localizedDescription)")
         }
     }
 

@@ -124,3 +124,11 @@ struct DigestComparisonTests {
         #expect(comparison.problems.count == 1)
     }
 }
+
+extension DigestComparison {
+    /// Whether every node returned the same digest.
+    var areEqual: Bool {
+        guard let first = digests.first, let first else { return false }
+        return digests.allSatisfy { $0 == first }
+    }
+}

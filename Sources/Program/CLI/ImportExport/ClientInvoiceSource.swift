@@ -20,17 +20,7 @@ struct ClientInvoiceSource: InvoiceSource {
         try await client.supplierItems(of: supplier).map(\.item)
     }
 
-    func locations() async throws -> [Location] {
-        var locations: [Location] = []
-        var token: String?
-        repeat {
-            let page = try await client.locations(PageRequest(token: token, minPosition: position))
-                .value
-            locations += page.rows
-            token = page.nextPageToken
-        } while token != nil
-        return locations
-    }
+    func locations() async throws -> [Location] { try await client.locations(from: position) }
 
     func invoice(_ key: InvoiceKey) async throws -> Invoice? {
         try await client.invoices(key: key).first

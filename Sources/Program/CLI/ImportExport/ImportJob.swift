@@ -224,16 +224,14 @@ struct ImportJob {
             "cameBefore": .text(cameBefore),
         ]
         if let catalogue, let catalogueRead {
-            json = json + ["catalogue": catalogue.json(read: catalogueRead)]
+            json += ["catalogue": catalogue.json(read: catalogueRead)]
         }
-        json =
-            json
-            + [
-                "lines": lines.json(read: read),
-                "milliseconds": .integer(progress.elapsed.milliseconds),
-                "linesPerSecond": .integer(Int64(rate)),
-            ]
-        if let effects { json = json + ["effects": effects.json] }
+        json += [
+            "lines": lines.json(read: read),
+            "milliseconds": .integer(progress.elapsed.milliseconds),
+            "linesPerSecond": .integer(Int64(rate)),
+        ]
+        if let effects { json += ["effects": effects.json] }
         let summary = ImportSummary(
             lines: lines,
             read: read,

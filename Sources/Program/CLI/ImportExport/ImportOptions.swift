@@ -20,7 +20,6 @@ struct ImportOptions: ParsableArguments {
     var dryRun = false
 
     @Option(
-        name: .customLong("rejects"),
         help: ArgumentHelp(
             "List the lines that were not imported in this CSV file, instead of on standard error.",
             valueName: "file"
@@ -102,7 +101,6 @@ struct ImportOptions: ParsableArguments {
     var acceptShortHistory = false
 
     @Option(
-        name: .customLong("map"),
         help: ArgumentHelp(
             "Map one of the file's columns to a known column, such as Qty=receive; repeat the option for several. Qty= ignores the column.",
             valueName: "name=column"

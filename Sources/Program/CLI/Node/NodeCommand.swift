@@ -88,10 +88,9 @@ struct NodeClearHalt: AsyncParsableCommand {
             }
             try note.clear()
             Terminal.out("The node may start again. It had halted because: \(note.reason)")
-        } catch let failure as CommandFailure {
-            throw failure
         } catch {
-            throw CommandFailure("could not clear the halt in \(data): \(error)")
+            throw error as? CommandFailure
+                ?? CommandFailure("could not clear the halt in \(data): \(error)")
         }
     }
 }

@@ -70,10 +70,8 @@ struct NodeRecover: AsyncParsableCommand {
             let position = try survivor.found(cluster)
             let note = "\(loss) New positions begin after \(position)."
             try report(cluster, json: ["knownPosition": .number(known.rawValue)], note)
-        } catch let failure as CommandFailure {
-            throw failure
         } catch {
-            throw CommandFailure("could not recover \(data): \(error)")
+            throw error as? CommandFailure ?? CommandFailure("could not recover \(data): \(error)")
         }
     }
 

@@ -109,5 +109,4 @@ extension Arguments {
         let name = "'\(Printable.text(text))': '\(Printable.text(String(digits)))'"
         return try TypedQuantity(digits).steps(of: sku, measures, in: min...max, named: name)
     }
-
 }

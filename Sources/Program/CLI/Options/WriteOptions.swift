@@ -25,7 +25,8 @@ struct WriteOptions: ParsableArguments {
 
     /// Sends the command and prints its answer.
     func run(_ command: Command) async throws {
-        try await run { _ in command }
+        let request = try request { _ in command }
+        Report(try await send(request), to: request).print(as: connection.output)
     }
 
     /// Sends a command with quantities, which `command` converts once the measures of the items are known.
@@ -72,11 +73,5 @@ struct WriteOptions: ParsableArguments {
     /// Sends a request or, with `--validate-only`, dry-runs it.
     func send(_ request: Request, to client: EstoqueClient) async throws -> Answer {
         validateOnly ? try await client.validate(request) : try await client.send(request)
-    }
-
-    /// Builds a command from the request id, sends it, and prints its answer.
-    func run(_ command: (RequestID) -> Command) async throws {
-        let request = try request(command)
-        Report(try await send(request), to: request).print(as: connection.output)
     }
 }

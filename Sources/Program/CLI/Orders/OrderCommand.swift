@@ -213,7 +213,7 @@ struct OrderPolicyCommand: AsyncParsableCommand {
             }
             report = Report(try await write.send(request), to: request)
         }
-        report.json = report.json + policy.json
+        report.json += policy.json
         report.tables = [.policy(policy)]
         report.print(as: write.connection.output)
     }

@@ -106,7 +106,7 @@ struct AccessGrantCommand: AsyncParsableCommand {
         }
         var report = Report(answer, to: request)
         if let token {
-            report.json = report.json + ["token": .string(token.text)]
+            report.json += ["token": .string(token.text)]
             report.notes.append("token: \(token.text)")
         }
         report.print(as: write.connection.output)
@@ -153,7 +153,7 @@ struct AccessRevoke: AsyncParsableCommand {
         }
         var report = Report(answer, to: request)
         if let hadAccess, !answer.replayed {
-            report.json = report.json + ["hadAccess": .bool(hadAccess)]
+            report.json += ["hadAccess": .bool(hadAccess)]
             if !hadAccess {
                 report.notes = ["Nothing was revoked."]
                 Terminal.err(

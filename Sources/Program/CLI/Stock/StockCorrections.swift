@@ -156,23 +156,15 @@ struct StockPolicy: AsyncParsableCommand {
 
     private func policy() throws -> TypedLine<SetStockPolicy> {
         let (sku, location) = try target.level()
-        let range = 0...LedgerLimits.quantityMax
-        return try TypedLine(sku) { [safetyStock, backorderLimit, expectedVersion] in
-            SetStockPolicy(
+        return try TypedLine(sku) { [safetyStock, backorderLimit, expectedVersion] measures in
+            func steps(_ typed: TypedQuantity?, _ option: String) throws -> Quantity? {
+                try typed?.steps(of: sku, measures, in: 0...LedgerLimits.quantityMax, named: option)
+            }
+            return SetStockPolicy(
                 sku: sku,
                 location: location,
-                safetyStock: try safetyStock?.steps(
-                    of: sku,
-                    $0,
-                    in: range,
-                    named: "--safety-stock"
-                ),
-                backorderLimit: try backorderLimit?.steps(
-                    of: sku,
-                    $0,
-                    in: range,
-                    named: "--backorder-limit"
-                ),
+                safetyStock: try steps(safetyStock, "--safety-stock"),
+                backorderLimit: try steps(backorderLimit, "--backorder-limit"),
                 expectedVersion: expectedVersion
             )
         }

@@ -361,15 +361,14 @@ actor ImportJobService: ImportService {
         var json = order.json
         let progress = (text("progress", id) ?? "").split(separator: " ").compactMap { Int64($0) }
         if progress.count == 3 {
-            json =
-                json + [
-                    "bytes": .integer(progress[0]),
-                    "bytesTotal": .integer(progress[1]),
-                    "lines": .integer(progress[2]),
-                ]
+            json += [
+                "bytes": .integer(progress[0]),
+                "bytesTotal": .integer(progress[1]),
+                "lines": .integer(progress[2]),
+            ]
         }
         if running[id] == nil, let errors = text("errors", id), !errors.isEmpty {
-            json = json + ["message": .string(message(errors, of: order))]
+            json += ["message": .string(message(errors, of: order))]
         }
         var rendered = json.rendered
         // Splice in the child's report, which is already one line of JSON. Skip a failure object, which `message`

@@ -53,7 +53,6 @@ package struct StoreOptions: ParsableArguments {
     var node: [NodeList]
 
     @Option(
-        name: .customLong("rpc-address"),
         help: ArgumentHelp(
             """
             The address on which to serve tills by gRPC. For tills on other machines, use this machine's address in \
@@ -65,7 +64,6 @@ package struct StoreOptions: ParsableArguments {
     var rpcAddress = "127.0.0.1:7070"
 
     @Option(
-        name: .customLong("http-address"),
         help: ArgumentHelp(
             "The address on which to serve tills by HTTP, and the till page.",
             valueName: "host:port"
@@ -82,7 +80,6 @@ package struct StoreOptions: ParsableArguments {
     var policy: Policy = .block
 
     @Option(
-        name: .customLong("on-shortage"),
         help: ArgumentHelp(
             """
             When an item's allotment falls to LOW units, request enough to reach HIGH. These are minimums: for items \
@@ -121,19 +118,15 @@ package struct StoreOptions: ParsableArguments {
     @OptionGroup var token: TokenOptions
 
     @Flag(
-        name: .customLong("take-over"),
         help:
             "If this database is new, take over the store from another agent. The other agent is then fenced."
     )
     var takeOver = false
 
-    @Option(
-        name: .customLong("log-level"),
-        help: "trace, debug, info, notice, warning, error or critical."
-    )
+    @Option(help: "trace, debug, info, notice, warning, error or critical.")
     var logLevel = "notice"
 
-    @Option(name: .customLong("log-format"), help: "text or json.")
+    @Option(help: "text or json.")
     var logFormat = "text"
 
     /// Validates the flags and returns the agent's configuration.
@@ -159,9 +152,7 @@ package struct StoreOptions: ParsableArguments {
         }
         var settings = AgentSettings()
         settings.policy = policy == .block ? .block : .overdraw
-        settings.callTimeout = Milliseconds(
-            UInt64(callTimeout.duration / Duration.milliseconds(1))
-        )
+        settings.callTimeout = Milliseconds(UInt64(callTimeout.duration / Duration.milliseconds(1)))
         (settings.watermarks.lowMin, settings.watermarks.highMin) = try marks()
         let wire = try certificates.read()?.wire
         try AccessMode.check(

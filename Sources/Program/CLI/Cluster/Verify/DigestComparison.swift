@@ -17,11 +17,6 @@ package struct DigestComparison: Sendable {
 
     private static let positionsMax = 3
 
-    var areEqual: Bool {
-        guard let first = digests.first, let first else { return false }
-        return digests.allSatisfy { $0 == first }
-    }
-
     private var differ: Bool { Set(digests.compactMap { $0 }).count > 1 }
 
     /// Requests a digest at a new position from the node `first`, then from the other nodes at that same position.
