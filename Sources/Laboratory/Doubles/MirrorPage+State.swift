@@ -1,3 +1,4 @@
+package import AgentCore
 package import Ledger
 
 extension MirrorPage {
