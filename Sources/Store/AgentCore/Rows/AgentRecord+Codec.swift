@@ -79,12 +79,8 @@ extension AgentRecord {
                 PriceEdit(
                     request: try reader.identifier(),
                     sku: try reader.identifier(),
-                    price: try reader.ifAny { reader throws(AgentCodecError) in
-                        try reader.money()
-                    },
-                    base: try reader.ifAny { reader throws(AgentCodecError) in
-                        try reader.money()
-                    }
+                    price: try reader.hasValue() ? reader.money() : nil,
+                    base: try reader.hasValue() ? reader.money() : nil
                 )
             )
         case .location: self = .location(try reader.record())
@@ -109,7 +105,7 @@ extension AgentRecord {
                     returnID: try reader.identifier(),
                     goods: try reader.fact(),
                     hasReceipt: try reader.number() != 0,
-                    sale: try reader.ifAny { reader throws(AgentCodecError) in try reader.fact() }
+                    sale: try reader.hasValue() ? reader.fact() : nil
                 )
             )
         case .checkedReturn:
@@ -119,9 +115,7 @@ extension AgentRecord {
                     fact: try reader.fact(),
                     afterSequence: try reader.number(),
                     time: try reader.time(),
-                    till: try reader.ifAny { reader throws(AgentCodecError) in
-                        try AnsweredTill(from: &reader)
-                    },
+                    till: try reader.hasValue() ? AnsweredTill(from: &reader) : nil,
                     isRepeated: isRepeated
                 )
             )
@@ -176,7 +170,7 @@ extension AgentHead {
         guard reason == 0 || frozen != nil else {
             throw AgentCodecError(what: "an unknown reason for freezing the agent")
         }
-        cluster = try reader.ifAny { reader throws(AgentCodecError) in try reader.identifier() }
+        cluster = try reader.hasValue() ? reader.identifier() : nil
         isRestored = try reader.number() != 0
         sequence = try reader.number()
         hash = try reader.hash()
@@ -191,12 +185,10 @@ extension AgentHead {
                 Acknowledgement(sequence: try reader.number(), time: try reader.time())
             )
         }
-        mirror = try reader.ifAny { reader throws(AgentCodecError) in
-            Mirror(position: Position(try reader.number()), known: try reader.number())
+        if try reader.hasValue() {
+            mirror = Mirror(position: Position(try reader.number()), known: try reader.number())
         }
-        allotmentsUnknownThrough = try reader.ifAny { reader throws(AgentCodecError) in
-            try reader.number()
-        }
+        allotmentsUnknownThrough = try reader.hasValue() ? reader.number() : nil
         lastEdit = try reader.number()
         lastAnswer = try reader.number()
         guard firstRetained <= acknowledged + 1, acknowledged <= sequence else {

@@ -33,10 +33,8 @@ extension AnsweredTill {
     init(from reader: inout RecordReader) throws(AgentCodecError) {
         let request: RequestID = try reader.identifier()
         let digest = try reader.number()
-        let receipt = try reader.ifAny { reader throws(AgentCodecError) in
-            try TillReceipt(from: &reader)
-        }
-        if var receipt {
+        if try reader.hasValue() {
+            var receipt = try TillReceipt(from: &reader)
             try receipt.readEnd(from: &reader)
             self.init(request: request, digest: digest, answer: .done(receipt))
             return
@@ -68,7 +66,7 @@ extension TillReceipt {
         self.init(
             epoch: try reader.narrow(),
             sequence: try reader.number(),
-            sale: try reader.ifAny { reader throws(AgentCodecError) in try reader.identifier() },
+            sale: try reader.hasValue() ? reader.identifier() : nil,
             time: try reader.time(),
             lines: []
         )
@@ -81,9 +79,7 @@ extension TillReceipt {
                 Line(
                     sku: try reader.identifier(),
                     quantity: try reader.signed(),
-                    price: try reader.ifAny { reader throws(AgentCodecError) in
-                        try reader.money()
-                    },
+                    price: try reader.hasValue() ? reader.money() : nil,
                     overdrawn: try reader.signed(),
                     onHand: try reader.signed()
                 )
@@ -139,21 +135,15 @@ extension TillReceipt {
         var tag = DetailTag(rawValue: try reader.narrow())
         if tag == .totals {
             for index in lines.indices {
-                lines[index].total = try reader.ifAny { reader throws(AgentCodecError) in
-                    try reader.signed()
-                }
+                lines[index].total = try reader.hasValue() ? reader.signed() : nil
             }
             guard !reader.isAtEnd else { return }
             tag = DetailTag(rawValue: try reader.narrow())
         }
         switch tag {
         case .handOver:
-            detail = .handOver(
-                try reader.identifier(),
-                number: try reader.ifAny { reader throws(AgentCodecError) in
-                    try reader.identifier()
-                }
-            )
+            let id: ReservationID = try reader.identifier()
+            detail = .handOver(id, number: try reader.hasValue() ? reader.identifier() : nil)
         case .returned:
             guard let check = ReturnCheck(rawValue: try reader.narrow()) else {
                 throw AgentCodecError(what: "an unknown result of a return's check")

@@ -98,9 +98,7 @@ struct RecordReader {
         return try take(count)
     }
     mutating func text() throws(AgentCodecError) -> String {
-        let chunk = try chunk()
-        let text = String(decoding: chunk, as: UTF8.self)
-        guard Array(text.utf8) == chunk else {
+        guard let text = String(validating: try chunk(), as: UTF8.self) else {
             throw AgentCodecError(what: "text that is not valid UTF-8")
         }
         return text
@@ -134,12 +132,11 @@ struct RecordReader {
             throw AgentCodecError(what: "a bad record: \(error)")
         }
     }
-    mutating func ifAny<Value>(
-        _ body: (inout RecordReader) throws(AgentCodecError) -> Value
-    ) throws(AgentCodecError) -> Value? {
+    /// Reads the marker in front of an optional value, and returns whether the value follows.
+    mutating func hasValue() throws(AgentCodecError) -> Bool {
         switch try byte() {
-        case 0: return nil
-        case 1: return try body(&self)
+        case 0: return false
+        case 1: return true
         default: throw AgentCodecError(what: "an invalid marker for an optional value")
         }
     }
