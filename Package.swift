@@ -219,7 +219,7 @@ let node: [Target] = [
 
 /// The agent that runs in a shop, and its API for tills.
 let store: [Target] = [
-    module("AgentCore", in: "Sources/Store", imports: ["Barcodes", "Bytes", "Ledger"]),
+    module("AgentCore", in: "Sources/Store", imports: ["Barcodes", "Bytes", "Ledger", .deque]),
     module(
         "StoreAgent",
         in: "Sources/Store",

@@ -64,7 +64,7 @@ extension AgentCore {
         editCount = 0
         review = ReviewQueue()
         pending = PendingChanges(after: saved.mirror?.known ?? 0)
-        outbox.restart()
+        outbox = OutboxSizes()
         try load()
     }
 }

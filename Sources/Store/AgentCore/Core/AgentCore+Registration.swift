@@ -121,7 +121,7 @@ extension AgentCore {
     }
 
     mutating func reloadOutbox() throws(Rows.Failure) {
-        outbox.restart()
+        outbox = OutboxSizes()
         var next = head.acknowledged + 1
         while next <= head.sequence, let row = try staged.fact(next) {
             outbox.add(row.fact.bytes.count)

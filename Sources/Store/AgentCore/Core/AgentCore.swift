@@ -1,4 +1,5 @@
 import Bytes
+import DequeModule
 package import Ledger
 
 /// The logic of a store's agent, which sells while offline and delivers every fact to the ledger exactly once.
@@ -260,8 +261,7 @@ struct NumberedEdit: Sendable {
 
 /// The payload sizes of the unacknowledged facts, and their total.
 struct OutboxSizes: Sendable {
-    private var sizes: [Int] = []
-    private var droppedCount = 0
+    private var sizes: Deque<Int> = []
     private(set) var bytes: UInt64 = 0
 
     mutating func add(_ size: Int) {
@@ -271,14 +271,6 @@ struct OutboxSizes: Sendable {
 
     /// Removes the sizes of the oldest `count` facts, which have been acknowledged.
     mutating func drop(_ count: UInt64) {
-        let end = min(sizes.count, droppedCount + Int(clamping: count))
-        for size in sizes[droppedCount..<end] { bytes -= UInt64(size) }
-        droppedCount = end
-        guard droppedCount > 1_024, droppedCount * 2 > sizes.count else { return }
-        sizes.removeFirst(droppedCount)
-        droppedCount = 0
+        for _ in 0..<min(sizes.count, Int(clamping: count)) { bytes -= UInt64(sizes.removeFirst()) }
     }
-
-    /// Clears the sizes, so that they can be reloaded from the rows.
-    mutating func restart() { self = OutboxSizes() }
 }

@@ -1,3 +1,4 @@
+import DequeModule
 import Ledger
 
 /// The change that one fact makes to its store's stock, allotments and documents.
@@ -115,11 +116,9 @@ struct PendingChanges: Sendable {
         let sku: SKU
     }
 
-    private var effects: [FactEffect] = []
+    private var effects: Deque<FactEffect> = []
     /// The sequence of the oldest pending fact.
     private var first: UInt64
-    /// The number of elements at the front of `effects` that have already been dropped.
-    private var droppedCount = 0
     private var onHand: [SKU: Quantity] = [:]
     private var unavailable: [SKU: Quantity] = [:]
     private var givenBack: [SKU: Quantity] = [:]
@@ -164,17 +163,12 @@ struct PendingChanges: Sendable {
 
     /// Removes the facts up to `known`, which the mirror includes.
     mutating func drop(through known: UInt64) {
-        while droppedCount < effects.count, first <= known {
-            count(effects[droppedCount], -1)
-            if effects[droppedCount].delivery != nil { deliveries.removeFirst() }
-            droppedCount += 1
+        while first <= known, let effect = effects.popFirst() {
+            count(effect, -1)
+            if effect.delivery != nil { deliveries.removeFirst() }
             first += 1
         }
-        if droppedCount == effects.count { first = max(first, known + 1) }
-        // Compact the array once more than half of it has been dropped.
-        guard droppedCount > 1_024, droppedCount * 2 > effects.count else { return }
-        effects.removeFirst(droppedCount)
-        droppedCount = 0
+        if effects.isEmpty { first = max(first, known + 1) }
     }
 
     private mutating func count(_ effect: FactEffect, _ sign: Quantity) {
