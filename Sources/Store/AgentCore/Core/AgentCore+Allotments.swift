@@ -94,13 +94,8 @@ extension AgentCore {
                 ItemLine(sku: $0.sku, quantity: min($0.quantity, LedgerLimits.quantityMax))
             }
         )
-        let request = Request(
-            id: mintRequest(),
-            actor: Actor(unchecked: head.location.text),
-            command: .grantAllotment(command)
-        )
         counts.grants += 1
-        call(.grant(lines.map(\.sku)), .command(request))
+        call(.grant(lines.map(\.sku)), sending: .grantAllotment(command))
     }
 
     /// Requests the units that the waiting sales lack, plus a refill up to the high watermark.

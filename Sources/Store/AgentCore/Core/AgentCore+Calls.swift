@@ -8,6 +8,18 @@ extension AgentCore {
         effects.append(.call(ClusterCall(id: id, payload: payload)))
     }
 
+    /// Sends a command in the store's name, under a new request id unless one is given.
+    mutating func call(
+        _ purpose: ClusterLink.Purpose,
+        sending command: Command,
+        id: RequestID? = nil
+    ) {
+        let request = Request(id: id ?? mintRequest(), actor: actor, command: command)
+        call(purpose, .command(request))
+    }
+
+    var actor: Actor { Actor(unchecked: head.location.text) }
+
     /// Sends every call that is due.
     mutating func pump() throws(Rows.Failure) {
         try watch()
@@ -76,13 +88,13 @@ extension AgentCore {
         case (.register, .applied(let answer, credit: _)): try registered(answer)
         case (.submit(let after, let through, _), .applied(let answer, let credit)):
             link.credit = credit ?? link.credit
-            noteLogTime(answer)
+            note(logTime: answer.logTime)
             try submitted(answer, after: after, through: through)
         case (.grant(let skus), .applied(let answer, credit: _)):
-            noteLogTime(answer)
+            note(logTime: answer.logTime)
             try granted(answer.outcome, skus, call.id)
         case (.edit(let number), .applied(let answer, credit: _)):
-            noteLogTime(answer)
+            note(logTime: answer.logTime)
             try finish(edit: number, answer.outcome)
         case (.returnGoods(let request), _): try take(answer, forReturn: request)
         case (.resolve(let sequence), _): try take(answer, resolving: sequence)
@@ -93,11 +105,7 @@ extension AgentCore {
         }
     }
 
-    func laterOfLastSeen(_ time: LogTime) -> LogTime { max(head.lastSeenTime, time) }
-
-    private mutating func noteLogTime(_ answer: Answer) {
-        head.lastSeenTime = laterOfLastSeen(answer.logTime)
-    }
+    mutating func note(logTime: LogTime) { head.lastSeenTime = max(head.lastSeenTime, logTime) }
 
     /// Whether the outbox is empty, no submission is in flight, and no source may have further facts.
     var isIdle: Bool { head.outboxDepth == 0 && link.submissionCount == 0 && !awaitsSource }

@@ -62,13 +62,7 @@ extension AgentCore {
         } else if let refusal = try add(part: requested.request) {
             return try refuse(requested, refusal)
         }
-        let answer = TillAnswer.done(
-            TillReceipt(epoch: head.epoch, sequence: 0, sale: nil, time: clock.wall, lines: [])
-        )
-        try remember(
-            AnsweredTill(request: requested.request.id, digest: requested.digest, answer: answer)
-        )
-        for ticket in requested.tickets { effects.append(.answer(ticket: ticket, answer)) }
+        try acceptWithoutFact(requested, lines: [])
     }
 
     /// Adds a partial count to the open count.

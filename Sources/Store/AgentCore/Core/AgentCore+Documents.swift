@@ -149,7 +149,7 @@ extension AgentCore {
         }
     }
 
-    private func shortage(_ sku: SKU, _ requested: Quantity, of left: Quantity) -> Shortage {
+    func shortage(_ sku: SKU, _ requested: Quantity, of left: Quantity) -> Shortage {
         Shortage(sku: sku, location: head.location, requested: requested, available: max(0, left))
     }
 }

@@ -5,23 +5,10 @@ import Ledger
 /// Unlike facts, the ledger may refuse them, and they are sent only after all facts.
 extension AgentCore {
     /// Accepts a price edit, which takes effect at this store immediately.
-    mutating func edit(
-        _ offer: SetOffer,
-        _ request: TillRequest,
-        _ digest: UInt64,
-        _ ticket: UInt64
-    ) throws(Rows.Failure) {
-        let fault = try fault(offer)
-        let sale = WaitingSale(
-            request: request,
-            digest: digest,
-            tickets: [ticket],
-            deadline: clock.steady
-        )
-        if let fault { return try refuse(sale, fault) }
+    mutating func edit(_ offer: SetOffer, for sale: WaitingSale) throws(Rows.Failure) {
+        if let fault = try fault(offer) { return try refuse(sale, fault) }
         guard editCount < settings.editsMax else {
-            effects.append(.answer(ticket: ticket, .unavailable(.tooManyEdits)))
-            return
+            return answer(sale.tickets, .unavailable(.tooManyEdits))
         }
         let number = head.lastEdit + 1
         let edit = PriceEdit(
@@ -41,17 +28,7 @@ extension AgentCore {
             overdrawn: 0,
             onHand: try ownOnHand(offer.sku)
         )
-        let receipt = TillReceipt(
-            epoch: head.epoch,
-            sequence: 0,
-            sale: nil,
-            time: clock.wall,
-            lines: [line]
-        )
-        try remember(
-            AnsweredTill(request: request.id, digest: digest, answer: .done(receipt))
-        )
-        effects.append(.answer(ticket: ticket, .done(receipt)))
+        try acceptWithoutFact(sale, lines: [line])
     }
 
     private mutating func fault(_ offer: SetOffer) throws(Rows.Failure) -> Refusal? {
@@ -65,12 +42,12 @@ extension AgentCore {
                 "must contain only the price, without an expected version or a base price"
             )
         }
-        let ledgerRequest = Request(
+        let check = Request(
             id: RequestID(unchecked: "check"),
-            actor: Actor(unchecked: head.location.text),
+            actor: actor,
             command: .setOffer(offer)
         )
-        if let fault = ledgerRequest.validate().first { return .malformed(fault) }
+        if let fault = check.validate().first { return .malformed(fault) }
         guard try item(offer.sku) != nil else { return .itemNotFound(offer.sku) }
         return nil
     }
@@ -83,12 +60,7 @@ extension AgentCore {
         guard let next = try staged.records(.edit, after: nil, limit: 1).first,
             case .edit(let edit) = next.record, let number = UInt64(next.name)
         else { return }
-        let request = Request(
-            id: edit.request,
-            actor: Actor(unchecked: head.location.text),
-            command: edit.command(at: head.location)
-        )
-        call(.edit(number), .command(request))
+        call(.edit(number), sending: edit.command(at: head.location), id: edit.request)
     }
 
     /// Removes a pending price edit after the ledger has accepted or refused it, so that the ledger's price applies.

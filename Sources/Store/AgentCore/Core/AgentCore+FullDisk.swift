@@ -13,10 +13,7 @@ extension AgentCore {
         _ before: TurnStart,
         _ inputs: [AgentInput]
     ) throws(Rows.Failure) {
-        fullDisk = FullDisk(
-            directory: directory,
-            nextRetry: clock.steady + settings.fullDiskRetryInterval
-        )
+        scheduleRetry(ofFull: directory)
         try restart()
         counts = before.counts
         effects.removeAll(keepingCapacity: true)
@@ -37,11 +34,13 @@ extension AgentCore {
             fullDisk = nil
         } catch {
             guard let directory = staged.rows.fullDisk(behind: error) else { throw error }
-            fullDisk = FullDisk(
-                directory: directory,
-                nextRetry: clock.steady + settings.fullDiskRetryInterval
-            )
+            scheduleRetry(ofFull: directory)
         }
+    }
+
+    private mutating func scheduleRetry(ofFull directory: String) {
+        let nextRetry = clock.steady + settings.fullDiskRetryInterval
+        fullDisk = FullDisk(directory: directory, nextRetry: nextRetry)
     }
 
     private mutating func restart() throws(Rows.Failure) {

@@ -49,12 +49,17 @@ extension AgentCore {
 
     /// Returns a mirrored transfer, including the shipments and arrivals here that the mirror doesn't show yet.
     package mutating func movedTransfer(_ id: TransferID) throws(Rows.Failure) -> Transfer? {
-        guard var found = try transfer(id) else { return nil }
-        for (index, line) in found.lines.enumerated() {
-            found.lines[index].shipped += pending.moved(.shipped(id), line.sku)
-            found.lines[index].received += pending.moved(.arrived(id), line.sku)
+        guard let found = try transfer(id) else { return nil }
+        return withPendingMovements(found)
+    }
+
+    func withPendingMovements(_ mirrored: Transfer) -> Transfer {
+        var transfer = mirrored
+        for (index, line) in mirrored.lines.enumerated() {
+            transfer.lines[index].shipped += pending.moved(.shipped(mirrored.id), line.sku)
+            transfer.lines[index].received += pending.moved(.arrived(mirrored.id), line.sku)
         }
-        return found
+        return transfer
     }
 
     /// Returns the store's offer for an item, including the latest local price edit, or nil if there is no offer.

@@ -163,7 +163,7 @@ extension AgentCore {
 
     private mutating func apply(_ row: FeedRow) throws(Rows.Failure) {
         let isNext = session != nil
-        head.lastSeenTime = laterOfLastSeen(row.logTime)
+        note(logTime: row.logTime)
         if let mark = row.fact, mark.epoch >= head.firstEpoch {
             if mark.epoch > head.epoch {
                 disagrees = true

@@ -30,19 +30,15 @@ extension AgentCore {
         default:
             return .refuse(
                 .malformed(
-                    FieldViolation(
-                        field: "command",
-                        description:
-                            "must move or count goods at this store, or set one of its prices"
-                    )
+                    "command",
+                    "must move or count goods at this store, or set one of its prices"
                 )
             )
         }
     }
 
     private func fault(of command: Command, _ id: RequestID) -> FieldViolation? {
-        let request = Request(id: id, actor: Actor(unchecked: head.location.text), command: command)
-        return request.validate().first ?? misplaced(command)
+        Request(id: id, actor: actor, command: command).validate().first ?? misplaced(command)
     }
 
     private mutating func plan(
@@ -123,14 +119,7 @@ extension AgentCore {
                 FactPlan.Line(sku: sku, quantity: quantity, allotmentUsed: allotmentUsed)
             )
             if allotmentUsed < quantity {
-                plan.shortages.append(
-                    Shortage(
-                        sku: sku,
-                        location: head.location,
-                        requested: quantity,
-                        available: open
-                    )
-                )
+                plan.shortages.append(shortage(sku, quantity, of: open))
             }
             if let ledgerRequest = request.prices.first(where: { $0.sku == sku })?.price {
                 prices.append(ledgerRequest)
@@ -269,14 +258,7 @@ extension AgentCore {
     ) throws(Rows.Failure) -> Refusal? {
         let there = try ownUnavailable(sku)
         guard there < quantity else { return nil }
-        return .exceedsUnavailable([
-            Shortage(
-                sku: sku,
-                location: head.location,
-                requested: quantity,
-                available: max(0, there)
-            )
-        ])
+        return .exceedsUnavailable([shortage(sku, quantity, of: there)])
     }
 
     /// Returns the allotment gained from incoming units, as a negative use.

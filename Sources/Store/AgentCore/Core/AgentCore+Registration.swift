@@ -8,12 +8,7 @@ extension AgentCore {
             instance: head.instance,
             takeover: takesOver && head.epoch == 0
         )
-        let request = Request(
-            id: mintRequest(),
-            actor: Actor(unchecked: head.location.text),
-            command: .registerStore(command)
-        )
-        call(.register, .command(request))
+        call(.register, sending: .registerStore(command))
     }
 
     mutating func registered(_ answer: Answer) throws(Rows.Failure) {
@@ -21,7 +16,7 @@ extension AgentCore {
         if case .refused(let refusal) = answer.outcome { registrationRefusal = refusal }
         switch answer.outcome {
         case .store(let agent) where agent.instance == head.instance:
-            head.lastSeenTime = laterOfLastSeen(answer.logTime)
+            note(logTime: answer.logTime)
             try agree(with: agent, at: answer.position)
         case .refused(.storeTaken) where head.epoch > 0: try freeze(.taken)
         case .refused(.storeFrozen): try freeze(.storeFrozen)

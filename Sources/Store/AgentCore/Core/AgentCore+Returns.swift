@@ -123,13 +123,9 @@ extension AgentCore {
                 goods.returnID = goods.returnID ?? open.returnID
                 goods.refund = open.payment
                 // Every attempt has one request id, so a delayed one can't be booked after a later one was refused.
-                let request = Request(
-                    id: RequestID(unchecked: open.returnID.text),
-                    actor: Actor(unchecked: head.location.text),
-                    command: .returnGoods(goods)
-                )
+                let id = RequestID(unchecked: open.returnID.text)
                 returns.all[index].unanswered += 1
-                call(.returnGoods(open.request), .command(request))
+                call(.returnGoods(open.request), sending: .returnGoods(goods), id: id)
             case .booked: break
             }
         }
@@ -144,7 +140,7 @@ extension AgentCore {
         case .ambiguous(let violation):
             try drop(returns.all.remove(at: index), .refused(.malformed(violation)))
         case .applied(let answer, credit: _):
-            head.lastSeenTime = laterOfLastSeen(answer.logTime)
+            note(logTime: answer.logTime)
             returns.all[index].unanswered -= 1
             try decide(index, by: answer)
         case .declined:

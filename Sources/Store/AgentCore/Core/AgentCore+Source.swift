@@ -162,14 +162,7 @@ extension AgentCore {
 
     /// Returns the confirmed orders that have goods at this store, including hand-overs that the mirror lacks.
     package mutating func openOrders() throws(Rows.Failure) -> [Reservation] {
-        var orders: [Reservation] = []
-        var name: String?
-        while true {
-            let page = try pickUps(after: name, limit: 500)
-            guard let last = page.last else { return orders }
-            orders += page.filter { $0.state == .confirmed }
-            name = last.id.text
-        }
+        try pickUps(limit: .max).filter { $0.state == .confirmed }
     }
 }
 

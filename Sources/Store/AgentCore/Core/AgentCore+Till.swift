@@ -9,25 +9,19 @@ extension AgentCore {
     ) throws(Rows.Failure) {
         let digest = request.digest
         if let known = try remembered(request.id) {
-            let isSame = known.digest == digest
-            let answer =
-                isSame ? known.answer : .refused(.idempotencyKeyReused(request.id))
-            effects.append(.answer(ticket: ticket, answer))
-            return
+            guard known.digest == digest else { return refuseReusedID(of: request, ticket) }
+            return answer([ticket], known.answer)
         }
         if let index = waiting.firstIndex(where: { $0.request.id == request.id }) {
             guard waiting[index].digest == digest else {
-                let refusal = Refusal.idempotencyKeyReused(request.id)
-                effects.append(.answer(ticket: ticket, .refused(refusal)))
-                return
+                return refuseReusedID(of: request, ticket)
             }
-            waiting[index].tickets.append(ticket)
-            return
+            return waiting[index].tickets.append(ticket)
         }
         let call = TillCall(ticket: ticket, request: request)
         if let index = returns.index(of: request.id) {
             guard returns.all[index].digest == digest else {
-                return answer([ticket], .refused(.idempotencyKeyReused(request.id)))
+                return refuseReusedID(of: request, ticket)
             }
             guard fullDisk == nil else { return answer([ticket], .unavailable(.returnUndecided)) }
             return returns.all[index].callers.append(call)
@@ -39,20 +33,22 @@ extension AgentCore {
             }
             return returns.enqueue(call)
         }
-        if case .setOffer(let offer) = request.command {
-            return try edit(offer, request, digest, ticket)
-        }
         let sale = WaitingSale(
             request: request,
             digest: digest,
             tickets: [ticket],
             deadline: clock.steady + settings.grantWait
         )
+        if case .setOffer(let offer) = request.command { return try edit(offer, for: sale) }
         try attempt(sale, link.isCutOff ? .cutOff : .first)
     }
 
     mutating func answer(_ tickets: [UInt64], _ answer: TillAnswer) {
         for ticket in tickets { effects.append(.answer(ticket: ticket, answer)) }
+    }
+
+    private mutating func refuseReusedID(of request: TillRequest, _ ticket: UInt64) {
+        answer([ticket], .refused(.idempotencyKeyReused(request.id)))
     }
 
     /// Returns whether a request that may have waited can still be accepted, and answers it if not.
@@ -127,6 +123,18 @@ extension AgentCore {
     private mutating func accept(_ plan: FactPlan, for sale: WaitingSale) throws(Rows.Failure) {
         guard plan.returned == nil else { return try openReturn(plan, for: sale) }
         try recordFact(plan, for: sale)
+    }
+
+    /// Accepts a request that creates no fact, and stores its receipt for retries.
+    mutating func acceptWithoutFact(
+        _ sale: WaitingSale,
+        lines: [TillReceipt.Line]
+    ) throws(Rows.Failure) {
+        let done = TillAnswer.done(
+            TillReceipt(epoch: head.epoch, sequence: 0, time: clock.wall, lines: lines)
+        )
+        try remember(AnsweredTill(request: sale.request.id, digest: sale.digest, answer: done))
+        answer(sale.tickets, done)
     }
 
     /// Refuses a request, and stores the refusal for retries unless the till must first correct the request.

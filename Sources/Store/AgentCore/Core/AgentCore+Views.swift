@@ -44,12 +44,8 @@ extension AgentCore {
         try flush()
         let entries = try staged.records(.transfer, after: name, limit: limit)
         return entries.compactMap { entry in
-            guard case .transfer(var found) = entry.record else { return nil }
-            for (index, line) in found.lines.enumerated() {
-                found.lines[index].shipped += pending.moved(.shipped(found.id), line.sku)
-                found.lines[index].received += pending.moved(.arrived(found.id), line.sku)
-            }
-            return found
+            guard case .transfer(let found) = entry.record else { return nil }
+            return withPendingMovements(found)
         }
     }
 

@@ -218,18 +218,12 @@ package struct AgentCore<Rows: AgentRows, Codec: FactCodec> {
         try loadUnresolved()
         try loadMeasures()
         if try staged.record(.completeMirror) == nil { needsResync = true }
-        var name: String?
-        while true {
-            let entries = try staged.records(.edit, after: name, limit: 1_000)
-            for entry in entries {
-                guard case .edit(let edit) = entry.record, let number = UInt64(entry.name) else {
-                    continue
-                }
-                edits[edit.sku] = NumberedEdit(number: number, edit: edit)
-                editCount += 1
+        for entry in try staged.records(.edit, after: nil, limit: .max) {
+            guard case .edit(let edit) = entry.record, let number = UInt64(entry.name) else {
+                continue
             }
-            guard let last = entries.last else { break }
-            name = last.name
+            edits[edit.sku] = NumberedEdit(number: number, edit: edit)
+            editCount += 1
         }
     }
 
