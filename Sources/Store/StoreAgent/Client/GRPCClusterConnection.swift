@@ -155,14 +155,7 @@ package final class GRPCClusterConnection: ClusterConnection {
             epoch: submission.epoch,
             firstSequence: submission.firstSequence,
             previousHash: submission.previousHash,
-            facts: submission.facts.map { row in
-                WrittenFact(
-                    claimedTime: row.claimedTime,
-                    kind: row.fact.kind,
-                    version: row.fact.version,
-                    payload: row.fact.bytes
-                )
-            },
+            facts: submission.facts.map(\.written),
             completeThrough: submission.completeThrough
         )
         let taken = try await client.submitFacts(
@@ -214,13 +207,7 @@ package final class GRPCClusterConnection: ClusterConnection {
     ) async throws(EstoqueError) -> MirrorPage {
         switch table {
         case .items:
-            let found = try await client.searchItems(
-                includeArchived: true,
-                pageSize: page.size,
-                pageToken: page.token,
-                minPosition: page.minPosition,
-                timeout: page.timeout
-            )
+            let found = try await client.searchItems(includeArchived: true, page: page)
             return Self.page(found) { .items($0) }
         case .offers: return Self.page(try await client.offers(at: location, page)) { .offers($0) }
         case .levels: return Self.page(try await client.levels(at: location, page)) { .levels($0) }
@@ -315,5 +302,17 @@ package final class GRPCClusterConnection: ClusterConnection {
             return current
         }
         await old.close()
+    }
+}
+
+extension OutboxRow {
+    /// The fact as the client sends it.
+    var written: WrittenFact {
+        WrittenFact(
+            claimedTime: claimedTime,
+            kind: fact.kind,
+            version: fact.version,
+            payload: fact.bytes
+        )
     }
 }

@@ -55,7 +55,7 @@ package struct AgentDirectory: Sendable {
         return try LockedAgentDirectory(self, files)
     }
 
-    private func exists(_ path: String) throws(DatabaseError) -> Bool {
+    func exists(_ path: String) throws(DatabaseError) -> Bool {
         try translated { () throws(FileSystemError) in try files.exists(path) }
     }
 }

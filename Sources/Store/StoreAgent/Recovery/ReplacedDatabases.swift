@@ -15,10 +15,7 @@ extension AgentDirectory {
     }
 
     private func deleteOrders(of location: LocationID) throws(DatabaseError) {
-        let files = PosixFileSystem()
-        guard try translated({ () throws(FileSystemError) in try files.exists(database) }) else {
-            return
-        }
+        guard try exists(database) else { return }
         let held = try takeExisting()
         defer { held.release() }
         var writes = AgentWrites()

@@ -40,29 +40,19 @@ package struct Salvage: Sendable {
             guard let first = facts.first, let last = facts.last, first.previous == previous else {
                 throw DatabaseError(.corrupt, "the hash chain is broken after fact \(sequence)")
             }
-            _ = try await client.submitFacts(submission(facts, first))
+            let submission = FactSubmission(
+                location: location,
+                epoch: first.epoch,
+                firstSequence: first.sequence,
+                previousHash: first.previous,
+                facts: facts.map(\.written),
+                isSalvage: true
+            )
+            _ = try await client.submitFacts(submission)
             report.submittedCount += UInt64(facts.count)
             sequence = last.sequence
             previous = last.hash
         }
         return report
-    }
-
-    private func submission(_ facts: [OutboxRow], _ first: OutboxRow) -> FactSubmission {
-        FactSubmission(
-            location: location,
-            epoch: first.epoch,
-            firstSequence: first.sequence,
-            previousHash: first.previous,
-            facts: facts.map { row in
-                WrittenFact(
-                    claimedTime: row.claimedTime,
-                    kind: row.fact.kind,
-                    version: row.fact.version,
-                    payload: row.fact.bytes
-                )
-            },
-            isSalvage: true
-        )
     }
 }

@@ -243,14 +243,3 @@ private final class PendingTillReplies: Sendable {
         for waiter in waiting.values { waiter(.failure(AgentStopped())) }
     }
 }
-
-extension AgentClock {
-    /// Reads this machine's clocks.
-    static func read() -> AgentClock {
-        let (wall, steady) = MachineClock.read()
-        return AgentClock(
-            wall: LogTime(microseconds: wall),
-            steady: Milliseconds(steady)
-        )
-    }
-}
