@@ -14,7 +14,6 @@ package struct ShownStockRows: RowMapping {
         TableColumn.unit,
     ]
 
-    package let columnCount: Int
     private let format: FieldFormat
     private let sku: Int
     private let location: Int
@@ -22,7 +21,6 @@ package struct ShownStockRows: RowMapping {
     private let unit: Int?
 
     package init(_ header: TableHeader, _ format: FieldFormat) throws(FileError) {
-        columnCount = header.count
         self.format = format
         sku = header.required("sku")
         location = header.required("location")

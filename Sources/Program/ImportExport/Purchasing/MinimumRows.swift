@@ -31,7 +31,6 @@ package struct MinimumRows: RowMapping {
         cells = PurchasingCells(header, format)
     }
 
-    package var columnCount: Int { cells.header.count }
     package var subject: [Int] { cells.indexes("sku", "location") }
     package var numbers: [NumberField] { cells.numbers("minimum", "maximum") }
 

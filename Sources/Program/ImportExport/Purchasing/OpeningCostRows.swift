@@ -27,7 +27,6 @@ package struct OpeningCostRows: RowMapping {
         cells = PurchasingCells(header, format)
     }
 
-    package var columnCount: Int { cells.header.count }
     package var subject: [Int] { cells.indexes("sku", "location") }
     package var numbers: [NumberField] { cells.amounts("unit_cost") }
 

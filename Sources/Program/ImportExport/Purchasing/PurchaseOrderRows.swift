@@ -66,7 +66,6 @@ package struct PurchaseOrderRows: RowMapping {
         cells = PurchasingCells(header, format)
     }
 
-    package var columnCount: Int { cells.header.count }
     package var numbers: [NumberField] {
         cells.numbers("quantity", "received", "open") + cells.amounts("cost", "unit_cost")
     }

@@ -49,7 +49,6 @@ package struct SupplierItemRows: RowMapping {
         cells = PurchasingCells(header, format)
     }
 
-    package var columnCount: Int { cells.header.count }
     package var subject: [Int] { cells.indexes("sku", "supplier", "code") }
     package var numbers: [NumberField] {
         cells.numbers("pack_size") + cells.amounts("pack_cost", "unit_cost")

@@ -48,7 +48,6 @@ package struct SupplierRows: RowMapping {
         }
     }
 
-    package var columnCount: Int { cells.header.count }
     package var subject: [Int] { cells.indexes("supplier") }
     package var numbers: [NumberField] { cells.numbers("lead_days", "tolerance") }
 

@@ -97,13 +97,6 @@ package struct FileAnalysis<Rows: RowMapping>: Sendable {
         try shape.lines(of: input)
     }
 
-    /// Returns a new reader for the file, with the detected separator.
-    ///
-    /// It starts at the file's first row.
-    func reader(of input: some TableInput) throws(ByteSourceError) -> any TableReader {
-        try input.reader(separator: found.separator)
-    }
-
     /// The column names of the lines, which are the file's own unless it has a layout.
     package var columnTexts: [String] { found.header.texts }
 
@@ -112,9 +105,6 @@ package struct FileAnalysis<Rows: RowMapping>: Sendable {
         format.ledgerCurrency = settings.currency
     }
 
-    /// The line number of the header row.
-    var headerLine: Int { found.line }
-
     func rows(_ locationNames: LocationNames, _ measures: Measures) throws(FileError) -> Rows {
         var format = format
         format.measures = measures
@@ -122,8 +112,9 @@ package struct FileAnalysis<Rows: RowMapping>: Sendable {
         return try Rows(found.header, format)
     }
 
-    /// Refuses a row that has an unusable cell in a column that is read.
+    /// Refuses a row that is malformed, or has an unusable cell in a column that is read.
     func checkCells(of row: TableRow) throws(Rejection) {
+        try row.check(columnCount: shape.found.header.count)
         for index in readColumns {
             guard let problem = row.cellProblem(index) else { continue }
             throw Rejection(

@@ -119,7 +119,6 @@ package final class FileEntries<Rows: RowMapping>: EntrySource {
 
     private func content(of row: TableRow) -> ImportEntry.Content {
         do throws(Rejection) {
-            try rows.check(row)
             try analysis.checkCells(of: row)
             guard !rows.skips(row) else { return .settled(.skipped) }
             let command = try rows.checkedCommand(of: row)

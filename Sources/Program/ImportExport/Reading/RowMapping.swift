@@ -15,7 +15,7 @@ package protocol RowMapping: Sendable {
 
     init(_ header: TableHeader, _ format: FieldFormat) throws(FileError)
 
-    /// Returns the command for a row, which must have passed `check` and must not be skipped.
+    /// Returns the command for a row, which must be well formed and must not be skipped.
     ///
     /// A catalogue command lists in `fields` what the row sets. Its other values are filled in from the ledger later.
     func command(of row: TableRow) throws(Rejection) -> Command
@@ -29,8 +29,6 @@ package protocol RowMapping: Sendable {
     /// Merges the next row's command into the previous row's if they belong together, and returns whether it did.
     func join(_ next: Command, to command: inout Command) -> Bool
 
-    /// The number of columns in the file's header.
-    var columnCount: Int { get }
     /// The indexes of the columns that together must be unique in the file, such as the SKU.
     ///
     /// Empty if rows may repeat.
@@ -66,8 +64,6 @@ extension RowMapping {
         }
         return command
     }
-
-    func check(_ row: TableRow) throws(Rejection) { try row.check(columnCount: columnCount) }
 }
 
 extension TableRow {

@@ -93,13 +93,11 @@ package struct CatalogueRows<Thing: Importable>: RowMapping {
         }
     }
 
-    package let columnCount: Int
     private let format: FieldFormat
     private let identity: Int
     private let cells: FieldColumns<Thing>
 
     package init(_ header: TableHeader, _ format: FieldFormat) throws(FileError) {
-        columnCount = header.count
         self.format = format
         identity = header.required(Thing.identityNames.column)
         cells = FieldColumns(header, format, clearsEmpty: format.clearsEmpty)

@@ -15,14 +15,12 @@ package struct OfferRows: RowMapping {
         }
     package static let prefix = FieldColumns<Offer>.prefix
 
-    package let columnCount: Int
     private let format: FieldFormat
     private let sku: Int
     private let location: Int
     private let cells: FieldColumns<Offer>
 
     package init(_ header: TableHeader, _ format: FieldFormat) throws(FileError) {
-        columnCount = header.count
         self.format = format
         sku = header.required("sku")
         location = header.required("location")

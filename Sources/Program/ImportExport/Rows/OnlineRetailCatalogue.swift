@@ -32,13 +32,12 @@ package struct OnlineRetailCatalogue: Sendable {
         _ analysis: FileAnalysis<OnlineRetailRows>
     ) throws -> OnlineRetailCatalogue {
         var catalogue = OnlineRetailCatalogue()
-        var reader = try analysis.reader(of: input)
+        var reader = try analysis.lines(of: input)
         let rows = try analysis.rows(LocationNames(), Measures())
         var row = TableRow()
         while try reader.next(&row) {
-            guard row.line > analysis.headerLine, !row.isBlank else { continue }
             // Skip invalid lines here; they are reported later, when the lines are imported.
-            guard (try? rows.check(row)) != nil, (try? analysis.checkCells(of: row)) != nil,
+            guard (try? analysis.checkCells(of: row)) != nil,
                 let line = try? rows.line(of: row)
             else { continue }
             try catalogue.add(line)

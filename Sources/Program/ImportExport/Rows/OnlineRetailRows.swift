@@ -36,7 +36,7 @@ package struct OnlineRetailRows: RowMapping {
     private static let cancellation = Reference(unchecked: "cancellation")
     private static let correction = Reference(unchecked: "correction")
 
-    package let columnCount: Int
+    private let columnCount: Int
     private let invoice: Int
     private let stockCode: Int
     private let description: Int
@@ -71,7 +71,7 @@ package struct OnlineRetailRows: RowMapping {
         )
     }
 
-    /// Parses a row, which must have passed `check`.
+    /// Parses a row, which must be well formed.
     package func line(of record: TableRow) throws(Rejection) -> Line {
         let country = record.trimmed(country)
         guard let location = Self.location(of: country) else {
@@ -133,7 +133,7 @@ extension OnlineRetailRows {
     }
 
     package func checkedLine(of row: TableRow) throws(Rejection) -> Line {
-        try check(row)
+        try row.check(columnCount: columnCount)
         return try line(of: row)
     }
 

@@ -23,7 +23,6 @@ package struct ReservationRows: RowMapping {
     ]
     private static let ttlDefault = LedgerLimits.ttlMax
 
-    package let columnCount: Int
     private let format: FieldFormat
     private let reservation: Int
     private let owner: Int
@@ -38,7 +37,6 @@ package struct ReservationRows: RowMapping {
     private let now = LogTime.now
 
     package init(_ header: TableHeader, _ format: FieldFormat) {
-        columnCount = header.count
         self.format = format
         reservation = header.required("reservation")
         owner = header.required("owner")

@@ -70,7 +70,6 @@ package struct StockRows: RowMapping {
         "backorder_limit", "available",
     ]
 
-    package let columnCount: Int
     let meaning: Meaning
     private let format: FieldFormat
     private let sku: Int
@@ -85,7 +84,6 @@ package struct StockRows: RowMapping {
     private let costs: ReceiptCosts?
 
     package init(_ header: TableHeader, _ format: FieldFormat) throws(FileError) {
-        columnCount = header.count
         self.format = format
         let present = Meaning.allCases.compactMap { meaning in
             header.index(of: meaning.rawValue).map { (meaning, $0) }
