@@ -230,7 +230,7 @@ final class FakeCluster: BatchSender, LedgerReader {
     }
 
     func level(
-        _ name: LevelName,
+        _ name: LevelIdentifiers,
         from position: Position
     ) async throws(EstoqueError) -> StockLevel? {
         await read { state in

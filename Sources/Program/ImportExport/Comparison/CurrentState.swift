@@ -7,9 +7,9 @@ package struct CurrentState: Sendable {
     /// The SKUs that were looked up, whether or not the items exist.
     private(set) var skus: Set<SKU> = []
     private(set) var items: [SKU: Item] = [:]
-    private(set) var levels: [LevelName: StockLevel] = [:]
+    private(set) var levels: [LevelIdentifiers: StockLevel] = [:]
     private var locations: [LocationID: Location] = [:]
-    private(set) var offers: [LevelName: Offer] = [:]
+    private(set) var offers: [LevelIdentifiers: Offer] = [:]
     private var reservations: [ReservationID: Reservation] = [:]
     /// The measures in which messages state quantities.
     let measures: Measures
@@ -28,28 +28,26 @@ package struct CurrentState: Sendable {
         callSize: Int = ImportLimits.initialCallSize
     ) async throws {
         self.measures = measures
-        var counted: Set<LevelName> = []
+        var counted: Set<LevelIdentifiers> = []
         var locationIDs: Set<LocationID> = []
-        var keys: Set<LevelName> = []
+        var keys: Set<LevelIdentifiers> = []
         var holds: Set<ReservationID> = []
         for command in incomplete {
             if case .setOffer(let offer) = command { skus.insert(offer.sku) }
             guard case .adjust(let adjust) = command else { continue }
-            for line in adjust.lines {
-                counted.insert(LevelName(sku: line.sku, location: line.location))
-            }
+            counted.formUnion(adjust.lines.map(\.level))
         }
         for command in commands {
             switch command {
             case .upsertItem(let item): skus.insert(item.sku)
             case .upsertLocation(let location): locationIDs.insert(location.id)
             case .setOffer(let offer):
-                keys.insert(LevelName(sku: offer.sku, location: offer.location))
+                keys.insert(LevelIdentifiers(offer.sku, at: offer.location))
             case .reserve(let reserve): holds.insert(reserve.reservation)
             case .count(let count):
                 // Only a count below its book value can make the stock negative.
                 for line in count.lines where line.counted < line.book {
-                    counted.insert(LevelName(sku: line.sku, location: line.location))
+                    counted.insert(LevelIdentifiers(line.sku, at: line.location))
                 }
             default: continue
             }
@@ -80,7 +78,7 @@ package struct CurrentState: Sendable {
             edit?.defaultTimeZone = TimeZones.local
             return edit?.command
         case .setOffer(let offer):
-            let key = LevelName(sku: offer.sku, location: offer.location)
+            let key = LevelIdentifiers(offer.sku, at: offer.location)
             return offer.completed(over: offers[key]).map(Command.setOffer)
         case .count(let count):
             for line in count.lines { try check(line) }
@@ -97,7 +95,7 @@ package struct CurrentState: Sendable {
 
     /// Refuses a count that would make the stock negative, because its book value can't have been right.
     private func check(_ line: CountLine) throws(Rejection) {
-        let name = LevelName(sku: line.sku, location: line.location)
+        let name = LevelIdentifiers(line.sku, at: line.location)
         guard line.counted < line.book, let level = levels[name] else { return }
         // If the level's version has changed, leave it to the ledger to refuse the line.
         guard line.bookVersion == nil || line.bookVersion == level.version,
@@ -118,13 +116,10 @@ package struct CurrentState: Sendable {
 extension Reserve {
     /// Returns whether an existing reservation has the same owner and the same quantities as this command.
     fileprivate func isSame(as present: Reservation) -> Bool {
-        var units: [PastLine: Quantity] = [:]
-        func key(_ sku: SKU, _ location: LocationID) -> PastLine {
-            PastLine(kind: "RESERVE", sku: sku, location: location, change: 0)
-        }
-        for line in lines { units[key(line.sku, line.location), default: 0] += line.quantity }
+        var units: [LevelIdentifiers: Quantity] = [:]
+        for line in lines { units[line.level, default: 0] += line.quantity }
         for line in present.lines {
-            units[key(line.sku, line.location), default: 0] -= line.requested
+            units[LevelIdentifiers(line.sku, at: line.location), default: 0] -= line.requested
         }
         return owner == present.owner && units.values.allSatisfy { $0 == 0 }
     }

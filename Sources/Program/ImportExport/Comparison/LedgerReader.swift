@@ -1,5 +1,5 @@
 package import Ledger
-import LedgerAPI
+package import LedgerAPI
 package import LedgerClient
 
 /// The reads that an import needs from the cluster before it changes anything.
@@ -13,7 +13,10 @@ package protocol LedgerReader: Sendable {
     /// Their stock is left out, because a chain has far more levels than items.
     func items(_ skus: [SKU], from position: Position) async throws(EstoqueError) -> [Item]
     /// Returns the stock level, or nil if the item or the location doesn't exist.
-    func level(_ name: LevelName, from position: Position) async throws(EstoqueError) -> StockLevel?
+    func level(
+        _ name: LevelIdentifiers,
+        from position: Position
+    ) async throws(EstoqueError) -> StockLevel?
     /// Returns the offer for an item at a location, or nil if there is none.
     func offer(
         _ sku: SKU,
@@ -47,12 +50,6 @@ package protocol LedgerReader: Sendable {
     func refusal(of command: Command) async throws(EstoqueError) -> Refusal?
     /// Returns why the importing user's role doesn't permit a command, or nil if it does.
     func denial(of command: Command) async throws(EstoqueError) -> Rejection?
-}
-
-/// Identifies a stock level by its SKU and location id.
-package struct LevelName: Hashable, Sendable {
-    var sku: SKU
-    var location: LocationID
 }
 
 /// The sequence number and time of a journal row.
@@ -98,4 +95,8 @@ extension LedgerReader {
             return found
         }
     }
+}
+
+extension StockLine {
+    var level: LevelIdentifiers { LevelIdentifiers(sku, at: location) }
 }

@@ -1,5 +1,6 @@
 import CLIOutput
 import Ledger
+import LedgerAPI
 import Tabular
 
 /// The parts of a line that only the ledger's current rows can settle.
@@ -43,14 +44,14 @@ extension CurrentState {
             }
             return try remaining(of: edit.command)
         case .setOffer(var edit):
-            let own = offers[LevelName(sku: edit.sku, location: edit.location)]?.price?.currency
+            let own = offers[LevelIdentifiers(edit.sku, at: edit.location)]?.price?.currency
             if let price = try money(in: own ?? items[edit.sku]?.currency) {
                 edit.values.price = price
             }
             return try remaining(of: .setOffer(edit))
         case .adjust(let adjust) where completion.isOpening:
             let line = adjust.lines[0]
-            let onHand = levels[LevelName(sku: line.sku, location: line.location)]?.onHand ?? 0
+            let onHand = levels[line.level]?.onHand ?? 0
             guard onHand != 0 else { return command }
             guard onHand != line.quantity else { return nil }
             let label = measures[line.sku].label

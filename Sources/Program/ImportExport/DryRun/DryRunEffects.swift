@@ -33,7 +33,7 @@ package struct DryRunEffects {
 
     private(set) var changes: [Change] = []
     private(set) var same = 0
-    private var levels: [LevelName: Movement] = [:]
+    private var levels: [LevelIdentifiers: Movement] = [:]
 
     mutating func note<Thing: Entity>(_ next: Thing, over present: Thing?) {
         note(Thing.noun, next.identity.text, Self.facts(next), over: present.map(Self.facts))
@@ -51,18 +51,20 @@ package struct DryRunEffects {
     /// Counts an edit that would change nothing.
     mutating func noteSame() { same += 1 }
 
-    mutating func move(_ line: StockLine, before: Quantity, _ measure: Measure) {
-        let name = LevelName(sku: line.sku, location: line.location)
-        levels[
-            name,
-            default: Movement(
-                sku: line.sku,
-                location: line.location,
-                before: before,
-                change: 0,
-                measure: measure
-            )
-        ].change += line.quantity
+    mutating func move(
+        _ level: LevelIdentifiers,
+        from before: Quantity,
+        to after: Quantity,
+        _ measure: Measure
+    ) {
+        let unmoved = Movement(
+            sku: level.sku,
+            location: level.location,
+            before: before,
+            change: 0,
+            measure: measure
+        )
+        levels[level, default: unmoved].change += after - before
     }
 
     /// The predicted stock movements, sorted by location and then by SKU.

@@ -1,4 +1,5 @@
 import Ledger
+import LedgerAPI
 import LedgerClient
 import ProcessSupport
 
@@ -8,7 +9,7 @@ struct DryRunLedger {
     /// For each SKU that has been looked up, whether the item exists in the ledger.
     private var queriedItems: [SKU: Bool] = [:]
     /// The stock levels that have been fetched individually.
-    private var queriedLevels: Set<LevelName> = []
+    private var queriedLevels: Set<LevelIdentifiers> = []
     /// For each item whose levels were all fetched, the levels that no line has used yet.
     private var unnamedLevels: [SKU: [LocationID: StockLevel]] = [:]
     private var queriedLocations: Set<LocationID> = []
@@ -37,7 +38,7 @@ struct DryRunLedger {
             effects.note(edit.edited(present), over: present)
         case .setOffer(var edit):
             edit.expectedVersion = nil
-            let present = key(LevelName(sku: edit.sku, location: edit.location)).flatMap {
+            let present = key(LevelIdentifiers(edit.sku, at: edit.location)).flatMap {
                 rows.offer($0)
             }
             if case .offer(let offer) = try dryRun(.setOffer(edit)) {
@@ -47,12 +48,7 @@ struct DryRunLedger {
             let before = Set(Self.levels(of: command)).map { ($0, onHand($0)) }
             if case .reservation = try dryRun(command) { return }
             for (name, units) in before {
-                let line = StockLine(
-                    sku: name.sku,
-                    location: name.location,
-                    quantity: onHand(name) - units
-                )
-                effects.move(line, before: units, measures[name.sku])
+                effects.move(name, from: units, to: onHand(name), measures[name.sku])
             }
         }
     }
@@ -64,7 +60,7 @@ struct DryRunLedger {
         return outcome
     }
 
-    private func key(_ name: LevelName) -> LevelKey? {
+    private func key(_ name: LevelIdentifiers) -> LevelKey? {
         guard let item = rows.itemKey(name.sku), let location = rows.locationKey(name.location)
         else { return nil }
         return LevelKey(location: location, item: item)
@@ -73,7 +69,7 @@ struct DryRunLedger {
     /// Returns a level's stock on hand.
     ///
     /// On first use, the level is moved from `unnamedLevels` into `rows`.
-    private mutating func onHand(_ name: LevelName) -> Quantity {
+    private mutating func onHand(_ name: LevelIdentifiers) -> Quantity {
         guard let key = key(name) else { return 0 }
         if let level = unnamedLevels[name.sku]?.removeValue(forKey: name.location) {
             rows.setLevel(level, key: key)
@@ -81,15 +77,12 @@ struct DryRunLedger {
         return rows.level(key).onHand
     }
 
-    private static func levels(of command: Command) -> [LevelName] {
-        func name(_ line: StockLine) -> LevelName {
-            LevelName(sku: line.sku, location: line.location)
-        }
-        return switch command {
-        case .receive(let receive): receive.lines.map(name)
-        case .adjust(let adjust): adjust.lines.map(name)
-        case .reserve(let reserve): reserve.lines.map(name)
-        case .count(let count): count.lines.map { LevelName(sku: $0.sku, location: $0.location) }
+    private static func levels(of command: Command) -> [LevelIdentifiers] {
+        switch command {
+        case .receive(let receive): receive.lines.map(\.level)
+        case .adjust(let adjust): adjust.lines.map(\.level)
+        case .reserve(let reserve): reserve.lines.map(\.level)
+        case .count(let count): count.lines.map { LevelIdentifiers($0.sku, at: $0.location) }
         default: []
         }
     }
@@ -103,12 +96,12 @@ struct DryRunLedger {
     ) async throws {
         let levels = Set(commands.flatMap(Self.levels))
         var (skus, ids) = (Set<SKU>(), Set<LocationID>())
-        var offers = Set<LevelName>()
+        var offers = Set<LevelIdentifiers>()
         for command in commands {
             if case .upsertItem(let edit) = command { skus.insert(edit.sku) }
             if case .upsertLocation(let edit) = command { ids.insert(edit.id) }
             if case .setOffer(let edit) = command {
-                offers.insert(LevelName(sku: edit.sku, location: edit.location))
+                offers.insert(LevelIdentifiers(edit.sku, at: edit.location))
             }
         }
         for name in levels.union(offers) {
@@ -158,8 +151,8 @@ struct DryRunLedger {
     }
 
     private mutating func load(
-        levels names: Set<LevelName>,
-        beside read: [LevelName: StockLevel],
+        levels names: Set<LevelIdentifiers>,
+        beside read: [LevelIdentifiers: StockLevel],
         _ reader: some LedgerReader,
         _ position: Position
     ) async throws {
@@ -181,7 +174,7 @@ struct DryRunLedger {
         let found = try await reader.read(skus) { try await $0.item($1, from: position) }
         for sku in skus {
             let levels = (found[sku]?.levels ?? [])
-                .filter { !queriedLevels.contains(LevelName(sku: sku, location: $0.location)) }
+                .filter { !queriedLevels.contains(LevelIdentifiers(sku, at: $0.location)) }
                 .map { ($0.location, $0.level) }
             unnamedLevels[sku] = Dictionary(levels) { first, _ in first }
         }

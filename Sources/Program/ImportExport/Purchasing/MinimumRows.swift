@@ -1,4 +1,5 @@
 package import Ledger
+import LedgerAPI
 import LedgerClient
 package import Tabular
 
@@ -69,7 +70,7 @@ extension MinimumRows: PurchasingRows {
 
     static func load(_ state: inout PurchasingState, from client: EstoqueClient) async throws {
         for point in try await client.reorderPoints().map(\.point) {
-            state.points[LevelName(sku: point.sku, location: point.location)] = point
+            state.points[LevelIdentifiers(point.sku, at: point.location)] = point
         }
     }
 
@@ -79,7 +80,7 @@ extension MinimumRows: PurchasingRows {
                 return PlannedEntry(entry)
             }
             let point = edit.points[0]
-            let present = cells.state.points[LevelName(sku: point.sku, location: point.location)]
+            let present = cells.state.points[LevelIdentifiers(point.sku, at: point.location)]
             guard present != nil || point.maximum > 0 else {
                 return PlannedEntry(entry, .alreadyThere)
             }

@@ -1,4 +1,5 @@
 import Ledger
+import LedgerAPI
 import LedgerClient
 
 /// A kind of file about suppliers, purchase orders, minimums or costs.
@@ -36,7 +37,7 @@ struct PurchasingState: Sendable {
     var suppliers = SupplierNames()
     var supplierItems: [SupplierID: [SKU: [SupplierItem]]] = [:]
     var orders: [PurchaseOrder] = []
-    var points: [LevelName: ReorderPoint] = [:]
+    var points: [LevelIdentifiers: ReorderPoint] = [:]
     /// For each item, the locations that have it on hand, and whether some of their units lack a cost.
     var stock: [SKU: [(location: LocationID, lacksCost: Bool)]] = [:]
     var costCurrency: String?

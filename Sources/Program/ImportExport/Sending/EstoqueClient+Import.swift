@@ -1,6 +1,6 @@
 import CLIOutput
 import Ledger
-import LedgerAPI
+package import LedgerAPI
 package import LedgerClient
 
 extension EstoqueClient: BatchSender, LedgerReader {
@@ -53,7 +53,7 @@ extension EstoqueClient: BatchSender, LedgerReader {
     }
 
     package func level(
-        _ name: LevelName,
+        _ name: LevelIdentifiers,
         from position: Position
     ) async throws(EstoqueError) -> StockLevel? {
         do {
