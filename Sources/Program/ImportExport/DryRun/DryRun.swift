@@ -1,3 +1,4 @@
+import CLIOutput
 import Ledger
 import LedgerAPI
 package import LedgerClient
@@ -108,6 +109,10 @@ extension Rejection {
     init(_ refusal: Refusal, _ measures: Measures = Measures()) {
         let problem = Problem(refusal) { measures[$0] }
         self.init(reason: problem.reason.rawValue, message: problem.message)
+    }
+
+    init(failure: EstoqueError) {
+        self.init(reason: failure.reason.rawValue, message: failure.explanation)
     }
 }
 

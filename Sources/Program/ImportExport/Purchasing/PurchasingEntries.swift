@@ -58,7 +58,7 @@ package final class PurchasingEntries: EntrySource {
                 return try await client.rejection(of: command)
             }
             let outcomes = batch.entries.indices.map { index -> EntryOutcome in
-                if case .settled(let outcome) = batch.entries[index].content {
+                if let outcome = batch.entries[index].outcome {
                     if outcome == .alreadyThere { effects.noteSame() }
                     return outcome
                 }
@@ -143,7 +143,7 @@ extension EstoqueClient {
             return try await refusal(of: command).map { Rejection($0) }
         } catch {
             guard !error.isUnavailable, !error.isOutcomeUnknown else { throw error }
-            return Rejection(reason: error.reason.rawValue, message: error.explanation)
+            return Rejection(failure: error)
         }
     }
 }

@@ -22,16 +22,14 @@ struct BatchDelivery {
         self.start = start
         attemptsMax = limits.attemptsMax
         attempts = entries.map { _ in 0 }
-        outcomesSoFar = entries.map { entry in
-            if case .settled(let outcome) = entry.content { outcome } else { nil }
-        }
+        outcomesSoFar = entries.map(\.outcome)
     }
 
     /// Replaces the outdated commands with their newly compared versions, given in the order of `outdated`.
     mutating func take(_ compared: [ImportEntry]) {
         for (index, entry) in zip(outdated, compared) {
             entries[index].content = entry.content
-            if case .settled(let outcome) = entry.content { outcomesSoFar[index] = outcome }
+            if let outcome = entry.outcome { outcomesSoFar[index] = outcome }
             attempts[index] += 1
             renew(index)
         }
@@ -88,9 +86,7 @@ struct BatchDelivery {
                 } else if error.isUnavailable || error.isOutcomeUnknown {
                     problem = error
                 } else {
-                    outcomesSoFar[index] = .refused(
-                        Rejection(reason: error.reason.rawValue, message: error.explanation)
-                    )
+                    outcomesSoFar[index] = .refused(Rejection(failure: error))
                     progress = true
                 }
             }

@@ -91,10 +91,7 @@ extension EstoqueClient: BatchSender, LedgerReader {
     }
 
     package func lastRow(from position: Position) async throws(EstoqueError) -> JournalRowStamp? {
-        let query = HistoryQuestion(.all, pageSize: 1, minPosition: position)
-        return try await history(query).value.rows.first.map {
-            JournalRowStamp(sequence: $0.sequence, time: $0.logTime)
-        }
+        try await firstRow(of: HistoryQuestion(.all, pageSize: 1, minPosition: position))
     }
 
     package func firstRow(
@@ -108,7 +105,12 @@ extension EstoqueClient: BatchSender, LedgerReader {
             pageSize: 1,
             minPosition: position
         )
-        return try await history(query).value.rows.first.map {
+        return try await firstRow(of: query)
+    }
+
+    private func firstRow(of query: HistoryQuestion) async throws(EstoqueError) -> JournalRowStamp?
+    {
+        try await history(query).value.rows.first.map {
             JournalRowStamp(sequence: $0.sequence, time: $0.logTime)
         }
     }
@@ -157,7 +159,7 @@ extension EstoqueClient: BatchSender, LedgerReader {
             _ = try await refusal(of: command)
             return nil
         } catch  where error.reason == .role || error.reason == .storeScope {
-            return Rejection(reason: error.reason.rawValue, message: error.explanation)
+            return Rejection(failure: error)
         }
     }
 }

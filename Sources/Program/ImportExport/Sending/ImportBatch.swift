@@ -19,6 +19,9 @@ package struct ImportEntry: Sendable {
     var completion: LineCompletion?
     /// The original cells of each of the entry's rows, if they are needed for `--mend`.
     package var fields: [[String]] = []
+
+    /// The entry's outcome, if nothing has to be sent for it.
+    var outcome: EntryOutcome? { if case .settled(let outcome) = content { outcome } else { nil } }
 }
 
 /// A group of entries that are compared and sent together.

@@ -5,10 +5,7 @@ package import LedgerClient
 import Synchronization
 
 /// Sends an import's commands to the ledger.
-package protocol BatchSender: Sendable {
-    /// Returns a position that includes every write acknowledged so far.
-    func position() async throws(EstoqueError) -> Position
-
+package protocol BatchSender: LedgerReader {
     /// Sends several independent requests in one call, and returns their results in the same order.
     func batch(
         _ requests: [Request],
@@ -19,7 +16,7 @@ package protocol BatchSender: Sendable {
 /// Sends the lines of a source, several batches at a time, and reports their outcomes in the file's order.
 ///
 /// The import does not slow down for other writers. The node schedules its calls as bulk work, behind sales.
-package struct ImportRun<Sender: BatchSender & LedgerReader>: Sendable {
+package struct ImportRun<Sender: BatchSender>: Sendable {
     let sender: Sender
     let actor: Ledger.Actor
     let delivery: DeliveryName
@@ -192,13 +189,6 @@ extension EntryOutcome {
 extension ImportBatch {
     /// Returns the batch's outcomes after giving up, with every unfinished entry marked as unanswered.
     fileprivate func abandoned(_ delivery: BatchDelivery?, _ reason: String) -> [EntryOutcome] {
-        delivery?.abandoned(reason)
-            ?? entries.map { entry in
-                if case .settled(let outcome) = entry.content {
-                    outcome
-                } else {
-                    .unanswered(reason)
-                }
-            }
+        delivery?.abandoned(reason) ?? entries.map { $0.outcome ?? .unanswered(reason) }
     }
 }
