@@ -158,18 +158,14 @@ extension TableColumn {
             "suppliername", "cnpj",
         ]
     )
-    static let currency = TableColumn(
-        name: "currency",
-        isRequired: false,
-        alsoCalled: Item.otherNames["currency"] ?? []
-    )
+    static let currency = optional("currency", Item.otherNames["currency"] ?? [])
 
     /// Returns a column that exports include for the reader, and imports ignore.
     static func shown(_ name: String) -> TableColumn {
         TableColumn(name: name, isRequired: false, isRead: false)
     }
 
-    static func optional(_ name: String, _ alsoCalled: [String]) -> TableColumn {
+    static func optional(_ name: String, _ alsoCalled: [String] = []) -> TableColumn {
         TableColumn(name: name, isRequired: false, alsoCalled: alsoCalled)
     }
 

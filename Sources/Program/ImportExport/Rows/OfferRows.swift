@@ -10,9 +10,7 @@ package struct OfferRows: RowMapping {
     package static let kind = "offers"
     package static let columns =
         [TableColumn.sku, TableColumn.location]
-        + FieldColumns<Offer>.names.map {
-            TableColumn(name: $0, isRequired: false, alsoCalled: Item.otherNames[$0] ?? [])
-        }
+        + FieldColumns<Offer>.names.map { TableColumn.optional($0, Item.otherNames[$0] ?? []) }
     package static let prefix = FieldColumns<Offer>.prefix
 
     private let format: FieldFormat

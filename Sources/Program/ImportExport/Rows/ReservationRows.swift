@@ -11,15 +11,12 @@ package import Tabular
 /// whose state isn't HELD are skipped.
 package struct ReservationRows: RowMapping {
     package static let kind = "reservations"
-    package static let columns = [
+    package static let columns: [TableColumn] = [
         TableColumn(name: "reservation", alsoCalled: ["reserva"]),
         TableColumn(name: "owner", alsoCalled: ["dono", "para"]),
         TableColumn.sku, TableColumn.location,
         TableColumn(name: "quantity", alsoCalled: ["requested"] + ColumnName.quantities),
-        TableColumn(name: "ttl", isRequired: false),
-        TableColumn(name: "expires", isRequired: false),
-        TableColumn(name: "state", isRequired: false),
-        TableColumn.unit,
+        .optional("ttl"), .optional("expires"), .optional("state"), .unit,
     ]
     private static let ttlDefault = LedgerLimits.ttlMax
 

@@ -44,26 +44,21 @@ package struct StockRows: RowMapping {
     static let movements = [Meaning.receive, .adjust, .counted].map(\.rawValue)
     /// The reason of the adjustments that book opening stock, and their document if the file has none.
     private static let opening = Reference(unchecked: "opening-stock")
-    package static let columns =
-        [
-            TableColumn.sku, TableColumn.location,
-        ] + Meaning.allCases.map(\.column)
-        + [
-            TableColumn(name: "book", isRequired: false),
-            TableColumn(name: "book_version", isRequired: false),
-            TableColumn(name: "really", isRequired: false),
-            TableColumn(name: "reason", isRequired: false, alsoCalled: ["motivo"]),
-            TableColumn(
-                name: "document",
-                isRequired: false,
-                alsoCalled: [
-                    "documento", "notafiscal", "nf", "nfe", "numerodanota", "guia", "fatura",
-                    "deliverynote", "invoice",
-                ]
-            ),
-            TableColumn.unit,
-        ] + ReceiptCosts.columns
-        + shown.map { TableColumn(name: $0, isRequired: false, isRead: false) }
+    package static let columns: [TableColumn] =
+        [.sku, .location] + Meaning.allCases.map(\.column) + details + ReceiptCosts.columns
+        + shown.map(TableColumn.shown)
+    private static let details: [TableColumn] = [
+        .optional("book"), .optional("book_version"), .optional("really"),
+        .optional("reason", ["motivo"]),
+        .optional(
+            "document",
+            [
+                "documento", "notafiscal", "nf", "nfe", "numerodanota", "guia", "fatura",
+                "deliverynote", "invoice",
+            ]
+        ),
+        .unit,
+    ]
     /// The columns that a stock export includes for information, and that an import ignores.
     private static let shown = [
         "title", "shelf", "reserved", "allotted", "unavailable", "incoming", "safety_stock",
@@ -256,11 +251,7 @@ extension TableColumn {
     /// The SKU column of stock, offer and reservation files.
     static let sku = TableColumn(name: "sku", alsoCalled: ItemRows.columns[0].alsoCalled)
     /// The column that confirms the unit of a line's quantities.
-    static let unit = TableColumn(
-        name: "unit",
-        isRequired: false,
-        alsoCalled: Item.otherNames["unit"] ?? []
-    )
+    static let unit = optional("unit", Item.otherNames["unit"] ?? [])
     /// The location column of stock, offer and reservation files.
     static let location = TableColumn(
         name: "location",
