@@ -366,7 +366,8 @@ let connector: [Target] = [
         in: "Sources/Connect",
         imports: [
             "CLIArguments", "CLIOutput", "ConnectSupport", "Feeds", "HTTPCommon", "HTTPSupport",
-            "JSON", "Ledger", "LedgerClient", "ProcessSupport", "StoreSources", "Webhooks",
+            "JSON", "Ledger", "LedgerClient", "NodeInterface", "ProcessSupport", "StoreSources",
+            "Webhooks",
             .argumentParser, .logging, .nioCore, .nioPosix, .serviceLifecycle, .system,
             .unixSignals,
         ]

@@ -5,6 +5,7 @@ import HTTPSupport
 import JSON
 import NIOCore
 import NIOHTTP1
+import NodeInterface
 
 /// Serves `/healthz` and `/metrics`, and offers every other request to the components.
 struct ConnectResponder: HTTPResponder {
@@ -55,10 +56,24 @@ struct ConnectResponder: HTTPResponder {
             metrics.append(Metric("healthy", help, ["component": component.name], value))
             metrics += status.metrics
         }
+        var text = PrometheusText()
+        text.write(metrics.sorted { $0.name < $1.name }.map(\.sample))
         return HTTPResponse(
             status: 200,
-            headers: ["Content-Type": "text/plain; version=0.0.4; charset=utf-8"],
-            body: .bytes(ByteBuffer(string: Metric.text(of: metrics)))
+            headers: ["Content-Type": PrometheusText.contentType],
+            body: .bytes(text.buffer)
+        )
+    }
+}
+
+extension Metric {
+    fileprivate var sample: NodeMetrics.Sample {
+        NodeMetrics.Sample(
+            "estoque_connect_\(name)",
+            name.hasSuffix("_total") ? .counter : .gauge,
+            value,
+            help: help,
+            labels: labels.map { (name: $0.key, value: $0.value) }
         )
     }
 }

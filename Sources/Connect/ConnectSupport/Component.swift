@@ -44,31 +44,4 @@ package struct Metric: Sendable {
     ) {
         (self.name, self.help, self.labels, self.value) = (name, help, labels, value)
     }
-
-    /// Renders samples, with those of one name together as the format requires.
-    package static func text(of metrics: [Metric]) -> String {
-        var text = ""
-        for (shortName, samples) in Dictionary(grouping: metrics, by: \.name)
-            .sorted(by: { $0.key < $1.key })
-        {
-            let name = "estoque_connect_\(shortName)"
-            text += "# HELP \(name) \(samples[0].help)\n"
-            text += "# TYPE \(name) \(name.hasSuffix("_total") ? "counter" : "gauge")\n"
-            for sample in samples {
-                let number = Int64(exactly: sample.value).map(String.init) ?? "\(sample.value)"
-                text += "\(name)\(sample.labelText) \(number)\n"
-            }
-        }
-        return text
-    }
-
-    private var labelText: String {
-        guard !labels.isEmpty else { return "" }
-        let pairs = labels.map { name, value in
-            let escaped = value.replacing("\\", with: "\\\\").replacing("\"", with: "\\\"")
-                .replacing("\n", with: "\\n")
-            return "\(name)=\"\(escaped)\""
-        }
-        return "{\(pairs.joined(separator: ","))}"
-    }
 }
