@@ -34,18 +34,11 @@ package struct ShownStockRows: RowMapping {
     package func command(of row: TableRow) throws(Rejection) -> Command {
         let limit = LedgerLimits.bucketMax
         let item = try FieldText.sku(row.trimmed(sku))
-        let measure = try FieldText.measure(of: item, row, unit: unit, format)
+        let measure = try format.measure(of: item, row, unit: unit)
         let units =
             row.isEmpty(quantity)
             ? 0
-            : try FieldText.number(
-                row,
-                quantity,
-                format,
-                "quantity",
-                in: -limit...limit,
-                measure: measure
-            )
+            : try format.number(row, quantity, "quantity", in: -limit...limit, measure: measure)
         let line = CountLine(
             sku: item,
             location: try format.locationNames.location(row.trimmed(location)),

@@ -59,10 +59,6 @@ struct PurchasingCells: Sendable {
         throw Rejection(Refusal.locationNotFound(try format.locationNames.location(name)))
     }
 
-    private func sign(_ index: Int, _ row: TableRow) -> DecimalSign {
-        row.isNumber(index) ? .point : format.decimal
-    }
-
     /// Parses a quantity of at least `minimum` steps, or returns nil if the cell is empty.
     func quantity(
         _ column: String,
@@ -72,22 +68,17 @@ struct PurchasingCells: Sendable {
     ) throws(Rejection) -> Quantity? {
         guard let index = header.index(of: column), !row.isEmpty(index) else { return nil }
         let range = minimum...LedgerLimits.quantityMax
-        return try FieldText.number(row, index, format, column, in: range, measure: measure)
+        return try format.number(row, index, column, in: range, measure: measure)
     }
 
     /// Returns the measure of a row's item, and refuses the row if its column `unit` contradicts it.
     func measure(_ row: TableRow) throws(Rejection) -> Measure {
-        try FieldText.measure(
-            of: sku(row),
-            row,
-            unit: header.index(of: "unit"),
-            format
-        )
+        try format.measure(of: sku(row), row, unit: header.index(of: "unit"))
     }
 
     /// Returns the currency that the row or the user names, or else `standard`, or else the ledger's.
     func currency(_ row: TableRow, else standard: String = "") -> String {
-        let named = FieldText.currency(row, header.index(of: "currency"), format)
+        let named = format.namedCurrency(row, header.index(of: "currency"))
         return [named, standard].first { !$0.isEmpty } ?? format.ledgerCurrency
     }
 
@@ -95,7 +86,7 @@ struct PurchasingCells: Sendable {
     func unitCost(_ row: TableRow, currency: String) throws(Rejection) -> UnitCost? {
         guard let index = header.index(of: "unit_cost"), !row.isEmpty(index) else { return nil }
         do {
-            return try UnitCost(row.trimmed(index), sign(index, row), currency: currency)
+            return try UnitCost(row.trimmed(index), format.sign(row, index), currency: currency)
         } catch {
             throw error.aboutCost
         }
@@ -113,7 +104,11 @@ struct PurchasingCells: Sendable {
             return try unitCost(row, currency: currency)?.total(of: quantity, measure)
         }
         do {
-            return try FieldText.price(row.trimmed(index), sign(index, row), currency: currency)
+            return try FieldText.price(
+                row.trimmed(index),
+                format.sign(row, index),
+                currency: currency
+            )
         } catch {
             throw error.aboutCost
         }

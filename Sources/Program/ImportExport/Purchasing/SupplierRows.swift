@@ -88,7 +88,7 @@ package struct SupplierRows: RowMapping {
         upTo max: UInt32
     ) throws(Rejection) -> UInt32? {
         guard let index = cells.header.index(of: column), !row.isEmpty(index) else { return nil }
-        return UInt32(try FieldText.number(row, index, cells.format, column, in: 0...Quantity(max)))
+        return UInt32(try cells.format.number(row, index, column, in: 0...Quantity(max)))
     }
 }
 

@@ -55,13 +55,10 @@ struct FieldColumns<Thing: FieldOwner> {
 
     /// Returns whether a cell has a price for which neither the file nor the user names a currency.
     private func isBare(_ row: TableRow, _ index: Int) -> Bool {
-        guard !row.isEmpty(index), FieldText.currency(row, currency, format).isEmpty else {
+        guard !row.isEmpty(index), format.namedCurrency(row, currency).isEmpty else {
             return false
         }
-        let number = try? NumberText(
-            row.trimmed(index),
-            row.isNumber(index) ? .point : format.decimal
-        )
+        let number = try? NumberText(row.trimmed(index), format.sign(row, index))
         return number.map { CurrencyMark.currency($0.mark) == nil } ?? false
     }
 
@@ -69,8 +66,7 @@ struct FieldColumns<Thing: FieldOwner> {
         var completion = LineCompletion(addsBarcodes: format.guessedBarcodes != nil)
         if let price, isBare(row, price) {
             completion.barePrice = (
-                row.trimmed(price), row.isNumber(price) ? .point : format.decimal,
-                format.ledgerCurrency
+                row.trimmed(price), format.sign(row, price), format.ledgerCurrency
             )
         }
         return completion.addsBarcodes || completion.barePrice != nil ? completion : nil
@@ -101,14 +97,14 @@ struct FieldColumns<Thing: FieldOwner> {
             thing[path] = options
         case .price where isBare(row, index), .ownPrice where isBare(row, index): break
         case .price(let path):
-            guard let price = try FieldText.price(row, index, currency, format) else { return }
+            guard let price = try format.price(row, index, currency: currency) else { return }
             thing[path] = price
         case .ownPrice(let path):
-            thing[path] = try FieldText.price(row, index, currency, format)
+            thing[path] = try format.price(row, index, currency: currency)
         case .number(let path):
             let range = Quantity(Int32.min)...Quantity(Int32.max)
             thing[path] = Int32(
-                try FieldText.number(row, index, format, field.column, in: range)
+                try format.number(row, index, field.column, in: range)
             )
         case .flag(let path):
             thing[path] =

@@ -90,28 +90,9 @@ enum FieldText {
             .split(whereSeparator: \.isWhitespace).joined(separator: "-")
     }
 
-    /// Parses a price, which must not be negative.
-    ///
-    /// Returns nil if the cell is empty.
-    static func price(
-        _ row: TableRow,
-        _ index: Int,
-        _ currencyIndex: Int?,
-        _ format: FieldFormat
-    ) throws(Rejection) -> Money? {
-        let text = row.trimmed(index)
-        guard !text.isEmpty else { return nil }
-        let sign = row.isNumber(index) ? .point : format.decimal
-        return try price(text, sign, currency: currency(row, currencyIndex, format))
-    }
-
-    /// Returns the currency that a row's own column or the user's option names, or an empty string.
-    static func currency(_ row: TableRow, _ index: Int?, _ format: FieldFormat) -> String {
-        let named = index.map { plain(row.trimmed($0)).uppercased() } ?? ""
-        return named.isEmpty ? format.currency ?? "" : named
-    }
-
     /// Parses a price in `currency` or, if that is empty, in the currency whose sign the text has.
+    ///
+    /// The price must not be negative.
     static func price(
         _ text: String,
         _ sign: DecimalSign,
@@ -140,17 +121,9 @@ enum FieldText {
                 )
             }
         }
-        return try price(number.digits, text, currency)
-    }
-
-    private static func price(
-        _ digits: String,
-        _ text: String,
-        _ currency: String
-    ) throws(Rejection) -> Money {
         let price: Money
         do throws(Money.ParseError) {
-            price = try Money(digits, currency: currency)
+            price = try Money(number.digits, currency: currency)
         } catch {
             let isMissing = error == .notACurrency && currency.isEmpty
             throw Rejection(
@@ -166,6 +139,20 @@ enum FieldText {
             throw Rejection(.invalidPrice, "price '\(Printable.shortened(text))' is negative")
         }
         return price
+    }
+
+    /// The names of packages, which other systems use as units for goods that are counted by the piece.
+    private static let packages: Set = [
+        "box", "pack", "case", "pair", "set", "kit", "bottle", "can", "bag", "roll", "cx", "caixa",
+        "pct", "pacote", "fd", "fardo", "dz", "par", "garrafa", "lata", "saco", "rolo", "caja",
+        "paquete", "botella", "bolsa", "pza", "pieza",
+    ]
+
+    /// Returns the unit that a file means by `name`: an empty string for pieces, or nil if it is unknown.
+    static func unit(named name: String) -> String? {
+        if let unit = Measure.unit(named: name) { return unit }
+        let word = plain(name).lowercased().filter { $0 != "." }
+        return packages.contains(word) ? "" : Measure.unit(named: word)
     }
 
     /// Replaces the line breaks and tabs in a cell's text with spaces.

@@ -87,7 +87,7 @@ package struct OnlineRetailRows: RowMapping {
                 else: .invalidSKU
             ),
             description: record.trimmed(description),
-            quantity: try FieldText.quantity(record, quantity, FieldFormat(), isSigned: true),
+            quantity: try FieldFormat().quantity(record, quantity, isSigned: true),
             invoice: try FieldText.identifier(
                 record.trimmed(invoice),
                 "invoice",

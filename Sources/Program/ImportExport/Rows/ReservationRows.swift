@@ -86,17 +86,11 @@ package struct ReservationRows: RowMapping {
             )
         }
         let item = try FieldText.sku(row.trimmed(sku))
-        let measure = try FieldText.measure(of: item, row, unit: unit, format)
+        let measure = try format.measure(of: item, row, unit: unit)
         let line = StockLine(
             sku: item,
             location: try format.locationNames.location(row.trimmed(location)),
-            quantity: try FieldText.quantity(
-                row,
-                quantity,
-                format,
-                isSigned: false,
-                measure: measure
-            )
+            quantity: try format.quantity(row, quantity, isSigned: false, measure: measure)
         )
         return .reserve(
             Reserve(

@@ -171,7 +171,7 @@ package struct StockRows: RowMapping {
         let really =
             try FieldText.choiceIndex(of: word.isEmpty ? "no" : word, in: ["yes", "no"], "really")
             == 0
-        let measure = try FieldText.measure(of: item, row, unit: unit, format)
+        let measure = try format.measure(of: item, row, unit: unit)
         if meaning == .counted {
             let line = try count(of: row, item, place, measure)
             return .count(Count(lines: [line], document: document, really: really))
@@ -179,10 +179,9 @@ package struct StockRows: RowMapping {
         let line = StockLine(
             sku: item,
             location: place,
-            quantity: try FieldText.quantity(
+            quantity: try format.quantity(
                 row,
                 number,
-                format,
                 meaning.rawValue,
                 isSigned: meaning != .receive,
                 measure: measure
@@ -226,22 +225,8 @@ package struct StockRows: RowMapping {
         return CountLine(
             sku: item,
             location: place,
-            counted: try FieldText.number(
-                row,
-                number,
-                format,
-                "counted",
-                in: 0...max,
-                measure: measure
-            ),
-            book: try FieldText.number(
-                row,
-                book ?? number,
-                format,
-                "book",
-                in: -max...max,
-                measure: measure
-            ),
+            counted: try format.number(row, number, "counted", in: 0...max, measure: measure),
+            book: try format.number(row, book ?? number, "book", in: -max...max, measure: measure),
             bookVersion: UInt64(version)
         )
     }

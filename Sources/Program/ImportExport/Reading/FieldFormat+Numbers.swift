@@ -2,21 +2,38 @@ import Ledger
 import ProcessSupport
 import Tabular
 
-/// Parsers for quantities and other whole numbers.
+/// Parsers for the cells with prices, quantities and other numbers.
 ///
 /// A file has a measured item's quantity as a decimal number of units, and the result counts the item's smallest steps.
-extension FieldText {
+extension FieldFormat {
+    /// Returns the decimal separator of a cell, which is a point if a workbook types the cell as a number.
+    func sign(_ row: TableRow, _ index: Int) -> DecimalSign {
+        row.isNumber(index) ? .point : decimal
+    }
+
+    /// Parses a price, or returns nil if the cell is empty.
+    func price(_ row: TableRow, _ index: Int, currency column: Int?) throws(Rejection) -> Money? {
+        let text = row.trimmed(index)
+        guard !text.isEmpty else { return nil }
+        return try FieldText.price(text, sign(row, index), currency: namedCurrency(row, column))
+    }
+
+    /// Returns the currency that a row's own column or the user's option names, or an empty string.
+    func namedCurrency(_ row: TableRow, _ index: Int?) -> String {
+        let named = index.map { FieldText.plain(row.trimmed($0)).uppercased() } ?? ""
+        return named.isEmpty ? currency ?? "" : named
+    }
+
     /// Parses a positive quantity or, with `isSigned`, any non-zero quantity.
-    static func quantity(
+    func quantity(
         _ row: TableRow,
         _ index: Int,
-        _ format: FieldFormat,
         _ name: String = "quantity",
         isSigned: Bool,
         measure: Measure = .piece
     ) throws(Rejection) -> Quantity {
         let max = LedgerLimits.quantityMax
-        let quantity = try steps(row, index, format, name, measure, .invalidQuantity)
+        let quantity = try steps(row, index, name, measure, .invalidQuantity)
         guard let quantity,
             isSigned ? quantity != 0 && quantity.magnitude <= max : 1...max ~= quantity
         else {
@@ -32,15 +49,14 @@ extension FieldText {
         return quantity
     }
 
-    static func number(
+    func number(
         _ row: TableRow,
         _ index: Int,
-        _ format: FieldFormat,
         _ name: String,
         in range: ClosedRange<Quantity>,
         measure: Measure = .piece
     ) throws(Rejection) -> Quantity {
-        let number = try steps(row, index, format, name, measure, .invalidNumber)
+        let number = try steps(row, index, name, measure, .invalidNumber)
         guard let number, range.contains(number) else {
             throw Rejection(
                 .invalidNumber,
@@ -52,16 +68,13 @@ extension FieldText {
     }
 
     /// Returns the measure of a row's item, and refuses the row if its column `unit` names another one.
-    static func measure(
-        of sku: SKU,
-        _ row: TableRow,
-        unit index: Int?,
-        _ format: FieldFormat
-    ) throws(Rejection) -> Measure {
-        let measure = format.measures[sku]
+    func measure(of sku: SKU, _ row: TableRow, unit index: Int?) throws(Rejection) -> Measure {
+        let measure = measures[sku]
         guard let index, !row.isEmpty(index) else { return measure }
         // Shops have many words for their packages, so only a known unit contradicts an item that is sold by the piece.
-        guard unit(named: row.trimmed(index)) ?? "" != measure.unit else { return measure }
+        guard FieldText.unit(named: row.trimmed(index)) ?? "" != measure.unit else {
+            return measure
+        }
         let remedy =
             measure.isMeasured
             ? "in \(measure.unit): convert the quantity"
@@ -72,29 +85,14 @@ extension FieldText {
         )
     }
 
-    /// The names of packages, which other systems use as units for goods that are counted by the piece.
-    private static let packages: Set = [
-        "box", "pack", "case", "pair", "set", "kit", "bottle", "can", "bag", "roll", "cx", "caixa",
-        "pct", "pacote", "fd", "fardo", "dz", "par", "garrafa", "lata", "saco", "rolo", "caja",
-        "paquete", "botella", "bolsa", "pza", "pieza",
-    ]
-
-    /// Returns the unit that a file means by `name`: an empty string for pieces, or nil if it is unknown.
-    static func unit(named name: String) -> String? {
-        if let unit = Measure.unit(named: name) { return unit }
-        let word = plain(name).lowercased().filter { $0 != "." }
-        return packages.contains(word) ? "" : Measure.unit(named: word)
-    }
-
-    private static func noun(_ measure: Measure) -> String {
+    private func noun(_ measure: Measure) -> String {
         measure.decimals == 0 ? "a whole number" : "a number"
     }
 
     /// Parses a number of an item's smallest steps, or returns nil if the cell doesn't hold one.
-    private static func steps(
+    private func steps(
         _ row: TableRow,
         _ index: Int,
-        _ format: FieldFormat,
         _ name: String,
         _ measure: Measure,
         _ reason: Rejection.Reason
@@ -107,7 +105,7 @@ extension FieldText {
             text.removeLast(measure.unit.count)
             while text.last?.isWhitespace == true { text.removeLast() }
         }
-        let sign = row.isNumber(index) ? .point : format.decimal
+        let sign = sign(row, index)
         let number: NumberText
         do throws(NumberText.ParseError) {
             number = try NumberText(text, sign)
@@ -124,7 +122,7 @@ extension FieldText {
             )
         }
         // A file that mixes `0,350` with `1.250` would otherwise book a thousand times too much.
-        guard sign != Self.decimalSign(contradicting: text) else {
+        guard sign != decimalSign(contradicting: text) else {
             throw refusal(
                 "could be a thousand times too much in a file with decimal \(sign)s: "
                     + "write it with a decimal \(sign), or without a thousands separator"
@@ -138,7 +136,7 @@ extension FieldText {
     }
 
     /// Returns the decimal separator with which a text's only separator would be one for thousands.
-    private static func decimalSign(contradicting text: String) -> DecimalSign? {
+    private func decimalSign(contradicting text: String) -> DecimalSign? {
         let signs = text.utf8.compactMap(DecimalSign.init(_:))
         return signs.count == 1 ? signs[0].other : nil
     }
