@@ -45,7 +45,7 @@ extension DatabaseFile {
             try FileOperations.evictFromCache(path)
         }
         guard let marker = try CheckpointMarker.read(markerPath),
-            let log = try WALPrefix(of: logPath)
+            let log = try WriteAheadLog(of: logPath)
         else { return nil }
         // Different salts mean that the log has restarted since the last checkpoint, so none of it was copied.
         if let salts = log.salts, salts != marker.salts { return nil }

@@ -80,7 +80,7 @@ final class Checkpoint {
     private func copyLog(through position: Position) throws(DatabaseError) -> Bool {
         // Ask SQLite, because on disk a log whose first transaction is damaged looks like an empty one.
         if isFirst, try holder.logFrames() == 0 { return true }
-        guard let log = try WALPrefix(of: file.logPath) else {
+        guard let log = try WriteAheadLog(of: file.logPath) else {
             throw DatabaseError(.io, "\(file.logPath) was removed while the database is in use")
         }
         // Sync before writing the marker, which promises that the log holds this position. That also makes the position

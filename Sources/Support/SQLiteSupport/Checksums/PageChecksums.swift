@@ -37,7 +37,7 @@ final class PageChecksums: Sendable {
         self.checksums = checksums
         let storedPageBytes = try Self.pageBytes(of: path)
         pageBytes = storedPageBytes ?? newFilePageBytes
-        let log = try WALPrefix(of: path + "-wal")
+        let log = try WriteAheadLog(of: path + "-wal")
         if checksums.isEmpty {
             if storedPageBytes != nil { report(.missing) }
         } else if try !matchDatabase(beside: log) {
@@ -66,7 +66,7 @@ final class PageChecksums: Sendable {
         return (512...65_536).contains(bytes) && bytes.nonzeroBitCount == 1 ? bytes : nil
     }
 
-    private func matchDatabase(beside log: WALPrefix?) throws(DatabaseError) -> Bool {
+    private func matchDatabase(beside log: WriteAheadLog?) throws(DatabaseError) -> Bool {
         guard let header = try storedChecksum(Self.headerPage) else { return false }
         guard let copied = checksums[Self.unfinished] else {
             return header == checksums[Self.headerPage]
@@ -74,7 +74,7 @@ final class PageChecksums: Sendable {
         return copied == Self.name(of: log)
     }
 
-    private static func name(of log: WALPrefix?) -> UInt32? {
+    private static func name(of log: WriteAheadLog?) -> UInt32? {
         log?.salts.map { UInt32(truncatingIfNeeded: $0) }
     }
 
@@ -126,7 +126,10 @@ final class PageChecksums: Sendable {
         let number = offset / pageBytes + 1
         try isCheckpointing.withLock { (isCheckpointing) throws(DatabaseError) in
             if !isCheckpointing {
-                try checksums.set(Self.unfinished, to: Self.name(of: WALPrefix(of: path + "-wal")))
+                try checksums.set(
+                    Self.unfinished,
+                    to: Self.name(of: WriteAheadLog(of: path + "-wal"))
+                )
                 // If a page reached the disk before this mark, the start after a power cut would take the file for
                 // another program's, and drop all checksums.
                 try checksums.sync()
