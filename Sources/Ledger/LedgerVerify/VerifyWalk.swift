@@ -124,7 +124,7 @@ final class VerifyWalk {
         )
         while try statement.step() {
             try step("items", of: UInt64(header.lastItemKey))
-            let key = ItemKey(UInt32(truncatingIfNeeded: statement.integer(6)))
+            let key = statement.itemKey(6)
             fill(&skuHashes, up: key.rawValue, "item", &visitor)
             do throws(DatabaseError) {
                 let item = try rows.item(key, in: statement)
@@ -152,7 +152,7 @@ final class VerifyWalk {
         )
         let later = try LocationFields(connection)
         while try statement.step() {
-            let key = LocationKey(UInt32(truncatingIfNeeded: statement.integer(7)))
+            let key = statement.locationKey(7)
             fill(&locationHashes, up: key.rawValue, "location", &visitor)
             do throws(DatabaseError) {
                 let location = try LocationColumns.location(statement, later)

@@ -52,12 +52,42 @@ package final class Statement {
         _ = try step()
     }
 
+    /// Runs a query, and returns what `read` makes of its first row, or nil if it has no row.
+    package func first<Row>(
+        _ read: (Statement) throws(DatabaseError) -> Row
+    ) throws(DatabaseError) -> Row? {
+        defer { reset() }
+        guard try step() else { return nil }
+        return try read(self)
+    }
+
+    /// Runs a query, and returns what `read` makes of each row.
+    package func all<Row>(
+        _ read: (Statement) throws(DatabaseError) -> Row
+    ) throws(DatabaseError) -> [Row] {
+        defer { reset() }
+        var rows: [Row] = []
+        while try step() { rows.append(try read(self)) }
+        return rows
+    }
+
     private func failure(_ code: Int32) -> DatabaseError {
         let sql = sqlite3_sql(handle).map { String(cString: $0) } ?? ""
         return DatabaseError(sqlite: code, on: connection.handle, doing: sql)
     }
 
     // MARK: Binding
+
+    /// Binds the values to the parameters from 1 on, and returns the statement so that it can be run.
+    @discardableResult
+    package func bind<each Value: Bindable>(values: repeat each Value) -> Statement {
+        var index: Int32 = 1
+        for value in repeat each values {
+            value.bind(to: self, at: index)
+            index += 1
+        }
+        return self
+    }
 
     @inline(__always)
     package func bind(_ index: Int32, _ value: Int64) {

@@ -36,9 +36,7 @@ package final class LaterFields {
     }
 
     package func holder(of code: ItemCode) throws(DatabaseError) -> ItemKey? {
-        byCode.bind(1, code.text)
-        defer { byCode.reset() }
-        return try byCode.step() ? ItemKey(UInt32(truncatingIfNeeded: byCode.integer(0))) : nil
+        try byCode.bind(values: code.text).first { $0.itemKey(0) }
     }
 
     /// Reads the measures of all items that have a unit.
@@ -81,10 +79,7 @@ package final class LaterFields {
     }
 
     func write(_ item: Item, _ key: ItemKey) throws(DatabaseError) {
-        if item.version > 1 {
-            delete.bind(1, key.rawValue)
-            try delete.run()
-        }
+        if item.version > 1 { try delete.bind(values: key.rawValue).run() }
         for field in Item.fields where field.isLater && field.isPresent(in: item) {
             let rows: [(value: String, code: ItemCode?)] =
                 switch field.shape {
@@ -101,11 +96,7 @@ package final class LaterFields {
                     )
                 }
             for (index, row) in rows.enumerated() {
-                insert.bind(1, key.rawValue)
-                insert.bind(2, field.name)
-                insert.bind(3, Int64(index))
-                insert.bind(4, row.value)
-                if let code = row.code { insert.bind(5, code.text) } else { insert.bindNull(5) }
+                insert.bind(values: key.rawValue, field.name, index, row.value, row.code?.text)
                 try insert.run()
             }
         }

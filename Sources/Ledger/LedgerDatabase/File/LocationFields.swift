@@ -69,9 +69,7 @@ package final class LocationFields {
                     "a location's later fields are numbers or texts, and \(field.name) is neither"
                 )
             }
-            statement.bind(1, location.id.text)
-            statement.bind(2, field.name)
-            try statement.run()
+            try statement.bind(values: location.id.text, field.name).run()
         }
     }
 }

@@ -11,17 +11,14 @@ enum SettingsTable {
 
     /// Returns the record, or nil if no setting was ever made.
     static func read(_ connection: Connection) throws(DatabaseError) -> StoreRecord? {
-        let row = try connection.prepare("SELECT body FROM settings")
-        guard try row.step() else { return nil }
-        return try StoreRecordColumns.record(row, 0, .settings)
+        try connection.prepare("SELECT body FROM settings").first { row throws(DatabaseError) in
+            try StoreRecordColumns.record(row, 0, .settings)
+        }
     }
 
     static func write(_ record: StoreRecord, _ connection: Connection) throws(DatabaseError) {
-        var body: [UInt8] = []
-        record.encode(into: &body)
         let statement = try connection.prepare("REPLACE INTO settings VALUES (1, ?1)")
-        statement.bind(1, body)
-        try statement.run()
+        try statement.bind(values: record.storedBytes).run()
     }
 }
 

@@ -34,9 +34,7 @@ final class IdentityMerger {
     func note(_ entries: [IdentityEntry], row: UInt64) throws(DatabaseError) {
         packed.removeAll(keepingCapacity: true)
         IdentityLeaf.pack(entries, into: &packed)
-        appendPending.bind(1, row)
-        appendPending.bind(2, packed)
-        try appendPending.run()
+        try appendPending.bind(values: row, packed).run()
     }
 
     func merge(_ slice: PendingIdentities.Slice, forgotten: UInt64) throws(DatabaseError) {
@@ -44,10 +42,7 @@ final class IdentityMerger {
         entries.reserveCapacity(slice.count)
         for bin in slice.bins { entries += bin }
         try merge(entries, forgotten: forgotten)
-        if let row = slice.supersedes {
-            dropPending.bind(1, row)
-            try dropPending.run()
-        }
+        if let row = slice.supersedes { try dropPending.bind(values: row).run() }
     }
 
     /// Adds entries to their leaves, from which it drops the requests of rows up to `forgotten`.
@@ -94,8 +89,7 @@ final class IdentityMerger {
             packed.removeAll(keepingCapacity: true)
             IdentityLeaf.pack(merged[range], into: &packed)
             // The first part keeps the leaf's key, which may be lower than its first hash.
-            statement.bind(1, part == 0 ? first : merged[range.lowerBound].hash)
-            statement.bind(2, packed)
+            statement.bind(values: part == 0 ? first : merged[range.lowerBound].hash, packed)
             try statement.run()
         }
         return end

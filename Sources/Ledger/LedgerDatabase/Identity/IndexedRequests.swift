@@ -35,22 +35,17 @@ package final class IndexedRequests {
     package func forgottenRows() throws(DatabaseError) -> UInt64 { try row()?.forgotten ?? 0 }
 
     func advance(from previous: Position, to position: Position) throws(DatabaseError) {
-        move.bind(1, previous.rawValue)
-        move.bind(2, position.rawValue)
-        try move.run()
+        try move.bind(values: previous.rawValue, position.rawValue).run()
     }
 
     func set(forgottenRows: UInt64, at position: Position) throws(DatabaseError) {
         let replace = try connection.prepare(
             "INSERT OR REPLACE INTO indexed_requests VALUES (1, ?1, ?2)"
         )
-        replace.bind(1, position.rawValue)
-        replace.bind(2, forgottenRows)
-        try replace.run()
+        try replace.bind(values: position.rawValue, forgottenRows).run()
     }
 
     private func row() throws(DatabaseError) -> (position: Position, forgotten: UInt64)? {
-        defer { read.reset() }
-        return try read.step() ? (Position(read.unsigned(0)), read.unsigned(1)) : nil
+        try read.first { (Position($0.unsigned(0)), $0.unsigned(1)) }
     }
 }

@@ -80,18 +80,13 @@ final class JournalIndexWriter {
                 "the journal index has reached its maximum number of segments"
             )
         }
-        insertSegment.bind(1, covered + 1)
-        insertSegment.bind(2, last)
-        insertSegment.bind(3, segment)
-        try insertSegment.run()
+        try insertSegment.bind(values: covered + 1, last, segment).run()
         try JournalIndexLeaf.pack(
             entries,
             base: covered + 1,
             bytesMax: leafBytes
         ) { (prefix, leaf) throws(DatabaseError) in
-            insertLeaf.bind(1, segment << IndexTerm.prefixBits | prefix)
-            insertLeaf.bind(2, leaf)
-            try insertLeaf.run()
+            try insertLeaf.bind(values: segment << IndexTerm.prefixBits | prefix, leaf).run()
         }
         try dropPending.run()
         (covered, waitingBytes) = (last, 0)

@@ -84,8 +84,7 @@ final class PendingJournalIndex {
         in firsts: ClosedRange<UInt64>,
         _ body: (IndexTerm, UInt64) -> Void
     ) throws(DatabaseError) {
-        blocks.bind(1, firsts.lowerBound)
-        blocks.bind(2, firsts.upperBound)
+        blocks.bind(values: firsts.lowerBound, firsts.upperBound)
         defer { blocks.reset() }
         while try blocks.step() {
             let first = blocks.unsigned(0)

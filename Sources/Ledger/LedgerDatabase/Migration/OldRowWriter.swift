@@ -20,9 +20,7 @@ struct OldRowWriter {
     func list(_ row: JournalRow) throws(DatabaseError) {
         if row.hasRecipientText { try orders.adopt(row) }
         guard let receipt = row.receipt else { return }
-        receiptInsert.bind(1, reader.hasher.hash(receipt))
-        receiptInsert.bind(2, row.sequence)
-        try receiptInsert.run()
+        try receiptInsert.bind(values: reader.hasher.hash(receipt), row.sequence).run()
     }
 
     /// Lists the rows of old log entries that are applied after the migration, and records where those end.
@@ -63,13 +61,7 @@ struct OldRowWriter {
         )
         let update = try connection.prepare("UPDATE journal SET body = ?2 WHERE sequence = ?1")
         let named = rows.filter(\.hasRecipientText)
-        for row in named {
-            var body: [UInt8] = []
-            row.redacted.encode(into: &body)
-            update.bind(1, row.sequence)
-            update.bind(2, body)
-            try update.run()
-        }
+        for row in named { try update.bind(values: row.sequence, row.redacted.storedBytes).run() }
         try connection.execute(
             """
             UPDATE old_rows SET last_read = \(rows.last?.sequence ?? old.last),

@@ -70,8 +70,7 @@ extension DatabaseReader {
             WHERE last IN (SELECT last FROM old_volume) OR NOT EXISTS (SELECT * FROM old_rows) ORDER BY last
             """
         )
-        var volumes: [SealedVolume] = []
-        while try pending.step() { volumes.append(VolumeTables.volume(pending)) }
+        let volumes = try pending.all(VolumeTables.volume)
         guard !volumes.isEmpty else { return [] }
         let dropped = try archive.dropped()
         return volumes.filter { $0.end.sequence > dropped }
@@ -98,9 +97,6 @@ extension DatabaseReader {
     /// Returns the old rows that are listed under the hash of a receipt number.
     func oldReceipts(_ hash: UInt64) throws(DatabaseError) -> [UInt64] {
         let statement = try connection.prepare("SELECT sequence FROM old_receipt WHERE hash = ?1")
-        statement.bind(1, hash)
-        var sequences: [UInt64] = []
-        while try statement.step() { sequences.append(statement.unsigned(0)) }
-        return sequences
+        return try statement.bind(values: hash).all { $0.unsigned(0) }
     }
 }

@@ -80,10 +80,7 @@ extension DatabaseReader {
         limit: Int
     ) throws(DatabaseError) -> [ReservationID] {
         let statement = try connection.prepare("SELECT reservation \(clauses) LIMIT ?2")
-        statement.bind(1, Int64(clamping: bound))
-        statement.bind(2, Int64(limit))
-        var orders: [ReservationID] = []
-        while try statement.step() { orders.append(ReservationID(unchecked: statement.text(0))) }
-        return orders
+        statement.bind(values: Int64(clamping: bound), limit)
+        return try statement.all { ReservationID(unchecked: $0.text(0)) }
     }
 }

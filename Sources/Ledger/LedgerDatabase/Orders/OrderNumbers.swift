@@ -38,15 +38,11 @@ final class OrderNumbers {
     }
 
     func orders(numbered number: Reference) throws(DatabaseError) -> [ReservationID] {
-        select.bind(1, number.text)
-        defer { select.reset() }
-        var orders: [ReservationID] = []
-        while try select.step() { orders.append(ReservationID(unchecked: select.text(0))) }
-        return orders
+        try select.bind(values: number.text).all { ReservationID(unchecked: $0.text(0)) }
     }
 
     func add(_ entry: Entry, numbered number: Reference) throws(DatabaseError) {
-        try run(insert, number, entry)
+        try insert.bind(values: number.text, entry.order.text, entry.sequence).run()
     }
 
     func add(_ row: JournalRow) throws(DatabaseError) {
@@ -57,17 +53,6 @@ final class OrderNumbers {
     /// Removes an order whose last row leaves the database, unless a later row has reopened it.
     func remove(_ order: Reservation, lastRow: UInt64) throws(DatabaseError) {
         guard let number = order.orderReference else { return }
-        try run(delete, number, Entry(order: order.id, sequence: lastRow))
-    }
-
-    private func run(
-        _ statement: Statement,
-        _ number: Reference,
-        _ entry: Entry
-    ) throws(DatabaseError) {
-        statement.bind(1, number.text)
-        statement.bind(2, entry.order.text)
-        statement.bind(3, entry.sequence)
-        try statement.run()
+        try delete.bind(values: number.text, order.id.text, lastRow).run()
     }
 }

@@ -100,8 +100,7 @@ final class OrderWriter {
         let delete = try connection.prepare("DELETE FROM recipient WHERE reservation = ?1")
         for order in orders {
             try clear(try tables.entry(of: order)?.slot)
-            delete.bind(1, order.text)
-            try delete.run()
+            try delete.bind(values: order.text).run()
         }
     }
 
@@ -132,22 +131,13 @@ final class OrderWriter {
 
     private func store(_ recipient: Recipient) throws(DatabaseError) -> Int64 {
         let bytes = recipient.slot
-        freeTake.bind(1, Int64(bytes.count))
-        if let slot = try Self.returnedSlot(freeTake) {
+        if let slot = try freeTake.bind(values: bytes.count).all({ $0.integer(0) }).last {
             try connection.overwrite("body", of: "recipient_text", row: slot, with: bytes)
             return slot
         }
-        slotAppend.bind(1, bytes)
-        guard let slot = try Self.returnedSlot(slotAppend) else {
+        guard let slot = try slotAppend.bind(values: bytes).all({ $0.integer(0) }).last else {
             preconditionFailure("an insertion returns its row")
         }
-        return slot
-    }
-
-    private static func returnedSlot(_ statement: Statement) throws(DatabaseError) -> Int64? {
-        defer { statement.reset() }
-        var slot: Int64?
-        while try statement.step() { slot = statement.integer(0) }
         return slot
     }
 
@@ -155,27 +145,19 @@ final class OrderWriter {
         guard let slot else { return }
         let zeros = [UInt8](repeating: 0, count: try tables.bytes(in: slot).count)
         try connection.overwrite("body", of: "recipient_text", row: slot, with: zeros)
-        freeInsert.bind(1, Int64(zeros.count))
-        freeInsert.bind(2, slot)
-        try freeInsert.run()
+        try freeInsert.bind(values: zeros.count, slot).run()
         erasures += 1
     }
 
     private func save(_ entry: RecipientTables.Entry, of order: ReservationID) throws(DatabaseError)
     {
-        entryReplace.bind(1, order.text)
-        if let slot = entry.slot { entryReplace.bind(2, slot) } else { entryReplace.bindNull(2) }
-        entryReplace.bind(3, entry.isErased ? 1 : 0 as Int64)
-        entryReplace.bindNull(4)
-        if let time = entry.closedAt { entryReplace.bind(4, time.microseconds) }
-        entryReplace.bind(5, entry.lastRow)
-        try entryReplace.run()
+        let (isErased, closedAt) = (entry.isErased ? 1 : 0, entry.closedAt?.microseconds)
+        try entryReplace.bind(values: order.text, entry.slot, isErased, closedAt, entry.lastRow)
+            .run()
     }
 
     private func awaitPayment(of order: ReservationID, until time: LogTime?) throws(DatabaseError) {
-        let statement = time == nil ? unpaidDelete : unpaidReplace
-        statement.bind(1, order.text)
-        if let time { statement.bind(2, time.microseconds) }
-        try statement.run()
+        guard let time else { return try unpaidDelete.bind(values: order.text).run() }
+        try unpaidReplace.bind(values: order.text, time.microseconds).run()
     }
 }

@@ -67,25 +67,21 @@ final class RecipientTables {
     }
 
     func entry(of order: ReservationID) throws(DatabaseError) -> Entry? {
-        entryByOrder.bind(1, order.text)
-        defer { entryByOrder.reset() }
-        guard try entryByOrder.step() else { return nil }
-        return Entry(
-            slot: entryByOrder.isNull(0) ? nil : entryByOrder.integer(0),
-            isErased: entryByOrder.integer(1) != 0,
-            closedAt: entryByOrder.isNull(2)
-                ? nil : LogTime(microseconds: entryByOrder.unsigned(2)),
-            lastRow: entryByOrder.unsigned(3)
-        )
+        try entryByOrder.bind(values: order.text).first { row in
+            Entry(
+                slot: row.isNull(0) ? nil : row.integer(0),
+                isErased: row.integer(1) != 0,
+                closedAt: row.isNull(2) ? nil : LogTime(microseconds: row.unsigned(2)),
+                lastRow: row.unsigned(3)
+            )
+        }
     }
 
     func bytes(in slot: Int64) throws(DatabaseError) -> [UInt8] {
-        textBySlot.bind(1, slot)
-        defer { textBySlot.reset() }
-        guard try textBySlot.step() else {
+        guard let bytes = try textBySlot.bind(values: slot).first({ $0.bytes(0) }) else {
             throw DatabaseError(.corrupt, "slot \(slot) of the recipients is missing")
         }
-        return textBySlot.bytes(0)
+        return bytes
     }
 
     func status(of order: ReservationID) throws(DatabaseError) -> RecipientStatus {

@@ -116,13 +116,7 @@ package enum StoreRecordColumns {
         _ column: Int32,
         _ key: StoreRecordKey
     ) throws(DatabaseError) -> StoreRecord {
-        try row.withBytes(column) { bytes throws(DatabaseError) in
-            do throws(LedgerCodecError) {
-                return try StoreRecord.decode(bytes.bytes)
-            } catch {
-                throw DatabaseError(.corrupt, "the store record \(key): \(error)")
-            }
-        }
+        try row.record(column, named: "the store record \(key)")
     }
 
     /// Binds the key to four parameters.
@@ -168,7 +162,38 @@ package enum LevelColumns {
     }
 }
 
+extension LedgerRecord {
+    /// The record's bytes, as a column or a volume stores them.
+    var storedBytes: [UInt8] {
+        var bytes: [UInt8] = []
+        encode(into: &bytes)
+        return bytes
+    }
+}
+
 extension Statement {
+    package func itemKey(_ column: Int32) -> ItemKey {
+        ItemKey(UInt32(truncatingIfNeeded: integer(column)))
+    }
+
+    package func locationKey(_ column: Int32) -> LocationKey {
+        LocationKey(UInt32(truncatingIfNeeded: integer(column)))
+    }
+
+    /// Decodes the record in a column; `name` describes it if it is damaged.
+    func record<Record: LedgerRecord>(
+        _ column: Int32,
+        named name: @autoclosure () -> String
+    ) throws(DatabaseError) -> Record {
+        try withBytes(column) { bytes throws(DatabaseError) in
+            do throws(LedgerCodecError) {
+                return try Record.decode(bytes.bytes)
+            } catch {
+                throw DatabaseError(.corrupt, "\(name()): \(error)")
+            }
+        }
+    }
+
     /// Decodes the journal row whose body is in a column.
     package func journalRow(
         _ sequence: UInt64,

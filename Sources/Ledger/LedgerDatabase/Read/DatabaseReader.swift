@@ -179,32 +179,18 @@ package final class DatabaseReader {
         let statement = try connection.prepare(
             "SELECT \(ItemColumns.names), key FROM item WHERE key > ?1 ORDER BY key LIMIT ?2"
         )
-        statement.bind(1, key.rawValue)
-        statement.bind(2, Int64(limit))
-        var items: [(key: ItemKey, item: Item)] = []
-        while try statement.step() {
-            let key = ItemKey(UInt32(truncatingIfNeeded: statement.integer(6)))
-            items.append(
-                (key, try rows.item(key, in: statement))
-            )
+        return try statement.bind(values: key.rawValue, limit).all { row throws(DatabaseError) in
+            (row.itemKey(6), try rows.item(row.itemKey(6), in: row))
         }
-        return items
     }
 
     package func locations() throws(DatabaseError) -> [(key: LocationKey, location: Location)] {
         let statement = try connection.prepare(
             "SELECT \(LocationColumns.names), key FROM location ORDER BY key"
         )
-        var locations: [(key: LocationKey, location: Location)] = []
-        while try statement.step() {
-            locations.append(
-                (
-                    LocationKey(UInt32(truncatingIfNeeded: statement.integer(7))),
-                    try LocationColumns.location(statement, rows.locationFields)
-                )
-            )
+        return try statement.all { row throws(DatabaseError) in
+            (row.locationKey(7), try LocationColumns.location(row, rows.locationFields))
         }
-        return locations
     }
 
     /// Returns up to `limit` journal rows in `range`, in order, stopping after a row for which `isLast` is true.

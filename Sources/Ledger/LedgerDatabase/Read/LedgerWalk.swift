@@ -61,7 +61,7 @@ struct LedgerWalk {
             "SELECT \(ItemColumns.names), key FROM item ORDER BY key"
         )
         while try statement.step() {
-            let key = ItemKey(UInt32(truncatingIfNeeded: statement.integer(6)))
+            let key = statement.itemKey(6)
             visitor.visit(
                 try rows.item(key, in: statement),
                 key: key
@@ -75,7 +75,7 @@ struct LedgerWalk {
         )
         let later = try LocationFields(connection)
         while try statement.step() {
-            let key = LocationKey(UInt32(truncatingIfNeeded: statement.integer(7)))
+            let key = statement.locationKey(7)
             visitor.visit(try LocationColumns.location(statement, later), key: key)
         }
     }

@@ -103,28 +103,22 @@ package final class RowReader {
     // MARK: Catalogue
 
     func itemKey(_ sku: SKU) throws(DatabaseError) -> ItemKey? {
-        itemKeyBySKU.bind(1, sku.text)
-        defer { itemKeyBySKU.reset() }
-        guard try itemKeyBySKU.step() else { return nil }
-        return ItemKey(UInt32(truncatingIfNeeded: itemKeyBySKU.integer(0)))
+        try itemKeyBySKU.bind(values: sku.text).first { $0.itemKey(0) }
     }
 
     /// Reads an item's key and state in one query, because each line of a command needs both.
     func itemKeyAndState(
         _ sku: SKU
     ) throws(DatabaseError) -> (key: ItemKey, state: Item.State)? {
-        itemKeyBySKU.bind(1, sku.text)
-        defer { itemKeyBySKU.reset() }
-        guard try itemKeyBySKU.step() else { return nil }
-        let key = ItemKey(UInt32(truncatingIfNeeded: itemKeyBySKU.integer(0)))
-        return (key, try Self.state(itemKeyBySKU.integer(1), of: key))
+        try itemKeyBySKU.bind(values: sku.text).first { row throws(DatabaseError) in
+            (row.itemKey(0), try Self.state(row.integer(1), of: row.itemKey(0)))
+        }
     }
 
     package func item(_ key: ItemKey) throws(DatabaseError) -> Item? {
-        itemByKey.bind(1, key.rawValue)
-        defer { itemByKey.reset() }
-        guard try itemByKey.step() else { return nil }
-        return try item(key, in: itemByKey)
+        try itemByKey.bind(values: key.rawValue).first { row throws(DatabaseError) in
+            try item(key, in: row)
+        }
     }
 
     /// Builds an item from the statement's current row, and loads its attributes and later fields.
@@ -135,10 +129,9 @@ package final class RowReader {
     }
 
     func itemState(_ key: ItemKey) throws(DatabaseError) -> Item.State? {
-        itemStateByKey.bind(1, key.rawValue)
-        defer { itemStateByKey.reset() }
-        guard try itemStateByKey.step() else { return nil }
-        return try Self.state(itemStateByKey.integer(0), of: key)
+        try itemStateByKey.bind(values: key.rawValue).first { row throws(DatabaseError) in
+            try Self.state(row.integer(0), of: key)
+        }
     }
 
     private static func state(
@@ -152,71 +145,41 @@ package final class RowReader {
     }
 
     package func sku(_ key: ItemKey) throws(DatabaseError) -> SKU? {
-        skuByKey.bind(1, key.rawValue)
-        defer { skuByKey.reset() }
-        return try skuByKey.step() ? SKU(unchecked: skuByKey.text(0)) : nil
+        try skuByKey.bind(values: key.rawValue).first { SKU(unchecked: $0.text(0)) }
     }
 
     private func attributes(_ key: ItemKey) throws(DatabaseError) -> [Attribute] {
-        attributesByItem.bind(1, key.rawValue)
-        defer { attributesByItem.reset() }
-        var attributes: [Attribute] = []
-        while try attributesByItem.step() {
-            attributes.append(
-                Attribute(name: attributesByItem.text(0), value: attributesByItem.text(1))
-            )
+        try attributesByItem.bind(values: key.rawValue).all {
+            Attribute(name: $0.text(0), value: $0.text(1))
         }
-        return attributes
     }
 
     func locationKey(_ id: LocationID) throws(DatabaseError) -> LocationKey? {
-        locationKeyByID.bind(1, id.text)
-        defer { locationKeyByID.reset() }
-        guard try locationKeyByID.step() else { return nil }
-        return LocationKey(UInt32(truncatingIfNeeded: locationKeyByID.integer(0)))
+        try locationKeyByID.bind(values: id.text).first { $0.locationKey(0) }
     }
 
     package func location(_ key: LocationKey) throws(DatabaseError) -> Location? {
-        locationByKey.bind(1, key.rawValue)
-        defer { locationByKey.reset() }
-        guard try locationByKey.step() else { return nil }
-        return try LocationColumns.location(locationByKey, locationFields)
+        try locationByKey.bind(values: key.rawValue).first { row throws(DatabaseError) in
+            try LocationColumns.location(row, locationFields)
+        }
     }
 
     // MARK: Levels
 
     package func level(_ key: LevelKey) throws(DatabaseError) -> StockLevel? {
-        levelByKey.bind(1, key.rawValue)
-        defer { levelByKey.reset() }
-        guard try levelByKey.step() else { return nil }
-        return LevelColumns.level(levelByKey)
+        try levelByKey.bind(values: key.rawValue).first { LevelColumns.level($0) }
     }
 
     func levels(ofItem item: ItemKey) throws(DatabaseError) -> [(key: LevelKey, level: StockLevel)]
     {
-        levelsByItem.bind(1, item.rawValue)
-        defer { levelsByItem.reset() }
-        var levels: [(key: LevelKey, level: StockLevel)] = []
-        while try levelsByItem.step() {
-            levels.append(
-                (
-                    LevelKey(rawValue: levelsByItem.unsigned(LevelColumns.count)),
-                    LevelColumns.level(levelsByItem)
-                )
-            )
+        try levelsByItem.bind(values: item.rawValue).all {
+            (LevelKey(rawValue: $0.unsigned(LevelColumns.count)), LevelColumns.level($0))
         }
-        return levels
     }
 
     /// Returns the keys of an item's levels, reading only the index.
     func levelKeys(ofItem item: ItemKey) throws(DatabaseError) -> [LevelKey] {
-        levelKeysByItem.bind(1, item.rawValue)
-        defer { levelKeysByItem.reset() }
-        var keys: [LevelKey] = []
-        while try levelKeysByItem.step() {
-            keys.append(LevelKey(rawValue: levelKeysByItem.unsigned(0)))
-        }
-        return keys
+        try levelKeysByItem.bind(values: item.rawValue).all { LevelKey(rawValue: $0.unsigned(0)) }
     }
 
     /// Returns the first level at a location that has stock in the `level` table and satisfies `isTrue`.
@@ -237,55 +200,40 @@ package final class RowReader {
     // MARK: Journal and reservations
 
     package func journalRow(_ sequence: UInt64) throws(DatabaseError) -> JournalRow? {
-        journalBySequence.bind(1, sequence)
-        defer { journalBySequence.reset() }
-        guard try journalBySequence.step() else { return nil }
-        return try journalBySequence.journalRow(sequence, in: 0)
+        try journalBySequence.bind(values: sequence).first { row throws(DatabaseError) in
+            try row.journalRow(sequence, in: 0)
+        }
     }
 
     func journalPoint(
         _ sequence: UInt64
     ) throws(DatabaseError) -> (position: Position, logTime: LogTime)? {
-        pointBySequence.bind(1, sequence)
-        defer { pointBySequence.reset() }
-        guard try pointBySequence.step() else { return nil }
-        return (
-            Position(pointBySequence.unsigned(0)),
-            LogTime(microseconds: pointBySequence.unsigned(1))
-        )
+        try pointBySequence.bind(values: sequence).first {
+            (Position($0.unsigned(0)), LogTime(microseconds: $0.unsigned(1)))
+        }
     }
 
     /// Returns a journal row's kind without decoding its body.
     func journalKind(_ sequence: UInt64) throws(DatabaseError) -> JournalRow.Kind? {
-        kindBySequence.bind(1, sequence)
-        defer { kindBySequence.reset() }
-        guard try kindBySequence.step() else { return nil }
-        return UInt8(exactly: kindBySequence.integer(0)).flatMap(JournalRow.Kind.init(rawValue:))
+        let number = try kindBySequence.bind(values: sequence).first { $0.integer(0) }
+        return number.flatMap(UInt8.init(exactly:)).flatMap(JournalRow.Kind.init(rawValue:))
     }
 
     /// Returns the journal row with the newest state of a sale or transfer, or nil if the document has not changed.
     func documentCarrier(_ key: UInt64) throws(DatabaseError) -> UInt64? {
-        documentByKey.bind(1, key)
-        defer { documentByKey.reset() }
-        return try documentByKey.step() ? documentByKey.unsigned(0) : nil
+        try documentByKey.bind(values: key).first { $0.unsigned(0) }
     }
 
     package func offer(_ key: LevelKey) throws(DatabaseError) -> Offer? {
-        offerByKey.bind(1, key.rawValue)
-        defer { offerByKey.reset() }
-        guard try offerByKey.step() else { return nil }
-        return try Self.offer(offerByKey, 0)
+        try offerByKey.bind(values: key.rawValue).first { row throws(DatabaseError) in
+            try Self.offer(row, 0)
+        }
     }
 
     func offers(ofItem item: ItemKey) throws(DatabaseError) -> [(key: LevelKey, offer: Offer)] {
-        offersByItem.bind(1, item.rawValue)
-        defer { offersByItem.reset() }
-        var offers: [(key: LevelKey, offer: Offer)] = []
-        while try offersByItem.step() {
-            let key = LevelKey(rawValue: offersByItem.unsigned(1))
-            offers.append((key, try Self.offer(offersByItem, 0)))
+        try offersByItem.bind(values: item.rawValue).all { row throws(DatabaseError) in
+            (LevelKey(rawValue: row.unsigned(1)), try Self.offer(row, 0))
         }
-        return offers
     }
 
     package func storeRecord(_ key: StoreRecordKey) throws(DatabaseError) -> StoreRecord? {
@@ -297,21 +245,14 @@ package final class RowReader {
     }
 
     package static func offer(_ row: Statement, _ column: Int32) throws(DatabaseError) -> Offer {
-        try row.withBytes(column) { bytes throws(DatabaseError) in
-            do throws(LedgerCodecError) {
-                return try Offer.decode(bytes.bytes)
-            } catch {
-                throw DatabaseError(.corrupt, "an offer: \(error)")
-            }
-        }
+        try row.record(column, named: "an offer")
     }
 
     /// Returns where a reservation's newest state is stored, or nil if it has not changed since its creation.
     func reservation(_ key: UInt64) throws(DatabaseError) -> ReservationSource? {
-        reservationByKey.bind(1, key)
-        defer { reservationByKey.reset() }
-        guard try reservationByKey.step() else { return nil }
-        return try ReservationSource(reservationByKey, carrier: 0, body: 1, key: key)
+        try reservationByKey.bind(values: key).first { row throws(DatabaseError) in
+            try ReservationSource(row, carrier: 0, body: 1, key: key)
+        }
     }
 }
 
@@ -328,16 +269,10 @@ package enum ReservationSource: Equatable, Sendable {
         body: Int32,
         key: UInt64
     ) throws(DatabaseError) {
-        guard row.isNull(carrier) else {
+        if row.isNull(carrier) {
+            self = .body(try row.record(body, named: "reservation \(key)"))
+        } else {
             self = .journal(row.unsigned(carrier))
-            return
-        }
-        self = try row.withBytes(body) { bytes throws(DatabaseError) in
-            do throws(LedgerCodecError) {
-                return .body(try Reservation.decode(bytes.bytes))
-            } catch {
-                throw DatabaseError(.corrupt, "reservation \(key): \(error)")
-            }
         }
     }
 }

@@ -66,7 +66,7 @@ struct LoadedState {
         )
         var online: [OnlineLocation] = []
         while try rows.step() {
-            let key = LocationKey(UInt32(truncatingIfNeeded: rows.integer(7)))
+            let key = rows.locationKey(7)
             // Choosing a location for an order needs none of the fields in `location_field`.
             let location = try LocationColumns.location(rows, nil)
             if let found = OnlineLocation(location, key: key) { online.append(found) }

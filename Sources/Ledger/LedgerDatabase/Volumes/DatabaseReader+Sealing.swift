@@ -84,8 +84,7 @@ private struct VolumeSealer {
     }
 
     mutating func add(_ row: JournalRow) throws(DatabaseError) {
-        var bytes: [UInt8] = []
-        row.encode(into: &bytes)
+        let bytes = row.storedBytes
         checksum = CRC.of(bytes, after: checksum)
         end = row.point
         if !row.ordersWithRecipient.isEmpty {
@@ -98,11 +97,9 @@ private struct VolumeSealer {
             indexEntries.append(JournalIndexEntry(term: term, sequence: row.sequence))
         }
         guard case .ends(let document, key: _) = try fates.follow(row) else { return }
-        bytes = []
-        document.outcome.encode(into: &bytes)
         switch document {
-        case .reservation: add(bytes, to: .reservations)
-        case .transfer: add(bytes, to: .transfers)
+        case .reservation: add(document.outcome.storedBytes, to: .reservations)
+        case .transfer: add(document.outcome.storedBytes, to: .transfers)
         // Sales need no section of their own, because no query lists them.
         case .sale: break
         }

@@ -13,7 +13,8 @@ struct JournalCutter {
         let end = try reader.rows.volumes.last()?.end.sequence ?? 0
         precondition(sealed.volume.rows.lowerBound == end + 1, "volumes have no gaps")
         let insert = try connection.prepare("INSERT INTO volume VALUES (?1, ?2, ?3, ?4, ?5)")
-        Self.bind(sealed.end, insert)
+        let last = sealed.end
+        insert.bind(values: last.sequence, last.position.rawValue, last.logTime.microseconds)
         insert.bind(4, sealed.volume.rows.lowerBound)
         insert.bind(5, sealed.volume.checksum)
         try insert.run()
@@ -33,11 +34,7 @@ struct JournalCutter {
         let move = try connection.prepare(
             "INSERT OR REPLACE INTO journal_cut VALUES (1, ?1, ?2, ?3)"
         )
-        Self.bind(
-            JournalPoint(sequence: last, position: about.position, logTime: about.logTime),
-            move
-        )
-        try move.run()
+        try move.bind(values: last, about.position.rawValue, about.logTime.microseconds).run()
         try removeIndexSegments(through: last)
     }
 
@@ -50,9 +47,7 @@ struct JournalCutter {
         for row in rows {
             for movement in row.movements { levels[movement.key] = movement.after }
             guard let edited = row.edited else { continue }
-            edit.bind(1, edited.sku)
-            edit.bind(2, edited.location)
-            try edit.run()
+            try edit.bind(values: edited.sku, edited.location).run()
         }
         let open = try connection.prepare(
             "INSERT OR REPLACE INTO opening_level VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9)"
@@ -83,9 +78,7 @@ struct JournalCutter {
             switch try fates.follow(row) {
             case .none: break
             case .goesOn(let name):
-                keep.bind(1, name.text)
-                keep.bind(2, row.sequence)
-                try keep.run()
+                try keep.bind(values: name.text, row.sequence).run()
                 continue
             // Most rows are sales without a return, which have no other rows to delete.
             case .ends(.sale, key: row.sequence): break
@@ -93,17 +86,10 @@ struct JournalCutter {
                 if case .reservation(let order) = document {
                     try numbers.remove(order, lastRow: row.sequence)
                 }
-                for statement in byName {
-                    statement.bind(1, document.name.text)
-                    try statement.run()
-                }
-                for statement in byKey {
-                    statement.bind(1, key)
-                    try statement.run()
-                }
+                for statement in byName { try statement.bind(values: document.name.text).run() }
+                for statement in byKey { try statement.bind(values: key).run() }
             }
-            removeRow.bind(1, row.sequence)
-            try removeRow.run()
+            try removeRow.bind(values: row.sequence).run()
         }
     }
 
@@ -121,11 +107,5 @@ struct JournalCutter {
             DELETE FROM trace_segment WHERE number <= \(last);
             """
         )
-    }
-
-    private static func bind(_ point: JournalPoint, _ statement: Statement) {
-        statement.bind(1, point.sequence)
-        statement.bind(2, point.position.rawValue)
-        statement.bind(3, point.logTime.microseconds)
     }
 }

@@ -132,11 +132,7 @@ package final class VolumeFile {
             try Record.decode(bytes)
         }
         var part: [UInt8] = []
-        for record in records {
-            var bytes: [UInt8] = []
-            change(record).encode(into: &bytes)
-            part.append(record: bytes)
-        }
+        for record in records { part.append(record: change(record).storedBytes) }
         return part
     }
 

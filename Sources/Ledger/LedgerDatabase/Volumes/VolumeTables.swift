@@ -70,33 +70,24 @@ package final class VolumeTables {
     }
 
     func cut() throws(DatabaseError) -> JournalPoint {
-        defer { cutRow.reset() }
-        return try cutRow.step() ? Self.point(cutRow) : JournalPoint()
+        try cutRow.first(Self.point) ?? JournalPoint()
     }
 
     /// Returns the volume that contains a journal row, or nil if the row is newer than all volumes.
     func volume(with sequence: UInt64) throws(DatabaseError) -> SealedVolume? {
-        next.bind(1, sequence)
-        defer { next.reset() }
-        return try next.step() ? Self.volume(next) : nil
+        try next.bind(values: sequence).first(Self.volume)
     }
 
     package func last() throws(DatabaseError) -> SealedVolume? {
-        defer { previous.reset() }
-        return try previous.step() ? Self.volume(previous) : nil
+        try previous.first(Self.volume)
     }
 
     func all() throws(DatabaseError) -> [SealedVolume] {
-        let rows = try connection.prepare("SELECT * FROM volume ORDER BY last")
-        var all: [SealedVolume] = []
-        while try rows.step() { all.append(Self.volume(rows)) }
-        return all
+        try connection.prepare("SELECT * FROM volume ORDER BY last").all(Self.volume)
     }
 
     package func openingLevel(_ key: LevelKey) throws(DatabaseError) -> StockLevel? {
-        opening.bind(1, key.rawValue)
-        defer { opening.reset() }
-        return try opening.step() ? LevelColumns.level(opening) : nil
+        try opening.bind(values: key.rawValue).first { LevelColumns.level($0) }
     }
 
     /// Whether the reservation was reopened by a journal row after `sequence`.
@@ -104,10 +95,8 @@ package final class VolumeTables {
         _ reservation: Reservation,
         after sequence: UInt64
     ) throws(DatabaseError) -> Bool {
-        reopening.bind(1, reservation.id.text)
-        reopening.bind(2, reservation.takenAt.microseconds)
-        defer { reopening.reset() }
-        return try reopening.step() && reopening.unsigned(0) > sequence
+        reopening.bind(values: reservation.id.text, reservation.takenAt.microseconds)
+        return try reopening.first { $0.unsigned(0) > sequence } ?? false
     }
 
     private static func point(_ row: Statement) -> JournalPoint {

@@ -141,8 +141,7 @@ final class RowWriter {
 
     /// Deletes the rows of `level_pending` up to `number`, whose changes are already in the `level` table.
     func dropLevels(through number: UInt64) throws(DatabaseError) {
-        levelsDrop.bind(1, number)
-        try levelsDrop.run()
+        try levelsDrop.bind(values: number).run()
     }
 
     func write(_ items: [WriteBatch.ItemRow]) throws(DatabaseError) {
@@ -156,12 +155,9 @@ final class RowWriter {
     /// Writes an item's attributes and later fields, which have their own tables.
     private func writeParts(of row: WriteBatch.ItemRow) throws(DatabaseError) {
         try laterFields.write(row.item, row.key)
-        attributesDelete.bind(1, row.key.rawValue)
-        try attributesDelete.run()
+        try attributesDelete.bind(values: row.key.rawValue).run()
         for attribute in row.item.attributes {
-            attributeInsert.bind(1, row.key.rawValue)
-            attributeInsert.bind(2, attribute.name)
-            attributeInsert.bind(3, attribute.value)
+            attributeInsert.bind(values: row.key.rawValue, attribute.name, attribute.value)
             try attributeInsert.run()
         }
     }
@@ -174,33 +170,24 @@ final class RowWriter {
     }
 
     func write(_ row: WriteBatch.ReservationRow) throws(DatabaseError) {
-        reservationReplace.bind(1, row.key)
-        reservationReplace.bind(2, Int64(row.state.rawValue))
+        reservationReplace.bind(values: row.key, row.state.rawValue)
         switch row.source {
         case .journal(let carrier):
             reservationReplace.bind(3, carrier)
             reservationReplace.bindNull(4)
         case .body(let reservation):
-            var body: [UInt8] = []
-            reservation.encode(into: &body)
             reservationReplace.bindNull(3)
-            reservationReplace.bind(4, body)
+            reservationReplace.bind(4, reservation.storedBytes)
         }
         try reservationReplace.run()
     }
 
     func write(_ row: WriteBatch.DocumentRow) throws(DatabaseError) {
-        documentReplace.bind(1, row.key)
-        documentReplace.bind(2, row.carrier)
-        try documentReplace.run()
+        try documentReplace.bind(values: row.key, row.carrier).run()
     }
 
     func write(_ row: WriteBatch.OfferRow) throws(DatabaseError) {
-        var body: [UInt8] = []
-        row.offer.encode(into: &body)
-        offerReplace.bind(1, row.key.rawValue)
-        offerReplace.bind(2, body)
-        try offerReplace.run()
+        try offerReplace.bind(values: row.key.rawValue, row.offer.storedBytes).run()
     }
 
     /// Writes or deletes store records, whose keys must be unique.
@@ -234,10 +221,8 @@ final class RowWriter {
     }
 
     func write(_ row: WriteBatch.HoldRow) throws(DatabaseError) {
-        let statement = row.bytes.isEmpty ? holdDelete : holdReplace
-        statement.bind(1, row.chunk)
-        if !row.bytes.isEmpty { statement.bind(2, row.bytes) }
-        try statement.run()
+        guard !row.bytes.isEmpty else { return try holdDelete.bind(values: row.chunk).run() }
+        try holdReplace.bind(values: row.chunk, row.bytes).run()
     }
 }
 

@@ -88,12 +88,8 @@ package struct HistoryReader {
             ORDER BY sequence DESC LIMIT ?4
             """
         )
-        statement.bind(1, first)
-        statement.bind(2, last)
-        statement.bind(3, kinds.reduce(Int64(0)) { $0 | 1 << Int64($1.rawValue) })
-        statement.bind(4, Int64(query.pageSize + 1))
-        var sequences: [UInt64] = []
-        while try statement.step() { sequences.append(statement.unsigned(0)) }
+        let mask = kinds.reduce(Int64(0)) { $0 | 1 << Int64($1.rawValue) }
+        let sequences = try statement.bind(values: first, last, mask, query.pageSize + 1).keys()
         return (sequences, first > bounds.lowerBound ? first - 1 : nil)
     }
 

@@ -20,9 +20,8 @@ extension StoreLister {
             """
         )
         let range = StoreRecordKey.keyRange(location)
-        statement.bind(1, max(range.lowerBound, min(first ?? 0, range.upperBound)))
-        statement.bind(2, range.upperBound)
-        statement.bind(3, Int64(limit) + 1)
+        let start = max(range.lowerBound, min(first ?? 0, range.upperBound))
+        statement.bind(values: start, range.upperBound, limit + 1)
         let overlay = try reader.overlay()
         var rows: [LevelView] = []
         while try statement.step() {
@@ -52,9 +51,8 @@ extension StoreLister {
             "SELECT key, body FROM offer WHERE key BETWEEN ?1 AND ?2 ORDER BY key LIMIT ?3"
         )
         let range = StoreRecordKey.keyRange(location)
-        statement.bind(1, max(range.lowerBound, min(first ?? 0, range.upperBound)))
-        statement.bind(2, range.upperBound)
-        statement.bind(3, Int64(limit) + 1)
+        let start = max(range.lowerBound, min(first ?? 0, range.upperBound))
+        statement.bind(values: start, range.upperBound, limit + 1)
         var page = PageRows<Offer>(limit, reader.limits)
         while try statement.step() {
             guard !page.isFull else { return (page.rows, statement.unsigned(0)) }
@@ -116,8 +114,7 @@ extension StoreLister {
             ORDER BY sequence LIMIT ?2
             """
         )
-        statement.bind(1, min(first ?? 0, UInt64(Int64.max)))
-        statement.bind(2, Int64(Self.scannedMax) + 1)
+        statement.bind(values: min(first ?? 0, UInt64(Int64.max)), Self.scannedMax + 1)
         var page = PageRows<Transfer>(limit, reader.limits)
         var scanned = 0
         while try statement.step() {

@@ -236,12 +236,8 @@ package struct StoreLister {
         let range = StoreRecordKey.keyRange(location)
         var sum = 0
         for kind in kinds where sum < limit {
-            statement.bind(1, Int64(kind.rawValue))
-            statement.bind(2, range.lowerBound)
-            statement.bind(3, range.upperBound)
-            statement.bind(4, Int64(limit - sum))
-            defer { statement.reset() }
-            if try statement.step() { sum += Int(statement.integer(0)) }
+            statement.bind(values: kind.rawValue, range.lowerBound, range.upperBound, limit - sum)
+            sum += try statement.first { Int($0.integer(0)) } ?? 0
         }
         return sum
     }

@@ -114,8 +114,7 @@ extension TableLister {
                 AND kind IN (\(kinds.map { "\($0.rawValue)" }.joined(separator: ", "))) ORDER BY sequence
             """
         )
-        statement.bind(1, first)
-        statement.bind(2, end)
+        statement.bind(values: first, end)
         var page = PageRows<Document>(limit, reader.limits)
         while try statement.step() {
             let key = statement.unsigned(0)

@@ -81,8 +81,7 @@ package struct TableLister {
             ORDER BY key LIMIT ?2
             """
         )
-        statement.bind(1, min(first, UInt64(Int64.max)))
-        statement.bind(2, Int64(limit) + 1)
+        statement.bind(values: min(first, UInt64(Int64.max)), limit + 1)
         var rows: [Location] = []
         while try statement.step() {
             guard rows.count < limit else { return (rows, statement.unsigned(7)) }

@@ -22,7 +22,7 @@ extension DatabaseReader {
         )
         var measures: [ItemKey: Measure] = [:]
         while try row.step() {
-            let key = ItemKey(UInt32(truncatingIfNeeded: row.integer(0)))
+            let key = row.itemKey(0)
             measures[key] = Measure(unit: row.text(1), decimals: Int(row.integer(2)))
         }
         return measures

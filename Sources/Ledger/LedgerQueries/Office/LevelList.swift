@@ -181,15 +181,12 @@ private struct LevelScan {
     ) throws(DatabaseError) -> (keys: [LevelKey], scanned: Int, next: LevelKey?) {
         let limit = min(Self.chunkRows, context.scansLeft)
         let end = StoreRecordKey.keyRange(start.location).upperBound
-        boundary.bind(1, start.rawValue)
-        boundary.bind(2, end)
-        boundary.bind(3, Int64(limit))
+        boundary.bind(values: start.rawValue, end, limit)
         defer { boundary.reset() }
         _ = try boundary.step()
         let scanned = Int(boundary.integer(0))
         let last = scanned < limit ? end : boundary.unsigned(1)
-        matches.bind(1, start.rawValue)
-        matches.bind(2, last)
+        matches.bind(values: start.rawValue, last)
         let changed = (pending[start.location] ?? []).filter { $0 >= start && $0.rawValue <= last }
         var minimums: [(key: LevelKey, minimum: Quantity)] = []
         try points?.forEach(in: start.rawValue...last) { minimums.append(($0, $1.minimum)) }

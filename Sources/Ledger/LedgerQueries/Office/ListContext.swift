@@ -50,8 +50,7 @@ package final class ListContext {
         self.selection = selection
         locations =
             try selection?.compactMap { try reader.locationKey($0) }.sorted()
-            ?? reader.prepare("SELECT key FROM location ORDER BY key").keys()
-            .map { LocationKey(UInt32(truncatingIfNeeded: $0)) }
+            ?? reader.prepare("SELECT key FROM location ORDER BY key").all { $0.locationKey(0) }
     }
 
     var coversAllLocations: Bool { selection == nil }
@@ -103,8 +102,7 @@ package final class ListContext {
     }
 
     private func addLaterFields(of key: ItemKey, to label: inout ItemLabel) throws(DatabaseError) {
-        let row = laterLabelByKey
-        row.bind(1, key.rawValue)
+        let row = laterLabelByKey.bind(values: key.rawValue)
         defer { row.reset() }
         var (unit, decimals) = ("", 0)
         while try row.step() {
@@ -181,10 +179,5 @@ package final class ListContext {
 
 extension Statement {
     /// Runs the statement, and returns the first column of every row.
-    func keys() throws(DatabaseError) -> [UInt64] {
-        defer { reset() }
-        var keys: [UInt64] = []
-        while try step() { keys.append(unsigned(0)) }
-        return keys
-    }
+    func keys() throws(DatabaseError) -> [UInt64] { try all { $0.unsigned(0) } }
 }

@@ -130,10 +130,7 @@ extension DatabaseReader {
             ORDER BY sequence DESC LIMIT 1
             """
         )
-        defer { row.reset() }
-        row.bind(1, range.lowerBound)
-        row.bind(2, range.upperBound)
-        row.bind(3, Int64(kind.rawValue))
-        return try row.step() ? row.unsigned(0) : nil
+        row.bind(values: range.lowerBound, range.upperBound, kind.rawValue)
+        return try row.first { $0.unsigned(0) }
     }
 }

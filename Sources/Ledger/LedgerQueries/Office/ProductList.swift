@@ -73,11 +73,9 @@ package struct OfferList: ListQuery {
         )
         var rows: [Row] = []
         for location in context.locations where location >= first.location {
-            statement.bind(
-                1,
-                max(first, LevelKey(location: location, item: item ?? ItemKey(0))).rawValue
-            )
-            statement.bind(2, LevelKey(location: location, item: item ?? ItemKey(.max)).rawValue)
+            let start = max(first, LevelKey(location: location, item: item ?? ItemKey(0)))
+            let end = LevelKey(location: location, item: item ?? ItemKey(.max))
+            statement.bind(values: start.rawValue, end.rawValue)
             defer { statement.reset() }
             while try statement.step() {
                 let key = LevelKey(rawValue: statement.unsigned(0))

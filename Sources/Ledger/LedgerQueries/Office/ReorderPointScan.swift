@@ -23,8 +23,7 @@ package struct ReorderPointScan {
         in keys: ClosedRange<UInt64>,
         _ body: (LevelKey, ReorderLimits) -> Void
     ) throws(DatabaseError) {
-        statement.bind(1, keys.lowerBound)
-        statement.bind(2, keys.upperBound)
+        statement.bind(values: keys.lowerBound, keys.upperBound)
         defer { statement.reset() }
         while try statement.step() {
             let key = LevelKey(rawValue: statement.unsigned(0))

@@ -92,9 +92,7 @@ extension DatabaseReader {
             """
         )
         defer { statement.reset() }
-        statement.bind(1, Int64(kind.rawValue))
-        statement.bind(2, places.lowerBound)
-        statement.bind(3, places.upperBound)
+        statement.bind(values: kind.rawValue, places.lowerBound, places.upperBound)
         while try statement.step() {
             let key = try StoreRecordColumns.key(statement)
             guard hasSpace() else { return key.place }

@@ -66,8 +66,7 @@ final class CatalogueIndex {
 
     private func read(_ range: ClosedRange<Int>) throws(DatabaseError) {
         for statement in [itemRows, attributeRows, fieldRows] {
-            statement.bind(1, Int64(range.lowerBound))
-            statement.bind(2, Int64(range.upperBound))
+            statement.bind(values: range.lowerBound, range.upperBound)
         }
         defer {
             itemRows.reset()

@@ -44,8 +44,7 @@ extension ItemSearcher {
         let statement = try reader.prepare(
             "SELECT item FROM item_field WHERE name = 'product' AND value = ?1 ORDER BY item"
         )
-        statement.bind(1, product)
-        return try statement.integers()
+        return try statement.bind(values: product).integers()
     }
 
     private func existingItem(_ key: Int) throws(DatabaseError) -> Item {
@@ -110,8 +109,7 @@ extension ItemSearcher {
         let titles = try reader.prepare(
             "SELECT rowid FROM item_search WHERE item_search MATCH ?1 ORDER BY rowid"
         )
-        titles.bind(1, match.expression)
-        var found = try titles.integers()
+        var found = try titles.bind(values: match.expression).integers()
         if !match.prefixes.isEmpty {
             for prefix in match.prefixes { found += try keys(fromSKU: prefix) }
             found = Self.ordered(found)
@@ -135,9 +133,5 @@ extension ItemSearcher {
 
 extension Statement {
     /// Runs the statement, and returns the first column of every row.
-    fileprivate func integers() throws(DatabaseError) -> [Int] {
-        var found: [Int] = []
-        while try step() { found.append(Int(integer(0))) }
-        return found
-    }
+    fileprivate func integers() throws(DatabaseError) -> [Int] { try all { Int($0.integer(0)) } }
 }

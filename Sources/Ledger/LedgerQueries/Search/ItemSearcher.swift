@@ -84,8 +84,7 @@ package struct ItemSearcher {
             statement.bind(3, try TextMatch(words, isForgiving: false, in: reader).expression)
         }
         if !prefix.isEmpty { statement.bindPrefix(prefix, 4, 5) }
-        statement.bind(1, min(after, UInt64(Int64.max)))
-        statement.bind(2, Int64(query.pageSize) + 1)
+        statement.bind(values: min(after, UInt64(Int64.max)), query.pageSize + 1)
         var page = PageRows<Item>(query.pageSize, reader.limits)
         var last: UInt64 = 0
         while try statement.step() {
@@ -110,8 +109,7 @@ package struct ItemSearcher {
             ORDER BY sku LIMIT ?2
             """
         )
-        statement.bind(1, after)
-        statement.bind(2, Int64(query.pageSize) + 1)
+        statement.bind(values: after, query.pageSize + 1)
         statement.bindPrefix(prefix, 3, 4)
         var page = PageRows<Item>(query.pageSize, reader.limits)
         while try statement.step() {
@@ -127,7 +125,7 @@ package struct ItemSearcher {
 
     /// Reads an item from the statement's current row, which has the item in columns 0 to 5 and its key in column 6.
     private func item(_ statement: Statement) throws(DatabaseError) -> Item {
-        let key = ItemKey(UInt32(truncatingIfNeeded: statement.integer(6)))
+        let key = statement.itemKey(6)
         return try reader.rows.item(key, in: statement)
     }
 }

@@ -56,8 +56,7 @@ struct TextMatch {
 extension DatabaseReader {
     fileprivate func hasTitle(_ term: String) throws(DatabaseError) -> Bool {
         let statement = try prepare("SELECT 1 FROM item_search WHERE item_search MATCH ?1 LIMIT 1")
-        statement.bind(1, term)
-        return try statement.step()
+        return try statement.bind(values: term).step()
     }
 
     fileprivate func hasSKU(from prefix: String) throws(DatabaseError) -> Bool {
