@@ -49,7 +49,7 @@ package struct DatabaseFile: Sendable {
     package func openState() throws(DatabaseError) -> SQLiteLedgerState {
         try prepare()
         let connection = try openForReading(cacheBytes: limits.readCacheBytes, user: "state")
-        return SQLiteLedgerState(loading: try LoadedState(connection, limits), limits: limits)
+        return try SQLiteLedgerState(connection, limits: limits)
     }
 
     /// Opens the database's only writer, which must run on its own thread.
@@ -211,9 +211,6 @@ extension SQLiteLedgerState {
         let file = DatabaseFile(path: ":memory:", cluster: "")
         let connection = try file.openForWriting()
         try file.createTables(connection)
-        return SQLiteLedgerState(
-            loading: try LoadedState(connection, file.limits),
-            limits: file.limits
-        )
+        return try SQLiteLedgerState(connection, limits: file.limits)
     }
 }

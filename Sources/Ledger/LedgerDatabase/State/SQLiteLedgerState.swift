@@ -76,7 +76,7 @@ package struct SQLiteLedgerState: LedgerState {
     var pendingRow: UInt64
     var pendingLevels = PendingLevels()
     /// The number of the last row of `level_pending`.
-    var lastLevelNumber: UInt64
+    var lastLevelNumber: UInt64 = 0
     /// The keys of the new levels that SQLite may not have yet, by item.
     var newLevels: [ItemKey: [LevelKey]] = [:]
     /// The keys of the new offers that SQLite may not have yet, by item.
@@ -105,14 +105,14 @@ package struct SQLiteLedgerState: LedgerState {
         var key: UInt64
     }
 
-    /// Creates the state from the data that was loaded from the database at startup.
-    init(loading loaded: LoadedState, limits: DatabaseLimits) {
-        header = loaded.header.ledger
+    /// Creates the state, and reads the data that it needs in memory from the start in one transaction.
+    init(_ connection: Connection, limits: DatabaseLimits) throws(DatabaseError) {
+        let reader = try RowReader(connection)
+        self.reader = reader
         self.limits = limits
-        reader = loaded.reader
-        identityIndex = loaded.identityIndex
-        indexedRequests = loaded.indexedRequests
-        orderNumbers = loaded.orderNumbers
+        identityIndex = try IdentityIndex(connection)
+        indexedRequests = try IndexedRequests(connection)
+        orderNumbers = try OrderNumbers(connection)
         hasher = IdentityHasher(bits: limits.identityHashBits)
         holders = RowCache(countMax: limits.itemsMax)
         itemKeys = RowCache(countMax: limits.itemKeysMax)
@@ -125,27 +125,27 @@ package struct SQLiteLedgerState: LedgerState {
         offers = RowCache(countMax: limits.itemsMax)
         storeRecords = RowCache(countMax: limits.storeRecordsMax)
         factLinks = RowCache(countMax: limits.factLinksMax)
-        online = loaded.online
-        measures = loaded.measures
         stockOuts = RowCache(countMax: limits.itemsMax)
-        forgottenRows = loaded.forgottenRows
-        holds = loaded.holds
-        filter = loaded.filter
-        pending = loaded.pending
-        cutRows = loaded.cutRows
-        lastOldRow = loaded.lastOldRow
-        pendingRow = loaded.lastPendingRow
-        lastLevelNumber = loaded.changedLevels.last?.number ?? 0
         open = OpenWriteBatch(number: 1)
-        for (number, row) in loaded.changedLevels {
-            let written = levels.write(
-                row.level,
-                for: row.key,
-                batch: 0,
-                pinning: PendingLevels.pin
-            )
-            if case .first = written { pendingLevels.insert(row.key, number: number) }
-        }
+
+        try reader.beginReads()
+        defer { reader.endReads() }
+        header = try DatabaseHeader.read(connection).ledger
+        cutRows = try reader.cut().sequence
+        forgottenRows = try indexedRequests.forgottenRows()
+        // A journal row adds at most two identity entries: one for its request and one for its document.
+        let live = 2 * Int(header.journalSequence - cutRows)
+        // An archived row keeps only the entry for its request.
+        let archived = Int(cutRows - min(cutRows, forgottenRows))
+        (filter, pending, pendingRow) = try identityIndex.load(
+            expected: live + archived,
+            filterBytesMax: limits.filterBytesMax
+        )
+        online = try reader.onlineLocations()
+        measures = try reader.laterFields.measures()
+        lastOldRow = try reader.oldRows()?.last
+        holds = try reader.openHolds()
+        try loadPendingLevels()
     }
 
     // MARK: Reads
