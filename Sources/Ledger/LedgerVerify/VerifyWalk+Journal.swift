@@ -38,10 +38,7 @@ extension VerifyWalk {
         }
     }
 
-    private struct Hold {
-        var expireTime: LogTime
-        var owner: Owner
-    }
+    private typealias Hold = HoldChunk.Packed
 
     private struct Sides {
         var reservations: SideRows<Result<ReservationSource, DatabaseError>>
@@ -279,24 +276,18 @@ extension VerifyWalk {
         damaged: @escaping (UInt64) -> Void
     ) throws(DatabaseError) -> SideRows<Hold> {
         let statement = try connection.prepare("SELECT chunk, entries FROM hold ORDER BY chunk")
-        var waiting: [(key: UInt64, row: Hold)] = []
+        var waiting: [Hold] = []
         return try SideRows("an open hold") { () throws(DatabaseError) in
             while waiting.isEmpty {
                 guard try statement.step() else { return nil }
                 let chunk = statement.unsigned(0)
                 do throws(DatabaseError) {
-                    waiting = try HoldChunk.unpack(statement.bytes(1)).map {
-                        (
-                            HoldChunk.key(chunk: chunk, slot: $0.slot),
-                            Hold(expireTime: $0.expireTime, owner: $0.owner)
-                        )
-                    }
+                    waiting = try HoldChunk.unpack(chunk: chunk, statement.bytes(1)).reversed()
                 } catch {
                     damaged(chunk)
                 }
-                waiting.reverse()
             }
-            return waiting.popLast()
+            return waiting.popLast().map { ($0.key, $0) }
         }
     }
 }

@@ -27,7 +27,7 @@ package struct HoldChunk {
 
     package static func chunk(of key: UInt64) -> UInt64 { key >> bits }
     static func slot(of key: UInt64) -> UInt8 { UInt8(key & (1 << bits - 1)) }
-    package static func key(chunk: UInt64, slot: UInt8) -> UInt64 { chunk << bits | UInt64(slot) }
+    static func key(chunk: UInt64, slot: UInt8) -> UInt64 { chunk << bits | UInt64(slot) }
 
     func hold(at slot: UInt8) -> Hold? {
         position(of: slot).found.map { holds[$0] }
@@ -78,12 +78,13 @@ package struct HoldChunk {
 
     /// A hold as decoded from the `hold` table, with its full owner.
     package struct Packed {
-        package var slot: UInt8
+        /// The sequence number of the journal row that created the hold.
+        package var key: UInt64
         package var expireTime: LogTime
         package var owner: Owner
     }
 
-    package static func unpack(_ bytes: [UInt8]) throws(DatabaseError) -> [Packed] {
+    package static func unpack(chunk: UInt64, _ bytes: [UInt8]) throws(DatabaseError) -> [Packed] {
         var holds: [Packed] = []
         var rest = bytes[...]
         while !rest.isEmpty {
@@ -105,7 +106,7 @@ package struct HoldChunk {
             rest = rest.dropFirst(length)
             holds.append(
                 Packed(
-                    slot: slot,
+                    key: key(chunk: chunk, slot: slot),
                     expireTime: LogTime(microseconds: micros),
                     owner: Owner(kind: kind, reference: Reference(unchecked: reference))
                 )

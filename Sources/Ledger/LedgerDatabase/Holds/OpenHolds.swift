@@ -46,13 +46,13 @@ struct OpenHolds {
 
     /// Loads a chunk from the database at startup, without marking it as changed.
     mutating func load(chunk number: UInt64, _ bytes: [UInt8]) throws(DatabaseError) {
-        for packed in try HoldChunk.unpack(bytes) {
+        for packed in try HoldChunk.unpack(chunk: number, bytes) {
             let hold = HoldChunk.Hold(
-                slot: packed.slot,
+                slot: HoldChunk.slot(of: packed.key),
                 owner: owners.add(packed.owner),
                 expireTime: packed.expireTime
             )
-            tree.set(hold, for: HoldChunk.key(chunk: number, slot: hold.slot), isChange: false)
+            tree.set(hold, for: packed.key, isChange: false)
         }
     }
 }

@@ -75,9 +75,8 @@ extension StoreLister {
         var page = PageRows<Reservation>(limit, reader.limits)
         var scanned = 0
         while try statement.step() {
-            let chunk = statement.unsigned(0)
-            for hold in try HoldChunk.unpack(statement.bytes(1)) {
-                let key = HoldChunk.key(chunk: chunk, slot: hold.slot)
+            for hold in try HoldChunk.unpack(chunk: statement.unsigned(0), statement.bytes(1)) {
+                let key = hold.key
                 guard key >= start else { continue }
                 guard !page.isFull, scanned < Self.scannedMax else { return (page.rows, key) }
                 scanned += 1

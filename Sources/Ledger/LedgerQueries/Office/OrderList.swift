@@ -55,8 +55,8 @@ package struct OrderList: ListQuery {
         statement.bind(1, HoldChunk.chunk(of: first))
         var rows: [Row] = []
         while try statement.step() {
-            for hold in try HoldChunk.unpack(statement.bytes(1)) {
-                let key = HoldChunk.key(chunk: statement.unsigned(0), slot: hold.slot)
+            for hold in try HoldChunk.unpack(chunk: statement.unsigned(0), statement.bytes(1)) {
+                let key = hold.key
                 guard key >= first else { continue }
                 // Only a cart's hold expires.
                 let isOrder = hold.expireTime == HoldChunk.never

@@ -85,10 +85,9 @@ extension DatabaseReader {
         statement.bind(1, HoldChunk.chunk(of: try rows.cut().sequence))
         var found: [Reservation] = []
         while try statement.step() {
-            let chunk = statement.unsigned(0)
-            for hold in try HoldChunk.unpack(statement.bytes(1))
+            for hold in try HoldChunk.unpack(chunk: statement.unsigned(0), statement.bytes(1))
             where hold.expireTime == HoldChunk.never {
-                let key = HoldChunk.key(chunk: chunk, slot: hold.slot)
+                let key = hold.key
                 let created = try journalRow(key)?.reservation
                 guard let order = try newest(key) ?? created else {
                     throw DatabaseError(.corrupt, "the open hold \(key) has no reservation")
