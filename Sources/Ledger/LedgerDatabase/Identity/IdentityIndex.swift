@@ -12,19 +12,16 @@ final class IdentityIndex {
         )
     }
 
-    /// Appends the journal sequence numbers that are stored under `hash`.
-    func find(_ hash: UInt64, into sequences: inout [UInt64]) throws(DatabaseError) {
+    /// Returns the journal sequence numbers that are stored under `hash`.
+    func find(_ hash: UInt64) throws(DatabaseError) -> [UInt64] {
         leaf.bind(1, hash)
         defer { leaf.reset() }
         guard try leaf.step() else {
             throw DatabaseError(.corrupt, "the identity index has no first row")
         }
-        // A closure with typed throws can't capture the inout argument, so collect into a local.
-        var found: [UInt64] = []
-        try leaf.withBytes(0) { bytes throws(DatabaseError) in
-            try IdentityLeaf.find(hash, in: bytes, into: &found)
+        return try leaf.withBytes(0) { bytes throws(DatabaseError) in
+            try IdentityLeaf.find(hash, in: bytes)
         }
-        sequences += found
     }
 
     /// Reads the whole index at startup.

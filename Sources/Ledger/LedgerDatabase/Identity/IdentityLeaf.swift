@@ -53,12 +53,11 @@ package enum IdentityLeaf {
         )
     }
 
-    /// Appends the sequence numbers that a packed leaf stores under `hash`.
+    /// Returns the sequence numbers that a packed leaf stores under `hash`.
     static func find(
         _ hash: UInt64,
-        in bytes: UnsafeRawBufferPointer,
-        into sequences: inout [UInt64]
-    ) throws(DatabaseError) {
+        in bytes: UnsafeRawBufferPointer
+    ) throws(DatabaseError) -> [UInt64] {
         let count = try count(bytes)
         var low = 0
         var high = count
@@ -66,10 +65,12 @@ package enum IdentityLeaf {
             let middle = (low + high) / 2
             if self.hash(bytes, at: middle) < hash { low = middle + 1 } else { high = middle }
         }
+        var sequences: [UInt64] = []
         while low < count, self.hash(bytes, at: low) == hash {
             sequences.append(entry(bytes, at: low).sequence)
             low += 1
         }
+        return sequences
     }
 
     /// Merges new entries into a leaf's entries, and returns them sorted and without duplicates.

@@ -37,90 +37,62 @@ final class JournalIndex {
         limit: Int
     ) throws(DatabaseError) -> [UInt64] {
         var found: [UInt64] = []
-        if newestFirst {
-            try findPending(range, bounds, newestFirst, limit, &found)
-            try findInSegments(range, bounds, newestFirst, limit, &found)
-        } else {
-            try findInSegments(range, bounds, newestFirst, limit, &found)
-            try findPending(range, bounds, newestFirst, limit, &found)
+        /// Sorts one block of matches, adds them without duplicates, and returns whether more are needed.
+        func take(_ block: inout [UInt64]) -> Bool {
+            if newestFirst { block.sort(by: >) } else { block.sort() }
+            for sequence in block where found.last != sequence && found.count < limit {
+                found.append(sequence)
+            }
+            return found.count < limit
+        }
+        if newestFirst, found.count < limit {
+            try pending.find(range, in: bounds, newestFirst: true, wantsMore: take)
+        }
+        if found.count < limit {
+            try findInSegments(range, in: bounds, newestFirst: newestFirst, wantsMore: take)
+        }
+        if !newestFirst, found.count < limit {
+            try pending.find(range, in: bounds, newestFirst: false, wantsMore: take)
         }
         return found
     }
 
-    private func findPending(
-        _ range: IndexTermRange,
-        _ bounds: ClosedRange<UInt64>,
-        _ newestFirst: Bool,
-        _ limit: Int,
-        _ found: inout [UInt64]
-    ) throws(DatabaseError) {
-        guard found.count < limit else { return }
-        try pending.find(range, in: bounds, newestFirst: newestFirst) { block in
-            Self.take(&block, newestFirst, limit, &found)
-            return found.count < limit
-        }
-    }
-
+    /// Passes each segment's unsorted matches within `bounds` to `wantsMore`, until that returns false.
     private func findInSegments(
         _ range: IndexTermRange,
-        _ bounds: ClosedRange<UInt64>,
-        _ newestFirst: Bool,
-        _ limit: Int,
-        _ found: inout [UInt64]
+        in bounds: ClosedRange<UInt64>,
+        newestFirst: Bool,
+        wantsMore: (inout [UInt64]) -> Bool
     ) throws(DatabaseError) {
-        guard found.count < limit else { return }
         let rows = newestFirst ? segmentsBackwards : segments
         let start = newestFirst ? bounds.upperBound : bounds.lowerBound
         rows.bind(1, min(start, UInt64(Int64.max)))
         defer { rows.reset() }
-        while found.count < limit, try rows.step() {
+        while try rows.step() {
             let first = rows.unsigned(0)
             let last = rows.unsigned(1)
             if newestFirst, last < bounds.lowerBound { return }
             if !newestFirst, first > bounds.upperBound { return }
-            var block: [UInt64] = []
-            try find(range, segment: rows.unsigned(2), base: first, bounds, &block)
-            Self.take(&block, newestFirst, limit, &found)
+            var block = try find(range, segment: rows.unsigned(2), base: first, bounds)
+            guard wantsMore(&block) else { return }
         }
     }
 
-    /// Appends the matches in one segment, which takes one read because all terms of a range share a leaf.
+    /// Returns the matches in one segment, which takes one read because all terms of a range share a leaf.
     private func find(
         _ range: IndexTermRange,
         segment: UInt64,
         base: UInt64,
-        _ bounds: ClosedRange<UInt64>,
-        _ block: inout [UInt64]
-    ) throws(DatabaseError) {
+        _ bounds: ClosedRange<UInt64>
+    ) throws(DatabaseError) -> [UInt64] {
         let key = segment << IndexTerm.prefixBits | range.terms.lowerBound.prefix
         leaf.bind(1, key)
         defer { leaf.reset() }
-        guard try leaf.step(), leaf.unsigned(0) >> IndexTerm.prefixBits == segment else { return }
-        // A closure with typed throws can't capture the inout argument, so collect into a local.
-        var sequences: [UInt64] = []
-        try leaf.withBytes(1) { bytes throws(DatabaseError) in
-            try JournalIndexLeaf.find(
-                range,
-                in: bytes,
-                base: base,
-                bounds: bounds,
-                into: &sequences
-            )
+        guard try leaf.step(), leaf.unsigned(0) >> IndexTerm.prefixBits == segment else {
+            return []
         }
-        block += sequences
-    }
-
-    /// Sorts the matches in `block` and appends them to `found` without duplicates, up to `limit`.
-    private static func take(
-        _ block: inout [UInt64],
-        _ newestFirst: Bool,
-        _ limit: Int,
-        _ found: inout [UInt64]
-    ) {
-        if newestFirst { block.sort(by: >) } else { block.sort() }
-        for sequence in block where found.last != sequence {
-            guard found.count < limit else { return }
-            found.append(sequence)
+        return try leaf.withBytes(1) { bytes throws(DatabaseError) in
+            try JournalIndexLeaf.find(range, in: bytes, base: base, bounds: bounds)
         }
     }
 }

@@ -49,14 +49,14 @@ package enum JournalIndexLeaf {
         if !leaf.isEmpty { try emit(first.prefix, leaf) }
     }
 
-    /// Appends the sequence numbers within `bounds` that a leaf stores for `range`, sorted only within each term.
+    /// Returns the sequence numbers within `bounds` that a leaf stores for `range`, sorted only within each term.
     static func find(
         _ range: IndexTermRange,
         in bytes: UnsafeRawBufferPointer,
         base: UInt64,
-        bounds: ClosedRange<UInt64>,
-        into sequences: inout [UInt64]
-    ) throws(DatabaseError) {
+        bounds: ClosedRange<UInt64>
+    ) throws(DatabaseError) -> [UInt64] {
+        var sequences: [UInt64] = []
         var offset = 0
         var term: UInt64 = 0
         while offset < bytes.count {
@@ -65,7 +65,7 @@ package enum JournalIndexLeaf {
             let length = try number(bytes, &offset)
             guard length <= bytes.count - offset else { throw damaged(bytes) }
             let end = offset + Int(length)
-            if term > range.terms.upperBound.rawValue { return }
+            if term > range.terms.upperBound.rawValue { break }
             if term >= range.terms.lowerBound.rawValue {
                 var sequence = base
                 while offset < end {
@@ -75,6 +75,7 @@ package enum JournalIndexLeaf {
             }
             offset = end
         }
+        return sequences
     }
 
     /// Calls `body` with every entry of a packed leaf, in order.

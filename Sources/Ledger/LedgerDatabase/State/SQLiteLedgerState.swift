@@ -223,8 +223,6 @@ package struct SQLiteLedgerState: LedgerState {
     /// They are older than any pending rows under that hash, because a hash's entries share a bin, which is merged
     /// whole.
     func storedSequences(_ hash: UInt64) throws(DatabaseError) -> [UInt64] {
-        var sequences: [UInt64] = []
-        try identityIndex.find(hash, into: &sequences)
-        return sequences.reversed()
+        try identityIndex.find(hash).reversed()
     }
 }

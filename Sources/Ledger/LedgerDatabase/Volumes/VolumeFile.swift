@@ -77,15 +77,13 @@ package final class VolumeFile {
         let key = VolumeFormat.Section.leaves.key(range.terms.lowerBound.prefix)
         let leaf = try entry(try firstEntry { $0.key > key } - 1)
         guard leaf.section == .leaves else { return [] }
-        var found: [UInt64] = []
         let plain = try plain(leaf)
-        try plain.span.bytes.withUnsafeBytes { bytes throws(DatabaseError) in
+        let found = try plain.span.bytes.withUnsafeBytes { bytes throws(DatabaseError) in
             try JournalIndexLeaf.find(
                 range,
                 in: bytes,
                 base: volume.rows.lowerBound,
-                bounds: bounds,
-                into: &found
+                bounds: bounds
             )
         }
         return Set(found).sorted()
