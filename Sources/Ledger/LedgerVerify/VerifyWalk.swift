@@ -150,12 +150,11 @@ final class VerifyWalk {
         let statement = try connection.prepare(
             "SELECT \(LocationColumns.names), key FROM location ORDER BY key"
         )
-        let later = try LocationFields(connection)
         while try statement.step() {
             let key = statement.locationKey(7)
             fill(&locationHashes, up: key.rawValue, "location", &visitor)
             do throws(DatabaseError) {
-                let location = try LocationColumns.location(statement, later)
+                let location = try LocationColumns.location(statement, rows.locationFields)
                 locationHashes.append(SlotHash.of(location.id.text))
                 visitor.visit(location, key: key)
             } catch {

@@ -99,25 +99,12 @@ package final class Connection {
 
     /// Returns the URI under which SQLite opens a file.
     static func uri(of path: String, query: String = "") -> String {
-        let escaped = path.utf8.map { isPlain($0) ? "\(UnicodeScalar($0))" : Self.escaped($0) }
+        // No other character has a meaning in the path of SQLite's URIs.
+        let escaped = path.unicodeScalars.map {
+            "%?#".unicodeScalars.contains($0) ? "%" + String($0.value, radix: 16) : String($0)
+        }
         // Without an empty authority, a path that starts with two slashes would name a host.
         return "file:\(path.hasPrefix("/") ? "//" : "")\(escaped.joined())?\(query)"
-    }
-
-    /// Returns whether a byte of a path needs no percent-encoding in a URI.
-    private static func isPlain(_ byte: UInt8) -> Bool {
-        switch byte {
-        case UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "A")...UInt8(ascii: "Z"),
-            UInt8(ascii: "0")...UInt8(ascii: "9"), UInt8(ascii: "/"), UInt8(ascii: "."),
-            UInt8(ascii: "-"), UInt8(ascii: "_"):
-            true
-        default: false
-        }
-    }
-
-    private static func escaped(_ byte: UInt8) -> String {
-        let digits = String(byte, radix: 16, uppercase: true)
-        return digits.utf8.count == 1 ? "%0\(digits)" : "%\(digits)"
     }
 
     deinit {

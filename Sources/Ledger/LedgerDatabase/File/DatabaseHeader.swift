@@ -1,4 +1,3 @@
-import CChecksum
 package import Ledger
 import SQLiteSupport
 
@@ -78,22 +77,13 @@ extension DatabaseHeader {
 
     /// Computes the CRC-32C of the header's fields, with numbers in little-endian order.
     private func checksum(_ cluster: String) -> UInt32 {
-        var checksum: UInt32 = 0
+        var bytes: [UInt8] = []
         let numbers = [
             ledger.position.rawValue, term, ledger.logTime.microseconds, ledger.journalSequence,
             UInt64(ledger.lastItemKey), UInt64(ledger.lastLocationKey),
             UInt64(cluster.utf8.count), UInt64(membership.count),
         ]
-        for number in numbers {
-            withUnsafeBytes(of: number.littleEndian) {
-                checksum = estoque_crc32c(checksum, $0.baseAddress, $0.count)
-            }
-        }
-        for bytes in [Array(cluster.utf8), membership] {
-            bytes.withUnsafeBytes {
-                checksum = estoque_crc32c(checksum, $0.baseAddress, $0.count)
-            }
-        }
-        return checksum
+        for number in numbers { bytes.append(littleEndian: number) }
+        return CRC.of(bytes + cluster.utf8 + membership)
     }
 }

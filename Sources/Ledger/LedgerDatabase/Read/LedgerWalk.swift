@@ -62,10 +62,7 @@ struct LedgerWalk {
         )
         while try statement.step() {
             let key = statement.itemKey(6)
-            visitor.visit(
-                try rows.item(key, in: statement),
-                key: key
-            )
+            visitor.visit(try rows.item(key, in: statement), key: key)
         }
     }
 
@@ -73,10 +70,9 @@ struct LedgerWalk {
         let statement = try connection.prepare(
             "SELECT \(LocationColumns.names), key FROM location ORDER BY key"
         )
-        let later = try LocationFields(connection)
         while try statement.step() {
             let key = statement.locationKey(7)
-            visitor.visit(try LocationColumns.location(statement, later), key: key)
+            visitor.visit(try LocationColumns.location(statement, rows.locationFields), key: key)
         }
     }
 

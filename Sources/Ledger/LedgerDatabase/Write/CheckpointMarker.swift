@@ -1,4 +1,4 @@
-import CChecksum
+import Bytes
 import Ledger
 import SQLiteSupport
 
@@ -18,12 +18,6 @@ struct CheckpointMarker: Equatable {
     private static let magic: UInt32 = 0x4B43_5145  // "EQCK"
     private static let version: UInt32 = 1
 
-    init(salts: UInt64, position: Position, isWhole: Bool) {
-        self.salts = salts
-        self.position = position
-        self.isWhole = isWhole
-    }
-
     /// Durably replaces the marker file at `path`.
     func write(to path: String) throws(DatabaseError) {
         try FileOperations.write(encoded(), to: path)
@@ -31,38 +25,23 @@ struct CheckpointMarker: Equatable {
 
     /// Reads the marker file, or returns nil if it is missing or damaged.
     static func read(_ path: String) throws(DatabaseError) -> CheckpointMarker? {
-        try FileOperations.read(path, at: 0, count: 64).flatMap { CheckpointMarker(decoding: $0) }
+        guard let bytes = try FileOperations.read(path, at: 0, count: 64) else { return nil }
+        var reader = ByteReader(bytes, from: 8)
+        guard let salts = reader.number(), let position = reader.number(),
+            let isWhole: UInt32 = reader.integer()
+        else { return nil }
+        let marker = Self(salts: salts, position: Position(position), isWhole: isWhole == 1)
+        return marker.encoded() == bytes ? marker : nil
     }
 
     private func encoded() -> [UInt8] {
         var bytes: [UInt8] = []
-        func append<Number: FixedWidthInteger>(_ number: Number) {
-            withUnsafeBytes(of: number.littleEndian) { bytes.append(contentsOf: $0) }
-        }
-        append(Self.magic)
-        append(Self.version)
-        append(salts)
-        append(position.rawValue)
-        append(isWhole ? 1 : 0 as UInt32)
-        append(bytes.withUnsafeBytes { estoque_crc32c(0, $0.baseAddress, $0.count) })
+        bytes.append(littleEndian: Self.magic)
+        bytes.append(littleEndian: Self.version)
+        bytes.append(littleEndian: salts)
+        bytes.append(littleEndian: position.rawValue)
+        bytes.append(littleEndian: isWhole ? 1 : 0 as UInt32)
+        bytes.append(littleEndian: CRC.of(bytes))
         return bytes
-    }
-
-    private init?(decoding bytes: [UInt8]) {
-        guard bytes.count == 32 else { return nil }
-        let salts: UInt64 = Self.number(bytes, 8)
-        let position: UInt64 = Self.number(bytes, 16)
-        let isWhole: UInt32 = Self.number(bytes, 24)
-        self.init(salts: salts, position: Position(position), isWhole: isWhole == 1)
-        guard encoded() == bytes else { return nil }
-    }
-
-    private static func number<Number: FixedWidthInteger>(
-        _ bytes: [UInt8],
-        _ offset: Int
-    ) -> Number {
-        bytes.withUnsafeBytes {
-            Number(littleEndian: $0.loadUnaligned(fromByteOffset: offset, as: Number.self))
-        }
     }
 }

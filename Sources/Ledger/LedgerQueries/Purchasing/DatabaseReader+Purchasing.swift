@@ -16,18 +16,6 @@ extension DatabaseReader {
         return limits
     }
 
-    /// Visits the reorder points of one location or all, in the order of their levels' keys.
-    package func forEachReorderPoint(
-        at location: LocationKey?,
-        _ visit: (LevelKey, ReorderLimits) throws -> Void
-    ) throws {
-        try scan(.reorderLimits, StoreRecordKey.keyRange(location)) { key, record in
-            if case .reorderLimits(let limits) = record {
-                try visit(LevelKey(rawValue: key.place), limits)
-            }
-        }
-    }
-
     /// Visits the first code of each item of each supplier, which is the one that prices new orders.
     package func forEachSupplierItem(
         _ visit: (Supplier, ItemKey, SupplierItem) throws -> Void
