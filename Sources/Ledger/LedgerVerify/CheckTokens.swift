@@ -25,15 +25,10 @@ extension StockLevel {
 
 extension Movement {
     /// The level's buckets and version before the movement; its stock policy is the one after the movement.
-    var before: StockLevel {
-        var before = after
-        before.version -= 1
-        before.onHand -= onHand
-        before.reserved -= reserved
-        before.allotted -= allotted
-        before.unavailable -= unavailable
-        before.incoming -= incoming
-        return before
+    var previousLevel: StockLevel {
+        var level = before
+        level.version -= 1
+        return level
     }
 }
 
@@ -119,9 +114,7 @@ extension JournalRow {
 extension StockLevel {
     /// Whether all buckets and the version are equal.
     func hasSameBuckets(as other: StockLevel) -> Bool {
-        onHand == other.onHand && reserved == other.reserved && allotted == other.allotted
-            && unavailable == other.unavailable && incoming == other.incoming
-            && version == other.version
+        sameBuckets(as: other) && version == other.version
     }
 
     /// The level's buckets and version as text for a report.

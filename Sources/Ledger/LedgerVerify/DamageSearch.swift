@@ -156,12 +156,12 @@ struct DamageSearch: VerifyVisitor {
     private mutating func follow(_ movement: Movement, _ sequence: UInt64) {
         let key = movement.key
         let before = moved[key] ?? StockLevel()
-        if !before.hasSameBuckets(as: movement.before), broken.insert(key).inserted {
+        if !before.hasSameBuckets(as: movement.previousLevel), broken.insert(key).inserted {
             report(
                 2,
                 """
-                \(describe(key)): journal row \(sequence) starts from \(movement.before.buckets), but the previous \
-                row left \(before.buckets)
+                \(describe(key)): journal row \(sequence) starts from \(movement.previousLevel.buckets), but \
+                the previous row left \(before.buckets)
                 """
             )
         }

@@ -210,7 +210,7 @@ struct LedgerCheck: VerifyVisitor {
         for movement in row.movements {
             let part = SlotHash.of(movement.key.rawValue)
             chain.add(movement.after.token(movement.key), part)
-            chain.take(movement.before.token(movement.key), part)
+            chain.take(movement.previousLevel.token(movement.key), part)
             goods -= Int128(movement.onHand) + Int128(movement.incoming)
             if let detail = settings.follow(movement, in: row.kind) {
                 fault(10, "journal row \(row.sequence): \(describe(movement.key)): \(detail)")

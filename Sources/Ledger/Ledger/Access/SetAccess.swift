@@ -51,12 +51,10 @@ extension SetAccess: LedgerCommand {
     static var scope: CommandScope { .alone }
     package var command: Command { .setAccess(self) }
     var reach: Set<CommandReach>? { nil }
-    var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote(document: Reference(to: name)) }
 
     func validate(_ validation: inout Validation) {
-        let fits = locations.count <= LedgerLimits.linesMax
-        validation.require(fits, "location_ids", "must be at most \(LedgerLimits.linesMax)")
+        validation.fits(locations, "location_ids")
         validation.require(
             Set(locations).count == locations.count,
             "location_ids",

@@ -80,7 +80,6 @@ extension UpsertItem: LedgerCommand {
         // Stores may add barcodes, because unknown codes are found at tills and adding one overwrites nothing.
         onlyAddsCodes ? [] : nil
     }
-    var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote(document: Reference(to: values.sku)) }
 
     func validate(_ validation: inout Validation) {
@@ -156,7 +155,7 @@ extension UpsertItem.Fields {
 
 extension Validation {
     fileprivate mutating func check(codes: [String], _ field: String) {
-        require(codes.count <= ItemCode.perItemMax, field, "must be at most \(ItemCode.perItemMax)")
+        fits(codes, field, max: ItemCode.perItemMax)
         var seen = Set<ItemCode>()
         for (index, code) in codes.prefix(ItemCode.perItemMax).enumerated() {
             require(

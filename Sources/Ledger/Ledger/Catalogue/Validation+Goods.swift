@@ -27,11 +27,7 @@ extension Validation {
     mutating func check(variant item: Item) {
         check(name: item.product, "product")
         check(name: item.productTitle, "product_title")
-        require(
-            item.options.count <= Self.optionsMax,
-            "options",
-            "must be at most \(Self.optionsMax)"
-        )
+        fits(item.options, "options", max: Self.optionsMax)
         for (index, option) in item.options.prefix(Self.optionsMax).enumerated() {
             for (part, text, marks) in [("name", option.name, "=|"), ("value", option.value, "|")] {
                 check(name: text, "options[\(index)].\(part)")

@@ -189,13 +189,9 @@ extension LedgerEntry {
             let command = try Command.read(&cursor, bytes)
             var hash = MixHash()
             hash.add(bytes, from: start)
-            var request = Request(
-                id: id,
-                actor: actor,
-                command: command,
-                copies: copies,
-                movesUnchangedLines: kind >= Layout.moving
-            )
+            var request = Request(id: id, actor: actor, command: command)
+            request.copies = copies
+            request.movesUnchangedLines = kind >= Layout.moving
             request.skipsRecall = marked & Layout.skippingRecall != 0
             request.handlesMeasured = marked & Layout.measuring != 0
             content = .request(request, digest: hash.value)

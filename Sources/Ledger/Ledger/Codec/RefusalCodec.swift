@@ -318,19 +318,13 @@ extension ByteCursor {
     }
 
     private mutating func shortages(_ bytes: RawSpan) throws(LedgerCodecError) -> [Shortage] {
-        let count = try count(ofAtLeast: 5, bytes)
-        var shortages: [Shortage] = []
-        shortages.reserveCapacity(count)
-        for _ in 0..<count {
-            shortages.append(
-                Shortage(
-                    sku: try identifier(bytes),
-                    location: try identifierIfAny(bytes),
-                    requested: try signed(bytes),
-                    available: try signed(bytes)
-                )
+        try list(ofAtLeast: 5, bytes) { cursor throws(LedgerCodecError) in
+            Shortage(
+                sku: try cursor.identifier(bytes),
+                location: try cursor.identifierIfAny(bytes),
+                requested: try cursor.signed(bytes),
+                available: try cursor.signed(bytes)
             )
         }
-        return shortages
     }
 }

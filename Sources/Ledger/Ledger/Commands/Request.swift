@@ -7,12 +7,12 @@ public struct Request: Equatable, Sendable {
     /// Snapshots of the possibly retired documents that a return refers to.
     ///
     /// The node that receives the request adds them; the client doesn't send them.
-    package var copies: [DocumentSnapshot]
+    package var copies: [DocumentSnapshot] = []
     /// Whether a hold that replaces another also records movements for its unchanged lines.
     ///
     /// A node sets this, because reservations are searched for by their movements. Old entries lack it, and must replay
     /// to the same movements.
-    package var movesUnchangedLines: Bool
+    package var movesUnchangedLines = false
     /// Whether to decide the request without a recall, because stores did not return their allotments in time.
     ///
     /// The node that received the request sets this.
@@ -22,17 +22,8 @@ public struct Request: Equatable, Sendable {
     /// A node sets this on every request. Entries of release 0.3.0 may lack it, and must replay to the same refusal.
     package var handlesMeasured = false
     public init(id: RequestID, actor: Actor, command: Command) {
-        self.init(id: id, actor: actor, command: command, copies: [], movesUnchangedLines: false)
-    }
-
-    init(
-        id: RequestID,
-        actor: Actor,
-        command: Command,
-        copies: [DocumentSnapshot],
-        movesUnchangedLines: Bool
-    ) {
-        (self.id, self.actor, self.command) = (id, actor, command)
-        (self.copies, self.movesUnchangedLines) = (copies, movesUnchangedLines)
+        self.id = id
+        self.actor = actor
+        self.command = command
     }
 }

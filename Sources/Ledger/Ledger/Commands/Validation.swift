@@ -50,9 +50,7 @@ struct Validation: CommandVisitor {
     }
 
     mutating func check(attributes: [Attribute]) {
-        let fits = attributes.count <= LedgerLimits.attributesMax
-        require(fits, "attributes", "must be at most \(LedgerLimits.attributesMax)")
-        guard fits else { return }
+        guard fits(attributes, "attributes", max: LedgerLimits.attributesMax) else { return }
         for (index, attribute) in attributes.enumerated() {
             let nameBytes = attribute.name.utf8
             require(
@@ -123,9 +121,7 @@ struct Validation: CommandVisitor {
         _ field: String,
         max: Int = LedgerLimits.linesMax
     ) {
-        let fits = lines.count <= max
-        require(fits, field, "must be at most \(max)")
-        guard fits else { return }
+        guard fits(lines, field, max: max) else { return }
         for (index, line) in lines.enumerated() {
             check(quantity: line.quantity, field, index)
         }
@@ -150,10 +146,15 @@ struct Validation: CommandVisitor {
         require((0...max).contains(count), field(), "must be 0 to \(max)")
     }
 
-    mutating func fits(_ lines: [some Any]) -> Bool {
-        let fits = lines.count <= LedgerLimits.linesMax
-        require(fits, "lines", "must be at most \(LedgerLimits.linesMax)")
-        return fits
+    /// Requires a list to have at most `max` elements, and returns whether it has.
+    @discardableResult
+    mutating func fits(
+        _ list: [some Any],
+        _ field: String = "lines",
+        max: Int = LedgerLimits.linesMax
+    ) -> Bool {
+        require(list.count <= max, field, "must be at most \(max)")
+        return list.count <= max
     }
 
     mutating func check(amount: Int64, _ field: String) {

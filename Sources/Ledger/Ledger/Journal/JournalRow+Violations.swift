@@ -1,9 +1,5 @@
 /// The checks that need only a single journal row.
 extension JournalRow {
-    private var isFact: Bool {
-        if case .fact = cause { true } else { false }
-    }
-
     /// Returns the violations that are visible in this row alone; ``LedgerAudit`` finds those that span rows.
     public func violations() -> [LedgerViolation] {
         var found: [LedgerViolation] = []
@@ -23,7 +19,7 @@ extension JournalRow {
         if needsReason, reason == nil { report(10, "no reason was given") }
         for movement in movements {
             if !movement.isAllowed(in: self) { report(6, "a \(kind) can't move \(movement)") }
-            if !isFact, movement.breaksPromises(in: kind) {
+            if trace == nil, movement.breaksPromises(in: kind) {
                 report(4, "\(movement.key.text): available is \(movement.after.available)")
             }
         }
@@ -47,9 +43,7 @@ extension JournalRow {
                 LedgerViolation(invariant: 13, detail: "the return \(id) was booked twice")
             )
         }
-        if case .fact(let trace, actor: _, outcome: _) = cause, trace.fate.contains(.unmatched) {
-            return found
-        }
+        if trace?.fate.contains(.unmatched) == true { return found }
         if let amount = refund.amount, let left = before.refundable(in: amount.currency),
             amount.amount > left.amount
         {

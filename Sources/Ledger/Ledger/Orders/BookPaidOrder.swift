@@ -56,7 +56,6 @@ extension BookPaidOrder: LedgerCommand {
 
     package var command: Command { .bookPaidOrder(self) }
     var reach: Set<CommandReach>? { stockLines.locations }
-    var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote(document: number) }
 
     static func allows(_ move: Movement) -> Bool { Confirm.allows(move) }

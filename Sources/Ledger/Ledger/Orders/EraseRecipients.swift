@@ -19,7 +19,6 @@ extension EraseRecipients: LedgerCommand {
 
     package var command: Command { .eraseRecipients(self) }
     var reach: Set<CommandReach>? { nil }
-    var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote(reason: reason) }
 
     func validate(_ validation: inout Validation) {

@@ -49,9 +49,7 @@ extension Confirm: LedgerCommand {
 
     func validate(_ validation: inout Validation) {
         if let recipient { validation.check(recipient) }
-        let fits = expectedPrices.count <= LedgerLimits.linesMax
-        validation.require(fits, "expected_prices", "must be at most \(LedgerLimits.linesMax)")
-        guard fits else { return }
+        guard validation.fits(expectedPrices, "expected_prices") else { return }
         for (index, line) in expectedPrices.enumerated() {
             if let price = line.price {
                 validation.check(price: price, "expected_prices[\(index)].price")

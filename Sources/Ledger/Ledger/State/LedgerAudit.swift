@@ -293,7 +293,7 @@ extension LevelKey {
 
 extension StockLevel {
     /// Whether two levels have equal quantities in all five buckets, ignoring policy and version.
-    func sameBuckets(as other: StockLevel) -> Bool {
+    package func sameBuckets(as other: StockLevel) -> Bool {
         onHand == other.onHand && reserved == other.reserved && allotted == other.allotted
             && unavailable == other.unavailable && incoming == other.incoming
     }

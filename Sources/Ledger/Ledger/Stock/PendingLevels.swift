@@ -105,7 +105,7 @@ struct PendingLevels {
 
 extension Movement {
     /// The level with its buckets as they were before this movement; its policy and version are those after it.
-    fileprivate var before: StockLevel {
+    package var before: StockLevel {
         var before = after
         before.onHand -= onHand
         before.reserved -= reserved

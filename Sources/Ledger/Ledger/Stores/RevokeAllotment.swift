@@ -24,14 +24,12 @@ extension RevokeAllotment: LedgerCommand {
     static var scope: CommandScope { .store }
     package var command: Command { .revokeAllotment(self) }
     var reach: Set<CommandReach>? { nil }
-    var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote(reason: reason, document: Reference(to: location)) }
 
     static func allows(_ move: Movement) -> Bool { move.isOfAllotments && move.allotted < 0 }
 
     func validate(_ validation: inout Validation) {
-        let fits = skus.count <= LedgerLimits.linesMax
-        validation.require(fits, "skus", "must be at most \(LedgerLimits.linesMax)")
+        validation.fits(skus, "skus")
         validation.require(Set(skus).count == skus.count, "skus", "must not be repeated")
     }
 }

@@ -39,14 +39,12 @@ extension SubmitFacts: LedgerCommand {
     static var scope: CommandScope { .store }
     package var command: Command { .submitFacts(self) }
     var reach: Set<CommandReach>? { [.location(location)] }
-    var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote(document: Reference(to: location)) }
 
     func validate(_ validation: inout Validation) {
         validation.require(epoch > 0, "epoch", "must be what the ledger gave")
         validation.require(firstSequence > 0, "first_sequence", "must be 1 or more")
-        let fits = facts.count <= LedgerLimits.factsMax
-        validation.require(fits, "facts", "must be at most \(LedgerLimits.factsMax)")
+        let fits = validation.fits(facts, "facts", max: LedgerLimits.factsMax)
         validation.require(
             firstSequence <= UInt64.max - UInt64(LedgerLimits.factsMax),
             "first_sequence",

@@ -6,8 +6,7 @@ extension [UInt8] {
         for grant in grants {
             append(identifier: grant.name)
             append(grant.namedRole.rawValue)
-            append(count: grant.locations.count)
-            for location in grant.locations { append(identifier: location) }
+            append(identifiers: grant.locations)
             append(count: grant.tokens.count)
             for token in grant.tokens { append(hash: token) }
         }
@@ -16,19 +15,15 @@ extension [UInt8] {
 
 extension ByteCursor {
     mutating func grants(_ bytes: RawSpan) throws(LedgerCodecError) -> [AccessGrant] {
-        let count = try count(ofAtLeast: 5, bytes)
-        var grants: [AccessGrant] = []
-        for _ in 0..<count {
-            var grant = AccessGrant(
-                name: try identifier(bytes),
-                as: try enumeration(bytes),
-                locations: try identifiers(bytes),
-                tokens: []
+        try list(ofAtLeast: 5, bytes) { cursor throws(LedgerCodecError) in
+            AccessGrant(
+                name: try cursor.identifier(bytes),
+                as: try cursor.enumeration(bytes),
+                locations: try cursor.identifiers(bytes),
+                tokens: try cursor.list(ofAtLeast: 32, bytes) { cursor throws(LedgerCodecError) in
+                    try cursor.hash(bytes)
+                }
             )
-            let tokens = try self.count(ofAtLeast: 32, bytes)
-            for _ in 0..<tokens { grant.tokens.append(try hash(bytes)) }
-            grants.append(grant)
         }
-        return grants
     }
 }

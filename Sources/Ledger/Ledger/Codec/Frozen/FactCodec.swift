@@ -43,9 +43,9 @@ extension [UInt8] {
         for price in prices { append(money: price) }
     }
 
-    mutating func append(totals: [Int64]) {
-        append(count: totals.count)
-        for total in totals { append(signed: total) }
+    mutating func append(signedList numbers: [Int64]) {
+        append(count: numbers.count)
+        for number in numbers { append(signed: number) }
     }
 
     mutating func append(fact: Fact) {
@@ -54,11 +54,10 @@ extension [UInt8] {
             varint: UInt64(fact.rightsEpoch) | (fact.payment == nil ? 0 : paidFlag)
                 | (fact.handlesMeasured ? measuredFlag : 0)
         )
-        append(count: fact.rights.count)
-        for right in fact.rights { append(signed: right) }
+        append(signedList: fact.rights)
         append(prices: fact.prices)
         if let payment = fact.payment { append(payment: payment) }
-        if fact.handlesMeasured { append(totals: fact.totals) }
+        if fact.handlesMeasured { append(signedList: fact.totals) }
     }
 
     mutating func append(submitted fact: SubmittedFact) {
@@ -84,7 +83,7 @@ extension [UInt8] {
         append(varint: trace.claimedTime.microseconds)
         append(prices: trace.prices)
         append(varint: UInt64(trace.fate.rawValue) | (trace.totals.isEmpty ? 0 : totalsFlag))
-        if !trace.totals.isEmpty { append(totals: trace.totals) }
+        if !trace.totals.isEmpty { append(signedList: trace.totals) }
     }
 }
 
@@ -125,8 +124,9 @@ extension ByteCursor {
         return FactFate(rawValue: UInt16(bits))
     }
 
-    mutating func totals(_ bytes: RawSpan) throws(LedgerCodecError) -> [Int64] {
-        try list(ofAtLeast: 1, bytes) { cursor throws(LedgerCodecError) in try cursor.signed(bytes)
+    mutating func signedList(_ bytes: RawSpan) throws(LedgerCodecError) -> [Int64] {
+        try list(ofAtLeast: 1, bytes) { cursor throws(LedgerCodecError) in
+            try cursor.signed(bytes)
         }
     }
 
@@ -139,11 +139,9 @@ extension ByteCursor {
     }
 
     mutating func prices(_ bytes: RawSpan) throws(LedgerCodecError) -> [Money] {
-        let count = try count(ofAtLeast: 2, bytes)
-        var prices: [Money] = []
-        prices.reserveCapacity(count)
-        for _ in 0..<count { prices.append(try money(bytes)) }
-        return prices
+        try list(ofAtLeast: 2, bytes) { cursor throws(LedgerCodecError) in
+            try cursor.money(bytes)
+        }
     }
 
     /// Decodes a fact.
@@ -156,19 +154,15 @@ extension ByteCursor {
         guard let rightsEpoch = UInt32(exactly: flagged & ~(paidFlag | measuredFlag)) else {
             throw .outOfRange
         }
-        let count = try count(ofAtLeast: 1, bytes)
-        var rights: [Quantity] = []
-        rights.reserveCapacity(count)
-        for _ in 0..<count { rights.append(try signed(bytes)) }
         var fact = Fact(
             command: command,
             rightsEpoch: rightsEpoch,
-            rights: rights,
+            rights: try signedList(bytes),
             prices: try prices(bytes),
             payment: flagged & paidFlag == 0 ? nil : try payment(bytes)
         )
         fact.handlesMeasured = flagged & measuredFlag != 0
-        if fact.handlesMeasured { fact.totals = try totals(bytes) }
+        if fact.handlesMeasured { fact.totals = try signedList(bytes) }
         return fact
     }
 
@@ -203,7 +197,7 @@ extension ByteCursor {
         let flagged = try varint(bytes)
         trace.fate = try Self.fate(flagged & ~totalsFlag)
         guard flagged & totalsFlag != 0 else { return trace }
-        trace.totals = try totals(bytes)
+        trace.totals = try signedList(bytes)
         guard !trace.totals.isEmpty else { throw .notCanonical }
         return trace
     }

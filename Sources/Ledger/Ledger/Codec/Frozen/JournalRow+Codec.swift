@@ -21,15 +21,14 @@ extension JournalRow: LedgerRecord {
     /// Format 2 adds the payment of a fact, format 3 the changes of value, and format 4 both.
     public static var newestFormat: UInt8 { 4 }
 
-    private var payment: Payment? {
-        if case .fact(let trace, actor: _, outcome: _) = cause { trace.payment } else { nil }
-    }
+    private var payment: Payment? { trace?.payment }
 
     public func encode(into bytes: inout [UInt8]) {
         appendHead(to: &bytes)
         for movement in movements { bytes.append(movement: movement) }
         bytes.append(identifierIfAny: reason)
         bytes.append(identifierIfAny: document)
+        let context = OutcomeContext(time: logTime, movements: movements)
         switch cause {
         case .request(let id, let digest, let actor, let outcome):
             precondition(kind != .expire, "an expiry row is never caused by a request")
@@ -39,10 +38,7 @@ extension JournalRow: LedgerRecord {
                 $0.append(fixed64: digest)
                 $0.append(identifier: actor)
             }
-            bytes.append(
-                outcome: outcome,
-                in: OutcomeContext(time: logTime, movements: movements)
-            )
+            bytes.append(outcome: outcome, in: context)
         case .part(of: let id, let index, let actor, let outcome):
             precondition(
                 kind != .expire && kind != .batch,
@@ -51,20 +47,14 @@ extension JournalRow: LedgerRecord {
             bytes.append(identifier: id)
             bytes.append(count: index)
             bytes.append(identifier: actor)
-            bytes.append(
-                outcome: outcome,
-                in: OutcomeContext(time: logTime, movements: movements)
-            )
+            bytes.append(outcome: outcome, in: context)
         case .expiry(let reservation):
             precondition(kind == .expire, "a row caused by an expiry must have the kind expire")
             bytes.append(reservation: reservation, at: logTime)
         case .fact(let trace, let actor, let outcome):
             bytes.append(trace: trace)
             bytes.append(identifier: actor)
-            bytes.append(
-                outcome: outcome,
-                in: OutcomeContext(time: logTime, movements: movements)
-            )
+            bytes.append(outcome: outcome, in: context)
         case .cure(let reservation, let mark):
             precondition(kind == .release, "a row caused by a cure must have the kind release")
             bytes.append(reservation: reservation, at: logTime)

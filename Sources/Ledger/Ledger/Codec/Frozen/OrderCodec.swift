@@ -45,7 +45,7 @@ extension [UInt8] {
         guard let receipt else { return }
         append(prices: receipt.prices)
         append(paymentIfAny: receipt.payment)
-        if !receipt.totals.isEmpty { append(totals: receipt.totals) }
+        if !receipt.totals.isEmpty { append(signedList: receipt.totals) }
     }
 
     mutating func append(paymentIfAny payment: Payment?) {
@@ -131,7 +131,7 @@ extension ByteCursor {
         guard form > 0 else { return nil }
         var receipt = SaleReceipt(prices: try prices(bytes), payment: try paymentIfAny(bytes))
         guard form == 2 else { return receipt }
-        receipt.totals = try totals(bytes)
+        receipt.totals = try signedList(bytes)
         guard !receipt.totals.isEmpty else { throw .notCanonical }
         return receipt
     }

@@ -180,8 +180,7 @@ extension [UInt8] {
         append(varint: conflict.openedTime.microseconds)
         append(markIfAny: conflict.cause)
         append(signed: conflict.quantity)
-        append(count: conflict.promises.count)
-        for promise in conflict.promises { append(identifier: promise) }
+        append(identifiers: conflict.promises)
         append(varint: UInt64((conflict.mismatch?.rawValue ?? -1) + 1))
         append(priceIfAny: conflict.wanted)
     }
@@ -261,8 +260,7 @@ extension ByteCursor {
             cause: try markIfAny(bytes),
             quantity: try signed(bytes)
         )
-        let count = try count(ofAtLeast: 2, bytes)
-        for _ in 0..<count { conflict.promises.append(try identifier(bytes)) }
+        conflict.promises = try identifiers(bytes)
         let reason = try varint(bytes)
         if reason > 0 {
             guard let raw = Int(exactly: reason - 1),
@@ -276,32 +274,20 @@ extension ByteCursor {
     }
 
     mutating func receipt(_ bytes: RawSpan) throws(LedgerCodecError) -> FactsReceipt {
-        let location: LocationID = try identifier(bytes)
-        let epoch: UInt32 = try narrow(bytes)
-        let lastSequence = try varint(bytes)
-        let lastHash = try hash(bytes)
-        let count = try count(ofAtLeast: 1, bytes)
-        var fates: [FactFate] = []
-        fates.reserveCapacity(count)
-        for _ in 0..<count { fates.append(try fate(bytes)) }
-        return FactsReceipt(
-            location: location,
-            epoch: epoch,
-            lastSequence: lastSequence,
-            lastHash: lastHash,
-            fates: fates
+        FactsReceipt(
+            location: try identifier(bytes),
+            epoch: try narrow(bytes),
+            lastSequence: try varint(bytes),
+            lastHash: try hash(bytes),
+            fates: try list(ofAtLeast: 1, bytes) { cursor throws(LedgerCodecError) in
+                try cursor.fate(bytes)
+            }
         )
     }
 
     mutating func allotments(_ bytes: RawSpan) throws(LedgerCodecError) -> [AllotmentView] {
-        let count = try count(ofAtLeast: 7, bytes)
-        var views: [AllotmentView] = []
-        views.reserveCapacity(count)
-        for _ in 0..<count {
-            views.append(
-                AllotmentView(sku: try identifier(bytes), allotment: try allotment(bytes))
-            )
+        try list(ofAtLeast: 7, bytes) { cursor throws(LedgerCodecError) in
+            AllotmentView(sku: try cursor.identifier(bytes), allotment: try cursor.allotment(bytes))
         }
-        return views
     }
 }

@@ -4,8 +4,7 @@ extension SetAccess {
     func write(to bytes: inout [UInt8]) {
         bytes.append(identifier: name)
         bytes.append(namedRole?.rawValue ?? 0)
-        bytes.append(count: locations.count)
-        for location in locations { bytes.append(identifier: location) }
+        bytes.append(identifiers: locations)
         bytes.append(bool: token != nil)
         if let token { bytes.append(hash: token) }
     }

@@ -102,8 +102,7 @@ extension RevokeAllotment {
     func write(to bytes: inout [UInt8]) {
         bytes.append(identifier: location)
         bytes.append(varint: UInt64(epoch))
-        bytes.append(count: skus.count)
-        for sku in skus { bytes.append(identifier: sku) }
+        bytes.append(identifiers: skus)
         bytes.append(identifierIfAny: reason)
     }
 
