@@ -29,7 +29,7 @@ extension DatabaseReader {
 
     /// Returns the current state of the reservation that row `key` created, or nil if it has not changed since.
     func newest(_ key: UInt64) throws(DatabaseError) -> Reservation? {
-        switch try reservationSource(key) {
+        switch try rows.reservation(key) {
         case nil: return nil
         case .body(let reservation): return reservation
         case .journal(let carrier):

@@ -120,16 +120,6 @@ package final class DatabaseReader {
         try rows.journalRow(sequence)
     }
 
-    /// Returns where a reservation's newest state is stored, or nil if it has not changed since its creation.
-    package func reservationSource(_ key: UInt64) throws(DatabaseError) -> ReservationSource? {
-        try rows.reservation(key)
-    }
-
-    /// Returns the journal row with the newest state of a sale or transfer, or nil if the document has not changed.
-    package func documentCarrier(_ key: UInt64) throws(DatabaseError) -> UInt64? {
-        try rows.documentCarrier(key)
-    }
-
     package func offer(_ key: LevelKey) throws(DatabaseError) -> Offer? { try rows.offer(key) }
 
     /// Prepares a statement that is not cached.

@@ -220,7 +220,7 @@ package final class RowReader {
     }
 
     /// Returns the journal row with the newest state of a sale or transfer, or nil if the document has not changed.
-    func documentCarrier(_ key: UInt64) throws(DatabaseError) -> UInt64? {
+    package func documentCarrier(_ key: UInt64) throws(DatabaseError) -> UInt64? {
         try documentByKey.bind(values: key).first { $0.unsigned(0) }
     }
 
@@ -249,7 +249,7 @@ package final class RowReader {
     }
 
     /// Returns where a reservation's newest state is stored, or nil if it has not changed since its creation.
-    func reservation(_ key: UInt64) throws(DatabaseError) -> ReservationSource? {
+    package func reservation(_ key: UInt64) throws(DatabaseError) -> ReservationSource? {
         try reservationByKey.bind(values: key).first { row throws(DatabaseError) in
             try ReservationSource(row, carrier: 0, body: 1, key: key)
         }

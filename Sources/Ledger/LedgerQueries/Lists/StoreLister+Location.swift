@@ -124,7 +124,7 @@ extension StoreLister {
             guard let made = row.transfer, made.from == location || made.to == location
             else { continue }
             var newest = made
-            if let carrier = try reader.documentCarrier(key) {
+            if let carrier = try reader.rows.documentCarrier(key) {
                 guard let transfer = try reader.journalRow(carrier)?.transfer else {
                     throw DatabaseError(.corrupt, "journal row \(carrier) contains no transfer")
                 }
