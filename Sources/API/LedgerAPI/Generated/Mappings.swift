@@ -1025,6 +1025,51 @@ extension ProtoSetReorderPointsRequest: CommandMessage {
     }
 }
 
+extension SetOpeningCost.Line {
+    init(_ proto: ProtoOpeningCostLine, _ reader: inout FieldReader, at path: @autoclosure () -> String) {
+        if !proto.hasCost { reader.refuse(path() + "cost", ViolationText.missing) }
+        self.init(
+            sku: reader.identifier(proto.sku, path() + "sku"),
+            location: reader.identifier(proto.locationID, path() + "location_id"),
+            cost: Money(proto.cost),
+            per: proto.per == 0 ? 1 : proto.per
+        )
+    }
+}
+
+extension ProtoOpeningCostLine {
+    package init(_ value: SetOpeningCost.Line) {
+        self.init()
+        self.sku = value.sku.text
+        self.locationID = value.location.text
+        self.cost = ProtoMoney(value.cost)
+        self.per = value.per
+    }
+}
+
+extension SetOpeningCost {
+    init(_ proto: ProtoSetOpeningCostRequest, _ reader: inout FieldReader, at path: @autoclosure () -> String) {
+        self.init(
+            lines: proto.lines.enumerated().map { index, element in SetOpeningCost.Line(element, &reader, at: path() + "lines[\(index)].") },
+            revalues: proto.revalue,
+            document: !proto.document.isEmpty ? reader.identifier(proto.document, path() + "document") : nil
+        )
+    }
+}
+
+extension ProtoSetOpeningCostRequest: CommandMessage {
+    package init(_ value: SetOpeningCost) {
+        self.init()
+        self.lines = value.lines.map { ProtoOpeningCostLine($0) }
+        self.revalue = value.revalues
+        if let some = value.document { self.document = some.text }
+    }
+
+    func payload(_ reader: inout FieldReader) -> SetOpeningCost {
+        SetOpeningCost(self, &reader, at: "")
+    }
+}
+
 extension SetRetention {
     package init(_ proto: ProtoSetRetentionRequest) {
         self.init(
@@ -1062,6 +1107,123 @@ extension ProtoSetSettingsRequest: CommandMessage {
 
     func payload(_ reader: inout FieldReader) -> SetSettings {
         SetSettings(self)
+    }
+}
+
+extension Attribute {
+    package init(_ proto: ProtoItemOption) {
+        self.init(
+            name: proto.name,
+            value: proto.value
+        )
+    }
+}
+
+extension ProtoItemOption {
+    package init(_ value: Attribute) {
+        self.init()
+        self.name = value.name
+        self.value = value.value
+    }
+}
+
+extension Item {
+    init(_ proto: ProtoItem, _ reader: inout FieldReader, at path: @autoclosure () -> String) {
+        self.init(
+            sku: reader.identifier(proto.sku, path() + "sku"),
+            title: proto.title,
+            attributes: [Attribute](map: proto.attributes),
+            price: proto.price,
+            currency: proto.currency,
+            state: reader.choice(proto.state.rawValue, path() + "state", else: Item.State.active),
+            version: proto.version
+        )
+        self.barcodes = proto.barcodes
+        self.image = proto.image
+        self.cases = proto.cases
+        self.unit = proto.unit
+        self.decimals = proto.decimals
+        self.tolerance = proto.tolerance
+        self.product = proto.product
+        self.productTitle = proto.productTitle
+        self.options = proto.options.map { element in Attribute(element) }
+        self.scaleCode = proto.scaleCode
+    }
+
+    package init?(_ proto: ProtoItem) {
+        var reader = FieldReader()
+        self.init(proto, &reader, at: "")
+        guard reader.isClean else { return nil }
+    }
+}
+
+extension ProtoItem {
+    package init(_ value: Item) {
+        self.init()
+        self.sku = value.sku.text
+        self.title = value.title
+        self.attributes = [String: String](attributes: value.attributes)
+        self.price = value.price
+        self.currency = value.currency
+        self.state = ProtoItem.State(matching: value.state)
+        self.barcodes = value.barcodes
+        self.image = value.image
+        self.cases = value.cases
+        self.unit = value.unit
+        self.decimals = value.decimals
+        self.tolerance = value.tolerance
+        self.product = value.product
+        self.productTitle = value.productTitle
+        self.options = value.options.map { ProtoItemOption($0) }
+        self.scaleCode = value.scaleCode
+        self.version = value.version
+    }
+}
+
+extension Location {
+    init(_ proto: ProtoLocation, _ reader: inout FieldReader, at path: @autoclosure () -> String) {
+        self.init(
+            id: reader.identifier(proto.locationID, path() + "location_id"),
+            name: proto.name,
+            kind: reader.choice(proto.kind.rawValue, path() + "kind", else: Location.Kind.store),
+            priority: proto.priority,
+            sellsOnline: proto.sellsOnline,
+            state: reader.choice(proto.state.rawValue, path() + "state", else: Location.State.active),
+            version: proto.version
+        )
+        self.quantityBound = proto.quantityBound
+        self.address = proto.address
+        self.coordinates = proto.coordinates
+        self.timeZone = proto.timeZone
+        self.openingHours = proto.openingHours
+        self.scaleLabels = proto.scaleLabels
+        self.taxId = proto.taxID
+    }
+
+    package init?(_ proto: ProtoLocation) {
+        var reader = FieldReader()
+        self.init(proto, &reader, at: "")
+        guard reader.isClean else { return nil }
+    }
+}
+
+extension ProtoLocation {
+    package init(_ value: Location) {
+        self.init()
+        self.locationID = value.id.text
+        self.name = value.name
+        self.kind = ProtoLocation.Kind(matching: value.kind)
+        self.priority = value.priority
+        self.sellsOnline = value.sellsOnline
+        self.state = ProtoLocation.State(matching: value.state)
+        self.quantityBound = value.quantityBound
+        self.address = value.address
+        self.coordinates = value.coordinates
+        self.timeZone = value.timeZone
+        self.openingHours = value.openingHours
+        self.scaleLabels = value.scaleLabels
+        self.taxID = value.taxId
+        self.version = value.version
     }
 }
 
@@ -2097,6 +2259,89 @@ extension ProtoReturnAllotment {
     package init(_ value: ReturnAllotment) {
         self.init()
         self.lines = value.lines.map { ProtoStockLine($0) }
+    }
+}
+
+extension Item {
+    init(_ proto: ProtoUpsertItemRequest, _ reader: inout FieldReader, at path: @autoclosure () -> String) {
+        self.init(
+            sku: reader.identifier(proto.sku, path() + "sku"),
+            title: proto.title,
+            attributes: [Attribute](map: proto.attributes),
+            price: proto.price,
+            currency: proto.currency,
+            state: .active,
+            version: 0
+        )
+        self.barcodes = proto.barcodes
+        self.image = proto.image
+        self.cases = proto.cases
+        self.unit = proto.unit
+        self.decimals = proto.decimals
+        self.tolerance = proto.tolerance
+        self.product = proto.product
+        self.productTitle = proto.productTitle
+        self.options = proto.options.map { element in Attribute(element) }
+        self.scaleCode = proto.scaleCode
+    }
+}
+
+extension ProtoUpsertItemRequest {
+    package init(_ value: Item) {
+        self.init()
+        self.sku = value.sku.text
+        self.title = value.title
+        self.attributes = [String: String](attributes: value.attributes)
+        self.price = value.price
+        self.currency = value.currency
+        self.barcodes = value.barcodes
+        self.image = value.image
+        self.cases = value.cases
+        self.unit = value.unit
+        self.decimals = value.decimals
+        self.tolerance = value.tolerance
+        self.product = value.product
+        self.productTitle = value.productTitle
+        self.options = value.options.map { ProtoItemOption($0) }
+        self.scaleCode = value.scaleCode
+    }
+}
+
+extension Location {
+    init(_ proto: ProtoUpsertLocationRequest, _ reader: inout FieldReader, at path: @autoclosure () -> String) {
+        self.init(
+            id: reader.identifier(proto.locationID, path() + "location_id"),
+            name: proto.name,
+            kind: .store,
+            priority: proto.priority,
+            sellsOnline: proto.sellsOnline,
+            state: .active,
+            version: 0
+        )
+        self.quantityBound = proto.quantityBound
+        self.address = proto.address
+        self.coordinates = proto.coordinates
+        self.timeZone = proto.timeZone
+        self.openingHours = proto.openingHours
+        self.scaleLabels = proto.scaleLabels
+        self.taxId = proto.taxID
+    }
+}
+
+extension ProtoUpsertLocationRequest {
+    package init(_ value: Location) {
+        self.init()
+        self.locationID = value.id.text
+        self.name = value.name
+        self.priority = value.priority
+        self.sellsOnline = value.sellsOnline
+        self.quantityBound = value.quantityBound
+        self.address = value.address
+        self.coordinates = value.coordinates
+        self.timeZone = value.timeZone
+        self.openingHours = value.openingHours
+        self.scaleLabels = value.scaleLabels
+        self.taxID = value.taxId
     }
 }
 

@@ -1,39 +1,6 @@
 import Ledger
 import SwiftProtobuf
 
-extension ProtoSetOpeningCostRequest: CommandMessage {
-    func payload(_ reader: inout FieldReader) -> SetOpeningCost {
-        let lines = self.lines.enumerated().map { index, line in
-            if !line.hasCost { reader.refuse("lines[\(index)].cost", ViolationText.missing) }
-            return SetOpeningCost.Line(
-                sku: reader.identifier(line.sku, "lines[\(index)].sku"),
-                location: reader.identifier(line.locationID, "lines[\(index)].location_id"),
-                cost: Money(line.cost),
-                per: line.per == 0 ? 1 : line.per
-            )
-        }
-        return SetOpeningCost(
-            lines: lines,
-            revalues: revalue,
-            document: reader.optionalIdentifier(document, "document")
-        )
-    }
-
-    init(_ command: SetOpeningCost) {
-        self.init()
-        lines = command.lines.map { line in
-            var proto = ProtoOpeningCostLine()
-            proto.sku = line.sku.text
-            proto.locationID = line.location.text
-            proto.cost = ProtoMoney(line.cost)
-            proto.per = line.per
-            return proto
-        }
-        revalue = command.revalues
-        document = command.document?.text ?? ""
-    }
-}
-
 /// Converts a delivery to and from its message, which lists only the lines that have a cost.
 extension ProtoReceiveRequest: CommandMessage {
     func payload(_ reader: inout FieldReader) -> Receive {
