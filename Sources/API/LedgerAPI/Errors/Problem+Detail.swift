@@ -11,33 +11,34 @@ extension Problem.Detail {
         case .exceedsSoldQuantity(let shortages): .exceedsSoldQuantity(.init(shortages))
         case .exceedsRequested(let shortages): .exceedsRequested(.init(shortages))
         case .exceedsInTransit(let shortages): .exceedsInTransit(.init(shortages))
-        case .versionMismatch(let current): .versionMismatch(ProtoVersionMismatch(current: current))
-        case .countOutdated(let views): .countOutdated(ProtoCountOutdated(views))
+        case .versionMismatch(let current): .versionMismatch(.with { $0.currentVersion = current })
+        case .countOutdated(let views):
+            .countOutdated(.with { $0.levels = views.map(ProtoStockLevel.init) })
         case .batchRefused(let index, let problem):
-            .batchRefused(ProtoBatchRefused(index: index, problem))
+            .batchRefused(
+                .with {
+                    $0.index = UInt32(clamping: index)
+                    $0.problem = ProtoProblem(problem)
+                }
+            )
         }
     }
 
     /// Returns nil for the detail that `Problem.currentPrices` holds.
     fileprivate init?(_ proto: ProtoProblem.OneOf_Detail) {
-        let detail: Self? =
-            switch proto {
-            case .priceChanged: nil
-            case .insufficientStock(let list): .insufficientStock(list.values)
-            case .exceedsOpenQuantity(let list): .exceedsOpenQuantity(list.values)
-            case .exceedsUnavailable(let list): .exceedsUnavailable(list.values)
-            case .exceedsSoldQuantity(let list): .exceedsSoldQuantity(list.values)
-            case .exceedsRequested(let list): .exceedsRequested(list.values)
-            case .exceedsInTransit(let list): .exceedsInTransit(list.values)
-            case .versionMismatch(let version):
-                .versionMismatch(current: version.currentVersion)
-            case .countOutdated(let levels):
-                .countOutdated(levels.levels.compactMap(LevelView.init))
-            case .batchRefused(let refused):
-                .batchRefused(index: Int(refused.index), Problem(refused.problem))
-            }
-        guard let detail else { return nil }
-        self = detail
+        switch proto {
+        case .priceChanged: return nil
+        case .insufficientStock(let list): self = .insufficientStock(list.values)
+        case .exceedsOpenQuantity(let list): self = .exceedsOpenQuantity(list.values)
+        case .exceedsUnavailable(let list): self = .exceedsUnavailable(list.values)
+        case .exceedsSoldQuantity(let list): self = .exceedsSoldQuantity(list.values)
+        case .exceedsRequested(let list): self = .exceedsRequested(list.values)
+        case .exceedsInTransit(let list): self = .exceedsInTransit(list.values)
+        case .versionMismatch(let version): self = .versionMismatch(current: version.currentVersion)
+        case .countOutdated(let list): self = .countOutdated(list.levels.compactMap(LevelView.init))
+        case .batchRefused(let refused):
+            self = .batchRefused(index: Int(refused.index), Problem(refused.problem))
+        }
     }
 }
 
@@ -114,25 +115,3 @@ extension ProtoExceedsUnavailable: ShortageList {}
 extension ProtoExceedsSoldQuantity: ShortageList {}
 extension ProtoExceedsRequested: ShortageList {}
 extension ProtoExceedsInTransit: ShortageList {}
-
-extension ProtoVersionMismatch {
-    init(current: UInt64) {
-        self.init()
-        currentVersion = current
-    }
-}
-
-extension ProtoCountOutdated {
-    init(_ views: [LevelView]) {
-        self.init()
-        levels = views.map(ProtoStockLevel.init)
-    }
-}
-
-extension ProtoBatchRefused {
-    init(index: Int, _ problem: Problem) {
-        self.init()
-        self.index = UInt32(clamping: index)
-        self.problem = ProtoProblem(problem)
-    }
-}

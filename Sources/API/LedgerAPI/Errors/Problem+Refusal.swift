@@ -272,97 +272,92 @@ extension Refusal {
     ///
     /// Returns nil if the problem isn't a refusal that this release knows.
     package init?(_ problem: Problem) {
-        guard let reason = problem.reason.ofRefusal else { return nil }
-        let metadata = ProblemMetadata(problem.metadata)
-        let refusal: Refusal? =
-            switch reason {
-            case .insufficientStock, .exceedsOpenQuantity, .versionMismatch,
-                .exceedsUnavailable, .exceedsSoldQuantity, .exceedsRequested,
-                .exceedsInTransit, .countOutdated, .batchRefused:
-                problem.detail.flatMap(Self.init)
-            case .itemNotFound: metadata.sku.map(Self.itemNotFound)
-            case .itemArchived: metadata.sku.map(Self.itemArchived)
-            case .barcodeTaken:
-                metadata.both(metadata.identifier(MetadataName.barcode), metadata.sku).map(
-                    Self.barcodeTaken
-                )
-            case .locationNotFound: metadata.location.map(Self.locationNotFound)
-            case .locationClosed: metadata.location.map(Self.locationClosed)
-            case .reservationNotFound: metadata.reservation.map(Self.reservationNotFound)
-            case .reservationExists: metadata.reservation.map(Self.reservationExists)
-            case .reservationExpired: metadata.reservation.map(Self.reservationExpired)
-            case .reservationClosed:
-                metadata.both(metadata.reservation, metadata.state).map(Self.reservationClosed)
-            case .reservationNotConfirmed: metadata.reservation.map(Self.reservationNotConfirmed)
-            case .alreadyPaid:
-                metadata.both(metadata.reservation, metadata.identifier(MetadataName.payment))
-                    .map(Self.alreadyPaid)
-            case .priceChanged:
-                metadata.reservation.map { .priceChanged($0, problem.currentPrices) }
-            case .notOverdue: metadata.reservation.map(Self.notOverdue)
-            case .exceedsPayment: metadata.remaining.map(Self.exceedsPayment)
-            case .orderNumberTaken:
-                metadata.identifier(MetadataName.orderReference).map(Self.orderNumberTaken)
-            case .returnExists: metadata.identifier(MetadataName.returnID).map(Self.returnExists)
-            case .measuredItem: metadata.sku.map(Self.measuredItem)
-            case .unitFixed: metadata.sku.map(Self.unitFixed)
-            case .supplierNotFound:
-                metadata.identifier(MetadataName.supplier).map(Self.supplierNotFound)
-            case .supplierExists:
-                metadata.identifier(MetadataName.supplier).map(Self.supplierExists)
-            case .purchaseOrderNotFound: metadata.purchaseOrder.map(Self.purchaseOrderNotFound)
-            case .purchaseOrderState:
-                metadata.both(metadata.purchaseOrder, metadata.purchaseState).map(
-                    Self.purchaseOrderState
-                )
-            case .exceedsOrdered:
-                metadata.both(metadata.sku, metadata.limit).map {
-                    .exceedsOrdered($0, allowed: Quantity($1), metadata.limitMeasure)
-                }
-            case .invoiceExists:
-                metadata.both(metadata.identifier(MetadataName.invoice), metadata.purchaseOrder)
-                    .map(Self.invoiceExists)
-            case .maxTTLReached:
-                metadata.both(metadata.reservation, metadata.latestExpireTime)
-                    .map { .maxTTLReached($0, latest: $1) }
-            case .holdQuotaExceeded:
-                metadata.both(metadata.owner, metadata.limit).map {
-                    .holdQuotaExceeded($0, limit: $1)
-                }
-            case .quantityUnusual:
-                metadata.both(metadata.sku, metadata.location).flatMap { sku, id in
-                    metadata.limit.map { Self.quantityUnusual(sku, id, bound: Int32(clamping: $0)) }
-                }
-            case .quantityOverflow:
-                metadata.both(metadata.sku, metadata.location).map(Self.quantityOverflow)
-            case .stockRemains: .stockRemains(metadata.sku, metadata.location)
-            case .reasonRequired: .reasonRequired
-            case .malformed: problem.violations.first.map(Self.malformed)
-            case .saleNotFound: metadata.sale.map(Self.saleNotFound)
-            case .saleExists: metadata.sale.map(Self.saleExists)
-            case .transferNotFound: metadata.transfer.map(Self.transferNotFound)
-            case .transferExists: metadata.transfer.map(Self.transferExists)
-            case .transferClosed:
-                metadata.both(metadata.transfer, metadata.transferState).map(Self.transferClosed)
-            case .idempotencyKeyReused: metadata.request.map(Self.idempotencyKeyReused)
-            case .storeNotRegistered: metadata.location.map(Self.storeNotRegistered)
-            case .storeFrozen: metadata.location.map(Self.storeFrozen)
-            case .storeTaken:
-                metadata.both(metadata.location, metadata.both(metadata.instance, metadata.epoch))
-                    .map { .storeTaken($0, instance: $1.0, epoch: $1.1) }
-            case .epochFenced:
-                metadata.both(metadata.location, metadata.currentEpoch).map(Self.epochFenced)
-            case .staleEpoch:
-                metadata.both(metadata.location, metadata.currentEpoch).map(Self.staleEpoch)
-            case .sequenceGap:
-                metadata.both(metadata.location, metadata.expectedSequence).map(Self.sequenceGap)
-            case .forked: metadata.both(metadata.location, metadata.sequence).map(Self.forked)
-            case .conflictNotFound: metadata.conflict.map(Self.conflictNotFound)
-            case .conflictStands: metadata.conflict.map(Self.conflictStands)
-            case .factNotFound: metadata.mark.map(Self.factNotFound)
-            }
-        guard let refusal else { return nil }
+        guard let reason = problem.reason.ofRefusal,
+            let refusal = try? Self.read(reason, from: problem)
+        else { return nil }
         self = refusal
+    }
+
+    private static func read(
+        _ reason: Reason,
+        from problem: Problem
+    ) throws(ProblemMetadata.Missing) -> Refusal {
+        typealias Name = MetadataName
+        let read = ProblemMetadata(values: problem.metadata)
+        return switch reason {
+        case .insufficientStock, .exceedsOpenQuantity, .versionMismatch,
+            .exceedsUnavailable, .exceedsSoldQuantity, .exceedsRequested,
+            .exceedsInTransit, .countOutdated, .batchRefused:
+            try read.require(problem.detail.flatMap(Self.init))
+        case .itemNotFound: try .itemNotFound(read.id(Name.sku))
+        case .itemArchived: try .itemArchived(read.id(Name.sku))
+        case .barcodeTaken: try .barcodeTaken(read.id(Name.barcode), by: read.id(Name.sku))
+        case .locationNotFound: try .locationNotFound(read.id(Name.location))
+        case .locationClosed: try .locationClosed(read.id(Name.location))
+        case .reservationNotFound: try .reservationNotFound(read.id(Name.reservation))
+        case .reservationExists: try .reservationExists(read.id(Name.reservation))
+        case .reservationExpired: try .reservationExpired(read.id(Name.reservation))
+        case .reservationClosed:
+            try .reservationClosed(read.id(Name.reservation), read.word(Name.state))
+        case .reservationNotConfirmed: try .reservationNotConfirmed(read.id(Name.reservation))
+        case .alreadyPaid: try .alreadyPaid(read.id(Name.reservation), read.id(Name.payment))
+        case .priceChanged: try .priceChanged(read.id(Name.reservation), problem.currentPrices)
+        case .notOverdue: try .notOverdue(read.id(Name.reservation))
+        case .exceedsPayment: try .exceedsPayment(remaining: read.remaining())
+        case .orderNumberTaken: try .orderNumberTaken(read.id(Name.orderReference))
+        case .returnExists: try .returnExists(read.id(Name.returnID))
+        case .measuredItem: try .measuredItem(read.id(Name.sku))
+        case .unitFixed: try .unitFixed(read.id(Name.sku))
+        case .supplierNotFound: try .supplierNotFound(read.id(Name.supplier))
+        case .supplierExists: try .supplierExists(read.id(Name.supplier))
+        case .purchaseOrderNotFound: try .purchaseOrderNotFound(read.value(Name.purchaseOrder))
+        case .purchaseOrderState:
+            try .purchaseOrderState(read.value(Name.purchaseOrder), read.word(Name.state))
+        case .exceedsOrdered:
+            try .exceedsOrdered(read.id(Name.sku), allowed: read.value(Name.limit), read.measure)
+        case .invoiceExists:
+            try .invoiceExists(read.id(Name.invoice), read.value(Name.purchaseOrder))
+        case .maxTTLReached:
+            try .maxTTLReached(
+                read.id(Name.reservation),
+                latest: LogTime(microseconds: read.value(Name.latestExpireTime))
+            )
+        case .holdQuotaExceeded: try .holdQuotaExceeded(read.owner(), limit: read.value(Name.limit))
+        case .quantityUnusual:
+            try .quantityUnusual(
+                read.id(Name.sku),
+                read.id(Name.location),
+                bound: Int32(clamping: read.value(Name.limit) as Int)
+            )
+        case .quantityOverflow: try .quantityOverflow(read.id(Name.sku), read.id(Name.location))
+        case .stockRemains: .stockRemains(try? read.id(Name.sku), try? read.id(Name.location))
+        case .reasonRequired: .reasonRequired
+        case .malformed: try .malformed(read.require(problem.violations.first))
+        case .saleNotFound: try .saleNotFound(read.id(Name.sale))
+        case .saleExists: try .saleExists(read.id(Name.sale))
+        case .transferNotFound: try .transferNotFound(read.id(Name.transfer))
+        case .transferExists: try .transferExists(read.id(Name.transfer))
+        case .transferClosed: try .transferClosed(read.id(Name.transfer), read.word(Name.state))
+        case .idempotencyKeyReused: try .idempotencyKeyReused(read.id(Name.request))
+        case .storeNotRegistered: try .storeNotRegistered(read.id(Name.location))
+        case .storeFrozen: try .storeFrozen(read.id(Name.location))
+        case .storeTaken:
+            try .storeTaken(
+                read.id(Name.location),
+                instance: read.id(Name.instance),
+                epoch: read.value(Name.epoch)
+            )
+        case .epochFenced:
+            try .epochFenced(read.id(Name.location), current: read.value(Name.currentEpoch))
+        case .staleEpoch:
+            try .staleEpoch(read.id(Name.location), current: read.value(Name.currentEpoch))
+        case .sequenceGap:
+            try .sequenceGap(read.id(Name.location), expected: read.value(Name.expectedSequence))
+        case .forked: try .forked(read.id(Name.location), sequence: read.value(Name.sequence))
+        case .conflictNotFound: try .conflictNotFound(read.value(Name.conflict))
+        case .conflictStands: try .conflictStands(read.value(Name.conflict))
+        case .factNotFound: try .factNotFound(read.mark())
+        }
     }
 
     private init?(_ detail: Problem.Detail) {

@@ -111,55 +111,38 @@ extension ProtoAnswer {
     fileprivate var outcome: Outcome? {
         if hasSupplier { return Supplier(supplier).map(Outcome.supplier) }
         if hasPurchaseOrder { return PurchaseOrder(purchaseOrder).map(Outcome.purchaseOrder) }
-        guard !erasedOrders.isEmpty else { return result.flatMap(Outcome.init) }
+        guard !erasedOrders.isEmpty else { return result?.outcome }
         return erasedOrders.mapAll { ReservationID($0) }.map(Outcome.erased)
     }
 }
 
-extension Outcome {
-    /// Returns nil if any part of the result is invalid.
-    init?(_ proto: ProtoAnswer.OneOf_Result) {
-        switch proto {
-        case .version(let number): self = .version(number)
-        case .levels(let levels):
-            guard let views = levels.levels.mapAll(LevelView.init) else { return nil }
-            self = .levels(views)
-        case .reservation(let reservation):
-            guard let reservation = Reservation(reservation) else { return nil }
-            self = .reservation(reservation)
+extension ProtoAnswer.OneOf_Result {
+    /// The outcome, or nil if any part of the result is invalid.
+    fileprivate var outcome: Outcome? {
+        switch self {
+        case .version(let number): return .version(number)
+        case .levels(let list): return list.levels.mapAll(LevelView.init).map(Outcome.levels)
+        case .reservation(let order): return Reservation(order).map(Outcome.reservation)
         case .counted(let counted):
             guard let applied = counted.applied.mapAll(LevelView.init),
                 let outdated = counted.outdated.mapAll(LevelView.init)
             else { return nil }
-            self = .counted(applied: applied, outdated: outdated)
-        case .sale(let sale):
-            guard let sale = Sale(sale) else { return nil }
-            self = .sale(sale)
-        case .transfer(let transfer):
-            guard let transfer = Transfer(transfer) else { return nil }
-            self = .transfer(transfer)
-        case .offer(let offer):
-            guard let offer = Offer(offer) else { return nil }
-            self = .offer(offer)
-        case .store(let agent):
-            guard let agent = StoreAgent(agent) else { return nil }
-            self = .store(agent)
-        case .facts(let receipt):
-            guard let receipt = FactsReceipt(receipt) else { return nil }
-            self = .facts(receipt)
+            return .counted(applied: applied, outdated: outdated)
+        case .sale(let sale): return Sale(sale).map(Outcome.sale)
+        case .transfer(let transfer): return Transfer(transfer).map(Outcome.transfer)
+        case .offer(let offer): return Offer(offer).map(Outcome.offer)
+        case .store(let agent): return StoreAgent(agent).map(Outcome.store)
+        case .facts(let receipt): return FactsReceipt(receipt).map(Outcome.facts)
         case .allotments(let list):
-            guard let views = list.allotments.mapAll(AllotmentView.init) else { return nil }
-            self = .allotments(epoch: list.epoch, views)
-        case .done: self = .done
-        case .batch(let batch):
-            var outcomes: [Outcome] = []
-            for answer in batch.answers {
-                // Batches can't be nested, so the recursion is only one level deep.
-                if case .batch? = answer.result { return nil }
-                guard let outcome = answer.outcome else { return nil }
-                outcomes.append(outcome)
+            return list.allotments.mapAll(AllotmentView.init).map {
+                .allotments(epoch: list.epoch, $0)
             }
-            self = .batch(outcomes)
+        case .done: return .done
+        case .batch(let batch):
+            // Batches can't be nested, so the recursion is only one level deep.
+            return batch.answers.mapAll { answer in
+                if case .batch? = answer.result { nil } else { answer.outcome }
+            }.map(Outcome.batch)
         }
     }
 }
