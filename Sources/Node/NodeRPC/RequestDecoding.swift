@@ -1,6 +1,7 @@
 import GRPCWire
 import Ledger
 import LedgerAPI
+import LedgerQueries
 import NIOCore
 import SwiftProtobuf
 
@@ -44,18 +45,21 @@ extension GRPCRouter {
         }
     }
 
-    /// Adds a method that takes one generated protobuf message, which is decoded on another thread if it is long.
-    mutating func method<Request: Message & Sendable>(
-        _ path: String,
-        _ type: Request.Type,
-        then handle: @escaping @Sendable (Request, GRPCServerCall) -> Void
+    /// Adds the method that takes this generated message; a handler that throws fails the call.
+    mutating func method<Request: MethodRequest>(
+        _ handle: @escaping @Sendable (Request, GRPCServerCall) throws(InvalidRequest) -> Void
     ) {
-        let read = { @Sendable (bytes: ByteBuffer) throws(Problem) -> Request in
+        method(Request.path) { bytes throws(Problem) -> Request in
             guard let request = try? Request(serializedBytes: Array(bytes.readableBytesView))
             else { throw .notAMessage }
             return request
+        } then: { request, call in
+            do throws(InvalidRequest) {
+                try handle(request, call)
+            } catch {
+                call.fail(GRPCStatus(Problem(error)))
+            }
         }
-        method(path, reading: read, then: handle)
     }
 }
 
@@ -70,7 +74,15 @@ func identifier<ID: ClientIdentifier>(
     return id
 }
 
+/// Reads an identifier from a field that may be left empty.
+func optional<ID: ClientIdentifier>(_ text: String, _ field: String) throws(InvalidRequest) -> ID? {
+    text.isEmpty ? nil : try identifier(text, field) as ID
+}
+
 /// Reads the field `location_id`, which is empty if the request names no location.
 func optionalLocation(_ text: String) throws(InvalidRequest) -> LocationID? {
-    text.isEmpty ? nil : try identifier(text, "location_id")
+    try optional(text, "location_id")
 }
+
+/// Reads a page's size, where 0 means the default.
+func sizeOrDefault(_ size: UInt32) -> Int { size == 0 ? HistoryQuery.pageSizeDefault : Int(size) }

@@ -2715,6 +2715,8 @@ extension ProtoAddMemberRequest: MethodRequest {
     package static let path = ServicePath.addMember
 }
 
+extension ProtoAddMemberRequest: MemberChangeRequest {}
+
 extension ServicePath {
     package static let removeMember = "/estoque.v1.ClusterService/RemoveMember"
 }
@@ -2723,6 +2725,8 @@ extension ProtoRemoveMemberRequest: MethodRequest {
     package typealias Response = ProtoChangeMembersResponse
     package static let path = ServicePath.removeMember
 }
+
+extension ProtoRemoveMemberRequest: MemberChangeRequest {}
 
 extension ServicePath {
     package static let replaceMember = "/estoque.v1.ClusterService/ReplaceMember"
@@ -2733,6 +2737,8 @@ extension ProtoReplaceMemberRequest: MethodRequest {
     package static let path = ServicePath.replaceMember
 }
 
+extension ProtoReplaceMemberRequest: MemberChangeRequest {}
+
 extension ServicePath {
     package static let promoteMember = "/estoque.v1.ClusterService/PromoteMember"
 }
@@ -2742,6 +2748,8 @@ extension ProtoPromoteMemberRequest: MethodRequest {
     package static let path = ServicePath.promoteMember
 }
 
+extension ProtoPromoteMemberRequest: MemberChangeRequest {}
+
 extension ServicePath {
     package static let demoteMember = "/estoque.v1.ClusterService/DemoteMember"
 }
@@ -2750,6 +2758,8 @@ extension ProtoDemoteMemberRequest: MethodRequest {
     package typealias Response = ProtoChangeMembersResponse
     package static let path = ServicePath.demoteMember
 }
+
+extension ProtoDemoteMemberRequest: MemberChangeRequest {}
 
 extension ServicePath {
     package static let transferLeadership = "/estoque.v1.ClusterService/TransferLeadership"

@@ -26,6 +26,13 @@ package protocol PurchasingRequest: MethodRequest {
     var page: ProtoPurchasingPage { get set }
 }
 
+/// A request to change one member of the cluster.
+package protocol MemberChangeRequest: MethodRequest {
+    var nodeID: String { get set }
+    var expectedConfiguration: UInt64 { get set }
+    var hasExpectedConfiguration: Bool { get }
+}
+
 /// A response that states its position and its staleness bound.
 package protocol StampedResponse: Message {
     var stamp: ProtoReadStamp { get set }

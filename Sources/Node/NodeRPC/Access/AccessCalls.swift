@@ -8,26 +8,22 @@ import NodeInterface
 extension LedgerServices {
     func registerAccess(in router: inout GRPCRouter) {
         guard let access else { return }
-        router.method(ServicePath.listAccess, ProtoListAccessRequest.self) { _, call in
+        router.method { (_: ProtoListAccessRequest, call) in
             var response = ProtoListAccessResponse()
             response.position = node.status.applied.rawValue
             response.grants = access.all.map(ProtoAccessGrant.init)
             call.respond(response.wireBytes)
         }
-        register(ServicePath.listStoreAccess, ProtoListStoreAccessRequest.self, in: &router) {
-            (request, call) throws(InvalidRequest) in
+        router.method { (request: ProtoListStoreAccessRequest, call) throws(InvalidRequest) in
             let location: LocationID = try identifier(request.locationID, "location_id")
             if let problem = denial(to: call, at: location) {
                 call.fail(GRPCStatus(problem))
                 return
             }
+            let (handle, deadline) = (call.handle, deadline(of: call))
             // The linearizable read also guarantees that the grants include every acknowledged revocation.
-            node.find(
-                .location(location),
-                consistency: .linearizable,
-                deadline: deadline(of: call),
-                completion: reply(to: call) {
-                    (read) -> Result<ProtoListStoreAccessResponse, Problem> in
+            node.find(.location(location), consistency: .linearizable, deadline: deadline) { read in
+                let bytes = read.mapError(problem).flatMap { read -> Result<[UInt8], Problem> in
                     guard read.value != nil else {
                         return .failure(Problem(.locationNotFound(location)))
                     }
@@ -35,9 +31,10 @@ extension LedgerServices {
                     response.grants = access.all.filter { $0.reaches(location) }
                         .map(ProtoStoreAccessGrant.init)
                     response.enforced = authorizer != nil
-                    return .success(response)
+                    return .success(response.wireBytes)
                 }
-            )
+                handle.run { $0.end(with: bytes) }
+            }
         }
     }
 }

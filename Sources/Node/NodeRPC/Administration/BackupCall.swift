@@ -10,15 +10,14 @@ import SwiftProtobuf
 
 extension LedgerServices {
     func registerBackup(_ queries: any LedgerQueryService, in router: inout GRPCRouter) {
-        router.method(ServicePath.backup, ProtoBackupRequest.self) { request, call in
+        router.method { (request: ProtoBackupRequest, call) in
             auditTransfer("backup", in: call)
             BackupCall(services: self, call: call).start(
                 queries,
                 request.withoutQuorum ? .stale : .linearizable
             )
         }
-        register(ServicePath.readVolume, ProtoReadVolumeRequest.self, in: &router) {
-            (request, call) throws(InvalidRequest) in
+        router.method { (request: ProtoReadVolumeRequest, call) throws(InvalidRequest) in
             // A reversed range names no volume, and gets the same reply as any volume that the node lacks.
             let rows = request.firstRow...max(request.firstRow, request.lastRow)
             if request.offset == 0 {
@@ -30,13 +29,14 @@ extension LedgerServices {
             queries.readVolume(
                 Volume(rows: rows, checksum: request.checksum),
                 at: Int(clamping: request.offset),
-                deadline: deadline(of: call),
-                completion: reply(to: call) { (chunk: [UInt8]?) in
-                    var response = ProtoReadVolumeResponse()
-                    if let chunk { response.chunk = Data(chunk) }
-                    return response
+                deadline: deadline(of: call)
+            ) { [handle = call.handle] result in
+                let bytes = result.mapError(problem).map { chunk in
+                    ProtoReadVolumeResponse.with { if let chunk { $0.chunk = Data(chunk) } }
+                        .wireBytes
                 }
-            )
+                handle.run { $0.end(with: bytes) }
+            }
         }
     }
 }

@@ -9,7 +9,7 @@ import Replica
 /// The gRPC methods for the status of the node and its cluster.
 extension LedgerServices {
     func registerCluster(in router: inout GRPCRouter) {
-        router.method(ServicePath.getStatus, ProtoGetStatusRequest.self) { request, call in
+        router.method { (request: ProtoGetStatusRequest, call) in
             if request.ofLeader {
                 respondWithLeaderStatus(to: call)
             } else {
@@ -19,18 +19,18 @@ extension LedgerServices {
                 call.respond(visible(response, to: call).wireBytes)
             }
         }
-        register(ServicePath.getDigest, ProtoGetDigestRequest.self, in: &router) {
-            (request, call) in
-            node.digest(
-                at: request.hasPosition ? Position(request.position) : nil,
-                deadline: deadline(of: call),
-                completion: reply(to: call) { (digest: LedgerDigest) in
+        router.method { (request: ProtoGetDigestRequest, call) in
+            let position = request.hasPosition ? Position(request.position) : nil
+            node.digest(at: position, deadline: deadline(of: call)) {
+                [handle = call.handle] result in
+                let bytes = result.mapError(problem).map { digest in
                     var response = ProtoGetDigestResponse()
                     response.position = digest.position.rawValue
                     response.digest = digest.description
-                    return response
+                    return response.wireBytes
                 }
-            )
+                handle.run { $0.end(with: bytes) }
+            }
         }
         registerChanges(in: &router)
     }

@@ -9,50 +9,22 @@ import SwiftProtobuf
 /// The gRPC methods that change the cluster, which are validated here and decided by the leader.
 extension LedgerServices {
     func registerChanges(in router: inout GRPCRouter) {
-        registerChange(ServicePath.addMember, ProtoAddMemberRequest.self, in: &router) {
-            (request, fields) in
-            let node = fields.node(request.nodeID, "node_id")
+        registerChange(in: &router) { (request: ProtoAddMemberRequest, node, fields) in
             let address = fields.address(request.peerAddress, "peer_address")
-            return (
-                .add(node, address: address, asLearner: request.asLearner),
-                request.hasExpectedConfiguration ? request.expectedConfiguration : nil
-            )
+            return .add(node, address: address, asLearner: request.asLearner)
         }
-        registerChange(ServicePath.removeMember, ProtoRemoveMemberRequest.self, in: &router) {
-            (request, fields) in
-            (
-                .remove(fields.node(request.nodeID, "node_id")),
-                request.hasExpectedConfiguration ? request.expectedConfiguration : nil
-            )
-        }
-        registerChange(ServicePath.replaceMember, ProtoReplaceMemberRequest.self, in: &router) {
-            (request, fields) in
-            let old = fields.node(request.nodeID, "node_id")
+        registerChange(in: &router) { (request: ProtoReplaceMemberRequest, old, fields) in
             let new = fields.node(request.newNodeID, "new_node_id")
             if old == new { fields.refuse("new_node_id", "must differ from node_id") }
             // The address may be omitted for a learner, because the log already has it.
             let address =
                 request.newPeerAddress.isEmpty && isLearner(new)
                 ? "" : fields.address(request.newPeerAddress, "new_peer_address")
-            return (
-                .replace(old, with: new, address: address),
-                request.hasExpectedConfiguration ? request.expectedConfiguration : nil
-            )
+            return .replace(old, with: new, address: address)
         }
-        registerChange(ServicePath.promoteMember, ProtoPromoteMemberRequest.self, in: &router) {
-            (request, fields) in
-            (
-                .promote(fields.node(request.nodeID, "node_id")),
-                request.hasExpectedConfiguration ? request.expectedConfiguration : nil
-            )
-        }
-        registerChange(ServicePath.demoteMember, ProtoDemoteMemberRequest.self, in: &router) {
-            (request, fields) in
-            (
-                .demote(fields.node(request.nodeID, "node_id")),
-                request.hasExpectedConfiguration ? request.expectedConfiguration : nil
-            )
-        }
+        registerChange(in: &router) { (_: ProtoRemoveMemberRequest, node, _) in .remove(node) }
+        registerChange(in: &router) { (_: ProtoPromoteMemberRequest, node, _) in .promote(node) }
+        registerChange(in: &router) { (_: ProtoDemoteMemberRequest, node, _) in .demote(node) }
         registerTransfer(in: &router)
     }
 
@@ -60,17 +32,19 @@ extension LedgerServices {
         self.node.status.members.contains { $0.id == node && $0.part == .learner }
     }
 
-    private func registerChange<Message: SwiftProtobuf.Message & Sendable>(
-        _ path: String,
-        _ type: Message.Type,
+    /// Adds a method; `read` receives the request with the member that it names, and parses the other fields.
+    private func registerChange<Request: MemberChangeRequest>(
         in router: inout GRPCRouter,
-        _ read: @escaping @Sendable (Message, inout ChangeFields) -> (MembershipChange, UInt64?)
+        _ read: @escaping @Sendable (Request, NodeID, inout ChangeFields) -> MembershipChange
     ) {
-        register(path, type, in: &router) { (request, call) throws(InvalidRequest) in
+        router.method { (request: Request, call) throws(InvalidRequest) in
             var fields = ChangeFields()
-            let (change, expected) = read(request, &fields)
+            let member = fields.node(request.nodeID, "node_id")
+            let change = read(request, member, &fields)
             try fields.finish()
-            administer(.change(change, expecting: expected.map { LogIndex($0) }), for: call) {
+            let expected =
+                request.hasExpectedConfiguration ? LogIndex(request.expectedConfiguration) : nil
+            administer(.change(change, expecting: expected), for: call) {
                 (result) -> ProtoChangeMembersResponse? in
                 guard case .accepted(let position) = result else { return nil }
                 return ProtoChangeMembersResponse.with {
@@ -81,8 +55,7 @@ extension LedgerServices {
     }
 
     private func registerTransfer(in router: inout GRPCRouter) {
-        register(ServicePath.transferLeadership, ProtoTransferLeadershipRequest.self, in: &router) {
-            (request, call) throws(InvalidRequest) in
+        router.method { (request: ProtoTransferLeadershipRequest, call) throws(InvalidRequest) in
             var fields = ChangeFields()
             let target =
                 request.nodeID.isEmpty ? nil : fields.node(request.nodeID, "node_id")
@@ -105,15 +78,9 @@ extension LedgerServices {
             if let outcome = result.auditFacts {
                 audit("cluster change requested", request.auditFacts.merging(outcome) { $1 })
             }
-            let response = respond(result)
-            let problem = problem(result)
-            handle.run { call in
-                if let response {
-                    call.respond(response.wireBytes)
-                } else {
-                    call.fail(GRPCStatus(problem))
-                }
-            }
+            let bytes =
+                respond(result).map { Result.success($0.wireBytes) } ?? .failure(problem(result))
+            handle.run { $0.end(with: bytes) }
         }
     }
 

@@ -7,7 +7,7 @@ import NodeInterface
 
 extension LedgerServices {
     func registerVerify(_ queries: any LedgerQueryService, in router: inout GRPCRouter) {
-        router.method(ServicePath.verify, ProtoVerifyRequest.self) { _, call in
+        router.method { (_: ProtoVerifyRequest, call) in
             verify(queries, for: call)
         }
     }
@@ -24,12 +24,7 @@ extension LedgerServices {
             handle.run { call in if call.isWritable { call.send(ByteBuffer(bytes: bytes)) } }
         } completion: { result in
             let bytes = result.map { ProtoVerifyResponse($0).wireBytes }.mapError(problem)
-            handle.run { call in
-                switch bytes {
-                case .success(let bytes): call.respond(bytes)
-                case .failure(let problem): call.fail(GRPCStatus(problem))
-                }
-            }
+            handle.run { $0.end(with: bytes) }
         }
         guard let run else {
             call.fail(GRPCStatus(.overloaded(retryDelay: limits.retryDelay)))

@@ -6,27 +6,27 @@ import SwiftProtobuf
 
 extension LedgerServices {
     func registerMeasures(in router: inout GRPCRouter) {
-        register(ServicePath.getMeasures, ProtoGetMeasuresRequest.self, in: &router) {
-            (request, call) throws(InvalidRequest) in
+        router.method { (request: ProtoGetMeasuresRequest, call) throws(InvalidRequest) in
             let skus = try skus(request.skus, 0...APILimits.skusPerMeasuresQueryMax)
+            let consistency: Consistency = node.isStoreAgent ? .stale : .linearizable
+            let handle = call.handle
             // The read has no items, and only brings the directory up to date.
-            node.find(
-                .items([]),
-                consistency: node.isStoreAgent ? .stale : .linearizable,
-                deadline: deadline(of: call),
-                completion: reply(to: call) {
-                    (_: Stamped<[Item]?>) -> Result<ProtoGetMeasuresResponse, Problem> in
-                    let directory = node.measures
-                    let measured =
-                        skus.isEmpty
-                        ? Array(directory.snapshot.bySKU.keys)
-                        : Array(Set(skus.filter { directory[$0].isMeasured }))
-                    var response = ProtoGetMeasuresResponse()
-                    // The reply labels these lines like all others.
-                    response.measures = measured.sorted().map { sku in .with { $0.sku = sku.text } }
-                    return .success(response)
-                }
-            )
+            node.find(.items([]), consistency: consistency, deadline: deadline(of: call)) { read in
+                let response = read.mapError(problem).map { _ in measures(of: skus) }
+                handle.run { $0.end(with: response.map(\.wireBytes)) }
+            }
         }
+    }
+
+    /// Lists the measured items among `skus`, or all of them if `skus` is empty.
+    private func measures(of skus: [SKU]) -> ProtoGetMeasuresResponse {
+        let directory = node.measures
+        let measured =
+            skus.isEmpty
+            ? Array(directory.snapshot.bySKU.keys)
+            : Array(Set(skus.filter { directory[$0].isMeasured }))
+        var response = ProtoGetMeasuresResponse()
+        response.measures = measured.sorted().map { sku in .with { $0.sku = sku.text } }
+        return directory.labelled(response)
     }
 }

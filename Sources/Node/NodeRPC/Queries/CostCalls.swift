@@ -16,8 +16,7 @@ extension LedgerServices {
 
     func registerCosts(of queries: any LedgerQueryService, in router: inout GRPCRouter) {
         guard let reports else { return }
-        register(ServicePath.getStockValue, ProtoGetStockValueRequest.self, in: &router) {
-            (request, call) throws(InvalidRequest) in
+        router.method { (request: ProtoGetStockValueRequest, call) throws(InvalidRequest) in
             guard var wanted = try costRequest(request.selection, of: call) else { return }
             guard wanted.grouping != .day else {
                 throw InvalidRequest(field: "selection.by", "must be a store, a product or a level")
@@ -42,8 +41,7 @@ extension LedgerServices {
                 }
             }
         }
-        register(ServicePath.getCosts, ProtoGetCostsRequest.self, in: &router) {
-            (request, call) throws(InvalidRequest) in
+        router.method { (request: ProtoGetCostsRequest, call) throws(InvalidRequest) in
             guard var wanted = try costRequest(request.selection, of: call) else { return }
             wanted.query.from = try CalendarDate(ifAny: request.from, "from").map { Day($0.days) }
             wanted.query.to = try CalendarDate(ifAny: request.to, "to").map { Day($0.days) }
@@ -95,9 +93,7 @@ extension LedgerServices {
             consistency: try Consistency(selection.consistency),
             deadline: deadline(of: call)
         )
-        if !selection.sku.isEmpty {
-            wanted.query.sku = try identifier(selection.sku, "selection.sku") as SKU
-        }
+        wanted.query.sku = try optional(selection.sku, "selection.sku")
         let (grant, location) = (viewer(of: call), try optionalLocation(selection.locationID))
         if let grant, let location, !grant.reaches(location) {
             authorizer?.recordDenial(.storeScope, of: grant, call.path, from: origin(of: call))

@@ -9,44 +9,27 @@ import SwiftProtobuf
 /// The methods of the OrderService that are not plain commands.
 extension LedgerServices {
     func registerOrders(of queries: any LedgerQueryService, in router: inout GRPCRouter) {
-        register(ServicePath.findSale, ProtoFindSaleRequest.self, in: &router) {
-            (request, call) throws(InvalidRequest) in
+        router.method { (request: ProtoFindSaleRequest, call) throws(InvalidRequest) in
             try findSale(request, queries, for: call)
         }
-        register(ServicePath.getOrderPolicy, ProtoGetOrderPolicyRequest.self, in: &router) {
-            (request, call) throws(InvalidRequest) in
-            node.find(
-                .orderPolicy,
-                consistency: try Consistency(request.consistency),
-                deadline: deadline(of: call),
-                completion: reply(to: call) {
-                    (read: Stamped<OrderPolicy?>) -> Result<ProtoGetOrderPolicyResponse, Problem> in
-                    var response = ProtoGetOrderPolicyResponse()
-                    response.unpaidMinutes = read.value?.unpaidMinutes ?? 0
-                    response.recipientDays = read.value?.recipientDays ?? 0
-                    response.stamp = ProtoReadStamp(read.stamp)
-                    return .success(response)
-                }
-            )
+        router.method { (request: ProtoGetOrderPolicyRequest, call) throws(InvalidRequest) in
+            try find(.orderPolicy, request, for: call) { read, response in
+                response.unpaidMinutes = read.value?.unpaidMinutes ?? 0
+                response.recipientDays = read.value?.recipientDays ?? 0
+            }
         }
-        register(ServicePath.exportCustomer, ProtoExportCustomerRequest.self, in: &router) {
-            (request, call) throws(InvalidRequest) in
+        router.method { (request: ProtoExportCustomerRequest, call) throws(InvalidRequest) in
             let audit = auditor(of: call)
             queries.orders(
                 of: try CustomerKey(request.customer),
                 deadline: deadline(of: call),
-                completion: reply(to: call) {
-                    (read: Stamped<[Reservation]>) -> ProtoExportCustomerResponse in
+                completion: reply(to: call) { (read, response: inout ProtoExportCustomerResponse) in
                     audit("customer exported", ["orders": "\(read.value.count)"])
-                    var response = ProtoExportCustomerResponse()
                     response.orders = read.value.map(ProtoReservation.withRecipient)
-                    response.stamp = ProtoReadStamp(read.stamp)
-                    return response
                 }
             )
         }
-        register(ServicePath.eraseCustomer, ProtoEraseCustomerRequest.self, in: &router) {
-            (request, call) throws(InvalidRequest) in
+        router.method { (request: ProtoEraseCustomerRequest, call) throws(InvalidRequest) in
             try eraseCustomer(request, queries, for: call)
         }
     }
@@ -57,22 +40,13 @@ extension LedgerServices {
         for call: GRPCServerCall
     ) throws(InvalidRequest) {
         let number: Reference = try identifier(request.number, "number")
-        let (viewer, handle) = (viewer(of: call), call.handle)
-        let respond = reply(to: call) { (read: Stamped<FoundSale?>) -> ProtoFindSaleResponse in
-            var response = ProtoFindSaleResponse()
+        let viewer = viewer(of: call)
+        let finish: QueryCompletion<FoundSale?> = reply(to: call) {
+            (read, response: inout ProtoFindSaleResponse) throws(Problem) in
             switch read.value?.shown(to: viewer) {
             case .sale(let sale)?: response.sale = ProtoSale(sale)
             case .order(let order)?: response.order = .withRecipient(order)
-            case nil: break
-            }
-            response.stamp = ProtoReadStamp(read.stamp)
-            return response
-        }
-        let finish: @Sendable (Result<Stamped<FoundSale?>, QueryFailure>) -> Void = { result in
-            if case .success(let read) = result, read.value == nil {
-                handle.fail(GRPCStatus(.unknownNumber(number.text)))
-            } else {
-                respond(result)
+            case nil: throw .unknownNumber(number.text)
             }
         }
         let (consistency, deadline) = (try Consistency(request.consistency), deadline(of: call))

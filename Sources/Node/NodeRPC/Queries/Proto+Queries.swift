@@ -10,7 +10,7 @@ extension HistoryQuery {
             order: proto.oldestFirst ? .oldestFirst : .newestFirst,
             from: proto.fromTimeUs == 0 ? nil : LogTime(microseconds: proto.fromTimeUs),
             until: proto.untilTimeUs == 0 ? nil : LogTime(microseconds: proto.untilTimeUs),
-            pageSize: proto.pageSize == 0 ? Self.pageSizeDefault : Int(proto.pageSize),
+            pageSize: sizeOrDefault(proto.pageSize),
             pageToken: proto.pageToken.isEmpty ? nil : proto.pageToken
         )
     }
@@ -42,7 +42,7 @@ extension ItemSearch {
             text: proto.text.isEmpty ? nil : proto.text,
             skuPrefix: proto.skuPrefix.isEmpty ? nil : proto.skuPrefix,
             includesArchived: proto.includeArchived,
-            pageSize: proto.pageSize == 0 ? HistoryQuery.pageSizeDefault : Int(proto.pageSize),
+            pageSize: sizeOrDefault(proto.pageSize),
             pageToken: proto.pageToken.isEmpty ? nil : proto.pageToken
         )
         product = proto.product.isEmpty ? nil : proto.product
@@ -67,8 +67,7 @@ extension LedgerTable {
 }
 
 extension ProtoListTableResponse {
-    init(_ rows: LedgerTableRows) {
-        self.init()
+    mutating func setRows(_ rows: LedgerTableRows) {
         switch rows {
         case .locations(let rows): locations = rows.map(ProtoLocation.init)
         case .offers(let rows): offers = rows.map(ProtoOffer.init)

@@ -9,25 +9,22 @@ import SwiftProtobuf
 /// The methods of the PurchasingService.
 extension LedgerServices {
     func registerPurchasing(in router: inout GRPCRouter) {
-        register(ServicePath.listSuppliers, ProtoListSuppliersRequest.self, in: &router) {
-            (request, call) throws(InvalidRequest) in
+        router.method { (request: ProtoListSuppliersRequest, call) throws(InvalidRequest) in
             let query = SupplierList(
                 id: try optional(request.supplierID, "supplier_id"),
                 taxID: request.taxID.isEmpty ? nil : request.taxID
             )
-            list(query, request.page, for: call) { rows in
-                ProtoListSuppliersResponse.with { $0.suppliers = rows.map(ProtoSupplier.init) }
+            list(query, request, for: call) { rows, response in
+                response.suppliers = rows.map(ProtoSupplier.init)
             }
         }
-        register(ServicePath.listSupplierItems, ProtoListSupplierItemsRequest.self, in: &router) {
-            (request, call) throws(InvalidRequest) in
+        router.method { (request: ProtoListSupplierItemsRequest, call) throws(InvalidRequest) in
             let query = SupplierItemList(supplier: try optional(request.supplierID, "supplier_id"))
-            list(query, request.page, for: call) { rows in
-                ProtoListSupplierItemsResponse.with { $0.rows = rows.map { .init($0) } }
+            list(query, request, for: call) { rows, response in
+                response.rows = rows.map { .init($0) }
             }
         }
-        register(ServicePath.listPurchaseOrders, ProtoListPurchaseOrdersRequest.self, in: &router) {
-            (request, call) throws(InvalidRequest) in
+        router.method { (request: ProtoListPurchaseOrdersRequest, call) throws(InvalidRequest) in
             guard let state = PurchaseOrderFilter(request.filter) else {
                 throw InvalidRequest(field: "filter", "is not a value that this node knows")
             }
@@ -36,52 +33,47 @@ extension LedgerServices {
                 supplier: try optional(request.supplierID, "supplier_id"),
                 id: try optionalOrder(request.order)
             )
-            list(query, request.page, at: try optionalLocation(request.locationID), for: call) {
-                rows in
-                ProtoListPurchaseOrdersResponse.with {
-                    $0.orders = rows.map { ProtoPurchaseOrder($0.order) }
-                }
+            let location = try optionalLocation(request.locationID)
+            list(query, request, at: location, for: call) { rows, response in
+                response.orders = rows.map { ProtoPurchaseOrder($0.order) }
             }
         }
-        register(ServicePath.listInvoices, ProtoListInvoicesRequest.self, in: &router) {
-            (request, call) throws(InvalidRequest) in
+        router.method { (request: ProtoListInvoicesRequest, call) throws(InvalidRequest) in
             let query = InvoiceList(
                 key: try optional(request.key, "key"),
                 order: try optionalOrder(request.order)
             )
-            list(query, request.page, for: call) { rows in
-                ProtoListInvoicesResponse.with { $0.invoices = rows.map(ProtoInvoice.init) }
+            list(query, request, for: call) { rows, response in
+                response.invoices = rows.map(ProtoInvoice.init)
             }
         }
-        register(ServicePath.listReorderPoints, ProtoListReorderPointsRequest.self, in: &router) {
-            (request, call) throws(InvalidRequest) in
+        router.method { (request: ProtoListReorderPointsRequest, call) throws(InvalidRequest) in
             let query = ReorderPointList(sku: try optional(request.sku, "sku"))
-            list(query, request.page, at: try optionalLocation(request.locationID), for: call) {
-                rows in
-                ProtoListReorderPointsResponse.with { $0.rows = rows.map { .init($0) } }
+            let location = try optionalLocation(request.locationID)
+            list(query, request, at: location, for: call) { rows, response in
+                response.rows = rows.map { .init($0) }
             }
         }
     }
 
     /// Responds with a page of a list within the caller's locations, which includes every acknowledged write.
-    private func list<Query: ListQuery, Response: PagedResponse>(
+    private func list<Query: ListQuery, Request: PurchasingRequest>(
         _ query: Query,
-        _ page: ProtoPurchasingPage,
+        _ request: Request,
         at location: LocationID? = nil,
         for call: GRPCServerCall,
-        _ respond: @escaping @Sendable ([Query.Row]) -> Response
-    ) {
-        let request = PageRequest(
+        _ fill: @escaping @Sendable ([Query.Row], inout Request.Response) -> Void
+    ) where Request.Response: PagedResponse {
+        let page = PageRequest(
             scope: viewer(of: call)?.scope,
             location: location,
-            size: page.size == 0 ? HistoryQuery.pageSizeDefault : Int(page.size),
-            token: page.token.isEmpty ? nil : page.token
+            size: sizeOrDefault(request.page.size),
+            token: request.page.token.isEmpty ? nil : request.page.token
         )
-        let finish = reply(to: call) { (read: Stamped<ListPage<Query.Row>>) -> Response in
-            var response = respond(read.value.rows)
+        let finish: QueryCompletion<ListPage<Query.Row>> = reply(to: call) {
+            (read, response: inout Request.Response) in
+            fill(read.value.rows, &response)
             response.nextPageToken = read.value.nextPageToken ?? ""
-            response.stamp = ProtoReadStamp(read.stamp)
-            return response
         }
         guard let lists = node as? any ListService else {
             return finish(.failure(.read(.notReady)))
@@ -94,7 +86,7 @@ extension LedgerServices {
                 finish(
                     await lists.page(
                         of: query,
-                        request,
+                        page,
                         minPosition: now.stamp.position,
                         deadline: deadline
                     )
@@ -102,13 +94,6 @@ extension LedgerServices {
             }
         }
     }
-}
-
-private func optional<ID: ClientIdentifier>(
-    _ text: String,
-    _ field: String
-) throws(InvalidRequest) -> ID? {
-    text.isEmpty ? nil : try identifier(text, field) as ID
 }
 
 private func optionalOrder(_ text: String) throws(InvalidRequest) -> PurchaseOrderID? {

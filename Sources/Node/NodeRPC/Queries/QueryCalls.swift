@@ -4,7 +4,6 @@ import LedgerAPI
 import LedgerDatabase
 import LedgerQueries
 import NodeInterface
-import SwiftProtobuf
 
 /// The gRPC methods that query the journal and the database.
 extension LedgerServices {
@@ -25,28 +24,22 @@ extension LedgerServices {
     }
 
     private func registerHistory(of queries: any LedgerQueryService, in router: inout GRPCRouter) {
-        register(ServicePath.listHistory, ProtoListHistoryRequest.self, in: &router) {
-            (request, call) throws(InvalidRequest) in
+        router.method { (request: ProtoListHistoryRequest, call) throws(InvalidRequest) in
             let (viewer, measures) = (viewer(of: call), node.measures)
             let query = try HistoryQuery(request)
             queries.history(
                 query,
                 minPosition: Position(optional: request.minPosition),
                 deadline: deadline(of: call),
-                completion: reply(to: call) {
-                    (read: Stamped<HistoryPage>) -> ProtoListHistoryResponse in
-                    var response = ProtoListHistoryResponse()
+                completion: reply(to: call) { (read, response: inout ProtoListHistoryResponse) in
                     response.entries = read.value.shown(to: viewer).entries.map { entry in
                         ProtoJournalEntry(entry) { measures[$0] }
                     }
                     response.nextPageToken = read.value.nextPageToken ?? ""
-                    response.stamp = ProtoReadStamp(read.stamp)
-                    return response
                 }
             )
         }
-        register(ServicePath.getStockAsOf, ProtoGetStockAsOfRequest.self, in: &router) {
-            (request, call) throws(InvalidRequest) in
+        router.method { (request: ProtoGetStockAsOfRequest, call) throws(InvalidRequest) in
             let moment: AsOf
             switch request.asOf {
             case .position(let position): moment = .position(Position(position))
@@ -59,39 +52,29 @@ extension LedgerServices {
                 at: try optionalLocation(request.locationID),
                 asOf: moment,
                 deadline: deadline(of: call),
-                completion: reply(to: call) {
-                    (read: Stamped<LevelsAsOf>) -> ProtoGetStockAsOfResponse in
-                    var response = ProtoGetStockAsOfResponse()
+                completion: reply(to: call) { (read, response: inout ProtoGetStockAsOfResponse) in
                     response.levels = read.value.levels.map(ProtoStockLevel.init)
                     response.position = read.value.position.rawValue
-                    response.stamp = ProtoReadStamp(read.stamp)
-                    return response
                 }
             )
         }
     }
 
     private func registerTables(of queries: any LedgerQueryService, in router: inout GRPCRouter) {
-        register(ServicePath.searchItems, ProtoSearchItemsRequest.self, in: &router) {
-            (request, call) throws(InvalidRequest) in
+        router.method { (request: ProtoSearchItemsRequest, call) throws(InvalidRequest) in
             queries.searchItems(
                 ItemSearch(request),
                 minPosition: Position(optional: request.minPosition),
                 deadline: deadline(of: call),
-                completion: reply(to: call) {
-                    (read: Stamped<ItemPage>) -> ProtoSearchItemsResponse in
-                    var response = ProtoSearchItemsResponse()
+                completion: reply(to: call) { (read, response: inout ProtoSearchItemsResponse) in
                     response.items = read.value.items.flatMap {
                         read.value.variants[$0.product] ?? [$0]
                     }.map(ProtoItem.init)
                     response.nextPageToken = read.value.nextPageToken ?? ""
-                    response.stamp = ProtoReadStamp(read.stamp)
-                    return response
                 }
             )
         }
-        register(ServicePath.listTable, ProtoListTableRequest.self, in: &router) {
-            (request, call) throws(InvalidRequest) in
+        router.method { (request: ProtoListTableRequest, call) throws(InvalidRequest) in
             let table = try LedgerTable(request.table)
             if table != .locations, let refusal = admit(call, to: .books) {
                 return call.fail(refusal)
@@ -99,17 +82,13 @@ extension LedgerServices {
             let viewer = viewer(of: call)
             queries.list(
                 table,
-                pageSize: request.pageSize == 0
-                    ? HistoryQuery.pageSizeDefault : Int(request.pageSize),
+                pageSize: sizeOrDefault(request.pageSize),
                 pageToken: request.pageToken.isEmpty ? nil : request.pageToken,
                 minPosition: Position(optional: request.minPosition),
                 deadline: deadline(of: call),
-                completion: reply(to: call) {
-                    (read: Stamped<LedgerTablePage>) -> ProtoListTableResponse in
-                    var response = ProtoListTableResponse(read.value.rows.shown(to: viewer))
+                completion: reply(to: call) { (read, response: inout ProtoListTableResponse) in
+                    response.setRows(read.value.rows.shown(to: viewer))
                     response.nextPageToken = read.value.nextPageToken ?? ""
-                    response.stamp = ProtoReadStamp(read.stamp)
-                    return response
                 }
             )
         }
@@ -117,30 +96,17 @@ extension LedgerServices {
 
     private func registerRetention(of queries: any LedgerQueryService, in router: inout GRPCRouter)
     {
-        register(ServicePath.getSettings, ProtoGetSettingsRequest.self, in: &router) {
-            (request, call) throws(InvalidRequest) in
-            node.find(
-                .settings,
-                consistency: try Consistency(request.consistency),
-                deadline: deadline(of: call),
-                completion: reply(to: call) {
-                    (read: Stamped<LedgerSettings?>) -> Result<ProtoGetSettingsResponse, Problem> in
-                    var response = ProtoGetSettingsResponse()
-                    response.timeZone = read.value?.timeZone ?? ""
-                    response.currency = read.value?.currency ?? ""
-                    response.stamp = ProtoReadStamp(read.stamp)
-                    return .success(response)
-                }
-            )
+        router.method { (request: ProtoGetSettingsRequest, call) throws(InvalidRequest) in
+            try find(.settings, request, for: call) { read, response in
+                response.timeZone = read.value?.timeZone ?? ""
+                response.currency = read.value?.currency ?? ""
+            }
         }
-        register(ServicePath.getRetention, ProtoGetRetentionRequest.self, in: &router) {
-            (_, call) throws(InvalidRequest) in
+        router.method { (_: ProtoGetRetentionRequest, call) throws(InvalidRequest) in
             queries.retention(
                 deadline: deadline(of: call),
-                completion: reply(to: call) {
-                    (read: Stamped<RetentionReport>) -> ProtoGetRetentionResponse in
+                completion: reply(to: call) { (read, response: inout ProtoGetRetentionResponse) in
                     let report = read.value
-                    var response = ProtoGetRetentionResponse()
                     response.days = report.retention.days
                     response.horizonUs = report.retention.horizon.microseconds
                     response.rowsInDatabase = report.rowsLive
@@ -149,28 +115,8 @@ extension LedgerServices {
                     response.directory = report.directory
                     response.volumes = UInt32(clamping: report.volumes)
                     response.volumesMissing = UInt32(clamping: report.missing.count)
-                    response.stamp = ProtoReadStamp(read.stamp)
-                    return response
                 }
             )
-        }
-    }
-
-    /// Returns a completion for a query that responds to the call with the encoded result, or fails the call.
-    func reply<Value: Sendable, Response: SwiftProtobuf.Message>(
-        to call: GRPCServerCall,
-        _ respond: @escaping @Sendable (Value) -> Response
-    ) -> @Sendable (Result<Value, QueryFailure>) -> Void {
-        let (handle, measures) = (call.handle, node.measures)
-        return { answer in
-            // Encode on the reader thread, so that large pages don't block the connections' event loop.
-            let bytes = answer.mapError(problem).map { measures.labelled(respond($0)).wireBytes }
-            handle.run { call in
-                switch bytes {
-                case .success(let bytes): call.respond(bytes)
-                case .failure(let problem): call.fail(GRPCStatus(problem))
-                }
-            }
         }
     }
 

@@ -11,12 +11,10 @@ import SQLiteSupport
 extension LedgerServices {
     func registerReordering(in router: inout GRPCRouter) {
         guard let lists = node as? any ListService, let reports else { return }
-        register(ServicePath.listSuggestions, ProtoListSuggestionsRequest.self, in: &router) {
-            (request, call) throws(InvalidRequest) in
+        router.method { (request: ProtoListSuggestionsRequest, call) throws(InvalidRequest) in
             try listSuggestions(request, lists, reports, for: call)
         }
-        register(ServicePath.getMinimums, ProtoGetMinimumsRequest.self, in: &router) {
-            (request, call) throws(InvalidRequest) in
+        router.method { (request: ProtoGetMinimumsRequest, call) throws(InvalidRequest) in
             try getMinimums(request, lists, for: call)
         }
     }
@@ -31,7 +29,7 @@ extension LedgerServices {
         if let location, let viewer, !viewer.reaches(location) {
             return call.fail(GRPCStatus(.outOfScope(viewer)))
         }
-        let sku: SKU? = request.sku.isEmpty ? nil : try identifier(request.sku, "sku")
+        let sku: SKU? = try optional(request.sku, "sku")
         guard request.pageSize <= ReorderSuggestion.pageSizeMax else {
             throw InvalidRequest(
                 field: "page_size",
@@ -52,8 +50,7 @@ extension LedgerServices {
                     filter,
                     serviceLevel: request.serviceLevel == 0 ? nil : Int(request.serviceLevel),
                     coverDays: request.coverDays == 0 ? nil : Int64(request.coverDays),
-                    size: request.pageSize == 0
-                        ? HistoryQuery.pageSizeDefault : Int(request.pageSize),
+                    size: sizeOrDefault(request.pageSize),
                     token: request.pageToken.isEmpty ? nil : request.pageToken
                 )
                 // This empty read waits for the position, and gives the ledger's time and the stamp.
@@ -97,13 +94,11 @@ extension LedgerServices {
             )
         }
         let page = PageRequest(scope: viewer(of: call)?.scope, size: 1)
-        let respond = reply(to: call) { (read: Stamped<ListPage<Quantity?>>) in
-            var response = ProtoGetMinimumsResponse()
+        let respond: QueryCompletion<ListPage<Quantity?>> = reply(to: call) {
+            (read, response: inout ProtoGetMinimumsResponse) in
             for (index, minimum) in read.value.rows.enumerated() {
                 response.minimums[UInt32(index)] = minimum
             }
-            response.stamp = ProtoReadStamp(read.stamp)
-            return response
         }
         let (position, deadline) = (Position(optional: request.minPosition), deadline(of: call))
         Task {

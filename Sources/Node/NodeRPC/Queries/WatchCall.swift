@@ -7,8 +7,7 @@ import SwiftProtobuf
 
 extension LedgerServices {
     func registerWatch(_ queries: any LedgerQueryService, in router: inout GRPCRouter) {
-        register(ServicePath.watchChanges, ProtoWatchChangesRequest.self, in: &router) {
-            (request, call) throws(InvalidRequest) in
+        router.method { (request: ProtoWatchChangesRequest, call) throws(InvalidRequest) in
             let start =
                 request.fromNow
                 ? node.status.applied : Position(request.afterPosition)

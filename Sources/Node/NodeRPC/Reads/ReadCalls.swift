@@ -3,205 +3,100 @@ import Ledger
 import LedgerAPI
 import NIOCore
 import NodeInterface
-import SwiftProtobuf
 
 /// The gRPC read methods, which use the consistency level that the caller requests.
 extension LedgerServices {
     func registerReads(in router: inout GRPCRouter) {
-        register(ServicePath.getItem, ProtoGetItemRequest.self, in: &router) {
-            (request, call) throws(InvalidRequest) in
+        registerItemReads(in: &router)
+        registerLookups(in: &router)
+    }
+
+    private func registerItemReads(in router: inout GRPCRouter) {
+        router.method { (request: ProtoGetItemRequest, call) throws(InvalidRequest) in
             let sku: SKU = try identifier(request.sku, "sku")
-            readItem(sku, try Consistency(request.consistency), for: call)
+            node.items(
+                [sku],
+                consistency: try Consistency(request.consistency),
+                deadline: deadline(of: call),
+                completion: reply(to: call) {
+                    (read, response: inout ProtoGetItemResponse) throws(Problem) in
+                    guard let view = read.value.first.flatMap({ $0 }) else {
+                        throw Problem(.itemNotFound(sku))
+                    }
+                    response.item = ProtoItem(view.item)
+                    response.levels = view.levels.map {
+                        ProtoStockLevel(sku: sku, location: $0.place.location, level: $0.level)
+                    }
+                }
+            )
         }
-        register(ServicePath.batchGetItems, ProtoBatchGetItemsRequest.self, in: &router) {
-            (request, call) throws(InvalidRequest) in
-            try readItems(request, for: call)
+        router.method { (request: ProtoGetAvailabilityRequest, call) throws(InvalidRequest) in
+            let skus = try skus(request.skus)
+            let location = try optionalLocation(request.locationID)
+            node.items(
+                skus,
+                consistency: try Consistency(request.consistency),
+                deadline: deadline(of: call),
+                completion: reply(to: call) {
+                    (read, response: inout ProtoGetAvailabilityResponse) in
+                    response.availabilities = zip(skus, read.value).map { sku, view in
+                        ProtoAvailability(sku, view, at: location, watermark: read.stamp.watermark)
+                    }
+                }
+            )
         }
-        register(ServicePath.getStockLevel, ProtoGetStockLevelRequest.self, in: &router) {
-            (request, call) throws(InvalidRequest) in
+    }
+
+    private func registerLookups(in router: inout GRPCRouter) {
+        router.method { (request: ProtoBatchGetItemsRequest, call) throws(InvalidRequest) in
+            try find(.items(skus(request.skus)), request, for: call) { read, response in
+                response.items = (read.value ?? []).map(ProtoItem.init)
+            }
+        }
+        router.method { (request: ProtoGetStockLevelRequest, call) throws(InvalidRequest) in
             let sku: SKU = try identifier(request.sku, "sku")
             let location: LocationID = try identifier(request.locationID, "location_id")
-            let consistency = try Consistency(request.consistency)
-            readLevel(sku, at: location, consistency, for: call)
-        }
-        register(ServicePath.getAvailability, ProtoGetAvailabilityRequest.self, in: &router) {
-            (request, call) throws(InvalidRequest) in
-            try readAvailability(request, for: call)
-        }
-        register(ServicePath.getLocation, ProtoGetLocationRequest.self, in: &router) {
-            (request, call) throws(InvalidRequest) in
-            let id: LocationID = try identifier(request.locationID, "location_id")
-            try find(
-                .location(id),
-                request.consistency,
-                for: call,
-                missing: Problem(.locationNotFound(id))
-            ) { location, stamp in
-                ProtoGetLocationResponse.with {
-                    $0.location = ProtoLocation(location)
-                    $0.stamp = stamp
+            try find(.level(sku, at: location), request, for: call) {
+                (read, response) throws(Problem) in
+                switch read.value {
+                case nil: throw Problem(.itemNotFound(sku))
+                case .noLocation: throw Problem(.locationNotFound(location))
+                case .level(let level):
+                    response.level = ProtoStockLevel(sku: sku, location: location, level: level)
                 }
             }
         }
-        register(ServicePath.getReservation, ProtoGetReservationRequest.self, in: &router) {
-            (request, call) throws(InvalidRequest) in
+        router.method { (request: ProtoGetLocationRequest, call) throws(InvalidRequest) in
+            let id: LocationID = try identifier(request.locationID, "location_id")
+            try find(.location(id), request, for: call) { read, response throws(Problem) in
+                guard let location = read.value else { throw Problem(.locationNotFound(id)) }
+                response.location = ProtoLocation(location)
+            }
+        }
+        router.method { (request: ProtoGetReservationRequest, call) throws(InvalidRequest) in
             let id: ReservationID = try identifier(request.reservationID, "reservation_id")
             let isVisitor = viewer(of: call)?.name == .anonymous
-            try find(
-                .anyReservation(id),
-                request.consistency,
-                for: call,
-                where: { !isVisitor || !$0.isHiddenFromVisitors },
-                missing: Problem(.reservationNotFound(id))
-            ) { reservation, stamp in
-                ProtoGetReservationResponse.with {
-                    $0.reservation = ProtoReservation(reservation)
-                    $0.stamp = stamp
+            try find(.anyReservation(id), request, for: call) { read, response throws(Problem) in
+                guard let found = read.value, !isVisitor || !found.isHiddenFromVisitors else {
+                    throw Problem(.reservationNotFound(id))
                 }
+                response.reservation = ProtoReservation(found)
             }
         }
     }
 
-    func register<Message: SwiftProtobuf.Message & Sendable>(
-        _ path: String,
-        _ type: Message.Type,
-        in router: inout GRPCRouter,
-        _ handle: @escaping @Sendable (Message, GRPCServerCall) throws(InvalidRequest) -> Void
-    ) {
-        router.method(path, type) { message, call in
-            do throws(InvalidRequest) {
-                try handle(message, call)
-            } catch {
-                call.fail(GRPCStatus(Problem(error)))
-            }
-        }
-    }
-
-    /// Returns a completion for a read that responds to the call with the encoded result, or fails the call.
-    func reply<Value: Sendable, Response: SwiftProtobuf.Message>(
-        to call: GRPCServerCall,
-        _ respond: @escaping @Sendable (Value) -> Result<Response, Problem>
-    ) -> @Sendable (Result<Value, ReadFailure>) -> Void {
-        let (handle, measures) = (call.handle, node.measures)
-        return { read in
-            let response = read.mapError(problem).flatMap(respond).map { measures.labelled($0) }
-            handle.run { call in
-                switch response {
-                case .success(let message): call.respond(message.wireBytes)
-                case .failure(let problem): call.fail(GRPCStatus(problem))
-                }
-            }
-        }
-    }
-
-    /// Answers a call with the row that a lookup finds, or fails it with `missing`.
-    func find<Row, Response: SwiftProtobuf.Message>(
+    /// Answers a call with a lookup, at the consistency level that the request names.
+    func find<Row, Request: ConsistencyRequest>(
         _ lookup: Lookup<Row>,
-        _ consistency: ProtoConsistency,
+        _ request: Request,
         for call: GRPCServerCall,
-        where isVisible: @escaping @Sendable (Row) -> Bool = { _ in true },
-        missing: @autoclosure @escaping @Sendable () -> Problem,
-        _ respond: @escaping @Sendable (Row, ProtoReadStamp) -> Response
-    ) throws(InvalidRequest) {
+        _ fill: @escaping Fill<Row?, Request.Response>
+    ) throws(InvalidRequest) where Request.Response: StampedResponse {
         node.find(
             lookup,
-            consistency: try Consistency(consistency),
-            deadline: deadline(of: call),
-            completion: reply(to: call) { (read) -> Result<Response, Problem> in
-                guard let row = read.value, isVisible(row) else { return .failure(missing()) }
-                return .success(respond(row, ProtoReadStamp(read.stamp)))
-            }
-        )
-    }
-
-    private func readItem(
-        _ sku: SKU,
-        _ consistency: NodeInterface.Consistency,
-        for call: GRPCServerCall
-    ) {
-        node.items(
-            [sku],
-            consistency: consistency,
-            deadline: deadline(of: call),
-            completion: reply(to: call) { (read) -> Result<ProtoGetItemResponse, Problem> in
-                guard let item = read.value.first.flatMap({ $0 }) else {
-                    return .failure(Problem(.itemNotFound(sku)))
-                }
-                var response = ProtoGetItemResponse()
-                response.item = ProtoItem(item.item)
-                response.levels = item.levels.map {
-                    ProtoStockLevel(sku: sku, location: $0.place.location, level: $0.level)
-                }
-                response.stamp = ProtoReadStamp(read.stamp)
-                return .success(response)
-            }
-        )
-    }
-
-    private func readItems(
-        _ request: ProtoBatchGetItemsRequest,
-        for call: GRPCServerCall
-    ) throws(InvalidRequest) {
-        let skus = try skus(request.skus)
-        let consistency = try Consistency(request.consistency)
-        node.find(
-            .items(skus),
-            consistency: consistency,
-            deadline: deadline(of: call),
-            completion: reply(to: call) {
-                (read: Stamped<[Item]?>) -> Result<ProtoBatchGetItemsResponse, Problem> in
-                var response = ProtoBatchGetItemsResponse()
-                response.items = (read.value ?? []).map(ProtoItem.init)
-                response.stamp = ProtoReadStamp(read.stamp)
-                return .success(response)
-            }
-        )
-    }
-
-    private func readLevel(
-        _ sku: SKU,
-        at location: LocationID,
-        _ consistency: NodeInterface.Consistency,
-        for call: GRPCServerCall
-    ) {
-        node.find(
-            .level(sku, at: location),
-            consistency: consistency,
-            deadline: deadline(of: call),
-            completion: reply(to: call) {
-                (read) -> Result<ProtoGetStockLevelResponse, Problem> in
-                switch read.value {
-                case nil: return .failure(Problem(.itemNotFound(sku)))
-                case .noLocation: return .failure(Problem(.locationNotFound(location)))
-                case .level(let level):
-                    var response = ProtoGetStockLevelResponse()
-                    response.level = ProtoStockLevel(sku: sku, location: location, level: level)
-                    response.stamp = ProtoReadStamp(read.stamp)
-                    return .success(response)
-                }
-            }
-        )
-    }
-
-    private func readAvailability(
-        _ request: ProtoGetAvailabilityRequest,
-        for call: GRPCServerCall
-    ) throws(InvalidRequest) {
-        let skus = try skus(request.skus)
-        let location = try optionalLocation(request.locationID)
-        node.items(
-            skus,
             consistency: try Consistency(request.consistency),
             deadline: deadline(of: call),
-            completion: reply(to: call) {
-                (read) -> Result<ProtoGetAvailabilityResponse, Problem> in
-                var response = ProtoGetAvailabilityResponse()
-                response.availabilities = zip(skus, read.value).map { sku, view in
-                    ProtoAvailability(sku, view, at: location, watermark: read.stamp.watermark)
-                }
-                response.stamp = ProtoReadStamp(read.stamp)
-                return .success(response)
-            }
+            completion: reply(to: call, fill)
         )
     }
 

@@ -64,22 +64,17 @@ extension LedgerServices {
         _ table: @escaping @Sendable (Request) throws(InvalidRequest) -> StoreTable,
         respond: @escaping @Sendable (StoreRows, inout Request.Response) -> Void
     ) where Request.Response: PagedResponse {
-        register(Request.path, Request.self, in: &router) {
-            (request, call) throws(InvalidRequest) in
+        router.method { (request: Request, call) throws(InvalidRequest) in
             let viewer = viewer(of: call)
             queries.list(
                 try table(request),
-                pageSize: request.pageSize == 0
-                    ? HistoryQuery.pageSizeDefault : Int(request.pageSize),
+                pageSize: sizeOrDefault(request.pageSize),
                 pageToken: request.pageToken.isEmpty ? nil : request.pageToken,
                 minPosition: Position(optional: request.minPosition),
                 deadline: deadline(of: call),
-                completion: reply(to: call) { (read: Stamped<StoreList>) -> Request.Response in
-                    var response = Request.Response()
+                completion: reply(to: call) { (read, response: inout Request.Response) in
                     respond(read.value.shown(to: viewer).rows, &response)
                     response.nextPageToken = read.value.nextPageToken ?? ""
-                    response.stamp = ProtoReadStamp(read.stamp)
-                    return response
                 }
             )
         }

@@ -1,7 +1,6 @@
 import GRPCWire
 import Ledger
 import LedgerAPI
-import LedgerQueries
 import NodeInterface
 import SwiftProtobuf
 
@@ -9,8 +8,7 @@ extension LedgerServices {
     /// Registers `ListPurchaseOrders` on a store's agent, which has only the orders that its store expects.
     func registerExpectedOrders(in router: inout GRPCRouter) {
         guard let till = node as? TillNode else { return }
-        register(ServicePath.listPurchaseOrders, ProtoListPurchaseOrdersRequest.self, in: &router) {
-            (request, call) throws(InvalidRequest) in
+        router.method { (request: ProtoListPurchaseOrdersRequest, call) throws(InvalidRequest) in
             guard [.unspecified, .open, .expected].contains(request.filter) else {
                 throw InvalidRequest(
                     field: "filter",
@@ -21,25 +19,17 @@ extension LedgerServices {
             guard previous != nil || request.page.token.isEmpty else {
                 throw InvalidRequest(field: "page.token", "must be a next_page_token of this agent")
             }
-            let size =
-                request.page.size == 0 ? HistoryQuery.pageSizeDefault : Int(request.page.size)
+            let size = sizeOrDefault(request.page.size)
             till.expectedOrders(
                 completion: reply(to: call) {
-                    (
-                        read: Stamped<[PurchaseOrder]>
-                    ) -> Result<
-                        ProtoListPurchaseOrdersResponse, Problem
-                    > in
+                    (read, response: inout ProtoListPurchaseOrdersResponse) in
                     let orders = read.value.reversed().filter { order in
                         request.selects(order) && previous.map { order.id < $0 } ?? true
                     }
-                    var response = ProtoListPurchaseOrdersResponse()
                     response.orders = orders.prefix(size).map { ProtoPurchaseOrder($0) }
                     if orders.count > size {
                         response.nextPageToken = orders[size - 1].id.description
                     }
-                    response.stamp = ProtoReadStamp(read.stamp)
-                    return .success(response)
                 }
             )
         }
