@@ -147,8 +147,7 @@ import Testing
     {
         try await withShop { client, _ in
             let told = Mutex<[ProtoWatchChangesResponse]>([])
-            try await client.stream(ServicePath.watchChanges, ProtoWatchChangesRequest()) {
-                (message: ProtoWatchChangesResponse) in
+            try await client.stream(ProtoWatchChangesRequest()) { message in
                 told.withLock { $0.append(message) }
                 return !message.entries.isEmpty
             }

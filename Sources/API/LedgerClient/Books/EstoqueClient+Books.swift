@@ -36,7 +36,7 @@ extension EstoqueClient {
         let answer = try await ask(query, timeout: timeout)
         let levels = try readable(answer.levels.mapAll(LevelView.init))
         let past = PastLevels(levels: levels, position: Position(answer.position))
-        return ReadResult(past, answer.stamp, of: answer)
+        return ReadResult(past, of: answer)
     }
 
     /// Searches items by words in their titles, or by a SKU prefix.

@@ -85,9 +85,7 @@ extension EstoqueClient {
         case .endOf(let day)?: query.day = day.description
         case nil: break
         }
-        let (last, rows) = try await collect(ServicePath.getStockValue, query) {
-            (part: ProtoGetStockValueResponse) in part.rows.map(\.row)
-        }
+        let (last, rows) = try await collect(query) { $0.rows.map(\.row) }
         return CostReport(last.summary, total: last.total.row.figures, rows: rows)
     }
 
@@ -103,9 +101,7 @@ extension EstoqueClient {
         query.selection = ProtoCostSelection(selection, consistency)
         (query.from, query.to) = (from?.description ?? "", to?.description ?? "")
         query.onlyShrinkage = onlyShrinkage
-        let (last, rows) = try await collect(ServicePath.getCosts, query) {
-            (part: ProtoGetCostsResponse) in part.rows.map(\.row)
-        }
+        let (last, rows) = try await collect(query) { $0.rows.map(\.row) }
         return PeriodCostReport(
             report: CostReport(last.summary, total: last.total.row.figures, rows: rows),
             from: try readable(CalendarDate(last.from)),
@@ -116,13 +112,12 @@ extension EstoqueClient {
     }
 
     /// Returns the last message of a report, and the rows of all its messages.
-    private func collect<Part: Message & Sendable, Row: Sendable>(
-        _ path: String,
-        _ query: some Message,
-        rows: @escaping @Sendable (Part) -> [Row]
-    ) async throws(EstoqueError) -> (last: Part, rows: [Row]) {
-        let received = Mutex<(last: Part?, rows: [Row])>((nil, []))
-        try await stream(path, query, isRepeatable: true) { (part: Part) in
+    private func collect<Query: MethodRequest, Row: Sendable>(
+        _ query: Query,
+        rows: @escaping @Sendable (Query.Response) -> [Row]
+    ) async throws(EstoqueError) -> (last: Query.Response, rows: [Row]) {
+        let received = Mutex<(last: Query.Response?, rows: [Row])>((nil, []))
+        try await stream(query, isRepeatable: true) { part in
             received.withLock {
                 $0.last = part
                 $0.rows += rows(part)

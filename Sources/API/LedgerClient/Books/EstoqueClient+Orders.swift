@@ -64,11 +64,7 @@ extension EstoqueClient {
         var query = ProtoExportCustomerRequest()
         query.customer = ProtoCustomer(customer)
         let answer = try await ask(query, timeout: timeout)
-        return ReadResult(
-            try readable(answer.orders.mapAll(Reservation.init)),
-            answer.stamp,
-            of: answer
-        )
+        return ReadResult(try readable(answer.orders.mapAll(Reservation.init)), of: answer)
     }
 
     /// Erases the recipients of a customer's orders on every node and agent, and keeps the orders.
@@ -83,7 +79,7 @@ extension EstoqueClient {
         request.customer = ProtoCustomer(customer)
         let answer: ProtoEraseCustomerResponse
         do throws(Failover.Failure) {
-            answer = try await call(ServicePath.eraseCustomer, request, timeout: timeout)
+            answer = try await call(request, timeout: timeout)
         } catch {
             throw EstoqueError(error.problem, isOutcomeUnknown: error.isOutcomeUnknown)
         }

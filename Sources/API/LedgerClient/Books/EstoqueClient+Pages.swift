@@ -16,6 +16,6 @@ extension EstoqueClient {
         let answer = try await ask(query, timeout: page.timeout)
         let token = answer.nextPageToken.isEmpty ? nil : answer.nextPageToken
         let rows = try readable(answer[keyPath: rows].mapAll(read))
-        return ReadResult(Page(rows: rows, nextPageToken: token), answer.stamp, of: answer)
+        return ReadResult(Page(rows: rows, nextPageToken: token), of: answer)
     }
 }

@@ -17,7 +17,7 @@ extension EstoqueClient {
         timeout: Duration? = nil
     ) async throws(EstoqueError) -> ReadResult<RetentionStatus> {
         let answer = try await ask(ProtoGetRetentionRequest(), timeout: timeout)
-        return ReadResult(RetentionStatus(answer), answer.stamp)
+        return ReadResult(RetentionStatus(answer), of: answer)
     }
 }
 

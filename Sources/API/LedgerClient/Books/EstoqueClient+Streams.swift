@@ -2,7 +2,7 @@ import GRPCWire
 public import Ledger
 package import LedgerAPI
 import NIOCore
-package import SwiftProtobuf
+import SwiftProtobuf
 import Synchronization
 
 /// Server-streaming calls, each served by one node.
@@ -66,13 +66,8 @@ extension EstoqueClient {
         let ageMax = failover.options.watchedAgeMax
         // Without a quorum every node is stale, so stay at least this long to avoid cycling through the nodes.
         let stayUntil = ContinuousClock.now + ageMax
-        try await stream(
-            ServicePath.watchChanges,
-            query,
-            of: node,
-            staysThere: staysWhenLeft,
-            isRepeatable: true
-        ) { (message: ProtoWatchChangesResponse) throws(Problem) in
+        try await stream(query, of: node, staysThere: staysWhenLeft, isRepeatable: true) {
+            message throws(Problem) in
             let entries = message.entries.compactMap(JournalEntry.init)
             guard onChanges(entries, Position(message.position)) else { return false }
             guard mayLeave, message.hasStamp, .now >= stayUntil else { return true }
@@ -93,8 +88,7 @@ extension EstoqueClient {
         onProgress: @escaping @Sendable (ProtoVerifyProgress) -> Void
     ) async throws(EstoqueError) -> ProtoVerifyReport {
         let report = Mutex<ProtoVerifyReport?>(nil)
-        try await stream(ServicePath.verify, ProtoVerifyRequest(), of: node) {
-            (message: ProtoVerifyResponse) in
+        try await stream(ProtoVerifyRequest(), of: node) { message in
             switch message.event {
             case .progress(let progress): onProgress(progress)
             case .report(let found): report.withLock { $0 = found }
@@ -111,13 +105,12 @@ extension EstoqueClient {
     /// Runs a server-streaming call on one node until `onMessage` returns false.
     ///
     /// Unless `staysThere` is set, it also returns normally once the client has left that node.
-    package func stream<Query: Message, Answer: Message & Sendable>(
-        _ path: String,
+    package func stream<Query: MethodRequest>(
         _ query: Query,
         of node: NodeAddress? = nil,
         staysThere: Bool = true,
         isRepeatable: Bool = false,
-        onMessage: @escaping @Sendable (Answer) throws(Problem) -> Bool
+        onMessage: @escaping @Sendable (Query.Response) throws(Problem) -> Bool
     ) async throws(EstoqueError) {
         let bytes = query.wireBytes
         let end: Result<Void, Problem>
@@ -128,8 +121,8 @@ extension EstoqueClient {
                 isRepeatable: isRepeatable,
                 isStream: true
             ) { link, _ in
-                let attempt = await Self.stream(path, bytes, over: link) {
-                    (message: Answer) throws(Problem) in
+                let attempt = await Self.stream(Query.path, bytes, over: link) {
+                    (message: Query.Response) throws(Problem) in
                     try onMessage(message) && (staysThere || link.isUsable)
                 }
                 if case .done(.failure(let problem)) = attempt, RetryDecision(problem) == .elsewhere
@@ -150,19 +143,20 @@ extension EstoqueClient {
         over link: NodeLink,
         _ onMessage: @escaping @Sendable (Answer) throws(Problem) -> Bool
     ) async -> Failover.Attempt<Result<Void, Problem>> {
-        let cancel = CancelBox()
+        // The task may be cancelled before the call has started.
+        let started = link.connection.eventLoop.makePromise(of: GRPCClientCallHandle.self)
         return await withTaskCancellationHandler {
             await withCheckedContinuation { continuation in
                 link.connection.onLoop { connection in
                     let reader = StreamReader(onMessage) { continuation.resume(returning: $0) }
                     let call = connection.startCall(path) { reader.take($0) }
                     reader.call = call
-                    cancel.set(call.handle)
+                    started.succeed(call.handle)
                     call.send(ByteBuffer(bytes: query), end: true)
                 }
             }
         } onCancel: {
-            cancel.cancel()
+            started.futureResult.whenSuccess { $0.onLoop.cancel() }
         }
     }
 }
@@ -214,31 +208,5 @@ private final class StreamReader<Answer: Message & Sendable> {
         onEnd(attempt)
         call?.cancel()
         call = nil
-    }
-}
-
-/// Holds a call's handle so that task cancellation can cancel the call, whichever of the two comes first.
-private final class CancelBox: Sendable {
-    private struct State {
-        var handle: GRPCClientCallHandle?
-        var isCancelled = false
-    }
-
-    private let state = Mutex(State())
-
-    func set(_ handle: GRPCClientCallHandle) {
-        let isCancelled = state.withLock { state in
-            state.handle = handle
-            return state.isCancelled
-        }
-        if isCancelled { handle.run { $0.cancel() } }
-    }
-
-    func cancel() {
-        let handle = state.withLock { state in
-            state.isCancelled = true
-            return state.handle
-        }
-        handle?.run { $0.cancel() }
     }
 }

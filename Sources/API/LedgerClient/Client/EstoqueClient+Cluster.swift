@@ -21,9 +21,9 @@ extension EstoqueClient {
         expecting configuration: Position? = nil,
         timeout: Duration? = nil
     ) async throws(EstoqueError) -> Position {
-        let request = change.request(expecting: configuration?.rawValue)
+        var request = change.request
+        if let configuration { request.expectedConfiguration = configuration.rawValue }
         let answer: ProtoChangeMembersResponse = try await begin(
-            change.path,
             request,
             timeout: timeout,
             isSeen: { change.isSeen(in: $0) }
@@ -38,7 +38,6 @@ extension EstoqueClient {
         timeout: Duration? = nil
     ) async throws(EstoqueError) -> String {
         let answer: ProtoTransferLeadershipResponse = try await begin(
-            ServicePath.transferLeadership,
             ProtoTransferLeadershipRequest.with { $0.nodeID = node ?? "" },
             timeout: timeout,
             isSeen: { status in
@@ -58,13 +57,12 @@ extension EstoqueClient {
     }
 
     private func begin<Answer: Message>(
-        _ path: String,
-        _ request: any Message,
+        _ request: some MethodRequest,
         timeout: Duration?,
         isSeen: (ProtoGetStatusResponse) -> Bool
     ) async throws(EstoqueError) -> Answer {
         do throws(Failover.Failure) {
-            return try await call(path, request, timeout: timeout, isRepeatable: false)
+            return try await call(request, timeout: timeout, isRepeatable: false)
         } catch {
             guard error.isOutcomeUnknown else { throw EstoqueError(error.problem) }
             throw await whatIsKnown(after: error.problem, isSeen)

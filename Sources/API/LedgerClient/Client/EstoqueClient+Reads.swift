@@ -94,7 +94,7 @@ extension EstoqueClient {
         var query = query
         query.consistency = ProtoConsistency(consistency)
         let answer = try await ask(query, timeout: timeout)
-        return ReadResult(try readable(convert(answer)), answer.stamp, of: answer)
+        return ReadResult(try readable(convert(answer)), of: answer)
     }
 
     func readable<Value>(_ value: Value?) throws(EstoqueError) -> Value {
@@ -111,15 +111,14 @@ extension EstoqueClient {
         timeout: Duration? = nil
     ) async throws(EstoqueError) -> Query.Response {
         do throws(Failover.Failure) {
-            return try await call(Query.path, query, of: node, timeout: timeout)
+            return try await call(query, of: node, timeout: timeout)
         } catch {
             throw EstoqueError(error.problem)
         }
     }
 
     /// Makes a unary call with failover; after an unknown outcome it retries only if `isRepeatable` is set.
-    func call<Query: Message, Answer: Message>(
-        _ path: String,
+    func call<Query: MethodRequest, Answer: Message>(
         _ query: Query,
         of node: NodeAddress? = nil,
         timeout: Duration? = nil,
@@ -133,7 +132,7 @@ extension EstoqueClient {
         ) { link, time in
             do throws(GRPCCallEnd) {
                 let reply = try await link.connection.call(
-                    path,
+                    Query.path,
                     ByteBuffer(bytes: bytes),
                     deadline: time.deadline,
                     deadlineExtension: time.deadlineExtension

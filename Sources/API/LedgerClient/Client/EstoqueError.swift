@@ -50,10 +50,7 @@ public struct EstoqueError: Error, Equatable, Sendable, CustomStringConvertible 
     }
 
     /// The refusal itself, if the ledger refused.
-    public var refusal: Refusal? {
-        guard case .refused(let refusal)? = refused?.outcome else { return nil }
-        return refusal
-    }
+    public var refusal: Refusal? { refused?.refusal }
 
     /// The reason and the message, such as `INSUFFICIENT_STOCK: not enough stock: 3 of A-1 at store-7 …`.
     public var description: String { "\(reason): \(message)" }

@@ -18,49 +18,24 @@ public enum MemberChange: Equatable, Sendable {
 }
 
 extension MemberChange {
-    /// The path of the gRPC method that requests this change.
-    var path: String {
-        switch self {
-        case .add: ServicePath.addMember
-        case .remove: ServicePath.removeMember
-        case .replace: ServicePath.replaceMember
-        case .promote: ServicePath.promoteMember
-        case .demote: ServicePath.demoteMember
-        }
-    }
-
-    /// Builds the gRPC request message for this change.
-    func request(expecting configuration: UInt64?) -> any Message {
+    /// The gRPC request for this change, without an expected configuration.
+    var request: any MemberChangeRequest {
         switch self {
         case .add(let node, let address, let asLearner):
             ProtoAddMemberRequest.with {
                 $0.nodeID = node
                 $0.peerAddress = address
                 $0.asLearner = asLearner
-                if let configuration { $0.expectedConfiguration = configuration }
-            }
-        case .remove(let node):
-            ProtoRemoveMemberRequest.with {
-                $0.nodeID = node
-                if let configuration { $0.expectedConfiguration = configuration }
             }
         case .replace(let old, let new, let address):
             ProtoReplaceMemberRequest.with {
                 $0.nodeID = old
                 $0.newNodeID = new
                 $0.newPeerAddress = address ?? ""
-                if let configuration { $0.expectedConfiguration = configuration }
             }
-        case .promote(let node):
-            ProtoPromoteMemberRequest.with {
-                $0.nodeID = node
-                if let configuration { $0.expectedConfiguration = configuration }
-            }
-        case .demote(let node):
-            ProtoDemoteMemberRequest.with {
-                $0.nodeID = node
-                if let configuration { $0.expectedConfiguration = configuration }
-            }
+        case .remove(let node): ProtoRemoveMemberRequest.with { $0.nodeID = node }
+        case .promote(let node): ProtoPromoteMemberRequest.with { $0.nodeID = node }
+        case .demote(let node): ProtoDemoteMemberRequest.with { $0.nodeID = node }
         }
     }
 

@@ -26,12 +26,8 @@ extension ProtoConsistency {
 
 extension ReadResult {
     /// Creates the result of a read whose response may have lines of measured items.
-    init(_ value: Value, _ stamp: ProtoReadStamp, of response: Any) {
-        self.init(value, stamp)
-        if let message = response as? any MeasuredMessage { measures = message.statedMeasures }
-    }
-
-    init(_ value: Value, _ stamp: ProtoReadStamp) {
+    init(_ value: Value, of response: some StampedResponse) {
+        let stamp = response.stamp
         self.init(
             value: value,
             position: Position(stamp.position),
@@ -40,6 +36,7 @@ extension ReadResult {
             node: stamp.nodeID,
             role: Role(stamp.role)
         )
+        if let message = response as? any MeasuredMessage { measures = message.statedMeasures }
     }
 }
 

@@ -56,11 +56,9 @@ extension Problem {
 
     /// The leader's address, if the node that replied knows it.
     package var leader: String? {
-        get { metadata[Self.leaderName] }
-        set { metadata[Self.leaderName] = newValue }
+        get { metadata[MetadataName.leader] }
+        set { metadata[MetadataName.leader] = newValue }
     }
-
-    private static let leaderName = "leader"
 
     static func unreachable(_ message: String) -> Problem {
         Problem(reason: .unreachable, message: message)

@@ -201,12 +201,7 @@ struct BackupCreate: AsyncParsableCommand {
                 droppedThrough: retention?.rowsDropped ?? 0
             )
             do {
-                try await client.stream(
-                    ServicePath.backup,
-                    request,
-                    isRepeatable: true,
-                    onMessage: receiver.take
-                )
+                try await client.stream(request, isRepeatable: true, onMessage: receiver.take)
             } catch {
                 guard error.code == .unavailable, others > 0, receiver.hasBegun, output.restart()
                 else { throw error }
