@@ -89,7 +89,7 @@ struct Echo {
 
     /// Sends `text`, and returns the echo.
     static func say(_ text: String, on connection: GRPCClientConnection) async throws -> String {
-        let reply = try await connection.unary(path, ByteBuffer(string: text)).get()
+        let reply = try await connection.call(path, ByteBuffer(string: text))
         return String(buffer: reply.message)
     }
 
