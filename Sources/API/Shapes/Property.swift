@@ -4,16 +4,11 @@ package import Ledger
 /// One named value of a ``Shape``.
 package struct Property<Record>: Sendable {
     package var name: String
-    package let isNumber: Bool
-    /// Nil for `unit` and `decimals`, which ``OpenAPI/closed(_:optional:)`` adds by itself.
-    var schema: JSONValue?
-    var listSchema: JSONValue?
-    /// Whether the JSON may lack the property, in which case `json` returns nil.
-    var isOptional: Bool
-    let suffixes: [String]
-    var json: @Sendable (Record, Presentation) -> JSONValue?
-    let cells: @Sendable (Record, Presentation) -> [String]
-    let label: @Sendable (Record, Presentation) -> String
+    var format: ValueFormat<Record>
+    /// False for a document's `unit` and `decimals`, which ``OpenAPI/closed(_:optional:)`` adds by itself.
+    var isDescribed = true
+
+    package var isNumber: Bool { format.isNumber }
 
     /// The words of the name in lower case, such as `lead` and `days` for `leadDays`.
     package var words: [String] {
@@ -21,20 +16,10 @@ package struct Property<Record>: Sendable {
             .map(String.init)
     }
 
-    var headings: [String] { suffixes.map { name + $0 } }
+    var headings: [String] { format.suffixes.map { name + $0 } }
 
     func of<Outer>(_ record: @escaping @Sendable (Outer) -> Record) -> Property<Outer> {
-        Property<Outer>(
-            name: name,
-            isNumber: isNumber,
-            schema: schema,
-            listSchema: listSchema,
-            isOptional: isOptional,
-            suffixes: suffixes,
-            json: { [json] in json(record($0), $1) },
-            cells: { [cells] in cells(record($0), $1) },
-            label: { [label] in label(record($0), $1) }
-        )
+        Property<Outer>(name: name, format: format.of(record), isDescribed: isDescribed)
     }
 }
 
@@ -44,25 +29,15 @@ extension Property {
         _ format: ValueFormat<Value>,
         _ value: @escaping @Sendable (Record) -> Value
     ) {
-        self.init(
-            name: name,
-            isNumber: format.isNumber,
-            schema: format.schema,
-            listSchema: format.listSchema,
-            isOptional: format.isOptional,
-            suffixes: format.suffixes,
-            json: { [json = format.json] in json(value($0), $1) },
-            cells: { [cells = format.cells] in cells(value($0), $1) },
-            label: { [label = format.label] in label(value($0), $1) }
-        )
+        self.init(name: name, format: format.of(value))
     }
 
     /// Returns the property with a description in its schemas.
     package func about(_ text: String) -> Self {
         var property = self
         let description: JSONValue = ["description": .string(text)]
-        property.schema = schema.map { $0 + description }
-        property.listSchema = listSchema.map { $0 + description }
+        property.format.schema += description
+        property.format.listSchema += description
         return property
     }
 
@@ -89,17 +64,14 @@ extension Property {
             .init("unit", .text) { $0.unit }, .init("decimals", .integer) { $0.decimals },
         ]
         return parts.map { part in
-            Self(
-                name: part.name,
+            let format = ValueFormat<Record>(
+                part.format.schema,
                 isNumber: part.isNumber,
-                schema: isDescribed ? part.schema : nil,
-                listSchema: isDescribed ? part.schema : nil,
-                isOptional: false,
-                suffixes: part.suffixes,
-                json: { isShown($1) ? part.json($1.measure, $1) : nil },
-                cells: { part.cells($1.measure, $1) },
-                label: { part.label($1.measure, $1) }
+                json: { isShown($1) ? part.format.json($1.measure, $1) : nil },
+                label: { part.format.label($1.measure, $1) },
+                cells: { part.format.cells($1.measure, $1) }
             )
+            return Self(name: part.name, format: format, isDescribed: isDescribed)
         }
     }
 

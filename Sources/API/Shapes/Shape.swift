@@ -31,7 +31,7 @@ package struct Shape<Record>: Sendable {
         var members: [JSONValue.Member] = []
         members.reserveCapacity(properties.count)
         for property in properties {
-            guard let value = property.json(record, style) else { continue }
+            guard let value = property.format.json(record, style) else { continue }
             members.append(.init(name: property.name, value: value))
         }
         return .object(members)
@@ -47,7 +47,7 @@ package struct Shape<Record>: Sendable {
     /// Returns the record's cells under ``headings``.
     package func cells(_ record: Record, _ style: Presentation) -> [String] {
         let style = self.style(of: record, style)
-        return properties.flatMap { $0.cells(record, style) }
+        return properties.flatMap { $0.format.cells(record, style) }
     }
 
     /// Returns the text that a table shows for one property.
@@ -56,16 +56,14 @@ package struct Shape<Record>: Sendable {
         _ record: Record,
         _ style: Presentation
     ) -> String {
-        property.label(record, self.style(of: record, style))
+        property.format.label(record, self.style(of: record, style))
     }
 
-    private func schema(_ schema: (Property<Record>) -> JSONValue?) -> JSONValue {
-        let members = properties.compactMap { property in
-            schema(property).map { JSONValue.Member(name: property.name, value: $0) }
-        }
+    private func schema(_ schema: (ValueFormat<Record>) -> JSONValue) -> JSONValue {
+        let described = properties.filter(\.isDescribed)
         return OpenAPI.closed(
-            .object(members),
-            optional: properties.filter(\.isOptional).map(\.name)
+            .object(described.map { .init(name: $0.name, value: schema($0.format)) }),
+            optional: described.filter(\.format.isOptional).map(\.name)
         )
     }
 

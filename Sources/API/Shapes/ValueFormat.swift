@@ -9,6 +9,7 @@ package struct ValueFormat<Value>: Sendable {
     /// The schema in a list's row.
     var listSchema: JSONValue
     var isNumber: Bool
+    /// Whether the JSON may lack the value, in which case `json` returns nil.
     var isOptional = false
     /// The endings that are added to a property's name, one for each of the value's cells in a file.
     var suffixes = [""]
@@ -45,6 +46,20 @@ package struct ValueFormat<Value>: Sendable {
         _ json: @escaping @Sendable (Value) -> JSONValue
     ) -> Self {
         Self(schema, json: { value, _ in json(value) })
+    }
+
+    /// Returns the format of a record that is shown as one of its values.
+    func of<Outer>(_ value: @escaping @Sendable (Outer) -> Value) -> ValueFormat<Outer> {
+        var format = ValueFormat<Outer>(
+            schema,
+            inLists: listSchema,
+            isNumber: isNumber,
+            json: { [json] in json(value($0), $1) },
+            label: { [label] in label(value($0), $1) },
+            cells: { [cells] in cells(value($0), $1) }
+        )
+        (format.isOptional, format.suffixes) = (isOptional, suffixes)
+        return format
     }
 
     /// Returns the format with another schema.
