@@ -5,6 +5,8 @@ package enum JSONValue: Equatable, Sendable {
     case integer(Int64)
     /// A number that need not be an integer, as it is written.
     case numeral(String)
+    /// JSON that is encoded already, and is copied as it is.
+    case encoded(String)
     case string(String)
     case array([JSONValue])
     case object([Member])
@@ -78,7 +80,7 @@ package enum JSONValue: Equatable, Sendable {
         case .null: bytes += "null".utf8
         case .bool(let value): bytes += (value ? "true" : "false").utf8
         case .integer(let value): bytes += String(value).utf8
-        case .numeral(let text): bytes += text.utf8
+        case .numeral(let text), .encoded(let text): bytes += text.utf8
         case .string(let text): Self.write(text, to: &bytes)
         case .array(let values):
             bytes.append(UInt8(ascii: "["))

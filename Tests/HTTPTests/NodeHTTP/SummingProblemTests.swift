@@ -1,4 +1,5 @@
 import HTTPCommon
+import HTTPSupport
 import NIOCore
 import NodeInterface
 import NodeRoutes
@@ -9,7 +10,7 @@ import Testing
 @Suite struct SummingProblemTests {
     @Test func `a report that is still being summed is a 503 with its progress`() {
         var body = ByteBuffer()
-        HTTPProblem(QueryFailure.summing(percent: 77)).encode(into: &body)
+        body.writeJSON(HTTPProblem(QueryFailure.summing(percent: 77)).json)
         let text = String(buffer: body)
         #expect(
             text.contains(#""status":503,"reason":"NOT_READY""#) && text.contains(#""progress":77"#)

@@ -1,11 +1,12 @@
+import JSON
 package import Ledger
 import LedgerAPI
 
 extension FactMark: Shaped {
     package static let shape = Shape<Self> {
         Property("location", .identifier) { $0.location }
-        Property("epoch", .count) { $0.epoch }
-        Property("sequence", .count) { $0.sequence }
+        Property("epoch", .number.described(as: ["type": "integer", "minimum": 1])) { $0.epoch }
+        Property("sequence", .integer.described(as: OpenAPI.fromOne)) { $0.sequence }
     }
 }
 

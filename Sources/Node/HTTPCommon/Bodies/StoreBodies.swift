@@ -7,7 +7,7 @@ import NIOCore
 package import NodeInterface
 package import Shapes
 
-/// Writes stores' agents, conflicts and facts as JSON.
+/// Writes stores' agents, conflicts and payments as JSON.
 extension ByteBuffer {
     /// Writes `{"stores":[…],"nextPageToken":…}` or `{"conflicts":[…],"nextPageToken":…}`.
     package mutating func writeStoreTable(_ list: StoreList, measures: MeasureDirectory) {
@@ -30,25 +30,15 @@ extension ByteBuffer {
         writeJSON(StoreReport.shape.json((report, now), .http))
     }
 
-    /// Writes what the journal records about a fact, besides its stock movements.
-    package mutating func writeTrace(_ trace: FactTrace) {
-        writeText("{\"location\":", trace.mark.location.text)
-        writeNumber("epoch", Int64(trace.mark.epoch))
-        writeNumber("sequence", Int64(clamping: trace.mark.sequence))
-        writeText(",\"claimedTime\":", trace.claimedTime.rfc3339)
-        writeList(",\"prices\":", trace.prices) { $0.writePrice($1) }
-        if !trace.totals.isEmpty { writeList(",\"totals\":", trace.totals) { $0.writeDecimal($1) } }
-        writeList(",\"notes\":", trace.fate.words) { $0.writeJSONString($1) }
-        writePayment(ifAny: trace.payment)
-        if let reason = trace.reason { writeText(",\"reason\":", reason.text) }
-        if let document = trace.document { writeText(",\"document\":", document.text) }
-        writeStaticString("}")
-    }
-
     /// Appends a `payment` member to an open JSON object, if there is a payment.
     package mutating func writePayment(ifAny payment: Payment?) {
         guard let payment else { return }
-        writeText(",\"payment\":{\"receipt\":", payment.receipt.text)
+        writeStaticString(",\"payment\":")
+        writePayment(payment)
+    }
+
+    package mutating func writePayment(_ payment: Payment) {
+        writeText("{\"receipt\":", payment.receipt.text)
         writeText(",\"currency\":", payment.currency)
         writeList(",\"tenders\":", payment.tenders) { $0.writePart($1) }
         writeNumber("change", payment.change)

@@ -1,7 +1,5 @@
-import HTTPSupport
 package import JSON
 package import LedgerAPI
-package import NIOCore
 
 /// An error reply in the format `application/problem+json` (RFC 9457).
 package struct HTTPProblem: Error, Equatable, Sendable {
@@ -41,26 +39,19 @@ package struct HTTPProblem: Error, Equatable, Sendable {
         return problem
     }
 
-    /// Writes the problem as a JSON object.
-    package func encode(into buffer: inout ByteBuffer) {
+    package var json: JSONValue {
         var json: JSONValue = [
             "type": .string(reason.type), "title": .string(reason.title),
             "status": .integer(Int64(reason.status)), "reason": .string(reason.httpName),
         ]
         if let detail { json += ["detail": .string(detail)] }
-        buffer.writeJSON(json + members)
+        return json + members
     }
 
     /// The HTTP response for this problem.
     package var reply: Reply {
-        var body = ByteBuffer()
-        encode(into: &body)
-        body.writeStaticString("\n")
-        var reply = Reply(
-            status: reason.status,
-            contentType: "application/problem+json",
-            body: body
-        )
+        var reply = Reply.json(json, status: reason.status)
+        reply.contentType = "application/problem+json"
         if let seconds = reason.retryAfter { reply.fields.append(("retry-after", "\(seconds)")) }
         if let allow { reply.fields.append(("allow", allow)) }
         if reason == .unauthenticated { reply.fields.append(("www-authenticate", "Bearer")) }

@@ -1,4 +1,5 @@
 package import HTTPSupport
+package import JSON
 package import NIOCore
 import NIOHTTP1
 
@@ -27,6 +28,13 @@ package struct Reply: Sendable {
         self.status = status
         self.contentType = contentType
         self.body = body
+    }
+
+    /// Returns a reply whose body is a JSON value and a newline.
+    package static func json(_ value: JSONValue, status: Int = 200) -> Reply {
+        var body = ByteBuffer(bytes: value.bytes)
+        body.writeStaticString("\n")
+        return Reply(status: status, contentType: "application/json", body: body)
     }
 
     /// Returns a copy with the compressed body, or the reply unchanged if `body` is nil.

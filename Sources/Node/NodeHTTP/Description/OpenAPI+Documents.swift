@@ -1,6 +1,8 @@
 import JSON
 import Ledger
 import LedgerAPI
+import LedgerQueries
+import NodeInterface
 import NodeRoutes
 import Shapes
 
@@ -8,7 +10,9 @@ extension OpenAPI {
     /// The schemas of exact stock levels and of documents, which staff read.
     static let documents: JSONValue = [
         "Stock": LevelView.shape.schema,
-        "Offer": measured(closed(locationFields.adding(members(Offer.self)) + versionField)),
+        "Offer": measured(
+            closed(locationFields.adding(members(Offer.self)) + ["version": ref("Version")])
+        ),
         "Reservation": closed(
             [
                 "reservation": ref("Identifier"),
@@ -66,51 +70,13 @@ extension OpenAPI {
     /// The schemas of journal entries.
     static let movements: JSONValue = [
         "MovementList": page("entries", of: "JournalEntry"),
-        "JournalEntry": closed(
-            [
-                "sequence": ["type": "integer", "format": "int64"],
-                "position": ["type": "integer", "format": "int64"],
-                "time": ref("Time"),
-                "kind": oneOf(kinds),
-                "request": optionalText,
-                "batchIndex": typed(
-                    "integer",
-                    "The command's index, if it was part of an atomic batch."
-                ),
-                "actor": optionalText,
-                "refused": ["type": "boolean"],
-                "refusal": ref("Problem"),
-                "reason": optionalText,
-                "document": optionalText,
-                "movements": list(of: "Movement"),
-                "reservation": ref("Reservation"),
-                "sale": ref("Sale"),
-                "refund": ref("Refund"),
-                "erasedOrders": list(of: "Identifier"),
-                "transfer": ref("Transfer"),
-                "offer": ref("Offer"),
-                "fact": ref("Fact"),
-                "curedBy": ref("FactMark"),
-            ],
-            optional: [
-                "batchIndex", "refusal", "reservation", "sale", "transfer", "offer", "fact",
-                "curedBy", "refund", "erasedOrders",
-            ]
-        ),
-        "Movement": amounts(
-            locationFields,
-            buckets,
-            ["after": amounts([:], buckets, versionField)]
-        ),
+        "JournalEntry": journalEntry, "Movement": NamedMovement.shape.schema,
     ]
 
-    /// Returns an object schema with the `first` properties, then a quantity for each name, then the `last` ones.
-    private static func amounts(
-        _ first: JSONValue,
-        _ names: [String],
-        _ last: JSONValue = [:]
-    ) -> JSONValue {
-        closed(first.adding(names.map { .init(name: $0, value: ref("Quantity")) }) + last)
+    /// The schema of an entry, which lists `fact` and `curedBy` last.
+    private static var journalEntry: JSONValue {
+        let (shape, causes) = (HistoryEntry.shape(MeasureDirectory()), ["fact", "curedBy"])
+        return shape.only(shape.without(causes).properties.map(\.name) + causes).schema
     }
 
     /// Returns the schema of a line with these quantities, and with its unit price if that was recorded.
@@ -130,14 +96,7 @@ extension OpenAPI {
         list(of: "Price") + ["description": .text(description)]
     }
 
-    private static let versionField: JSONValue = ["version": ref("Version")]
-
-    private static let buckets = ["onHand", "reserved", "allotted", "unavailable", "incoming"]
-
     private static let locationFields: JSONValue = [
         "sku": ref("SKU"), "location": ref("Identifier"),
     ]
-
-    private static let kinds = (UInt8.min...UInt8.max)
-        .compactMap { JournalRow.Kind(rawValue: $0)?.word }
 }

@@ -127,7 +127,7 @@ import Testing
             discounts: parts
         )
         detailed.clear()
-        detailed.writeTrace(paid)
+        detailed.writeJSON(FactTrace.shape.json(paid, .http))
         check.check(try parse(String(buffer: detailed)), by: "Fact")
         let done = Answer(position: Position(1), logTime: LogTime(microseconds: 1), outcome: .done)
         let grant = SetAccess(name: "ana", role: .admin).command
