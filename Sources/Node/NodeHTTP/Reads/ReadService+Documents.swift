@@ -16,43 +16,37 @@ extension ReadService {
         _ deadline: NIODeadline,
         _ finish: @escaping Finish
     ) {
-        let consistency = request.consistency
+        func find<Row>(
+            _ lookup: Lookup<Row>,
+            or missing: Reason,
+            _ write: @escaping @Sendable (inout ByteBuffer, Row) -> Void
+        ) {
+            node.find(lookup, consistency: request.consistency, deadline: deadline) { result in
+                switch result {
+                case .failure(let failure): finish(.failed(failure))
+                case .success(let read):
+                    var body = ByteBuffer()
+                    if let row = read.value { write(&body, row) }
+                    finish(ReadResult.Outcome(body, read.stamp, or: missing))
+                }
+            }
+        }
         let measures = node.measures
         switch request.resource {
         case .reservation(let id):
-            let done = Self.document(finish, .reservationNotFound) {
-                $0.writeReservation($1, measures: measures)
-            }
-            node.find(.reservation(id), consistency: consistency, deadline: deadline) { result in
-                done(
-                    result.map { read in
-                        let isHidden =
-                            request.isAnonymous && read.value?.isHiddenFromVisitors == true
-                        return Stamped(value: isHidden ? nil : read.value, stamp: read.stamp)
-                    }
-                )
+            find(.reservation(id), or: .reservationNotFound) { body, reservation in
+                if request.isAnonymous, reservation.isHiddenFromVisitors { return }
+                body.writeReservation(reservation, measures: measures)
             }
         case .transfer(let id):
-            let done = Self.document(finish, .transferNotFound) {
-                $0.writeTransfer($1, measures: measures)
-            }
-            node.find(.transfer(id), consistency: consistency, deadline: deadline, completion: done)
+            find(.transfer(id), or: .transferNotFound) { $0.writeTransfer($1, measures: measures) }
         case .sale(let id):
-            let done = Self.document(finish, .saleNotFound) { $0.writeSale($1, measures: measures) }
-            node.find(.sale(id), consistency: consistency, deadline: deadline, completion: done)
+            find(.sale(id), or: .saleNotFound) { $0.writeSale($1, measures: measures) }
         case .offer(let location, let sku):
-            let done = Self.document(finish, .offerNotFound) {
+            find(.offer(sku, at: location), or: .offerNotFound) {
                 $0.writeOffer($1, measure: measures[sku])
             }
-            node.find(
-                .offer(sku, at: location),
-                consistency: consistency,
-                deadline: deadline,
-                completion: done
-            )
-        case .location(let id):
-            let done = Self.document(finish, .locationNotFound) { $0.writeLocation($1) }
-            node.find(.location(id), consistency: consistency, deadline: deadline, completion: done)
+        case .location(let id): find(.location(id), or: .locationNotFound) { $0.writeLocation($1) }
         default: preconditionFailure("not a document")
         }
     }
@@ -92,6 +86,21 @@ extension ReadService {
         _ deadline: NIODeadline,
         _ finish: @escaping Finish
     ) {
+        func list(
+            _ table: StoreTable,
+            _ size: Int,
+            _ token: String?,
+            _ write: @escaping @Sendable (inout ByteBuffer, StoreList) -> Void
+        ) {
+            queries.list(
+                table,
+                pageSize: size,
+                pageToken: token,
+                minPosition: position,
+                deadline: deadline,
+                completion: Self.page(finish, or: .storeNotRegistered, write)
+            )
+        }
         let measures = node.measures
         switch request.resource {
         case .search(let query):
@@ -117,42 +126,26 @@ extension ReadService {
         case .stockAsOf(let location, let sku, let moment):
             let done = Self.page(finish) { (body, past: LevelsAsOf) in
                 // If the location had no stock of the item by then, every quantity is zero.
-                body.writeStock(
-                    past.levels.first?.level ?? StockLevel(),
-                    sku: sku,
-                    at: location,
-                    measures: measures
-                )
-                body.writeStaticString("\n")
+                let level = past.levels.first?.level ?? StockLevel()
+                body.writeStock(level, sku: sku, at: location, measures: measures)
             }
             queries.levels(sku, at: location, asOf: moment, deadline: deadline, completion: done)
-        case .storeTable, .store: queryStores(queries, request, position, deadline, finish)
+        case .storeTable(let table, let size, let token):
+            list(table, size, token) { $0.writeStoreTable($1, measures: measures) }
+        case .store(let location):
+            list(.stores(location), 1, nil) { body, list in
+                guard case .stores(let reports) = list.rows, let store = reports.first else {
+                    return
+                }
+                body.writeStore(store, now: list.logTime)
+            }
         default: preconditionFailure("not a database query")
         }
     }
 
-    private static func document<Value: Sendable>(
+    private static func page<Value: Sendable>(
         _ finish: @escaping Finish,
-        _ missing: Reason,
-        _ write: @escaping @Sendable (inout ByteBuffer, Value) -> Void
-    ) -> @Sendable (Result<Stamped<Value?>, ReadFailure>) -> Void {
-        { result in
-            switch result {
-            case .failure(let failure): finish(.failed(failure))
-            case .success(let read):
-                let body = read.value.map { value in
-                    var body = ByteBuffer()
-                    write(&body, value)
-                    body.writeStaticString("\n")
-                    return body
-                }
-                finish(.document(Stamped(value: body, stamp: read.stamp), missing: missing))
-            }
-        }
-    }
-
-    static func page<Value: Sendable>(
-        _ finish: @escaping Finish,
+        or missing: Reason = .notFound,
         _ write: @escaping @Sendable (inout ByteBuffer, Value) -> Void
     ) -> @Sendable (Result<Stamped<Value>, QueryFailure>) -> Void {
         { result in
@@ -162,14 +155,20 @@ extension ReadService {
                 let begun = NIODeadline.now()
                 var body = ByteBuffer()
                 write(&body, read.value)
-                let stamp = read.stamp.aged(since: begun)
-                finish(.document(Stamped(value: body, stamp: stamp), missing: .notFound))
+                finish(ReadResult.Outcome(body, read.stamp.aged(since: begun), or: missing))
             }
         }
     }
 }
 
 extension ReadResult.Outcome {
+    /// Creates the outcome of an encoded body, which gets a final newline; an empty body means 404 with `missing`.
+    fileprivate init(_ body: consuming ByteBuffer, _ stamp: ReadStamp, or missing: Reason) {
+        let last = body.readableBytesView.last
+        if let last, last != UInt8(ascii: "\n") { body.writeStaticString("\n") }
+        self = .document(Stamped(value: last == nil ? nil : body, stamp: stamp), missing: missing)
+    }
+
     /// Converts a failed database query to a read's outcome.
     init(_ failure: QueryFailure) {
         switch failure {
