@@ -6,19 +6,13 @@ import NIOCore
 
 /// The parsed JSON body of a hold request; an unknown member is an error that names the member.
 struct HoldBody {
-    /// A quantity of an item; without a location, the ledger chooses one.
-    struct Line {
-        let sku: String
-        let quantity: Int64
-        let location: String?
-    }
-
     let requestId: String
     /// The owner for which the cart's secret stands.
     let owner: Owner
     var reservation: String?
     var replaces: String?
-    var lines: [Line] = []
+    /// The lines, not yet validated; for one without a location, the ledger chooses one.
+    var lines: [ProtoStockLine] = []
     var ttlMs: UInt64?
     var order: String?
     var recipient: Recipient?
@@ -51,12 +45,12 @@ struct HoldBody {
         reservation = body.text(ifAny: "reservation")
         replaces = body.text(ifAny: "replaces")
         body.require("lines", isGiven: body.isSet("lines"))
-        lines = body.objects("lines").map {
-            Line(
-                sku: $0.text("sku"),
-                quantity: $0.integer("quantity"),
-                location: $0.text(ifAny: "location")
-            )
+        lines = body.objects("lines").map { members in
+            var line = ProtoStockLine()
+            line.sku = members.text("sku")
+            line.quantity = members.integer("quantity")
+            line.locationID = members.text(ifAny: "location") ?? ""
+            return line
         }
     }
 }

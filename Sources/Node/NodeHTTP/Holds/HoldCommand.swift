@@ -38,7 +38,7 @@ enum HoldCommand {
             message.reservationID = reservation?.text ?? ""
             message.orderReference = body.order ?? ""
             if let recipient = body.recipient { message.recipient = ProtoRecipient(recipient) }
-            message.expectedPrices = body.expectedPrices.map(expectedPrice)
+            message.expectedPrices = body.expectedPrices.map(ProtoLinePrice.init)
             command.command = .confirm(withRequestFields(message, body))
         case .release:
             var message = ProtoReleaseRequest()
@@ -85,25 +85,8 @@ enum HoldCommand {
         message.owner.reference = body.owner.reference.text
         message.ttlMs = ttl
         message.placement = .split
-        for line in body.lines {
-            var proto = ProtoStockLine()
-            proto.sku = line.sku
-            proto.locationID = line.location ?? ""
-            proto.quantity = line.quantity
-            message.lines.append(proto)
-        }
+        message.lines = body.lines
         return withRequestFields(message, body)
-    }
-
-    private static func expectedPrice(_ line: LinePrice) -> ProtoLinePrice {
-        var message = ProtoLinePrice()
-        message.sku = line.sku.text
-        message.locationID = line.location.text
-        if let price = line.price {
-            message.price.amount = price.amount
-            message.price.currency = price.currency
-        }
-        return message
     }
 
     private static func withRequestFields<Message: RequestMessage>(
