@@ -50,15 +50,17 @@ package enum HTTPCaller {
 
     /// Returns the digest of the token in a request's `Authorization` header or in the given session cookie.
     package static func token(in request: HTTPRequest, or cookie: SessionCookie) -> TokenDigest? {
-        authorization(
-            request[header: "authorization"],
-            or: cookie,
-            in: request.head.headers["cookie"].map { $0[...] }
-        ).map { TokenDigest(authorization: $0) }
+        authorization(of: request, or: cookie).map { TokenDigest(authorization: $0) }
     }
 
     /// Returns the `Authorization` header if there is one, and otherwise the session cookie's token in the same form.
-    package static func authorization(
+    package static func authorization(of request: HTTPRequest, or cookie: SessionCookie) -> String?
+    {
+        let cookies = request.head.headers["cookie"].map { $0[...] }
+        return authorization(request[header: "authorization"], or: cookie, in: cookies)
+    }
+
+    private static func authorization(
         _ field: String?,
         or cookie: SessionCookie,
         in cookies: [Substring]

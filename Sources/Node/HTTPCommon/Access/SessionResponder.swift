@@ -1,5 +1,6 @@
 package import Access
 package import HTTPSupport
+import JSON
 import Ledger
 import LedgerAPI
 import NIOCore
@@ -56,11 +57,8 @@ package struct SessionResponder {
         _ token: BearerToken?,
         _ grant: AccessGrant?
     ) -> Reply {
-        var body = ByteBuffer(staticString: "{")
-        body.writeText("\"name\":", grant?.name.text)
-        body.writeText(",\"role\":", grant.map { "\($0.namedRole)" })
-        body.writeStaticString("}\n")
-        var reply = Reply(status: 200, contentType: "application/json", body: body)
+        let role = grant.map { "\($0.namedRole)" }
+        var reply = Reply.json(["name": .text(grant?.name.text), "role": .text(role)])
         let isSecure = isSecure || Self.cameOverTLS(request)
         reply.fields.append(("set-cookie", cookie.field(token, isSecure: isSecure)))
         return reply

@@ -21,7 +21,7 @@ struct ClusterBody {
     var routes: Durations
     var vitals: Vitals
 
-    var json: ByteBuffer { ByteBuffer(bytes: Self.shape.json(self, .http).bytes + "\n".utf8) }
+    var json: JSONValue { Self.shape.json(self, .http) }
 
     /// The status of the leader, or of this node if the leader's is unknown.
     private var seen: NodeStatus { leader ?? node }

@@ -8,7 +8,7 @@ import Shapes
 
 /// The node's status as a health probe receives it, in text or JSON.
 struct HealthReport {
-    private let value: JSONValue
+    let json: JSONValue
 
     static let shape = Shape<NodeStatus> {
         Property("ready", .flag) { $0.isReady }
@@ -23,13 +23,11 @@ struct HealthReport {
         Property("writeRefusal", .optional(.text)) { $0.writeRefusal }
     }
 
-    init(_ status: NodeStatus) { value = Self.shape.json(status, .http) }
-
-    var json: ByteBuffer { ByteBuffer(bytes: value.bytes + "\n".utf8) }
+    init(_ status: NodeStatus) { json = Self.shape.json(status, .http) }
 
     /// The text form: `ok`, then one `name: value` line for each field.
     var text: ByteBuffer {
-        let lines = value.members.map { member in
+        let lines = json.members.map { member in
             let missing = Self.shape[member.name].isNumber ? "unknown" : "none"
             let text = member.value == .null ? missing : member.value.text ?? member.value.rendered
             return "\(member.name): \(text)\n"

@@ -68,7 +68,7 @@ package struct NodeMonitor: Sendable {
             routes: metrics.ownDurations,
             vitals: recorder.vitals
         )
-        return Reply(status: 200, contentType: Self.json, body: body.json)
+        return .json(body.json)
     }
 
     /// Builds the `/metrics` response, omitting the stores' metrics if the database can't supply them.
@@ -84,18 +84,11 @@ package struct NodeMonitor: Sendable {
 
     private func answer(_ route: Route, wantsJSON: Bool) -> Reply {
         switch route {
-        case .live:
-            return wantsJSON
-                ? Reply(
-                    status: 200,
-                    contentType: Self.json,
-                    body: .init(staticString: "{\"live\":true}\n")
-                )
-                : Reply(status: 200, contentType: Self.text, body: .init(staticString: "ok\n"))
+        case .live: return wantsJSON ? .json(["live": true]) : Self.text(ByteBuffer(string: "ok\n"))
         case .clusterHistory:
             var body = ByteBuffer()
             body.writeJSON(["points": recorder.vitals.json()])
-            return Reply(status: 200, contentType: Self.json, body: body)
+            return Reply(status: 200, contentType: "application/json", body: body)
         case .ready: return health(wantsJSON) { $0.isReady ? nil : HTTPProblem(.notReady) }
         case .caughtUp: return health(wantsJSON, unless: Self.problemWithCatchingUp)
         case .readyForWrites: return health(wantsJSON, unless: Self.problemWithWrites)
@@ -108,9 +101,7 @@ package struct NodeMonitor: Sendable {
         let status = node.status
         if let problem = problem(status) { return problem.reply }
         let report = HealthReport(status)
-        return wantsJSON
-            ? Reply(status: 200, contentType: Self.json, body: report.json)
-            : Reply(status: 200, contentType: Self.text, body: report.text)
+        return wantsJSON ? .json(report.json) : Self.text(report.text)
     }
 
     /// Ignores outages after the first catch-up, because a probe would otherwise take every node out of service at
@@ -136,8 +127,9 @@ package struct NodeMonitor: Sendable {
         return status.leader == nil ? HTTPProblem(.notLeader) : nil
     }
 
-    private static let json = "application/json"
-    private static let text = "text/plain; charset=utf-8"
+    private static func text(_ body: ByteBuffer) -> Reply {
+        Reply(status: 200, contentType: "text/plain; charset=utf-8", body: body)
+    }
 
     /// Returns whether `Accept` names JSON explicitly; browsers and probes get text.
     private static func wantsJSON(_ accept: String?) -> Bool {

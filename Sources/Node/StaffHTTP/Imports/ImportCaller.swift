@@ -21,11 +21,8 @@ extension StaffCall {
     func importCaller() throws(HTTPProblem) -> ImportCaller? {
         guard let grant else { return nil }
         try checkAllows(.imports)
-        let token = HTTPCaller.authorization(
-            request[header: "authorization"],
-            or: .node,
-            in: request.head.headers["cookie"].map { $0[...] }
-        ).flatMap { BearerToken(authorization: $0) }
+        let token = HTTPCaller.authorization(of: request, or: .node)
+            .flatMap { BearerToken(authorization: $0) }
         guard let token else { throw .tokenRequired }
         return ImportCaller(name: grant.name.text, isAdmin: grant.role == .admin, token: token)
     }
