@@ -14,7 +14,7 @@ extension ByteBuffer {
         writeString(",\"quantity\":\(scan.quantity.map(String.init) ?? "null")")
         if let total = scan.total { writeNumber("total", total) }
         writeContents(of: scan.barcode, inYear: year)
-        writeStaticString("}\n")
+        writeStaticString("}")
     }
 
     private mutating func writeContents(of barcode: Barcode, inYear year: Int) {

@@ -23,7 +23,7 @@ extension ByteBuffer {
         writeNumber("sales", takings.sales)
         writeNumber("returns", takings.returns)
         writeNumber("overdrawnUnits", takings.overdrawnUnits)
-        writeStaticString("}\n")
+        writeStaticString("}")
     }
 
     mutating func writeCounted(

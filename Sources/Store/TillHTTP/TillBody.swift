@@ -3,43 +3,16 @@ import HTTPCommon
 import HTTPSupport
 import Ledger
 
-/// A write that a till can send with the same body as to a node.
-enum ShopWrite: Equatable {
-    case sale, receipt, returnGoods, count, damage, writeOff, adjustment, price
-    case pickUp(ReservationID)
-    case ship(TransferID)
-    case arrive(TransferID)
-    case delivery(PurchaseOrderID)
-
-    /// The declaration of the body, and the name in the request's path.
-    fileprivate var form: (body: RequestBody<Command>, subject: String) {
-        switch self {
-        case .sale: (.sale, "")
-        case .receipt: (.receipt, "")
-        case .returnGoods: (.returnGoods, "")
-        case .count: (.count, "")
-        case .damage: (.damage, "")
-        case .writeOff: (.writeOff, "")
-        case .adjustment: (.adjustment, "")
-        case .price: (.price, "")
-        case .pickUp(let id): (.pickUp, id.text)
-        case .ship(let id): (.shipment, id.text)
-        case .arrive(let id): (.arrival, id.text)
-        case .delivery(let id): (.delivery, id.description)
-        }
-    }
-}
-
 /// Parses the JSON bodies of a till's writes.
 enum TillBody {
     /// Parses and validates a body into a `TillRequest`; the error names every field that breaks a limit.
     static func request(
-        _ write: ShopWrite,
+        _ form: RequestBody<Command>,
         _ value: BodyValue,
+        about subject: String = "",
         id: RequestID,
         at location: LocationID
     ) throws(HTTPProblem) -> TillRequest {
-        let (form, subject) = write.form
         let request = try BodyMembers.parse(value, about: subject, at: location) { body in
             var request = TillRequest(id: id, command: form.read(body))
             request.readTillMembers(body)
@@ -59,11 +32,11 @@ enum TillBody {
         let parts = try BodyMembers.parse(value) {
             ["return": $0.value("return"), "sale": $0.value("sale")]
         }
-        func part(_ name: String, _ write: ShopWrite) throws(HTTPProblem) -> TillRequest {
+        func part(_ name: String, _ form: RequestBody<Command>) throws(HTTPProblem) -> TillRequest {
             guard let body = parts[name] ?? nil, case .object = body else {
                 throw .invalid(name, "is required, as an object")
             }
-            return try request(write, body, id: id, at: location)
+            return try request(form, body, id: id, at: location)
         }
         let returned = try part("return", .returnGoods)
         var sale = try part("sale", .sale)

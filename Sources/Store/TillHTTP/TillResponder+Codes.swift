@@ -2,18 +2,14 @@ import AgentCore
 import Barcodes
 import HTTPCommon
 import HTTPSupport
+import JSON
 import Ledger
 import LedgerAPI
-import NIOCore
 import NodeInterface
 
 extension TillResponder {
     /// Adds a barcode to an item, which is forwarded to the cluster because only it can check for duplicates.
-    func attachCode(
-        _ value: BodyValue,
-        id: RequestID,
-        _ measures: MeasureDirectory
-    ) async throws -> Reply {
+    func attachCode(_ value: BodyValue, id: RequestID) async throws -> Reply {
         let (code, units, sku): (String, Int64, SKU) = try BodyMembers.parse(value) {
             ($0.text("code"), $0.integer(ifAny: "units") ?? 1, $0.identifier("sku"))
         }
@@ -46,7 +42,6 @@ extension TillResponder {
             )
         }
         if case .refused(let refusal) = answer.outcome { throw HTTPProblem(refusal) }
-        let body = ByteBuffer(string: "{\"position\":\(answer.position.rawValue)}\n")
-        return Reply(status: 200, contentType: Self.json, body: body)
+        return .json(["position": .number(answer.position.rawValue)])
     }
 }

@@ -16,6 +16,11 @@ extension TillResponder {
         let listQuery = try ListQuery(query, route, limits)
         let measures = measures
         var body = ByteBuffer()
+        /// Ends a page of `count` rows, which names its last row only if the page is full.
+        func endPage(of count: Int, last: String?) {
+            body.writeText(",\"nextAfter\":", count < listQuery.limit ? nil : last)
+            body.writeStaticString("}")
+        }
         switch route {
         case .items:
             let found = try await agent.items(
@@ -24,7 +29,7 @@ extension TillResponder {
                 groupsVariants: listQuery.groupsVariants
             )
             body.writeList("{\"items\":", found) { $0.writeTillStock($1) }
-            body.writeStaticString("}\n")
+            body.writeStaticString("}")
         case .item(let sku):
             let scan = try await agent.scanned(sku.text)
             // This route can't give a label's weight or price, so its callers would charge for a whole unit.
@@ -35,17 +40,15 @@ extension TillResponder {
                 )
             }
             body.writeTillStock(stock, units: units)
-            body.writeStaticString("\n")
         case .scan:
             guard !listQuery.text.isEmpty else { throw HTTPProblem.invalid("code", "is required") }
             let year = Int(Self.now().rfc3339.prefix(4)) ?? 2000
             body.writeScan(try await agent.scanned(listQuery.text), inYear: year)
         case .sale(let number):
             body.writeBasket(try await basket(numbered: number), measures)
-            body.writeStaticString("\n")
         case .locations:
             body.writeList("{\"locations\":", try await locations()) { $0.writeJSONString($1.text) }
-            body.writeStaticString("}\n")
+            body.writeStaticString("}")
         case .day(let text):
             body.writeTakings(try await agent.takings(of: TillBody.day(text, "day")))
         case .openCount:
@@ -55,32 +58,22 @@ extension TillResponder {
             body.writeList("{\"lines\":", lines) {
                 $0.writeCounted($1, stocks[$1.total.sku], measures)
             }
-            body.writeText(
-                ",\"nextAfter\":",
-                listQuery.next(lines.last?.total.sku.text, lines.count)
-            )
-            body.writeStaticString("}\n")
+            endPage(of: lines.count, last: lines.last?.total.sku.text)
         case .pickUps:
             let found = try await agent.pickUps(after: listQuery.after, limit: listQuery.limit)
             body.writeList("{\"pickups\":", found) { $0.writePickUp($1, measures) }
-            body.writeText(",\"nextAfter\":", listQuery.next(found.last?.id.text, found.count))
-            body.writeStaticString("}\n")
+            endPage(of: found.count, last: found.last?.id.text)
         case .transfers:
             let found = try await agent.transfers(after: listQuery.after, limit: listQuery.limit)
             body.writeList("{\"transfers\":", found) { $0.writeTransfer($1, measures: measures) }
-            body.writeText(",\"nextAfter\":", listQuery.next(found.last?.id.text, found.count))
-            body.writeStaticString("}\n")
+            endPage(of: found.count, last: found.last?.id.text)
         case .purchaseOrders:
             let after = listQuery.after.flatMap { PurchaseOrderID($0) }
             let found = try await agent.purchaseOrders(after: after, limit: listQuery.limit)
             body.writeList("{\"purchaseOrders\":", found.filter(\.isExpected)) {
                 $0.writeJSON(PurchaseOrder.expectedShape.json($1, .http))
             }
-            body.writeText(
-                ",\"nextAfter\":",
-                listQuery.next(found.last?.id.description, found.count)
-            )
-            body.writeStaticString("}\n")
+            endPage(of: found.count, last: found.last?.id.description)
         case .status:
             body.writeTillStatus(
                 try await agent.status(),
@@ -88,7 +81,6 @@ extension TillResponder {
                 now: Self.now(),
                 units: try await agent.openUnits()
             )
-            body.writeStaticString("\n")
         case .metrics:
             return Reply(
                 status: 200,
@@ -100,10 +92,11 @@ extension TillResponder {
                     beside: authorizer?.samples ?? []
                 )
             )
-        case .live: body.writeStaticString("{\"live\":true}\n")
+        case .live: body.writeStaticString("{\"live\":true}")
         case .write, .codes, .exchange, .refundQuote, .session, .file, .changes, .other:
             throw HTTPProblem.notFound
         }
+        body.writeStaticString("\n")
         return Reply(status: 200, contentType: Self.json, body: body)
     }
 
@@ -181,9 +174,6 @@ struct ListQuery {
             }
         }
     }
-
-    /// Returns the `after` value for the next page, or nil if this page wasn't full.
-    func next(_ last: String?, _ count: Int) -> String? { count < limit ? nil : last }
 
     private static let textBytesMax = 200
 

@@ -62,7 +62,7 @@ final class TillResponder: HTTPResponder {
             throw problem
         }
         let (route, query) = Self.target(request)
-        if route == .other { throw HTTPProblem.notFound }
+        if case .other = route { throw HTTPProblem.notFound }
         let caller = TillCaller(request, to: route, authorizer)
         try await caller.check()
         guard route.allow.contains(request.method.rawValue) else {
@@ -102,7 +102,8 @@ final class TillResponder: HTTPResponder {
 
     private func write(to route: TillRoute, _ request: HTTPRequest) async throws -> Reply {
         try request.checkSendsJSON()
-        let id = route == .refundQuote ? nil : try request.idempotencyKey()
+        let id: RequestID? =
+            if case .refundQuote = route { nil } else { try request.idempotencyKey() }
         let held = writes.add(1, ordering: .relaxed).newValue
         defer { writes.subtract(1, ordering: .relaxed) }
         guard held <= limits.writesMax else {
@@ -112,10 +113,16 @@ final class TillResponder: HTTPResponder {
         guard let id else { return try await quoteRefund(value, measures) }
         let tillRequest: TillRequest
         switch route {
-        case .write(let write):
-            tillRequest = try TillBody.request(write, value, id: id, at: agent.location)
+        case .write(let form, let subject):
+            tillRequest = try TillBody.request(
+                form,
+                value,
+                about: subject,
+                id: id,
+                at: agent.location
+            )
         case .exchange: tillRequest = try TillBody.exchange(value, id: id, at: agent.location)
-        default: return try await attachCode(value, id: id, measures)
+        default: return try await attachCode(value, id: id)
         }
         switch try await answer(tillRequest) {
         case .done(let receipt):

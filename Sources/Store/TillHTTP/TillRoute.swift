@@ -3,8 +3,9 @@ import HTTPSupport
 import Ledger
 
 /// The routes of a store's agent.
-enum TillRoute: Equatable {
-    case write(ShopWrite)
+enum TillRoute {
+    /// A write with the same body as to a node; `subject` is the name in the path, if it has one.
+    case write(RequestBody<Command>, subject: String = "")
     /// Adds a barcode to an item.
     case codes
     /// A return and a sale on one receipt.
@@ -89,12 +90,11 @@ enum TillRoute: Equatable {
 
     private static func action(_ collection: String, _ id: String, _ verb: String) -> TillRoute {
         switch (collection, verb) {
-        case ("pickups", "fulfill"):
-            ReservationID(id).map { .write(.pickUp($0)) } ?? .other
-        case ("transfers", "ship"): TransferID(id).map { .write(.ship($0)) } ?? .other
-        case ("transfers", "arrive"): TransferID(id).map { .write(.arrive($0)) } ?? .other
-        case ("purchase-orders", "receive"):
-            PurchaseOrderID(id).map { .write(.delivery($0)) } ?? .other
+        case ("pickups", "fulfill") where ReservationID(id) != nil: .write(.pickUp, subject: id)
+        case ("transfers", "ship") where TransferID(id) != nil: .write(.shipment, subject: id)
+        case ("transfers", "arrive") where TransferID(id) != nil: .write(.arrival, subject: id)
+        case ("purchase-orders", "receive") where PurchaseOrderID(id) != nil:
+            .write(.delivery, subject: id)
         default: .other
         }
     }
