@@ -78,6 +78,12 @@ package struct ReadQuery: Sendable {
         try choice(name, of: Choice.allCases.map(\.rawValue)).flatMap(Choice.init(rawValue:))
     }
 
+    /// Returns the identifier in an optional parameter.
+    package func identifier<ID: ClientIdentifier>(_ name: String) throws(HTTPProblem) -> ID? {
+        guard let text = others[name] else { return nil }
+        return try Parameter.identifier(text, name) as ID
+    }
+
     /// Returns the time in an optional parameter.
     package func time(_ name: String) throws(HTTPProblem) -> LogTime? {
         guard let text = others[name] else { return nil }

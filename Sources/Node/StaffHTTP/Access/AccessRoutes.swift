@@ -23,12 +23,7 @@ extension StaffHandler {
             content: .json("AccessList")
         ).served { call throws(HTTPProblem) in
             // The node updates its grants as it applies the log, so any read brings them up to its consistency.
-            let read = await call.node.items(
-                [],
-                try call.query.consistency(),
-                .now() + call.limits.readTimeout
-            )
-            if case .failure(let failure) = read { throw HTTPProblem(QueryFailure.read(failure)) }
+            _ = try await call.position(call.query.consistency())
             let isEnforced = call.authorizer?.ifEnforced != nil
             return .json(grants.json((isEnforced, call.services.grants.all), .http))
         },

@@ -1,4 +1,3 @@
-import CSVText
 import HTTPCommon
 import HTTPSupport
 import JSON
@@ -38,17 +37,12 @@ struct AuditTrail: Sendable {
 
     init(_ call: StaffCall) throws(HTTPProblem) {
         self.call = call
-        let others = call.query.others
-        actor = try others["actor"].map { text throws(HTTPProblem) in
-            try Parameter.identifier(text, "actor")
-        }
-        let subject: Reference? = try others["subject"].map { text throws(HTTPProblem) in
-            try Parameter.identifier(text, "subject")
-        }
+        actor = try call.query.identifier("actor")
+        let subject: Reference? = try call.query.identifier("subject")
         query = HistoryQuery(
             subject.map { .document($0) } ?? .all,
             pageSize: try call.query.pageSize(call.limits),
-            pageToken: others["page_token"]
+            pageToken: call.query.others["page_token"]
         )
         let isAll = try call.query.choice("topic", of: ["access", "all"]) == "all"
         query.kinds = isAll ? Set(JournalRow.Kind.allCases).subtracting(Self.routine) : [.setAccess]
@@ -61,18 +55,11 @@ struct AuditTrail: Sendable {
             let entries = first.entries.map { Self.shape.json($0, .http) }
             return .json(["entries": .array(entries), "nextPageToken": .text(first.next)])
         }
-        return call.csv(named: "audit.csv") { send in
-            var bytes = CSVRecord.byteOrderMark
-            CSVRecord.append(Self.shape.headings, to: &bytes)
+        return call.csv(named: "audit.csv", headings: Self.shape.headings) { send in
             var current = first
             while true {
-                for entry in current.entries {
-                    CSVRecord.append(Self.shape.cells(entry, .http), to: &bytes)
-                }
-                if !bytes.isEmpty { try await send(ByteBuffer(bytes: bytes)) }
+                try await send(current.entries.map { Self.shape.cells($0, .http) })
                 guard let token = current.next else { return }
-                try Task.checkCancellation()
-                bytes = []
                 current = try await page(token)
             }
         }
@@ -101,12 +88,7 @@ struct AuditTrail: Sendable {
     /// Returns an entry of the trail, or nil if the requested caller didn't make it.
     private func shown(_ entry: HistoryEntry) -> Entry? {
         let row = entry.row
-        let name: String
-        switch row.cause {
-        case .request(_, _, let actor, _), .part(_, _, let actor, _), .fact(_, let actor, _):
-            name = actor.text
-        case .expiry, .cure: return nil
-        }
+        guard let name = row.actor?.text else { return nil }
         // The journal has `caller/actor` if the caller named an actor of its own.
         if let actor, name != actor.text, !name.hasPrefix("\(actor)/") { return nil }
         let document = row.transfer?.id.text ?? row.reservation?.id.text ?? row.document?.text

@@ -2,7 +2,6 @@ import HTTPCommon
 import HTTPSupport
 import JSON
 import Ledger
-import NIOCore
 import NodeInterface
 import NodeRoutes
 import Shapes
@@ -15,29 +14,14 @@ extension StaffHandler {
             id: "getCaller",
             summary: "The caller's name, role and locations, and the tasks that the role allows",
             content: .json("Caller")
-        ).served { call in
-            let grant = call.grant
-            let tasks = StaffTask.allCases.filter { grant?.allows($0) ?? true }
-            return .json([
-                "name": grant.map { .text($0.name.text) } ?? .null,
-                "role": grant.map { .text("\($0.namedRole)") } ?? .null,
-                "locations": call.scope.map { .array($0.map { .text($0.text) }) } ?? .null,
-                "may": .array(tasks.map { .text($0.rawValue) }),
-            ])
-        },
+        ).served { call in .json(callerShape.json(call.grant, .http)) },
         Route(
             path: "/v1/position",
             id: "getPosition",
             summary: "The log position that this node has applied",
             description: "It is cheap to poll. Reload your data when the position changes.",
             content: .json("NodePosition")
-        ).served { call in
-            let status = call.node.status
-            return .json([
-                "position": .integer(Int64(clamping: status.applied.rawValue)),
-                "hasLeader": .bool(status.leader != nil),
-            ])
-        },
+        ).served { call in .json(positionShape.json(call.node.status, .http)) },
     ]
 }
 
@@ -58,28 +42,28 @@ extension AccessGrant {
     }
 }
 
-extension HTTPResponse {
-    static func json(_ value: JSONValue) -> HTTPResponse {
-        var body = ByteBuffer()
-        body.writeJSON(value)
-        return .json(body, stamp: nil)
+private let callerShape = Shape<AccessGrant?> {
+    let locations = ValueFormat<[LocationID]>.list(of: .identifier)
+        .described(as: OpenAPI.list(of: "Identifier"))
+    Property("name", .optional(.identifier)) { $0?.name }
+        .about("Null if the node has no roles.")
+    Property("role", .optional(.text)) { grant in grant.map { "\($0.namedRole)" } }
+        .about("Null if the node has no roles.")
+    Property("locations", .optional(locations)) { $0?.scope }
+        .about("The locations to which the caller is limited. Null means all.")
+    Property("may", .list(of: .word(StaffTask.allCases.map(\.rawValue)))) { grant in
+        StaffTask.allCases.filter { grant?.allows($0) ?? true }.map(\.rawValue)
     }
+}
+
+private let positionShape = Shape<NodeStatus> {
+    Property("position", .integer) { $0.applied.rawValue }
+    Property("hasLeader", .flag) { $0.leader != nil }
+        .about("Writes need a leader.")
 }
 
 extension OpenAPI {
     static let caller: JSONValue = [
-        "Caller": closed([
-            "name": nullable("string", "Null if the node has no roles."),
-            "role": nullable("string", "Null if the node has no roles."),
-            "locations": [
-                "type": ["array", "null"], "items": ref("Identifier"),
-                "description": "The locations to which the caller is limited. Null means all.",
-            ],
-            "may": ["type": "array", "items": oneOf(StaffTask.allCases.map(\.rawValue))],
-        ]),
-        "NodePosition": closed([
-            "position": ["type": "integer", "format": "int64"],
-            "hasLeader": typed("boolean", "Writes need a leader."),
-        ]),
+        "Caller": callerShape.schema, "NodePosition": positionShape.schema,
     ]
 }

@@ -1,6 +1,8 @@
 import Access
+import CSVText
 import HTTPCommon
 import HTTPSupport
+import JSON
 import Ledger
 import LedgerAPI
 import NIOCore
@@ -91,10 +93,27 @@ struct StaffCall: Sendable {
         switch try query.consistency() {
         case .stale, .bounded: return nil
         case .session(let position): return position
-        case .linearizable:
-            let read = await node.items([], .linearizable, .now() + limits.readTimeout)
-            return try read.mapError { HTTPProblem(QueryFailure.read($0)) }.get().stamp.position
+        case .linearizable: return try await position(.linearizable)
         }
+    }
+
+    /// Waits until the node's state has this consistency, and returns its position.
+    func position(_ consistency: Consistency) async throws(HTTPProblem) -> Position {
+        let read = await node.items([], consistency, .now() + limits.readTimeout)
+        return try read.mapError { HTTPProblem(QueryFailure.read($0)) }.get().stamp.position
+    }
+
+    /// Returns a row of the node's state, or nil if it doesn't exist.
+    func find<Row>(
+        _ lookup: Lookup<Row>,
+        _ consistency: Consistency
+    ) async throws(HTTPProblem) -> Row? {
+        let read = await withCheckedContinuation { continuation in
+            node.find(lookup, consistency: consistency, deadline: .now() + limits.readTimeout) {
+                continuation.resume(returning: $0)
+            }
+        }
+        return try read.mapError { HTTPProblem(QueryFailure.read($0)) }.get().value
     }
 
     /// Whether the parameter `format` requests a CSV file.
@@ -102,17 +121,24 @@ struct StaffCall: Sendable {
         get throws(HTTPProblem) { try query.choice("format", of: ["json", "csv"]) == "csv" }
     }
 
-    /// Returns a response that sends a CSV file in chunks.
+    typealias SendRecords = @Sendable ([[String]]) async throws -> Void
+
+    /// Returns a response that sends a CSV file in chunks, one for each batch of records that `produce` sends.
     ///
     /// If `produce` throws, that is logged and the connection breaks, so a client can't take a part for the whole.
     func csv(
         named name: String,
-        _ produce: @escaping @Sendable (HTTPResponse.Send) async throws -> Void
+        headings: [String],
+        _ produce: @escaping @Sendable (SendRecords) async throws -> Void
     ) -> HTTPResponse {
         .csv(
             .stream { [log, origin, uri = request.head.uri] send in
                 do {
-                    try await produce(send)
+                    try await send(ByteBuffer(bytes: CSVRecord.byteOrderMark + [headings].csv))
+                    try await produce { records in
+                        try Task.checkCancellation()
+                        if !records.isEmpty { try await send(ByteBuffer(bytes: records.csv)) }
+                    }
                 } catch {
                     log?.brokeOff(uri, by: error, from: origin)
                     throw error
@@ -123,11 +149,19 @@ struct StaffCall: Sendable {
     }
 }
 
+extension [[String]] {
+    /// The records as lines of a CSV file.
+    var csv: [UInt8] { reduce(into: []) { CSVRecord.append($1, to: &$0) } }
+}
+
 extension HTTPResponse {
+    static func json(_ value: JSONValue, stamp: ReadStamp? = nil) -> HTTPResponse {
+        json(ByteBuffer(bytes: value.bytes), stamp: stamp)
+    }
+
     /// Returns a JSON response, whose headers give the stamp's position and staleness bound.
-    static func json(_ body: ByteBuffer, stamp: ReadStamp? = nil, status: Int = 200) -> HTTPResponse
-    {
-        var reply = Reply(status: status, contentType: "application/json", body: body)
+    static func json(_ body: ByteBuffer, stamp: ReadStamp? = nil) -> HTTPResponse {
+        var reply = Reply(status: 200, contentType: "application/json", body: body)
         if body.readableBytesView.last != UInt8(ascii: "\n") { reply.body.writeStaticString("\n") }
         reply.freshness = stamp.map { Freshness(stamp: $0, since: .now()) }
         return reply.response(isShared: false)

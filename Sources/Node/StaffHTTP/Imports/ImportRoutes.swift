@@ -22,9 +22,7 @@ extension StaffHandler {
             description: "An admin sees everybody's imports. Each node has its own.",
             ignoresUnknownParameters: true,
             content: .json("ImportList")
-        ).served { call throws(HTTPProblem) in
-            try await call.importing { service, caller in .json(await service.list(for: caller)) }
-        },
+        ).servedByImports { _, service, caller in .json(await service.list(for: caller)) },
         Route(
             path: "/v1/imports",
             method: .POST,
@@ -47,7 +45,8 @@ extension StaffHandler {
             status: 201,
             content: .json("Import"),
             problems: importProblems + [.bodyTooLarge]
-        ).served { call throws(HTTPProblem) in try await call.upload() },
+        ).servedByImports { call, service, caller in try await call.upload(to: service, by: caller)
+        },
         Route(
             path: "/v1/imports/{import}",
             id: "getImport",
@@ -55,10 +54,8 @@ extension StaffHandler {
             example: "/v1/imports/1",
             ignoresUnknownParameters: true,
             content: .json("Import")
-        ).served { call throws(HTTPProblem) in
-            try await call.importing { service, caller in
-                .json(try await service.state(of: call.pathText("import"), for: caller))
-            }
+        ).servedByImports { call, service, caller in
+            .json(try await service.state(of: call.pathText("import"), for: caller))
         },
         Route(
             path: "/v1/imports/{import}/check",
@@ -70,17 +67,9 @@ extension StaffHandler {
             key: .optional,
             content: .json("Import"),
             problems: importProblems
-        ).served { call throws(HTTPProblem) in
-            try await call.importing { service, caller in
-                .json(
-                    try await service.check(
-                        call.pathText("import"),
-                        call.query.others,
-                        key: call.key(),
-                        by: caller
-                    )
-                )
-            }
+        ).servedByImports { call, service, caller in
+            let (id, key) = (try call.pathText("import"), try call.key())
+            return .json(try await service.check(id, call.query.others, key: key, by: caller))
         },
         Route(
             path: "/v1/imports/{import}/run",
@@ -93,10 +82,8 @@ extension StaffHandler {
             key: .optional,
             content: .json("Import"),
             problems: importProblems
-        ).served { call throws(HTTPProblem) in
-            try await call.importing { service, caller in
-                .json(try await service.run(call.pathText("import"), key: call.key(), by: caller))
-            }
+        ).servedByImports { call, service, caller in
+            .json(try await service.run(call.pathText("import"), key: call.key(), by: caller))
         },
         Route(
             path: "/v1/imports/{import}/refused.csv",
@@ -105,13 +92,9 @@ extension StaffHandler {
             example: "/v1/imports/1/refused.csv",
             ignoresUnknownParameters: true,
             content: .other("text/csv")
-        ).served { call throws(HTTPProblem) in
-            try await call.importing { service, caller in
-                .csv(
-                    try await service.refusedRows(of: call.pathText("import"), for: caller),
-                    named: "refused.csv"
-                )
-            }
+        ).servedByImports { call, service, caller in
+            let rows = try await service.refusedRows(of: call.pathText("import"), for: caller)
+            return .csv(rows, named: "refused.csv")
         },
         Route(
             path: "/v1/imports/{import}/preview",
@@ -121,10 +104,8 @@ extension StaffHandler {
                 "It exists once a check has read the file, even if a required column is missing.",
             example: "/v1/imports/1/preview",
             content: .json("ImportPreview")
-        ).served { call throws(HTTPProblem) in
-            try await call.importing { service, caller in
-                .json(try await service.preview(of: call.pathText("import"), for: caller))
-            }
+        ).servedByImports { call, service, caller in
+            .json(try await service.preview(of: call.pathText("import"), for: caller))
         },
         Route(
             path: "/v1/imports/{import}/refusals",
@@ -132,10 +113,8 @@ extension StaffHandler {
             summary: "The first 200 refused lines of a file, each with its reason",
             example: "/v1/imports/1/refusals",
             content: .json("ImportRefusals")
-        ).served { call throws(HTTPProblem) in
-            try await call.importing { service, caller in
-                .json(try await service.refusals(of: call.pathText("import"), for: caller))
-            }
+        ).servedByImports { call, service, caller in
+            .json(try await service.refusals(of: call.pathText("import"), for: caller))
         },
         Route(
             path: "/v1/import-templates/{kind}",
@@ -200,51 +179,58 @@ extension StaffHandler {
         ].map { RouteParameter($0, $1, OpenAPI.oneOf(["true"])) }
 }
 
-extension StaffCall {
-    /// Runs `body` for a caller who may import, and converts its errors.
-    fileprivate func importing(
-        _ body: (any ImportService, ImportCaller?) async throws -> HTTPResponse
-    ) async throws(HTTPProblem) -> HTTPResponse {
-        let caller = try importCaller()
-        guard let service = services.imports else { throw HTTPProblem(.notReady) }
-        do {
-            return try await body(service, caller)
-        } catch {
-            if let refusal = error as? ImportRefusal { throw HTTPProblem(refusal) }
-            throw error as? HTTPProblem
-                ?? HTTPProblem(.malformedRequest, detail: "the body is incomplete")
+extension Route {
+    /// Returns a handler that runs `respond` for a caller who may import, and converts its errors.
+    fileprivate func servedByImports(
+        _ respond:
+            @escaping @Sendable (StaffCall, any ImportService, ImportCaller?) async throws ->
+            HTTPResponse
+    ) -> StaffHandler {
+        served { call throws(HTTPProblem) in
+            let caller = try call.importCaller()
+            guard let service = call.services.imports else { throw HTTPProblem(.notReady) }
+            do {
+                return try await respond(call, service, caller)
+            } catch {
+                if let refusal = error as? ImportRefusal { throw HTTPProblem(refusal) }
+                throw error as? HTTPProblem
+                    ?? HTTPProblem(.malformedRequest, detail: "the body is incomplete")
+            }
         }
     }
+}
 
+extension StaffCall {
     /// Returns the idempotency key, which is optional because released programs send none.
     fileprivate func key() throws(HTTPProblem) -> String? {
         request[header: "idempotency-key"] == nil ? nil : try request.idempotencyKey().text
     }
 
-    fileprivate func upload() async throws(HTTPProblem) -> HTTPResponse {
-        try await importing { service, caller in
-            guard let name = query.others["name"], let kind = query.others["kind"] else {
-                throw HTTPProblem.invalidQuery("the query parameters name and kind are required")
+    fileprivate func upload(
+        to service: any ImportService,
+        by caller: ImportCaller?
+    ) async throws -> HTTPResponse {
+        guard let name = query.others["name"], let kind = query.others["kind"] else {
+            throw HTTPProblem.invalidQuery("the query parameters name and kind are required")
+        }
+        guard request.announcedBytes <= UploadLimit.bytesMax else {
+            throw ImportRefusal.tooLong
+        }
+        let upload = try await service.take(
+            name,
+            kind: kind,
+            timeZone: query.others["time_zone"].flatMap(TimeZones.usableDefault),
+            key: key(),
+            by: caller
+        )
+        do {
+            while let chunk = try await request.nextBodyChunk() {
+                try await upload.write(chunk)
             }
-            guard request.announcedBytes <= UploadLimit.bytesMax else {
-                throw ImportRefusal.tooLong
-            }
-            let upload = try await service.take(
-                name,
-                kind: kind,
-                timeZone: query.others["time_zone"].flatMap(TimeZones.usableDefault),
-                key: key(),
-                by: caller
-            )
-            do {
-                while let chunk = try await request.nextBodyChunk() {
-                    try await upload.write(chunk)
-                }
-                return .json(try await upload.finish(), status: 201)
-            } catch {
-                await upload.abandon()
-                throw error
-            }
+            return .json(try await upload.finish(), status: 201)
+        } catch {
+            await upload.abandon()
+            throw error
         }
     }
 }

@@ -17,8 +17,7 @@ struct NodeInvoiceSource: InvoiceSource {
     private let position: Position
 
     init(_ call: StaffCall) async throws(HTTPProblem) {
-        let read = await call.node.items([], .linearizable, .now() + call.limits.readTimeout)
-        position = try read.mapError { HTTPProblem(QueryFailure.read($0)) }.get().stamp.position
+        position = try await call.position(.linearizable)
         self.call = call
     }
 

@@ -30,6 +30,7 @@ extension StaffHandler {
                     "Which items to list. The default is `active`.",
                     ["active", "archived", "all"]
                 ),
+                "location",
             ],
             as: .products
         ) { query throws(HTTPProblem) in try query.productList() },
@@ -37,7 +38,7 @@ extension StaffHandler {
             "/v1/offers",
             id: "listOffers",
             summary: "The prices and attributes that locations override",
-            parameters: ["sku"],
+            parameters: ["sku", "location"],
             as: .offers
         ) { OfferList(sku: $0.skus.first) },
         list(
@@ -53,6 +54,7 @@ extension StaffHandler {
                     "Which levels to list. `low` means that some stock is sellable, but at most the level's minimum, or without one, 5 whole units or the safety stock. `at_minimum` means at or below a stored minimum.",
                     LevelFilter.allCases.map(\.rawValue)
                 ),
+                "location",
             ],
             as: .levels
         ) { query throws(HTTPProblem) in try query.levelList() },
@@ -102,6 +104,7 @@ extension StaffHandler {
                     JournalRow.Kind.allCases.map(\.word)
                 ),
                 choice("bucket", "Only movements that change the units on hand.", ["on_hand"]),
+                "location",
             ],
             as: .movements
         ) { query throws(HTTPProblem) in try query.movementList() },
@@ -125,6 +128,7 @@ extension StaffHandler {
                     "An order's number, or its reservation's id.",
                     OpenAPI.ref("Identifier")
                 ),
+                "location",
             ],
             as: .orders
         ) { query throws(HTTPProblem) in try query.orderList() },
@@ -140,6 +144,7 @@ extension StaffHandler {
                     TransferList.State.allCases.map(\.rawValue)
                 ),
                 "transfer",
+                "location",
             ],
             as: .transfers
         ) { query throws(HTTPProblem) in try query.transferList() },
@@ -151,7 +156,8 @@ extension StaffHandler {
             id: "listLocationStatus",
             summary: "Locations with their connection and backlog",
             parameters: [
-                choice("filter", "Only stores that have not been seen for a minute.", ["silent"])
+                choice("filter", "Only stores that have not been seen for a minute.", ["silent"]),
+                "location",
             ],
             as: .locations
         ) { query throws(HTTPProblem) in
@@ -161,7 +167,7 @@ extension StaffHandler {
             "/v1/open-conflicts",
             id: "listOpenConflicts",
             summary: "Open conflicts, with the names of their items and locations",
-            parameters: [],
+            parameters: ["location"],
             as: .conflicts
         ) { _ in ConflictList() },
         Route(
@@ -193,7 +199,7 @@ extension StaffHandler {
     }
 
     /// Declares a paged list, which also has the parameters that all lists share.
-    private static func list<Query: ListQuery>(
+    static func list<Query: ListQuery>(
         _ path: String,
         id: String,
         summary: String,
@@ -202,16 +208,17 @@ extension StaffHandler {
         as table: ListTable<Query.Row>,
         _ parse: @escaping @Sendable (ReadQuery) throws(HTTPProblem) -> Query
     ) -> StaffHandler {
-        Route(
+        let names = parameters.map(\.name)
+        return Route(
             path: path,
             id: id,
             summary: summary,
             description: description,
-            parameters: parameters + ["location", "page_size", "page_token", .format]
+            parameters: parameters + ["page_size", "page_token", .format]
                 + RouteParameter.consistency,
             content: .jsonOrCSV(table.pageSchemaName),
-            problems: [.locationNotFound]
-                + (parameters.contains { $0.name == "sku" } ? [.itemNotFound] : [])
+            problems: (names.contains("location") ? [.locationNotFound] : [])
+                + (names.contains("sku") ? [.itemNotFound] : [])
         ).served { call throws(HTTPProblem) in try await call.list(try parse(call.query), as: table)
         }
     }

@@ -7,11 +7,7 @@ import NodeRoutes
 /// Parses the parameters of each list.
 extension ReadQuery {
     func productList() throws(HTTPProblem) -> ProductList {
-        try checkAlone(
-            "sku",
-            isGiven: !skus.isEmpty,
-            without: ["q", "state", "sort", "product", "group", "page_token"]
-        )
+        try checkAlone("sku", without: ["q", "state", "sort", "product", "group", "page_token"])
         guard skus.isEmpty || attributes.isEmpty else {
             throw .invalid("attribute", "can't be combined with sku")
         }
@@ -27,7 +23,7 @@ extension ReadQuery {
     }
 
     func levelList() throws(HTTPProblem) -> LevelList {
-        try checkAlone("sku", isGiven: !skus.isEmpty, without: ["q"])
+        try checkAlone("sku", without: ["q"])
         return LevelList(
             sku: skus.first,
             text: searchText,
@@ -60,26 +56,14 @@ extension ReadQuery {
     }
 
     func orderList() throws(HTTPProblem) -> OrderList {
-        try checkAlone(
-            "number",
-            isGiven: others["number"] != nil,
-            without: ["state", "page_token"]
-        )
-        if let number = others["number"] {
-            return OrderList(.numbered(try Parameter.identifier(number, "number")))
-        }
+        try checkAlone("number", without: ["state", "page_token"])
+        if let number: Reference = try identifier("number") { return OrderList(.numbered(number)) }
         return OrderList(try choice("state", of: ["open", "closed"]) == "closed" ? .closed : .open)
     }
 
     func transferList() throws(HTTPProblem) -> TransferList {
-        try checkAlone(
-            "transfer",
-            isGiven: others["transfer"] != nil,
-            without: ["state", "page_token"]
-        )
-        if let id = others["transfer"] {
-            return TransferList(.all, id: try Parameter.identifier(id, "transfer"))
-        }
+        try checkAlone("transfer", without: ["state", "page_token"])
+        if let id: TransferID = try identifier("transfer") { return TransferList(.all, id: id) }
         return TransferList(try choice("state") ?? .open)
     }
 
@@ -89,11 +73,8 @@ extension ReadQuery {
     }
 
     /// Throws if a parameter that selects one record comes with one that would have no effect.
-    private func checkAlone(
-        _ name: String,
-        isGiven: Bool,
-        without names: [String]
-    ) throws(HTTPProblem) {
+    private func checkAlone(_ name: String, without names: [String]) throws(HTTPProblem) {
+        let isGiven = name == "sku" ? !skus.isEmpty : others[name] != nil
         guard isGiven, let other = names.first(where: { others[$0] != nil }) else { return }
         throw .invalid(other, "can't be combined with \(name)")
     }

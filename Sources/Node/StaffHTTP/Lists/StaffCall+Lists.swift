@@ -1,4 +1,3 @@
-import CSVText
 import HTTPCommon
 import HTTPSupport
 import JSON
@@ -29,14 +28,22 @@ extension StaffCall {
             token: query.others["page_token"],
             minPosition: try await minPosition()
         )
-        if wantsCSV { return export(list, from: first.value, as: table) }
-        var body = ByteBuffer()
-        body.writeJSON([
-            table.name: .array(first.value.rows.map(table.json)),
-            "nextPageToken": .text(first.value.nextPageToken),
-            "time": .string(first.value.time.rfc3339),
-        ])
-        return .json(body, stamp: first.stamp)
+        guard wantsCSV else {
+            let json: JSONValue = [
+                table.name: .array(first.value.rows.map(table.json)),
+                "nextPageToken": .text(first.value.nextPageToken),
+                "time": .string(first.value.time.rfc3339),
+            ]
+            return .json(json, stamp: first.stamp)
+        }
+        return csv(named: table.name + ".csv", headings: table.headings) { send in
+            var current = first.value
+            while true {
+                try await send(current.rows.flatMap(table.records))
+                guard let token = current.nextPageToken else { return }
+                current = try await page(of: list, size: Self.exportRows, token: token).value
+            }
+        }
     }
 
     /// Returns the first rows of each list of things that need attention.
@@ -48,12 +55,8 @@ extension StaffCall {
             _ list: Query,
             _ table: ListTable<Query.Row>
         ) async throws(HTTPProblem) -> JSONValue {
-            let read = try await page(
-                of: list,
-                size: Self.attentionRows.counted,
-                token: nil,
-                minPosition: minPosition
-            )
+            let size = Self.attentionRows.counted
+            let read = try await page(of: list, size: size, token: nil, minPosition: minPosition)
             oldest = oldest ?? (read.stamp, read.value.time)
             return [
                 "count": .integer(Int64(read.value.rows.count)),
@@ -69,43 +72,14 @@ extension StaffCall {
             "atMinimum": try await part(LevelList(filter: .atMinimum), .levels),
             "soldOut": try await part(LevelList(filter: .soldOut), .levels),
         ]
-        var body = ByteBuffer()
-        body.writeJSON(parts + ["time": .text(oldest?.time.rfc3339)])
-        return .json(body, stamp: oldest?.stamp)
-    }
-
-    private func export<Query: ListQuery>(
-        _ list: Query,
-        from first: ListPage<Query.Row>,
-        as table: ListTable<Query.Row>
-    ) -> HTTPResponse {
-        csv(named: table.name + ".csv") { send in
-            var bytes = CSVRecord.byteOrderMark
-            CSVRecord.append(table.headings, to: &bytes)
-            var current = first
-            while true {
-                for record in current.rows.lazy.flatMap(table.records) {
-                    CSVRecord.append(record, to: &bytes)
-                }
-                if !bytes.isEmpty { try await send(ByteBuffer(bytes: bytes)) }
-                bytes.removeAll(keepingCapacity: true)
-                guard let token = current.nextPageToken else { return }
-                try Task.checkCancellation()
-                current = try await page(
-                    of: list,
-                    size: Self.exportRows,
-                    token: token,
-                    minPosition: nil
-                ).value
-            }
-        }
+        return .json(parts + ["time": .text(oldest?.time.rfc3339)], stamp: oldest?.stamp)
     }
 
     func page<Query: ListQuery>(
         of list: Query,
         size: Int,
         token: String?,
-        minPosition: Position?
+        minPosition: Position? = nil
     ) async throws(HTTPProblem) -> Stamped<ListPage<Query.Row>> {
         if let location = query.location { try checkReaches(location) }
         guard let service = node as? any ListService else { throw HTTPProblem(.notReady) }

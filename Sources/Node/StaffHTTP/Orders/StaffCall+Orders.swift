@@ -1,6 +1,7 @@
 import Access
 import HTTPCommon
 import HTTPSupport
+import JSON
 import Ledger
 import LedgerAPI
 import LedgerQueries
@@ -47,22 +48,12 @@ extension StaffCall {
         return try read.mapError(HTTPProblem.init(linearizable:)).get().value?.shown(to: grant)
     }
 
-    func orderPolicy() async throws(HTTPProblem) -> ByteBuffer {
-        let read = await withCheckedContinuation { continuation in
-            node.find(
-                .orderPolicy,
-                consistency: .linearizable,
-                deadline: .now() + limits.readTimeout
-            ) {
-                continuation.resume(returning: $0)
-            }
-        }
-        let policy = try read.mapError { HTTPProblem(QueryFailure.read($0)) }.get().value
-        var body = ByteBuffer(staticString: "{\"unpaidMinutes\":")
-        body.writeDecimal(Int64(policy?.unpaidMinutes ?? 0))
-        body.writeNumber("recipientDays", Int64(policy?.recipientDays ?? 0))
-        body.writeStaticString("}")
-        return body
+    func orderPolicy() async throws(HTTPProblem) -> JSONValue {
+        let policy = try await find(.orderPolicy, .linearizable)
+        return [
+            "unpaidMinutes": .integer(Int64(policy?.unpaidMinutes ?? 0)),
+            "recipientDays": .integer(Int64(policy?.recipientDays ?? 0)),
+        ]
     }
 
     /// Reads the customer from the body, where no access log records a contact.
@@ -70,7 +61,7 @@ extension StaffCall {
         try RequestBody.customer.parse(try await body())
     }
 
-    func eraseCustomer() async throws(HTTPProblem) -> ByteBuffer {
+    func eraseCustomer() async throws(HTTPProblem) -> JSONValue {
         try checkAllows(.erase)
         let customer = try await customer()
         switch await node.eraseCustomer(
@@ -84,11 +75,8 @@ extension StaffCall {
                 "orders": "\(erasure.orders.count)", "position": "\(erasure.position.rawValue)",
             ]
             log?.audit("customer erased", facts, by: grant?.name, from: origin)
-            var body = ByteBuffer()
-            body.writeList("{\"erasedOrders\":", erasure.orders) { $0.writeJSONString($1.text) }
-            body.writeNumber("position", Int64(clamping: erasure.position.rawValue))
-            body.writeStaticString("}")
-            return body
+            let orders = JSONValue.array(erasure.orders.map { .string($0.text) })
+            return ["erasedOrders": orders, "position": .number(erasure.position.rawValue)]
         case .failure(.query(let failure)): throw HTTPProblem(linearizable: failure)
         case .failure(.write(let result)):
             _ = try result.acceptedAnswer()

@@ -10,24 +10,23 @@ import Shapes
 /// The routes that list suppliers, purchase orders, invoices and reorder points.
 extension StaffHandler {
     static let purchasing: [StaffHandler] = [
-        purchasingList(
+        list(
             "/v1/suppliers",
             id: "listSuppliers",
             summary: "Suppliers, in the order of their creation",
             parameters: [supplierParameter],
             as: .suppliers
-        ) { query throws(HTTPProblem) in SupplierList(id: try query.optionalIdentifier("supplier"))
-        },
-        purchasingList(
+        ) { query throws(HTTPProblem) in SupplierList(id: try query.identifier("supplier")) },
+        list(
             "/v1/supplier-items",
             id: "listSupplierItems",
             summary: "The codes, packs and costs of suppliers' items",
             parameters: [supplierParameter],
             as: .supplierItems
         ) { query throws(HTTPProblem) in
-            SupplierItemList(supplier: try query.optionalIdentifier("supplier"))
+            SupplierItemList(supplier: try query.identifier("supplier"))
         },
-        purchasingList(
+        list(
             "/v1/purchase-orders",
             id: "listPurchaseOrders",
             summary: "Purchase orders, newest first",
@@ -43,11 +42,11 @@ extension StaffHandler {
         ) { query throws(HTTPProblem) in
             PurchaseOrderList(
                 state: try query.choice("state") ?? .open,
-                supplier: try query.optionalIdentifier("supplier"),
+                supplier: try query.identifier("supplier"),
                 id: try query.purchaseOrder()
             )
         },
-        purchasingList(
+        list(
             "/v1/invoices",
             id: "listInvoices",
             summary: "The invoices that were booked, newest first",
@@ -57,9 +56,9 @@ extension StaffHandler {
             ],
             as: .invoices
         ) { query throws(HTTPProblem) in
-            InvoiceList(key: try query.optionalIdentifier("key"), order: try query.purchaseOrder())
+            InvoiceList(key: try query.identifier("key"), order: try query.purchaseOrder())
         },
-        purchasingList(
+        list(
             "/v1/reorder-points",
             id: "listReorderPoints",
             summary: "The minimums and maximums of stock levels",
@@ -78,38 +77,9 @@ extension StaffHandler {
         "A purchase order's number. It is found in any state.",
         OpenAPI.purchaseOrderNumber
     )
-
-    private static func purchasingList<Query: ListQuery>(
-        _ path: String,
-        id: String,
-        summary: String,
-        parameters: [RouteParameter],
-        as table: ListTable<Query.Row>,
-        _ parse: @escaping @Sendable (ReadQuery) throws(HTTPProblem) -> Query
-    ) -> StaffHandler {
-        let names = parameters.map(\.name)
-        return Route(
-            path: path,
-            id: id,
-            summary: summary,
-            parameters: parameters + ["page_size", "page_token", .format]
-                + RouteParameter.consistency,
-            content: .jsonOrCSV(table.pageSchemaName),
-            problems: (names.contains("location") ? [.locationNotFound] : [])
-                + (names.contains("sku") ? [.itemNotFound] : [])
-        ).served { call throws(HTTPProblem) in try await call.list(try parse(call.query), as: table)
-        }
-    }
 }
 
 extension ReadQuery {
-    fileprivate func optionalIdentifier<ID: ClientIdentifier>(
-        _ name: String
-    ) throws(HTTPProblem) -> ID? {
-        guard let text = others[name] else { return nil }
-        return try Parameter.identifier(text, name) as ID
-    }
-
     fileprivate func purchaseOrder() throws(HTTPProblem) -> PurchaseOrderID? {
         guard let text = others["order"] else { return nil }
         guard let id = PurchaseOrderID(text) else { throw .invalid("order", PurchaseOrderID.form) }

@@ -1,11 +1,9 @@
-import CSVText
 import HTTPCommon
 import HTTPSupport
 import JSON
 import Ledger
 import LedgerAPI
 import LedgerQueries
-import NIOCore
 import NodeInterface
 import NodeRoutes
 import Reports
@@ -99,14 +97,10 @@ enum CostHandlers {
         }
         let shape = CostRow<Figures>.fileShape(by: grouping, in: ranking.currency)
         let chunk = call.limits.pageSizeMax
-        return call.csv(named: "\(name)-by-\(grouping).csv") { send in
-            try await send(ByteBuffer(bytes: call.header(shape.headings)))
+        return call.csv(named: "\(name)-by-\(grouping).csv", headings: shape.headings) { send in
             for start in stride(from: 0, to: ranking.rows.count, by: chunk) {
-                var bytes: [UInt8] = []
-                for row in try await service.rows(ranking.rows[start...].prefix(chunk)) {
-                    CSVRecord.append(shape.cells(row, .http), to: &bytes)
-                }
-                try await send(ByteBuffer(bytes: bytes))
+                let rows = try await service.rows(ranking.rows[start...].prefix(chunk))
+                try await send(rows.map { shape.cells($0, .http) })
             }
         }
     }

@@ -72,18 +72,11 @@ extension StaffCall {
                 ] + first.waitingFor.json
             )
         }
-        return csv(named: "reorder-suggestions.csv") { send in
-            var bytes = CSVRecord.byteOrderMark
-            CSVRecord.append(ReorderSuggestion.columns, to: &bytes)
+        return csv(named: "reorder-suggestions.csv", headings: ReorderSuggestion.columns) { send in
             var page = first.value
             while true {
-                for row in page.rows {
-                    CSVRecord.append(row.cells { FormulaGuard.cell($0) }, to: &bytes)
-                }
-                if !bytes.isEmpty { try await send(ByteBuffer(bytes: bytes)) }
-                bytes.removeAll(keepingCapacity: true)
+                try await send(page.rows.map { row in row.cells { FormulaGuard.cell($0) } })
                 guard let token = page.nextPageToken else { return }
-                try Task.checkCancellation()
                 page = try await suggestions(size: Self.exportedSuggestions, token: token).value
             }
         }

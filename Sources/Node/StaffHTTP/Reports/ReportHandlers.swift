@@ -14,21 +14,13 @@ enum ReportHandlers {
         let report = try await call.report { (reader) throws(DatabaseError) in
             try reader.salesToday()
         }
-        let late = Set(report.waitingFor.map { $0.location.id })
         let total = Figures(summing: report.value.map { $0.figures })
         return try call.respond(
             report,
             ["total": total.json(in: .piece)] + report.waitingFor.json,
             named: "sales-today",
             columns: ["location", "name", "day"] + ReportRow.salesColumns,
-            rows: report.value.map { store in
-                ReportRow(
-                    store.names + [("day", store.today.dayText)],
-                    store.figures,
-                    in: .piece,
-                    isIncomplete: late.contains(store.location.id)
-                )
-            }
+            rows: report.rows(in: .piece) { $0.names + [("day", $0.today.dayText)] }
         )
     }
 
@@ -66,11 +58,7 @@ enum ReportHandlers {
         }
         return try call.respond(
             report,
-            report.salesJSON(
-                by: grouping,
-                total: Figures(summing: report.value),
-                in: call.reportMeasure
-            ),
+            report.salesJSON(by: grouping, summing: report.value, in: call.reportMeasure),
             named: "sales-by-\(grouping)",
             columns: [grouping] + ReportRow.salesColumns,
             rows: groups.map {
@@ -88,24 +76,16 @@ enum ReportHandlers {
         let report = try await call.report { (reader) throws(DatabaseError) in
             try reader.salesByStore()
         }
-        let late = Set(report.waitingFor.map { $0.location.id })
         return try call.respond(
             report,
             report.salesJSON(
                 by: "store",
-                total: Figures(summing: report.value.map { $0.figures }),
+                summing: report.value.map(\.figures),
                 in: call.reportMeasure
             ),
             named: "sales-by-store",
             columns: ["location", "name"] + ReportRow.salesColumns,
-            rows: report.value.map {
-                ReportRow(
-                    $0.names,
-                    $0.figures,
-                    in: call.reportMeasure,
-                    isIncomplete: late.contains($0.location.id)
-                )
-            }
+            rows: report.rows(in: call.reportMeasure) { $0.names }
         )
     }
 
@@ -120,11 +100,7 @@ enum ReportHandlers {
         let isIncomplete = report.isIncomplete(report.period)
         return try await call.respond(
             report,
-            report.salesJSON(
-                by: "product",
-                total: Figures(summing: report.value.days),
-                in: call.reportMeasure
-            ),
+            report.salesJSON(by: "product", summing: report.value.days, in: call.reportMeasure),
             named: "sales-by-product",
             columns: ["sku", "title"] + ReportRow.salesColumns,
             ranking: report.value.ranking
@@ -186,11 +162,29 @@ enum ReportHandlers {
 extension Report {
     fileprivate func salesJSON(
         by grouping: String,
-        total: Figures,
+        summing parts: [Figures],
         in measure: Measure
     ) -> JSONValue {
-        let own: JSONValue = ["by": .text(grouping), "total": total.json(in: measure)]
+        let total = Figures(summing: parts).json(in: measure)
+        let own: JSONValue = ["by": .text(grouping), "total": total]
         return periodJSON + own + waitingFor.json
+    }
+}
+
+extension Report<[StoreSales]> {
+    fileprivate func rows(
+        in measure: Measure,
+        names: (StoreSales) -> ReportRow.Names
+    ) -> [ReportRow] {
+        let late = Set(waitingFor.map(\.location.id))
+        return value.map {
+            ReportRow(
+                names($0),
+                $0.figures,
+                in: measure,
+                isIncomplete: late.contains($0.location.id)
+            )
+        }
     }
 }
 

@@ -10,14 +10,6 @@ struct ReportRow {
     let records: [[String]]
 }
 
-extension [ReportRow] {
-    var csv: [UInt8] {
-        var bytes: [UInt8] = []
-        for record in flatMap({ $0.records }) { CSVRecord.append(record, to: &bytes) }
-        return bytes
-    }
-}
-
 extension ReportRow {
     /// The texts that say what a row is about, under their JSON keys.
     typealias Names = [(key: String, text: String?)]

@@ -49,7 +49,8 @@ extension StaffCall {
         guard try wantsCSV else {
             return report.response(members, rows: rows.map(\.json), of: rows.count)
         }
-        return .csv(ByteBuffer(bytes: header(columns) + rows.csv), named: "\(name).csv")
+        let records = [columns] + rows.flatMap(\.records)
+        return .csv(ByteBuffer(bytes: CSVRecord.byteOrderMark + records.csv), named: "\(name).csv")
     }
 
     /// Returns the first rows of a ranking as JSON, or all of them as a CSV file.
@@ -79,25 +80,15 @@ extension StaffCall {
                 of: ranking.count
             )
         }
-        return csv(named: "\(name).csv") {
-            [chunk = limits.pageSizeMax, header = header(columns)] send in
-            try await send(ByteBuffer(bytes: header))
+        return csv(named: "\(name).csv", headings: columns) { [chunk = limits.pageSizeMax] send in
             for start in stride(from: 0, to: ranking.count, by: chunk) {
-                try await send(
-                    ByteBuffer(bytes: try await rows(ranking[start...].prefix(chunk)).csv)
-                )
+                try await send(rows(ranking[start...].prefix(chunk)).flatMap(\.records))
             }
         }
     }
 
     /// The measure of the one item to which the report is narrowed; a report about all items counts only units.
     var reportMeasure: Measure { query.skus.first.map { measures[$0] } ?? .piece }
-
-    func header(_ columns: [String]) -> [UInt8] {
-        var bytes = CSVRecord.byteOrderMark
-        CSVRecord.append(columns, to: &bytes)
-        return bytes
-    }
 
     var reportService: ReportService {
         get throws(HTTPProblem) {

@@ -17,19 +17,16 @@ extension StaffHandler {
         parameters: RouteParameter.consistency,
         content: .json("Settings")
     ).served { call throws(HTTPProblem) in
-        let settings = try await call.settings()
+        let settings = try await call.find(.settings, call.query.consistency()) ?? LedgerSettings()
         let body: JSONValue = [
             "timeZone": .string(settings.timeZone), "currency": .string(settings.currency),
         ]
         return .json(ByteBuffer(string: body.rendered))
     }
-}
 
-extension StaffHandler {
     static let setSettings = command(
         .setSettings,
         path: "/v1/settings:set",
-        label: "set_settings",
         id: "setSettings",
         summary: "Sets the time zone or the currency of the whole chain",
         description: "For admins. An omitted member keeps its value, and an empty one is removed.",
@@ -45,18 +42,5 @@ extension RequestBody<Command> {
             timeZone: body.text(ifAny: "timeZone", OpenAPI.typed("string", zone)),
             currency: body.text(ifAny: "currency", OpenAPI.typed("string", currency))
         ).command
-    }
-}
-
-extension StaffCall {
-    fileprivate func settings() async throws(HTTPProblem) -> LedgerSettings {
-        let consistency = try query.consistency()
-        let read = await withCheckedContinuation { continuation in
-            node.find(.settings, consistency: consistency, deadline: .now() + limits.readTimeout) {
-                continuation.resume(returning: $0)
-            }
-        }
-        return try read.mapError { HTTPProblem(QueryFailure.read($0)) }.get().value
-            ?? LedgerSettings()
     }
 }

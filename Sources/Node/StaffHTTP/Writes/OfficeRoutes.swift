@@ -20,7 +20,6 @@ extension StaffHandler {
             .cancelTransfer,
             path: "/v1/transfers/{transfer}/cancel",
             need: .books,
-            label: "cancel_transfer",
             id: "cancelTransfer",
             summary: "Cancels a transfer",
             description: "Goods in transit return to their source.",
@@ -31,7 +30,6 @@ extension StaffHandler {
             .release,
             path: "/v1/reservations/{reservation}/cancel",
             need: .books,
-            label: "cancel_order",
             id: "cancelOrder",
             summary: "Cancels an order, or some of its units",
             description: "Without `lines`, everything that is still open is cancelled.",
@@ -42,7 +40,6 @@ extension StaffHandler {
             .resolveConflict,
             path: "/v1/conflicts/{conflict}/resolve",
             need: .books,
-            label: "resolve_conflict",
             id: "resolveConflict",
             summary: "Closes a conflict",
             description: """

@@ -104,7 +104,6 @@ extension StaffHandler {
         command(
             .markPaid,
             path: "/v1/reservations/{reservation}/mark-paid",
-            label: "mark_paid",
             id: "markPaid",
             summary: "Records that an order has been paid",
             description:
@@ -127,7 +126,6 @@ extension StaffHandler {
         command(
             .setOrderPolicy,
             path: "/v1/order-policy:set",
-            label: "set_order_policy",
             id: "setOrderPolicy",
             summary: "Sets when unpaid orders expire, and when recipients are erased",
             description: "For admins. Existing orders keep their `payBy`.",

@@ -19,7 +19,7 @@ extension StaffHandler {
         _ kind: JournalRow.Kind,
         path: String,
         need: AccessNeed = .commands,
-        label: String,
+        label: String? = nil,
         id: String,
         summary: String,
         description: String = "",
