@@ -55,7 +55,8 @@ extension FeedHub {
                 let (hub, watcher) = bound.value
                 guard watcher.state == .opening else { return }
                 switch result {
-                case .failure(let failure): hub.refuse(watcher, failure)
+                case .failure(let failure):
+                    hub.refuse(watcher, HTTPProblem(failure == .notReady ? .notReady : .overloaded))
                 case .success(let snapshot):
                     watcher.pending = snapshot.events
                     watcher.cursor = snapshot.position
@@ -67,10 +68,10 @@ extension FeedHub {
         }
     }
 
-    private func refuse(_ watcher: Watcher, _ failure: ReadFailure) {
+    /// Removes a watcher whose response hasn't begun, and answers it with an error.
+    func refuse(_ watcher: Watcher, _ problem: HTTPProblem) {
         let client = watcher.client
         remove(watcher)
-        let problem = failure == .notReady ? HTTPProblem(.notReady) : HTTPProblem(.overloaded)
         client?.answer(problem.reply)
     }
 
@@ -81,10 +82,7 @@ extension FeedHub {
         case .compacted(let progress):
             counts.refusedCursors += 1
             guard !watcher.hasBegun else { return reset(watcher, .compacted) }
-            let client = watcher.client
-            remove(watcher)
-            client?.answer(HTTPProblem.feedCompacted(progress, watcher.request).reply)
-            return
+            return refuse(watcher, .feedCompacted(progress, watcher.request))
         case .ahead:
             if watcher.state != .ahead {
                 watcher.state = .ahead

@@ -189,9 +189,7 @@ extension FeedHub {
     /// Ends a watcher whose cursor the feed didn't reach in time.
     private func giveUp(_ watcher: Watcher) {
         guard !watcher.hasBegun else { return reset(watcher, .ahead) }
-        let client = watcher.client
-        remove(watcher)
-        client?.answer(HTTPProblem(.notReady).reply)
+        refuse(watcher, HTTPProblem(.notReady))
     }
 
     /// Checks one bucket of watchers for due bookmarks, stalls and timeouts.

@@ -38,34 +38,15 @@ struct FeedSnapshot: Sendable {
     private init(_ found: Stamped<[ItemView?]>, _ filter: FeedFilter, requested: NIODeadline) {
         position = found.stamp.position
         freshness = Freshness(stamp: found.stamp, since: requested)
+        let watermark = found.stamp.watermark
         for (sku, view) in zip(filter.skus, found.value) {
             if filter.locations.isEmpty {
-                add(
-                    .stock(
-                        StockChange(
-                            sku,
-                            view,
-                            overall: true,
-                            at: nil,
-                            watermark: found.stamp.watermark
-                        )
-                    ),
-                    .overall
-                )
+                let stock = StockChange(sku, view, overall: true, at: nil, watermark: watermark)
+                add(.stock(stock), .overall)
             }
-            for locationID in filter.locations {
-                add(
-                    .stock(
-                        StockChange(
-                            sku,
-                            view,
-                            overall: false,
-                            at: locationID,
-                            watermark: found.stamp.watermark
-                        )
-                    ),
-                    .atLocation
-                )
+            for id in filter.locations {
+                let stock = StockChange(sku, view, overall: false, at: id, watermark: watermark)
+                add(.stock(stock), .atLocation)
             }
         }
     }
