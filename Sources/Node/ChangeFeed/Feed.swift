@@ -18,8 +18,8 @@ package final class Feed: Sendable {
     let metrics: FeedMetrics
     let idleState: FeedIdleState
     private let queries: (any LedgerQueryService)?
-    private let logger: Logger
-    private let budget: TimeAmount
+    let logger: Logger
+    let budget: TimeAmount
     private let parts = Mutex(Parts())
 
     private struct Parts {
@@ -58,21 +58,7 @@ package final class Feed: Sendable {
         ring.clear(at: first)
         parts.withLock { $0.hasStarted = true }
         eventLoop.execute { [self] in
-            let source = FeedSource(
-                eventLoop: eventLoop,
-                group: SchedulingGroup(on: eventLoop, budget: budget),
-                node: node,
-                queries: queries,
-                limits: limits,
-                ring: ring,
-                start: first,
-                idleState: idleState,
-                logger: logger,
-                watched: { [weak self] max, completion in
-                    self?.collectWatchedSKUs(max: max, completion)
-                },
-                notify: { [weak self] in self?.wakeHubs() }
-            )
+            let source = FeedSource(of: self, on: eventLoop, queries: queries, start: first)
             let isRunning = parts.withLock { parts in
                 guard !parts.hasStopped else { return false }
                 parts.source = (eventLoop, NIOLoopBound(source, eventLoop: eventLoop))
@@ -120,10 +106,7 @@ package final class Feed: Sendable {
     }
 
     /// Collects the SKUs in all hubs' filters, one hub at a time; the result is nil if there are more than `max`.
-    private func collectWatchedSKUs(
-        max: Int,
-        _ completion: @escaping @Sendable (Set<SKU>?) -> Void
-    ) {
+    func collectWatchedSKUs(max: Int, _ completion: @escaping @Sendable (Set<SKU>?) -> Void) {
         let handles = parts.withLock { Array($0.hubs.values) }
         Self.gather(from: handles[...], [], max: max, completion)
     }
@@ -142,7 +125,7 @@ package final class Feed: Sendable {
         }
     }
 
-    private func wakeHubs() {
+    func wakeHubs() {
         let handles = parts.withLock { Array($0.hubs.values) }
         for handle in handles { handle.wake() }
     }

@@ -90,7 +90,7 @@ extension FeedSource {
     /// Handles a location with too many items: reports only the watched SKUs, and records a gap for the rest.
     private func reportWatchedItems(at location: Location, _ position: Position) {
         let bound = NIOLoopBound(self, eventLoop: eventLoop)
-        watched(limits.itemsPerLocationMax) { [eventLoop] skus in
+        feed?.collectWatchedSKUs(max: limits.itemsPerLocationMax) { [eventLoop] skus in
             eventLoop.execute {
                 let source = bound.value
                 guard !source.isStopped else { return }

@@ -25,11 +25,8 @@ final class FeedSource {
     let logger: Logger
     let group: SchedulingGroup
     private let idleState: FeedIdleState
-    private let notify: @Sendable () -> Void
-    /// Collects the SKUs in the current watchers' filters; the result is nil if there are too many.
-    let watched: Watched
-    typealias Watched =
-        @Sendable (_ max: Int, _ completion: @escaping @Sendable (Set<SKU>?) -> Void) -> Void
+    /// The feed, which owns this source.
+    private(set) weak var feed: Feed?
 
     private var cursor: ChangeCursor
     private(set) var isStopped = false
@@ -62,28 +59,20 @@ final class FeedSource {
     var remainingSKUs: ArraySlice<SKU>?
 
     init(
-        eventLoop: any EventLoop,
-        group: SchedulingGroup,
-        node: any LedgerNode,
+        of feed: Feed,
+        on eventLoop: any EventLoop,
         queries: any LedgerQueryService,
-        limits: FeedLimits,
-        ring: FeedRing,
-        start: Position,
-        idleState: FeedIdleState,
-        logger: Logger,
-        watched: @escaping Watched,
-        notify: @escaping @Sendable () -> Void
+        start: Position
     ) {
+        self.feed = feed
         self.eventLoop = eventLoop
-        self.node = node
         self.queries = queries
-        self.limits = limits
-        self.ring = ring
-        self.idleState = idleState
-        self.logger = logger
-        self.watched = watched
-        self.notify = notify
-        self.group = group
+        node = feed.node
+        limits = feed.limits
+        ring = feed.ring
+        idleState = feed.idleState
+        logger = feed.logger
+        group = SchedulingGroup(on: eventLoop, budget: feed.budget)
         items = FeedItemCache(countMax: limits.cachedItemsMax, bytesMax: limits.cachedItemBytesMax)
         cursor = .position(start)
     }
@@ -218,7 +207,7 @@ final class FeedSource {
         later = nil
         priceBefore = nil
         pendingProof = nil
-        notify()
+        feed?.wakeHubs()
         schedule(.zero)
     }
 
@@ -241,7 +230,7 @@ final class FeedSource {
             confirmedWatermark = stalenessProof.stamp.watermark
             pendingProof = nil
         }
-        notify()
+        feed?.wakeHubs()
     }
 
     /// Schedules the batch to continue where it stopped, after a fetch has failed.
