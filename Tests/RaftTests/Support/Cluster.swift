@@ -33,7 +33,6 @@ final class Cluster {
         deadline: ClosedRange<Int> = 20...20,
         heartbeatTicks: Int = 1,
         limits: Limits = Limits(),
-        lease: Lease? = nil,
         seed: UInt64 = 1
     ) throws {
         self.ids = ids + learners + spares
@@ -47,8 +46,7 @@ final class Cluster {
                     id: id,
                     heartbeatTicks: heartbeatTicks,
                     electionDeadlineTicks: deadline,
-                    limits: limits,
-                    lease: lease
+                    limits: limits
                 ),
                 configuration: spares.contains(id) ? .empty : configuration,
                 hardState: HardState(term: term, vote: hardStates[id]?.vote),

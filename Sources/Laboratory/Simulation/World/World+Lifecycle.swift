@@ -81,7 +81,6 @@ extension World {
         node.phase = .running
         node.stored = [point]
         node.lastSeal = node.clock.reading(at: now)
-        node.ticks = node.clock.ticks(of: plan.clock.tick, at: now)
         openIncoming(node)
         countStart(of: node)
         statistics.starts += 1

@@ -7,7 +7,6 @@ import Replica
 /// Simulates a node's loop, which passes each input to the core at once and then processes them together in a turn.
 extension World {
     func stepCore(_ node: SimulatedNode, _ input: ReplicaInput) {
-        handOverTicks(node)
         node.core?.step(input, now: node.clock.reading(at: now))
         scheduleTurn(node)
     }
@@ -22,8 +21,7 @@ extension World {
         guard let node = node(life) else { return }
         let length = plan.clock.tick + node.chance.span(in: 0...plan.clock.tickJitter)
         schedule(.tick(life), after: length * 1_000_000 / node.clock.ratePPM)
-        if plan.lease == nil { node.core?.step(.tick, now: node.clock.reading(at: now)) }
-        handOverTicks(node)
+        node.core?.step(.tick, now: node.clock.reading(at: now))
         submitGathered(node)
         watchState(node)
         settleLogIfIdle(node)
@@ -36,18 +34,7 @@ extension World {
 
     func takeTurn(_ life: Life) throws(Violation) {
         guard let node = node(life), node.isTurnScheduled else { return }
-        handOverTicks(node)
         try turn(node)
-    }
-
-    /// With leases, passes the core all ticks that its clock has counted, before any other input (rule 15).
-    private func handOverTicks(_ node: SimulatedNode) {
-        guard plan.lease != nil, node.core != nil else { return }
-        let ticks = node.clock.ticks(of: plan.clock.tick, at: now)
-        while node.ticks < ticks {
-            node.ticks += 1
-            node.core?.step(.tick, now: node.clock.reading(at: now))
-        }
     }
 
     /// Runs one turn, with the same steps in the same order as production's loop.

@@ -159,8 +159,6 @@ extension RaftCore {
         termStartIndex = log.lastIndex.next
         peers = []
         catchUp = nil
-        hasOfferedTransfer = false
-        leaseRounds = LeaseRounds()
         refreshMembership()
         if log.lastIndex == 0, let ledger = settings.proposedLedger {
             // The voters stay the same, so this configuration can take the no-op's place (rule 30).

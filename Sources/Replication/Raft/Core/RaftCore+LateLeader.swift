@@ -16,8 +16,7 @@ extension RaftCore {
     }
 
     mutating func campaignIfLeaderIsLate(_ effects: inout Effects) {
-        // A candidate votes for itself, which a lease forbids like any other vote (rule 15).
-        guard let due = lateElectionAt, now >= due, !owesLease else { return }
+        guard let due = lateElectionAt, now >= due else { return }
         lateElectionAt = nil
         if role == .follower, leader != nil { electionTimerFired(&effects) }
     }

@@ -15,9 +15,7 @@ extension RaftCore {
         // Between distant nodes a read round is always in flight. Start another now, or reads would wait for two
         // rounds.
         guard heartbeatElapsedTicks >= settings.heartbeatTicks else { return sendRound(&effects) }
-        if reads.hasWaiting || settings.lease != nil, commitIndex >= termStartIndex {
-            beginRound()
-        }
+        if reads.hasWaiting, commitIndex >= termStartIndex { reads.beginRound(at: commitIndex) }
         broadcastHeartbeat(&effects)
     }
 

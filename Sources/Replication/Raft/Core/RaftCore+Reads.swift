@@ -1,4 +1,4 @@
-/// Linearizable reads without touching the log (thesis, section 6.4).
+/// Linearizable reads without touching the log (thesis, section 6.4), and without relying on a clock (rule 15).
 extension RaftCore {
     mutating func read(_ token: ReadToken, _ effects: inout Effects) {
         let failure: ReadIndexFailure
@@ -6,7 +6,7 @@ extension RaftCore {
             failure = .notLeader(hint: leader)
         } else if reads.count >= limits.readsWaitingMax {
             failure = .overloaded
-        } else if holdsLease || settings.has(.readsWithoutRound) {
+        } else if settings.has(.readsWithoutRound) {
             effects.readOutcomes.append(
                 ReadOutcome(token: token, result: .confirmed(commitIndex))
             )
@@ -35,7 +35,7 @@ extension RaftCore {
         guard reads.hasWaiting,
             commitIndex >= termStartIndex || settings.has(.readsBeforeOwnCommit)
         else { return }
-        beginRound()
+        reads.beginRound(at: commitIndex)
         for slot in peers.indices where peers[slot].isVoter || peers[slot].isOutgoing {
             sendHeartbeat(to: slot, reads.sequence, &effects)
         }
@@ -49,11 +49,5 @@ extension RaftCore {
             return
         }
         reads.confirm(through: sequence, into: &effects.readOutcomes)
-        leaseRounds.confirm(through: sequence)
-    }
-
-    mutating func beginRound() {
-        reads.beginRound(at: commitIndex)
-        if settings.lease != nil { leaseRounds.begin(reads.sequence, at: now) }
     }
 }

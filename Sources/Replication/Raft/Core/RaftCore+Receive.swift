@@ -125,10 +125,9 @@ extension RaftCore {
         _ effects: inout Effects
     ) {
         let isFree = hardState.vote == candidate || (hardState.vote == nil && leader == nil)
-        let withholdsVote = owesLease && !request.isForced
         let isUpToDate =
             request.last.isAtLeastAsUpToDate(as: log.last) || settings.has(.votesForShorterLog)
-        guard isFree, !withholdsVote, isUpToDate else {
+        guard isFree, isUpToDate else {
             refuseVote(to: candidate, &effects)
             return
         }

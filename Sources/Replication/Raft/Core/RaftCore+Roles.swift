@@ -52,13 +52,12 @@ extension RaftCore {
         change(leader: sender, &effects)
         leaderLastSeenAt = isLeaderLate ? nil : now
         electionsSkipped = 0
-        leaseOwedUntil = now.advanced(by: settings.electionTicks)
         electionElapsedTicks = 0
     }
 
-    /// Whether this node leads, owes a lease, or has had a message from its leader within the minimum election timeout.
+    /// Whether this node leads, or has had a message from its leader within the minimum election timeout.
     var hasLiveLeader: Bool {
-        if role == .leader || owesLease { return true }
+        if role == .leader { return true }
         guard leader != nil, let leaderLastSeenAt else { return false }
         return leaderLastSeenAt.distance(to: now) < settings.electionTicks
     }

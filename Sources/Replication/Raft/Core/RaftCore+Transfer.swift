@@ -35,7 +35,6 @@ extension RaftCore {
             peers[slot].hasApplied(log.lastIndex, limits)
         else { return }
         transfer?.isOffered = true
-        hasOfferedTransfer = true
         reply(.timeoutNow(TimeoutNow(last: log.last)), to: current.target, &effects)
         effects.events.append(.transferOffered(to: current.target))
     }

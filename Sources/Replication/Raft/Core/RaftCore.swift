@@ -59,8 +59,6 @@ public struct RaftCore: Sendable {
     var fetching: Fetching?
     /// The ticket of the write that installs a snapshot in the state machine.
     var installTicket: Ticket?
-    /// If leases are on, the tick before which this node grants no vote or pre-vote, except in a forced election.
-    var leaseOwedUntil: Tick = 0
 
     // The progress of committing and applying.
     var commitIndex: LogIndex
@@ -81,10 +79,7 @@ public struct RaftCore: Sendable {
     var transfer: Transfer?
     /// The tick before which an unfit leader does not retry transferring its leadership.
     var handOverAfter: Tick = 0
-    /// Whether this leader has sent `TimeoutNow` in this term; that message may still arrive at any time.
-    var hasOfferedTransfer = false
     var catchUp: CatchUp?
-    var leaseRounds = LeaseRounds()
 
     /// Creates a core from the state found on disk.
     ///
@@ -106,8 +101,6 @@ public struct RaftCore: Sendable {
         commitIndex = state.appliedIndex
         handedOutIndex = state.appliedIndex
         appliedIndex = state.appliedIndex
-        // A leader's lease may depend on a heartbeat that this node answered before it restarted.
-        leaseOwedUntil = now.advanced(by: settings.electionTicks)
         refreshMembership()
         restartElectionTimer()
     }

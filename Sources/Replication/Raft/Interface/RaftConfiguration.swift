@@ -9,8 +9,6 @@ public struct RaftConfiguration: Hashable, Sendable {
     public var electionDeadlineTicks: ClosedRange<Int>
     /// The limits on memory use and on data in flight.
     public var limits: Limits
-    /// Enables lease reads, which skip the quorum round but rely on clock rates; nil disables them (rule 15).
-    public var lease: Lease?
     /// The identity that this node gives the ledger if it writes the log's first entry (rule 30).
     public var proposedLedger: LedgerID?
     /// The feature version that this node gives the ledger together with its identity.
@@ -26,8 +24,7 @@ public struct RaftConfiguration: Hashable, Sendable {
         electionTicks: Int = 10,
         heartbeatTicks: Int = 1,
         electionDeadlineTicks: ClosedRange<Int>? = nil,
-        limits: Limits = Limits(),
-        lease: Lease? = nil
+        limits: Limits = Limits()
     ) {
         self.id = id
         self.electionTicks = electionTicks
@@ -35,26 +32,13 @@ public struct RaftConfiguration: Hashable, Sendable {
         self.electionDeadlineTicks =
             electionDeadlineTicks ?? electionTicks...max(electionTicks, 2 * electionTicks - 1)
         self.limits = limits
-        self.lease = lease
     }
 
     /// Whether the values make sense together.
     public var isValid: Bool {
         heartbeatTicks > 0 && electionTicks > heartbeatTicks
             && electionDeadlineTicks.lowerBound >= electionTicks && limits.isValid
-            && (lease.map { (0..<1000).contains($0.driftPerMille) } ?? true)
     }
-}
-
-/// The settings for leases, which let a leader confirm reads alone for a while after a quorum has answered it.
-///
-/// Leases must be enabled on every voter. Each voter then grants no vote for an election timeout after a message from
-/// the leader, and after it starts.
-public struct Lease: Hashable, Sendable {
-    /// The maximum error of any clock's rate, in thousandths; the lease is shortened to allow for it.
-    public var driftPerMille: Int
-
-    public init(driftPerMille: Int) { self.driftPerMille = driftPerMille }
 }
 
 /// Bounds on everything that could grow in a core.

@@ -22,11 +22,6 @@ struct SimulatedClock: Sendable {
         return NodeInstant(nanoseconds: offset + elapsed)
     }
 
-    /// Returns how many whole ticks of `length` the monotonic clock has counted.
-    func ticks(of length: Nanoseconds, at time: WorldTime) -> UInt64 {
-        reading(at: time).nanoseconds / length
-    }
-
     /// Converts a reading of the monotonic clock back to true time.
     func trueTime(of reading: NodeInstant) -> WorldTime {
         let elapsed = reading.nanoseconds - offset

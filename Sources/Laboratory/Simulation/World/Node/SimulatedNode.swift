@@ -82,8 +82,6 @@ final class SimulatedNode {
     var record = NodeRecord()
     /// Whether the node started without a configuration, to be added to the cluster later.
     var isSpare = false
-    /// The number of ticks that have been passed to the core.
-    var ticks: UInt64 = 0
     /// Whether a fault has corrupted the node's log.
     var isRotten = false
     /// Whether the node's database is damaged, which lasts until a snapshot replaces it.

@@ -49,11 +49,7 @@ extension SwarmPlan {
             tick: Span.milliseconds(10),
             tickJitter: Span.milliseconds(chance.pick([0, 1, 10]))
         )
-        if chance.once(in: 4) {
-            // Leases rely on clocks, so give the core the drift bound, and make ticks follow the clock exactly.
-            clock.tickJitter = 0
-            lease = Lease(driftPerMille: clock.driftPPM / 1_000 + 1)
-        }
+        if chance.once(in: 4) { clock.tickJitter = 0 }
         clients = Self.clients(&chance)
         faults = Self.faults(&chance)
         faultEvery = Span.milliseconds(chance.pick([100, 400, 1_000, 4_000]))

@@ -141,8 +141,6 @@ struct SwarmPlan: Sendable {
     var isLoaded = false
     /// The burst of hold expiries, or nil if the cluster stays at the first feature version.
     var burst: BurstPlan?
-    /// The clock drift bound for lease reads, or nil if leases are off.
-    var lease: Lease?
     private(set) var knownBug: KnownBug?
     /// The kinds of fault to inject, which may be none.
     var faults: [FaultKind]
@@ -171,8 +169,7 @@ extension SwarmPlan {
                 id: id,
                 electionTicks: electionTicks,
                 heartbeatTicks: heartbeatTicks,
-                limits: raftLimits,
-                lease: lease
+                limits: raftLimits
             )
         )
         // Each node proposes a different ledger id, so that the checks would notice a second id in the log.
