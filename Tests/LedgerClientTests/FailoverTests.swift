@@ -42,46 +42,12 @@ import Testing
         }
     }
 
-    @Test(arguments: Way.allCases)
-    func `the client follows a leader hint, even to a node that it didn't know`(
-        way: Way
-    ) async throws {
-        let leader = try await FakeNode.start()
-        let other = try await FakeNode.start()
-        let hint = "\(leader.address)"
-        let follower = try await FakeNode.start { _, _ in
-            .result(.failed(.notLeader(hint: hint, retryDelay: Milliseconds(60_000))))
-        }
-        try await withClient(
-            of: [follower, other, leader],
-            knowing: [follower.address, other.address]
-        ) { client in
-            _ = try await way.sender(of: client).send(Sample.sell)
-            #expect(other.requests.isEmpty)
-            #expect(leader.requests == follower.requests)
-        }
-    }
-
-    @Test(arguments: Way.allCases)
-    func `the client follows a leader hint in the gRPC trailers`(way: Way) async throws {
-        let leader = try await FakeNode.start()
-        let hint = "\(leader.address)"
-        let follower = try await FakeNode.start { _, _ in
-            .end(GRPCStatus(.unavailable, "ask another"), ["estoque-leader": hint])
-        }
-        try await withClient(of: [follower, leader], knowing: [follower.address]) { client in
-            _ = try await way.sender(of: client).send(Sample.sell)
-            #expect(leader.requests == follower.requests)
-        }
-    }
-
-    @Test func `useless leader hints don't make the client retry in a tight loop`() async throws {
+    @Test func `nodes that name each other as leader don't make the client retry in a tight loop`() async throws {
         let first = try await FakeNode.start { _, _ in
-            .result(.failed(.notLeader(hint: "nonsense", retryDelay: Self.delay)))
+            .result(.failed(.notLeader(hint: "n2", retryDelay: Self.delay)))
         }
-        let firstAddress = "\(first.address)"
         let second = try await FakeNode.start { _, _ in
-            .result(.failed(.notLeader(hint: firstAddress, retryDelay: Self.delay)))
+            .result(.failed(.notLeader(hint: "n1", retryDelay: Self.delay)))
         }
         var options = ClientOptions()
         options.timeout = .milliseconds(600)

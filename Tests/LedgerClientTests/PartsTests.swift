@@ -45,7 +45,7 @@ import Testing
     }
 
     @Test(arguments: [
-        (Problem.notLeader(hint: "a:1", retryDelay: .init(1)), RetryDecision.follow("a:1"), false),
+        (Problem.notLeader(hint: "n2", retryDelay: .init(1)), RetryDecision.elsewhere, false),
         (.notLeader(hint: nil, retryDelay: .init(1)), .elsewhere, false),
         (.noQuorum(retryDelay: .init(1)), .elsewhere, true),
         (.notReady(retryDelay: .init(1)), .elsewhere, false),

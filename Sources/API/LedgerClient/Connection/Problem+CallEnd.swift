@@ -9,22 +9,11 @@ extension CommandResult {
             self = .failed(Problem(bare: end))
             return
         }
-        if let answer = decoded.answer {
-            self = .answered(answer)
-            return
-        }
-        var problem = decoded.problem
-        if problem.leader == nil, let leader = end.trailers[Problem.leaderTrailer] {
-            problem.leader = leader
-        }
-        self = .failed(problem)
+        self = decoded.answer.map(Self.answered) ?? .failed(decoded.problem)
     }
 }
 
 extension Problem {
-    /// The trailer in which a node sends the leader's address.
-    package static let leaderTrailer = "estoque-leader"
-
     /// Converts the final status of a failed call to a problem, even if it is a refusal.
     package init(_ end: GRPCCallEnd) {
         switch CommandResult(end) {
@@ -41,7 +30,6 @@ extension Problem {
             reason: Self.reason(code, mayHaveRun: end.mayHaveRun),
             message: end.status.message.isEmpty ? "\(code)" : end.status.message
         )
-        leader = end.trailers[Self.leaderTrailer]
     }
 
     private static func reason(_ code: StatusCode, mayHaveRun: Bool) -> Reason {
@@ -52,12 +40,6 @@ extension Problem {
         case .deadlineExceeded: mayHaveRun ? .outcomeUnknown : .unreachable
         default: Reason(rawValue: "\(code)".uppercased())
         }
-    }
-
-    /// The leader's address, if the node that replied knows it.
-    package var leader: String? {
-        get { metadata[MetadataName.leader] }
-        set { metadata[MetadataName.leader] = newValue }
     }
 
     static func unreachable(_ message: String) -> Problem {

@@ -86,7 +86,6 @@ struct Failover: Sendable {
             throw failure
         }
         var node = pinned ?? nodes.preferred
-        var hintsFollowed = 0
         while true {
             if Task.isCancelled {
                 failure.problem = .cancelled
@@ -104,26 +103,16 @@ struct Failover: Sendable {
             }
             failure.add(problem, isOutOfTime: .now() >= deadline)
             if !isRepeatable, failure.isOutcomeUnknown { throw failure }
-            var pause: Duration? = nil
             switch RetryDecision(problem) {
             case .final: throw failure
             case _ where pinned != nil: break
-            case .follow(let leader) where hintsFollowed < 3:
-                // Nodes may name each other as leader during an election, so only three hints skip the backoff.
-                hintsFollowed += 1
-                if let hinted = nodes.node(named: leader), hinted != node {
-                    node = hinted
-                    pause = .zero
-                } else {
-                    node = nodes.node(after: node)
-                }
-            case .follow, .elsewhere: node = nodes.node(after: node)
+            case .elsewhere: node = nodes.node(after: node)
             case .later: break
             }
             let requestedDelay = problem.retryDelay.map {
                 Duration.milliseconds(Int64(clamping: $0.rawValue))
             }
-            let rest = pause ?? backoff.next(atLeast: requestedDelay, using: &random)
+            let rest = backoff.next(atLeast: requestedDelay, using: &random)
             let needed = failure.isOutcomeUnknown ? rest : rest + attemptMin
             guard NIODeadline.now() + TimeAmount(needed) < deadline else { throw failure }
             if rest > .zero {

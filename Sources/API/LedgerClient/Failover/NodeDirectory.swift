@@ -46,7 +46,7 @@ final class NodeDirectory: Sendable {
     private let options: ClientOptions
     private let state: Mutex<State>
 
-    /// The maximum number of known nodes, since leader hints can add addresses that the client wasn't given.
+    /// The maximum number of known nodes, since callers can name addresses that the client wasn't given.
     private static let nodesMax = 64
 
     init(_ nodes: [NodeAddress], group: any EventLoopGroup, options: ClientOptions) {
@@ -83,26 +83,18 @@ final class NodeDirectory: Sendable {
         }
     }
 
-    /// Returns the node for a leader hint, adding it if it is new; nil if the address is invalid or the list is full.
-    func node(named text: String) -> Int? {
-        NodeAddress(text).flatMap { address in state.withLock { Self.node(at: address, &$0) } }
-    }
-
     /// Returns the node that a caller has requested explicitly, adding it if it is new; nil if the list is full.
     func node(at address: NodeAddress) -> Int? {
         state.withLock { state in
-            let node = Self.node(at: address, &state)
-            if let node { state.named.insert(node) }
+            let node = state.nodes.firstIndex(of: address) ?? state.nodes.count
+            if node == state.nodes.count {
+                guard node < Self.nodesMax else { return nil }
+                state.nodes.append(address)
+                state.slots.append(.empty)
+            }
+            state.named.insert(node)
             return node
         }
-    }
-
-    private static func node(at address: NodeAddress, _ state: inout State) -> Int? {
-        if let known = state.nodes.firstIndex(of: address) { return known }
-        guard state.nodes.count < Self.nodesMax else { return nil }
-        state.nodes.append(address)
-        state.slots.append(.empty)
-        return state.nodes.count - 1
     }
 
     /// Returns the current link to an address, without opening one.

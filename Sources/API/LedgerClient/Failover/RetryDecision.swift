@@ -4,8 +4,6 @@ import LedgerAPI
 enum RetryDecision: Equatable {
     /// Don't retry, because every node would give the same error.
     case final
-    /// Retry at once at the leader whose address the node sent.
-    case follow(String)
     /// Retry at another node, after a pause.
     case elsewhere
     /// Retry at the same node after a pause, because another node would be no better.
@@ -13,13 +11,7 @@ enum RetryDecision: Equatable {
 
     init(_ problem: Problem) {
         switch problem.code {
-        case .unavailable:
-            if let leader = problem.leader {
-                self = .follow(leader)
-            } else {
-                self = .elsewhere
-            }
-        case .deadlineExceeded: self = .elsewhere
+        case .unavailable, .deadlineExceeded: self = .elsewhere
         // This means overload. Quota refusals share the code, but they arrive as answers and never get here.
         case .resourceExhausted: self = .later
         default: self = .final
