@@ -62,15 +62,6 @@ extension PurchaseOrder.State: NamedByWord {
     }
 }
 
-extension JournalRow.Kind {
-    /// The kind's upper-case name, as used in the API and in output.
-    package var word: String { Self.words[Int(rawValue) - 1] }
-
-    private static let words = allCases.map {
-        $0 == .returnGoods ? "RETURN" : $0.label.uppercased()
-    }
-}
-
 extension Owner.Kind: NamedByWord {
     /// The kind's upper-case name, as used in the API and in output.
     package var word: String {

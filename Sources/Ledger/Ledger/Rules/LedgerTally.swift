@@ -69,6 +69,13 @@ extension JournalRow.Kind {
     public var label: String {
         snakeCase("\(self)")
     }
+
+    /// The kind's upper-case name, as used in the API and in output.
+    package var word: String { Self.words[Int(rawValue) - 1] }
+
+    private static let words = allCases.map {
+        $0 == .returnGoods ? "RETURN" : $0.label.uppercased()
+    }
 }
 
 private func snakeCase(_ text: String) -> String {

@@ -1,6 +1,14 @@
+import Ledger
+
 extension Schema {
+    private static let kindNames = JournalRow.Kind.allCases.map {
+        "WHEN \($0.rawValue) THEN '\($0.word)'"
+    }
+
     /// Views for people who inspect the database with a SQLite tool; Estoque itself never reads them.
     static let views = """
+        DROP VIEW IF EXISTS stock; DROP VIEW IF EXISTS catalogue; DROP VIEW IF EXISTS history;
+        DROP VIEW IF EXISTS stores; DROP VIEW IF EXISTS conflicts;
         CREATE VIEW stock AS
         WITH last (key, number) AS (SELECT key, max(number) FROM level_pending GROUP BY key),
         newest AS (
@@ -26,25 +34,7 @@ extension Schema {
         CREATE VIEW history AS
         SELECT sequence, position,
             strftime('%Y-%m-%dT%H:%M:%fZ', log_time / 1000000.0, 'unixepoch') AS time,
-            CASE kind
-                WHEN 1 THEN 'UPSERT_ITEM' WHEN 2 THEN 'UPSERT_LOCATION' WHEN 3 THEN 'RECEIVE'
-                WHEN 4 THEN 'ADJUST' WHEN 5 THEN 'SELL' WHEN 6 THEN 'RESERVE'
-                WHEN 7 THEN 'EXTEND' WHEN 8 THEN 'CONFIRM' WHEN 9 THEN 'FULFILL'
-                WHEN 10 THEN 'RELEASE' WHEN 11 THEN 'EXPIRE' WHEN 12 THEN 'MARK_UNAVAILABLE'
-                WHEN 13 THEN 'WRITE_OFF' WHEN 14 THEN 'SET_STOCK_POLICY' WHEN 15 THEN 'RETURN'
-                WHEN 16 THEN 'COUNT' WHEN 17 THEN 'CREATE_TRANSFER' WHEN 18 THEN 'SHIP_TRANSFER'
-                WHEN 19 THEN 'RECEIVE_TRANSFER' WHEN 20 THEN 'CANCEL_TRANSFER'
-                WHEN 21 THEN 'SET_OFFER' WHEN 22 THEN 'BATCH' WHEN 23 THEN 'REGISTER_STORE'
-                WHEN 24 THEN 'SUBMIT_FACTS' WHEN 25 THEN 'GRANT_ALLOTMENT'
-                WHEN 26 THEN 'RECALL_ALLOTMENT' WHEN 27 THEN 'REVOKE_ALLOTMENT'
-                WHEN 28 THEN 'RESOLVE_CONFLICT' WHEN 29 THEN 'REPLAY_FACT'
-                WHEN 30 THEN 'RETURN_ALLOTMENT' WHEN 31 THEN 'SET_ASIDE_FACT'
-                WHEN 32 THEN 'SET_ACCESS' WHEN 33 THEN 'SET_RETENTION' WHEN 34 THEN 'REOPEN'
-                WHEN 35 THEN 'DISCONNECT_STORE' WHEN 36 THEN 'MARK_PAID'
-                WHEN 37 THEN 'BOOK_PAID_ORDER' WHEN 38 THEN 'SET_ORDER_POLICY'
-                WHEN 39 THEN 'ERASE_RECIPIENTS'
-                WHEN 46 THEN 'SET_OPENING_COST' WHEN 47 THEN 'SET_SETTINGS'
-                ELSE kind END AS kind,
+            CASE kind \(kindNames.joined(separator: " ")) ELSE kind END AS kind,
             length(body) AS bytes
         FROM journal;
         CREATE VIEW stores AS

@@ -45,9 +45,10 @@ struct Migration {
         while try migration.indexEarlierRows() {}
     }
 
-    /// Marks all rows as not indexed, and lists the orders that the database has kept from before the cut.
+    /// Renews the views, marks all rows as not indexed, and lists the orders that the database has kept from before the cut.
     private func begin() throws(DatabaseError) {
         try reader.connection.transaction { () throws(DatabaseError) in
+            try reader.connection.execute(Schema.views)
             var next: UInt64 = 1
             while next <= cut {
                 let kept = try reader.journal(next...cut, limit: Int(file.limits.cutRows))

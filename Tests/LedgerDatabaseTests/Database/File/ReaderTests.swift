@@ -119,4 +119,16 @@ struct ReaderTests {
         let reserves = twin.memory.journal.count { $0.kind == .reserve }
         #expect(history2.integer(0) == Int64(reserves))
     }
+
+    @Test func `the SQL view of the history names every kind of row`() throws {
+        let connection = try Connection(path: ":memory:", mode: .write, busyMilliseconds: 0)
+        try connection.execute("CREATE TABLE journal (sequence, position, log_time, kind, body)")
+        try connection.execute(Schema.views)
+        for kind in JournalRow.Kind.allCases {
+            try connection.execute("INSERT INTO journal VALUES (1, 1, 1, \(kind.rawValue), x'')")
+        }
+        let names = try connection.prepare("SELECT kind FROM history").all { $0.text(0) }
+        #expect(names == JournalRow.Kind.allCases.map(\.word))
+        #expect(names.contains("CREATE_PURCHASE_ORDER"))
+    }
 }
