@@ -26,19 +26,15 @@ struct StockList {
     init(client: EstoqueClient) async throws {
         self.client = client
         position = try await client.currentPosition()
-        var locations: [Location] = []
-        try await forEachPage(from: position) {
-            try await client.locations($0)
-        } body: {
-            locations += $0.filter { $0.state != .closed }
-        }
-        self.locations = locations
+        let first = PageRequest.large(from: position)
+        locations = try await first.allRows { try await client.locations($0) }
+            .filter { $0.state != .closed }
         var prices: [SKU: Money?] = [:]
         var measures = Measures()
-        try await forEachPage(from: position) {
+        try await first.forEachPage {
             try await client.searchItems(includeArchived: false, page: $0)
-        } body: {
-            for item in $0 {
+        } body: { items, _ in
+            for item in items {
                 let price = Money(amount: item.price, currency: item.currency)
                 prices.updateValue(item.currency.isEmpty ? nil : price, forKey: item.sku)
                 measures[item.sku] = item.measure
@@ -50,24 +46,20 @@ struct StockList {
 
     /// Passes the rows of one location to `body`, a page at a time.
     func read(_ location: LocationID, body: ([StockListRow]) async throws -> Void) async throws {
+        let first = PageRequest.large(from: position)
         var ownPrices: [SKU: Money] = [:]
-        try await forEachPage(from: position) {
-            try await client.offers(at: location, $0)
-        } body: {
-            for offer in $0 { ownPrices[offer.sku] = offer.price }
+        for offer in try await first.allRows(of: { try await client.offers(at: location, $0) }) {
+            ownPrices[offer.sku] = offer.price
         }
         // A lost agent's database may have sold the frozen units, so no channel may show them.
         var frozen: [SKU: Quantity] = [:]
-        try await forEachPage(from: position) {
-            try await client.allotments(at: location, $0)
-        } body: {
-            for view in $0 where view.allotment.frozen > 0 {
-                frozen[view.sku] = view.allotment.frozen
-            }
+        let allotments = try await first.allRows { try await client.allotments(at: location, $0) }
+        for view in allotments where view.allotment.frozen > 0 {
+            frozen[view.sku] = view.allotment.frozen
         }
-        try await forEachPage(from: position) {
+        try await first.forEachPage {
             try await client.levels(at: location, $0)
-        } body: { levels in
+        } body: { levels, _ in
             try await body(
                 levels.compactMap { view in
                     guard let itemPrice = prices[view.sku] else { return nil }

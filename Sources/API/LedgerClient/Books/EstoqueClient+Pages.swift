@@ -1,4 +1,4 @@
-import Ledger
+package import Ledger
 import LedgerAPI
 
 extension EstoqueClient {
@@ -17,5 +17,34 @@ extension EstoqueClient {
         let token = answer.nextPageToken.isEmpty ? nil : answer.nextPageToken
         let rows = try readable(answer[keyPath: rows].mapAll(read))
         return ReadResult(Page(rows: rows, nextPageToken: token), of: answer)
+    }
+}
+
+extension PageRequest {
+    /// Selects the first of the largest pages, from a database that has reached `position`.
+    package static func large(from position: Position? = nil) -> PageRequest {
+        PageRequest(size: 1_000, minPosition: position)
+    }
+
+    /// Reads a list from this page to its end, and passes each page's rows to `body`.
+    package func forEachPage<Row>(
+        of list: (PageRequest) async throws -> ReadResult<Page<Row>>,
+        body: ([Row], Measures) async throws -> Void
+    ) async throws {
+        var request = self
+        repeat {
+            let page = try await list(request)
+            try await body(page.value.rows, page.measures)
+            request.token = page.value.nextPageToken
+        } while request.token != nil
+    }
+
+    /// Returns the rows of a list from this page to its end.
+    package func allRows<Row>(
+        of list: (PageRequest) async throws -> ReadResult<Page<Row>>
+    ) async throws -> [Row] {
+        var all: [Row] = []
+        try await forEachPage(of: list) { rows, _ in all += rows }
+        return all
     }
 }

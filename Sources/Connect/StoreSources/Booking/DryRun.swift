@@ -128,15 +128,3 @@ extension SourceEntry {
         return parts.compactMap(\.self).joined(separator: "  ")
     }
 }
-
-extension Money {
-    /// The amount as a decimal number, such as `2.50`.
-    var number: String {
-        let decimals = Money.decimals(of: currency)
-        guard decimals > 0 else { return "\(amount)" }
-        let digits = padded(amount)
-        return "\(Int64(digits.dropLast(decimals)) ?? 0).\(digits.suffix(decimals))"
-    }
-
-    fileprivate var text: String { "\(number) \(currency)" }
-}

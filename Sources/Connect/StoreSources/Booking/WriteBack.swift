@@ -1,4 +1,5 @@
 import AgentCore
+import CLIOutput
 import Foundation
 import Ledger
 import ODBC

@@ -49,14 +49,10 @@ actor ConflictWatcher: Component {
 
     private func openConflicts(from position: Position) async throws -> [ConflictNotice] {
         var notices: [ConflictNotice] = []
-        try await forEachPage(from: position) {
-            let read = try await client.conflicts($0)
-            return read.map { page in
-                let rows = page.rows.map { ConflictNotice($0, read.measures) }
-                return Page(rows: rows, nextPageToken: page.nextPageToken)
-            }
-        } body: {
-            notices += $0
+        try await PageRequest.large(from: position).forEachPage {
+            try await client.conflicts($0)
+        } body: { conflicts, measures in
+            notices += conflicts.map { ConflictNotice($0, measures) }
         }
         return notices
     }

@@ -175,13 +175,8 @@ struct CompareCommand: AsyncParsableCommand {
         among locations: Set<LocationID>,
         _ client: EstoqueClient
     ) async throws -> [LocationID] {
-        var late: [LocationID] = []
-        var request = PageRequest(size: 1_000)
-        repeat {
-            let page = try await client.stores(request).value
-            late += page.rows.map(\.agent).filter { $0.knownThrough < asOf.time }.map(\.location)
-            request.token = page.nextPageToken
-        } while request.token != nil
+        let stores = try await PageRequest.large().allRows { try await client.stores($0) }
+        let late = stores.map(\.agent).filter { $0.knownThrough < asOf.time }.map(\.location)
         return late.filter(locations.contains)
     }
 

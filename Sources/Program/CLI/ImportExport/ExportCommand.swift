@@ -66,16 +66,12 @@ struct ExportOptions: ParsableArguments {
         _ next: (EstoqueClient, PageRequest) async throws -> ReadResult<Page<Row>>,
         onPage: ([Row], Measures) throws -> Void
     ) async throws {
-        var request = PageRequest(
+        let first = PageRequest(
             size: Self.pageSize,
             minPosition: try await source.position(at: client),
             timeout: connection.chosenTimeout ?? .seconds(30)
         )
-        repeat {
-            let page = try await next(client, request)
-            try onPage(page.value.rows, page.measures)
-            request.token = page.value.nextPageToken
-        } while request.token != nil
+        try await first.forEachPage(of: { try await next(client, $0) }, body: onPage)
     }
 
     private func hasMeasuredItems(at client: EstoqueClient) async throws -> Bool {

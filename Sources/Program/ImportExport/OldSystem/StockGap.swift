@@ -92,13 +92,13 @@ package struct StockComparison: Sendable {
         (self.shown, comparesOnHand) = (shown, onHand)
         let ownPrices = try await Self.ownPrices(at: shown.locations, client, position)
         var unknown = Set(shown.units.keys)
-        var request = PageRequest(size: 1_000, minPosition: position)
-        repeat {
-            let page = try await client.searchItems(includeArchived: true, page: request).value
-            let past = try await client.read(Set(page.rows.map(\.sku))) { client, sku in
+        try await PageRequest.large(from: position).forEachPage {
+            try await client.searchItems(includeArchived: true, page: $0)
+        } body: { items, _ in
+            let past = try await client.read(Set(items.map(\.sku))) { client, sku in
                 try await client.stock(of: sku, asOf: .time(time)).value.levels
             }
-            for item in page.rows {
+            for item in items {
                 unknown.remove(item.sku)
                 for level in levels(of: item, past[item.sku] ?? [], ownPrices[item.sku] ?? [:]) {
                     gaps[level.location, default: StockGap()].add(level)
@@ -106,8 +106,7 @@ package struct StockComparison: Sendable {
                     if level.shown != level.actual { try onDifference(level) }
                 }
             }
-            request.token = page.nextPageToken
-        } while request.token != nil
+        }
         unknownSKUs = unknown.sorted()
     }
 
@@ -141,14 +140,13 @@ package struct StockComparison: Sendable {
         _ position: Position
     ) async throws -> [SKU: [LocationID: Money]] {
         var prices: [SKU: [LocationID: Money]] = [:]
-        var request = PageRequest(size: 1_000, minPosition: position)
-        repeat {
-            let page = try await client.offers(request).value
-            for offer in page.rows where locations.contains(offer.location) {
+        try await PageRequest.large(from: position).forEachPage {
+            try await client.offers($0)
+        } body: { offers, _ in
+            for offer in offers where locations.contains(offer.location) {
                 prices[offer.sku, default: [:]][offer.location] = offer.price
             }
-            request.token = page.nextPageToken
-        } while request.token != nil
+        }
         return prices
     }
 }

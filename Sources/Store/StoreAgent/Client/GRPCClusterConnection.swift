@@ -69,14 +69,7 @@ package final class GRPCClusterConnection: ClusterConnection {
     }
 
     package func locations() async -> [LocationID]? {
-        var ids: [LocationID] = []
-        var request = PageRequest(timeout: timeout)
-        repeat {
-            guard let page = try? await client.locations(request).value else { return nil }
-            ids += page.rows.map(\.id)
-            request.token = page.nextPageToken
-        } while request.token != nil
-        return ids
+        try? await PageRequest(timeout: timeout).allRows { try await client.locations($0) }.map(\.id)
     }
 
     /// Returns the cluster's id, from the cache or else from the leader.
