@@ -27,7 +27,8 @@ extension Movement {
     /// The level's buckets and version before the movement; its stock policy is the one after the movement.
     var previousLevel: StockLevel {
         var level = before
-        level.version -= 1
+        // A damaged row may have the version 0, which must be reported and not trap.
+        level.version &-= 1
         return level
     }
 }

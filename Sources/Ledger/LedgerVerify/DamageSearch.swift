@@ -202,7 +202,7 @@ struct DamageSearch: VerifyVisitor {
     }
 
     private mutating func visit(_ reservation: Reservation, isCarried: Bool) {
-        let made = isCarried ? reservation.version : reservation.version - 1
+        let made = isCarried ? reservation.version : reservation.version &- 1
         // Later rows may still change the reservation, so compare its version at the end.
         if versions.contains(hasher.hash(reservation.id) << 1) {
             settled.append((hasher.hash(reservation.id), made, "reservation \(reservation.id)"))

@@ -286,7 +286,7 @@ struct LedgerCheck: VerifyVisitor {
 
     private mutating func step(_ name: UInt64, to version: UInt64) {
         versions.add(BalanceHash.of(name, version), name << 1)
-        versions.take(BalanceHash.of(name, version - 1), name << 1)
+        versions.take(BalanceHash.of(name, version &- 1), name << 1)
     }
 
     private mutating func settle(_ name: UInt64, at version: UInt64, from first: UInt64) {

@@ -50,6 +50,17 @@ struct VerifyTests {
         #expect(LedgerAudit.check(twin.memory) == [])
     }
 
+    @Test func `a movement with the version 0 is reported as damage`() throws {
+        let directory = try TemporaryDirectory()
+        let twin = try filled(directory, DatabaseLimits(), seed: 51, steps: 50)
+        var row = try #require(twin.memory.journal.first { !$0.movements.isEmpty })
+        row.movements[0].after.version = 0
+        let connection = try twin.file.openForWriting()
+        try connection.prepare("UPDATE journal SET body = ?2 WHERE sequence = ?1")
+            .bind(values: row.sequence, row.storedBytes).run()
+        #expect(try twin.file.openReader().verify().violationCount > 0)
+    }
+
     @Test func `a verification report says that the full-text index was not checked`() throws {
         let directory = try TemporaryDirectory()
         let report = try filled(directory, DatabaseLimits(), seed: 51, steps: 50).file.openReader()
