@@ -51,6 +51,7 @@ extension SetAccess: LedgerCommand {
     static var scope: CommandScope { .alone }
     package var command: Command { .setAccess(self) }
     var reach: Set<CommandReach>? { nil }
+    var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote(document: Reference(to: name)) }
 
     func validate(_ validation: inout Validation) {

@@ -80,6 +80,7 @@ extension SetOffer: LedgerCommand {
     static var scope: CommandScope { .batchable }
     package var command: Command { .setOffer(self) }
     var reach: Set<CommandReach>? { [.location(location)] }
+    var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote() }
 
     func validate(_ validation: inout Validation) {

@@ -80,6 +80,7 @@ extension UpsertItem: LedgerCommand {
         // Stores may add barcodes, because unknown codes are found at tills and adding one overwrites nothing.
         onlyAddsCodes ? [] : nil
     }
+    var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote(document: Reference(to: values.sku)) }
 
     func validate(_ validation: inout Validation) {

@@ -73,6 +73,7 @@ extension UpsertLocation: LedgerCommand {
     static var scope: CommandScope { .batchable }
     package var command: Command { .upsertLocation(self) }
     var reach: Set<CommandReach>? { nil }
+    var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote(document: Reference(to: values.id)) }
 
     static let numbered: [NumberedField<Self>] = [.init(1, \.defaultTimeZone, default: "")]

@@ -20,7 +20,7 @@ protocol LedgerCommand: CommandPayload, HasNumberedFields {
     var featureVersion: FeatureVersion { get }
     /// The resources that a store must own to send the command, or nil if no store may send it.
     var reach: Set<CommandReach>? { get }
-    /// The existing reservations, sales or transfers that the command operates on; the default is none.
+    /// The existing reservations, sales or transfers that the command operates on.
     var namedDocuments: [Document.Name] { get }
     var journalNote: JournalNote { get }
 
@@ -55,7 +55,6 @@ protocol LedgerCommand: CommandPayload, HasNumberedFields {
 
 extension LedgerCommand {
     var featureVersion: FeatureVersion { .oldestWritten }
-    var namedDocuments: [Document.Name] { [] }
     var hasOptions: Bool { false }
     static var numbered: [NumberedField<Self>] { [] }
     static func allows(_ move: Movement) -> Bool { false }

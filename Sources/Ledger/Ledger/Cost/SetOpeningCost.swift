@@ -36,6 +36,7 @@ extension SetOpeningCost: LedgerCommand {
     static var scope: CommandScope { .batchable }
     package var command: Command { .setOpeningCost(self) }
     var reach: Set<CommandReach>? { nil }
+    var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote(document: document) }
 
     func validate(_ validation: inout Validation) {

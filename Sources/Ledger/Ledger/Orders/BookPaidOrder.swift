@@ -56,6 +56,7 @@ extension BookPaidOrder: LedgerCommand {
 
     package var command: Command { .bookPaidOrder(self) }
     var reach: Set<CommandReach>? { stockLines.locations }
+    var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote(document: number) }
 
     static func allows(_ move: Movement) -> Bool { Confirm.allows(move) }

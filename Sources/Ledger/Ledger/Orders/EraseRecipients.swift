@@ -19,6 +19,7 @@ extension EraseRecipients: LedgerCommand {
 
     package var command: Command { .eraseRecipients(self) }
     var reach: Set<CommandReach>? { nil }
+    var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote(reason: reason) }
 
     func validate(_ validation: inout Validation) {

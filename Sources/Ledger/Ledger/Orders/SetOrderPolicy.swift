@@ -41,6 +41,7 @@ extension SetOrderPolicy: LedgerCommand {
 
     package var command: Command { .setOrderPolicy(self) }
     var reach: Set<CommandReach>? { nil }
+    var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote() }
 
     func validate(_ validation: inout Validation) {

@@ -83,6 +83,7 @@ extension BookInvoice: LedgerCommand, PlacesOrder {
     static var scope: CommandScope { .batchable }
     package var command: Command { .bookInvoice(self) }
     var reach: Set<CommandReach>? { nil }
+    var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote(document: order.map(Reference.init(to:))) }
 
     static func allows(_ move: Movement) -> Bool { move.isOfIncoming }

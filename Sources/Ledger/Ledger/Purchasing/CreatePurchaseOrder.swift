@@ -49,6 +49,7 @@ extension CreatePurchaseOrder: LedgerCommand, PlacesOrder {
     static var scope: CommandScope { .batchable }
     package var command: Command { .createPurchaseOrder(self) }
     var reach: Set<CommandReach>? { nil }
+    var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote() }
 
     static func allows(_ move: Movement) -> Bool { move.isOfIncoming && move.incoming > 0 }

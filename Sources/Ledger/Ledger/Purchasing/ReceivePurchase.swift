@@ -44,6 +44,7 @@ extension ReceivePurchase: FactCommand {
     static var scope: CommandScope { .batchable }
     package var command: Command { .receivePurchase(self) }
     var reach: Set<CommandReach>? { [.location(location)] }
+    var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote(document: Reference(to: order)) }
     var physicalLines: [PhysicalLine] {
         lines.map {

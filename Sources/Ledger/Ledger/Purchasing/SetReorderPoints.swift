@@ -26,6 +26,7 @@ extension SetReorderPoints: LedgerCommand {
     static var scope: CommandScope { .batchable }
     package var command: Command { .setReorderPoints(self) }
     var reach: Set<CommandReach>? { Set(points.map { .location($0.location) }) }
+    var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote() }
 
     func validate(_ validation: inout Validation) {

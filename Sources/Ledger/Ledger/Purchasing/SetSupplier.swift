@@ -50,6 +50,7 @@ extension SetSupplier: LedgerCommand {
     static var scope: CommandScope { .batchable }
     package var command: Command { .setSupplier(self) }
     var reach: Set<CommandReach>? { nil }
+    var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote(document: Reference(to: supplier)) }
 
     func validate(_ validation: inout Validation) {

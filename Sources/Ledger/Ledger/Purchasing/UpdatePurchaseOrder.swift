@@ -43,6 +43,7 @@ extension UpdatePurchaseOrder: LedgerCommand, PlacesOrder {
     static var scope: CommandScope { .batchable }
     package var command: Command { .updatePurchaseOrder(self) }
     var reach: Set<CommandReach>? { nil }
+    var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote(document: Reference(to: order)) }
 
     static func allows(_ move: Movement) -> Bool { move.isOfIncoming }

@@ -54,6 +54,7 @@ extension Reserve: LedgerCommand {
         if let replaces { reach.insert(.reservation(replaces)) }
         return reach
     }
+    var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote(document: replaces.map(Reference.init(to:))) }
 
     static func allows(_ move: Movement) -> Bool {

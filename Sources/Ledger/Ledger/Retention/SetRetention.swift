@@ -11,6 +11,7 @@ extension SetRetention: LedgerCommand {
     static var scope: CommandScope { .alone }
     package var command: Command { .setRetention(self) }
     var reach: Set<CommandReach>? { nil }
+    var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote() }
 
     func validate(_ validation: inout Validation) {

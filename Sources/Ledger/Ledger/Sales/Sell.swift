@@ -19,6 +19,7 @@ extension Sell: FactCommand {
     static var scope: CommandScope { .batchable }
     package var command: Command { .sell(self) }
     var reach: Set<CommandReach>? { lines.locations }
+    var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote(document: document, sale: sale) }
     var physicalLines: [PhysicalLine] { lines.map { $0.moving(-1) } }
 

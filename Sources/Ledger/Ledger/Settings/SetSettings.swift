@@ -35,6 +35,7 @@ extension SetSettings: LedgerCommand {
     package var command: Command { .setSettings(self) }
     var featureVersion: FeatureVersion { .fourthRelease }
     var reach: Set<CommandReach>? { nil }
+    var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote() }
 
     func validate(_ validation: inout Validation) {

@@ -25,6 +25,7 @@ extension Adjust: FactCommand {
     static var scope: CommandScope { .batchable }
     package var command: Command { .adjust(self) }
     var reach: Set<CommandReach>? { lines.locations }
+    var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote(reason: reason, document: document) }
     var obeysQuantityBound: Bool { !really }
     var physicalLines: [PhysicalLine] { lines.map { $0.moving(1) } }

@@ -43,6 +43,7 @@ extension Count: FactCommand {
     static var scope: CommandScope { .batchable }
     package var command: Command { .count(self) }
     var reach: Set<CommandReach>? { Set(lines.map { .location($0.location) }) }
+    var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote(document: document) }
     var obeysQuantityBound: Bool { !really }
     var physicalLines: [PhysicalLine] {

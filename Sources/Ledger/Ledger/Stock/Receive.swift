@@ -30,6 +30,7 @@ extension Receive: FactCommand {
     static var scope: CommandScope { .batchable }
     package var command: Command { .receive(self) }
     var reach: Set<CommandReach>? { lines.locations }
+    var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote(document: document) }
     var obeysQuantityBound: Bool { !really }
     var physicalLines: [PhysicalLine] { lines.map { $0.moving(1) } }

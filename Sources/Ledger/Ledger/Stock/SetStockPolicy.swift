@@ -28,6 +28,7 @@ extension SetStockPolicy: LedgerCommand {
     static var scope: CommandScope { .batchable }
     package var command: Command { .setStockPolicy(self) }
     var reach: Set<CommandReach>? { [.location(location)] }
+    var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote() }
 
     static func allows(_ move: Movement) -> Bool {

@@ -17,6 +17,7 @@ extension WriteOff: FactCommand {
     static var scope: CommandScope { .batchable }
     package var command: Command { .writeOff(self) }
     var reach: Set<CommandReach>? { lines.locations }
+    var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote(reason: reason, document: document) }
     var physicalLines: [PhysicalLine] { lines.map { $0.moving(-1, damaged: -1) } }
 

@@ -24,6 +24,7 @@ extension DisconnectStore: LedgerCommand {
     static var scope: CommandScope { .store }
     package var command: Command { .disconnectStore(self) }
     var reach: Set<CommandReach>? { nil }
+    var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote(document: Reference(to: location)) }
 
     func validate(_ validation: inout Validation) {}

@@ -17,6 +17,7 @@ extension GrantAllotment: LedgerCommand {
     static var scope: CommandScope { .store }
     package var command: Command { .grantAllotment(self) }
     var reach: Set<CommandReach>? { [.location(location)] }
+    var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote(document: Reference(to: location)) }
 
     static func allows(_ move: Movement) -> Bool { move.isOfAllotments && move.allotted > 0 }

@@ -14,6 +14,7 @@ extension RecallAllotment: LedgerCommand {
     static var scope: CommandScope { .store }
     package var command: Command { .recallAllotment(self) }
     var reach: Set<CommandReach>? { nil }
+    var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote(document: Reference(to: location)) }
 
     func validate(_ validation: inout Validation) { validation.check(unique: lines) }

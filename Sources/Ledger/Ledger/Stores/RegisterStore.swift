@@ -28,6 +28,7 @@ extension RegisterStore: LedgerCommand {
         // Only an admin may let another agent take a store over.
         takeover ? nil : [.location(location)]
     }
+    var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote(document: Reference(to: location)) }
 
     func validate(_ validation: inout Validation) {

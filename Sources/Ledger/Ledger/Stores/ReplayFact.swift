@@ -20,6 +20,7 @@ extension ReplayFact: LedgerCommand {
     static var scope: CommandScope { .store }
     package var command: Command { .replayFact(self) }
     var reach: Set<CommandReach>? { nil }
+    var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote {
         JournalNote(reason: reason, document: Reference(to: mark.location))
     }

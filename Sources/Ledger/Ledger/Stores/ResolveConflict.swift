@@ -24,6 +24,7 @@ extension ResolveConflict: LedgerCommand {
     static var scope: CommandScope { .alone }
     package var command: Command { .resolveConflict(self) }
     var reach: Set<CommandReach>? { nil }
+    var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote {
         JournalNote(reason: reason, document: Reference(unchecked: conflict.description))
     }

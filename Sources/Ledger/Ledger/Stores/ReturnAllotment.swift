@@ -10,6 +10,7 @@ extension ReturnAllotment: FactCommand {
     static var scope: CommandScope { .alone }
     package var command: Command { .returnAllotment(self) }
     var reach: Set<CommandReach>? { nil }
+    var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote() }
     var physicalLines: [PhysicalLine] { lines.map { $0.moving(0) } }
 

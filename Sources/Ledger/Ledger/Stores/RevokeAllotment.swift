@@ -24,6 +24,7 @@ extension RevokeAllotment: LedgerCommand {
     static var scope: CommandScope { .store }
     package var command: Command { .revokeAllotment(self) }
     var reach: Set<CommandReach>? { nil }
+    var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote(reason: reason, document: Reference(to: location)) }
 
     static func allows(_ move: Movement) -> Bool { move.isOfAllotments && move.allotted < 0 }

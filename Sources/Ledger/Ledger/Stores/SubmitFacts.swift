@@ -39,6 +39,7 @@ extension SubmitFacts: LedgerCommand {
     static var scope: CommandScope { .store }
     package var command: Command { .submitFacts(self) }
     var reach: Set<CommandReach>? { [.location(location)] }
+    var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote(document: Reference(to: location)) }
 
     func validate(_ validation: inout Validation) {

@@ -30,6 +30,7 @@ extension CreateTransfer: LedgerCommand {
     static var scope: CommandScope { .batchable }
     package var command: Command { .createTransfer(self) }
     var reach: Set<CommandReach>? { [.location(from)] }
+    var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote(document: document) }
 
     func validate(_ validation: inout Validation) {
