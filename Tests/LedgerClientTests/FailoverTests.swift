@@ -42,7 +42,9 @@ import Testing
         }
     }
 
-    @Test func `nodes that name each other as leader don't make the client retry in a tight loop`() async throws {
+    @Test func `nodes that name each other as leader don't make the client retry in a tight loop`()
+        async throws
+    {
         let first = try await FakeNode.start { _, _ in
             .result(.failed(.notLeader(hint: "n2", retryDelay: Self.delay)))
         }

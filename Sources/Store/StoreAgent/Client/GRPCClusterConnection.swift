@@ -69,7 +69,9 @@ package final class GRPCClusterConnection: ClusterConnection {
     }
 
     package func locations() async -> [LocationID]? {
-        try? await PageRequest(timeout: timeout).allRows { try await client.locations($0) }.map(\.id)
+        try? await PageRequest(timeout: timeout).allRows { try await client.locations($0) }.map(
+            \.id
+        )
     }
 
     /// Returns the cluster's id, from the cache or else from the leader.
