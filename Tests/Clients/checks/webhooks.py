@@ -2,9 +2,11 @@
 import contextlib
 import http.server
 import json
+import signal
 import sqlite3
 import subprocess
 import threading
+import time
 import uuid
 
 import standardwebhooks
@@ -198,11 +200,15 @@ def a_webhook_follows_no_redirect_and_replays_what_it_gave_up(cluster):
 
 @check
 def a_webhook_is_asked_to_resynchronize_after_a_restore(cluster):
-    with chain(cluster, "hooks-restore") as ledger, Receiver(ledger, "shop", 'events = ["stock"]') as shop, connected(ledger, shop):
+    with (chain(cluster, "hooks-restore") as ledger, Receiver(ledger, "shop", 'events = ["stock"]') as shop,
+          connected(ledger, shop) as connector):
         node = ledger.node
         ledger.run("backup", "create", ledger.directory / "night.backup")
         ledger.run("stock", "sell", "lamp@north=1")
         shop.events(1)
+        # The connector is paused while it waits for changes, so it is the restored cluster that answers the waiting call.
+        time.sleep(0.4)
+        connector.process.send_signal(signal.SIGSTOP)
         ledger.stop()
         (node.directory / node.name).rename(ledger.directory / "lost")
         peer = f"127.0.0.1:{node.peer_port}"
@@ -211,6 +217,7 @@ def a_webhook_is_asked_to_resynchronize_after_a_restore(cluster):
         assert "erasures of customers after the backup are undone" in " ".join(printed), printed
         ledger.start("--cluster-id", printed[printed.index("--cluster-id") + 1])
         ledger.run("stock", "sell", "lamp@north=3")
+        connector.process.send_signal(signal.SIGCONT)
         _, resync, sale = shop.events(3)
         assert (resync["type"], resync["data"]["reason"], sale["data"]["onHand"]) == ("resync.required", "CLUSTER_REPLACED", 497)
 

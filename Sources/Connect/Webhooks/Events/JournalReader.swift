@@ -9,6 +9,8 @@ struct JournalCursor: Equatable, Sendable {
     var cluster: String
     var ledger: String
     var position: Position
+
+    func isOfSameCluster(as other: Self) -> Bool { (cluster, ledger) == (other.cluster, other.ledger) }
 }
 
 /// Reads the journal as events, one batch for each call, so that a slow endpoint's backlog stays in the cluster.
@@ -54,25 +56,44 @@ struct JournalReader: Sendable {
         after cursor: JournalCursor?,
         at node: NodeAddress
     ) async throws -> Batch {
+        let present = try await present(at: node)
+        guard let cursor else { return Batch(events: [], cursor: present, hasMore: false) }
+        guard cursor.isOfSameCluster(as: present) else { return restart(from: cursor, at: present) }
+        let batch = try await batch(after: cursor, present: present, at: node)
+        // The client reconnects by itself, so a restored cluster at the same address may have answered meanwhile.
+        let later = try await self.present(at: node)
+        return cursor.isOfSameCluster(as: later) ? batch : restart(from: cursor, at: later)
+    }
+
+    private func present(at node: NodeAddress) async throws -> JournalCursor {
         let status = try await client.ask(ProtoGetStatusRequest(), of: node)
         guard status.hasStalenessMs, status.stalenessMs < Self.stalenessMillisecondsMax else {
             throw CommandFailure("the node at \(node) has no contact with a leader", .unavailable)
         }
-        let present = JournalCursor(
+        return JournalCursor(
             cluster: status.clusterID,
             ledger: status.ledgerID,
             position: Position(status.appliedPosition)
         )
-        guard var cursor else { return Batch(events: [], cursor: present, hasMore: false) }
-        guard (cursor.cluster, cursor.ledger) == (present.cluster, present.ledger) else {
-            minimumsPosition = nil
-            // A restore keeps the ledger's identity, and what was written since then can still be delivered.
-            var next = present
-            if cursor.ledger == present.ledger {
-                next.position = min(cursor.position, present.position)
-            }
-            return resync(.clusterReplaced, from: next)
+    }
+
+    /// Moves on to the cluster that has replaced that of `cursor`.
+    private mutating func restart(from cursor: JournalCursor, at present: JournalCursor) -> Batch {
+        minimumsPosition = nil
+        // A restore keeps the ledger's identity, and what was written since then can still be delivered.
+        var next = present
+        if cursor.ledger == present.ledger {
+            next.position = min(cursor.position, present.position)
         }
+        return resync(.clusterReplaced, from: next)
+    }
+
+    private mutating func batch(
+        after cursor: JournalCursor,
+        present: JournalCursor,
+        at node: NodeAddress
+    ) async throws -> Batch {
+        var cursor = cursor
         do throws(EstoqueError) {
             let (entries, position) = try await changes(after: cursor.position, at: node)
             let items = try await editedItems(in: entries, at: position)
