@@ -46,7 +46,7 @@ extension Reason {
     public static let reasonRequired = refusal("REASON_REQUIRED", .invalidArgument, 400, .change, "The command needs a reason", of: [.adjust], pt: "É preciso informar o motivo")
     public static let quantityOverflow = refusal("QUANTITY_OVERFLOW", .failedPrecondition, 409, .change, "The stock would exceed the largest supported quantity", of: anyCommand, pt: "O estoque excederia a maior quantidade permitida")
     public static let quantityUnusual = refusal("QUANTITY_UNUSUAL", .failedPrecondition, 409, .change, "The change exceeds the location's bound and must be confirmed", of: [.receive, .adjust, .count], pt: "A alteração excede o limite do local e precisa ser confirmada")
-    public static let measuredItem = refusal("MEASURED_ITEM", .failedPrecondition, 409, .change, "Release 0.3.0 refused the request because it has a measured item, and this is its stored answer", of: anyCommand, pt: "A versão 0.3.0 recusou a requisição por conter um produto vendido por medida, e esta é a resposta guardada")
+    public static let measuredItem = refusal("MEASURED_ITEM", .failedPrecondition, 409, .change, "The request was refused before an upgrade because it has a measured item, and this is its stored answer", of: anyCommand, pt: "A requisição foi recusada antes de uma atualização por conter um produto vendido por medida, e esta é a resposta guardada")
     public static let unitFixed = refusal("UNIT_FIXED", .failedPrecondition, 409, .change, "The item is in use, or a store is offline, so its unit and decimal places cannot change", of: [.upsertItem], pt: "O produto está em uso, ou há uma loja sem conexão, por isso a unidade e as casas decimais não podem mudar")
     public static let stockRemains = refusal("STOCK_REMAINS", .failedPrecondition, 409, .change, "The item or location still has stock", of: [.upsertItem, .upsertLocation], pt: "O produto ou o local ainda tem estoque")
     public static let idempotencyKeyReused = refusal("IDEMPOTENCY_KEY_REUSED", .invalidArgument, 422, .change, "The request id was already used for a different request", of: anyCommand, pt: "O id da requisição já foi usado em outra requisição")
@@ -81,7 +81,7 @@ extension Reason {
 
 /// Reasons for which a read fails, other than the ledger's refusals.
 extension Reason {
-    public static let agentTooOld = Reason("AGENT_TOO_OLD", .failedPrecondition, 409, .askAdmin, "The store's agent is older than release 0.3.0, and must be upgraded")
+    public static let agentTooOld = Reason("AGENT_TOO_OLD", .failedPrecondition, 409, .askAdmin, "The store's agent is too old for this cluster, and must be upgraded")
     public static let factUnreadable = Reason("FACT_UNREADABLE", .failedPrecondition, 409, .askAdmin, "This node still can't decode the quarantined fact")
     public static let offerNotFound = Reason("OFFER_NOT_FOUND", .notFound, 404, .change, "The item has no offer at this location", pt: "O produto não tem oferta neste local")
     public static let storeFailed = Reason("STORE_FAILED", .internal, 500, .askAdmin, "This node's database could not be read", inHTTP: "UNREADABLE", pt: "Não foi possível ler o banco de dados deste nó")

@@ -10,7 +10,9 @@ struct JournalCursor: Equatable, Sendable {
     var ledger: String
     var position: Position
 
-    func isOfSameCluster(as other: Self) -> Bool { (cluster, ledger) == (other.cluster, other.ledger) }
+    func isOfSameCluster(as other: Self) -> Bool {
+        (cluster, ledger) == (other.cluster, other.ledger)
+    }
 }
 
 /// Reads the journal as events, one batch for each call, so that a slow endpoint's backlog stays in the cluster.
