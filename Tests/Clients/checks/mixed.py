@@ -53,8 +53,12 @@ def both_programs_give_each_other_copies_and_step_back_until_all_are_upgraded(cl
             assert level(old, sku, location).on_hand == 98
 
             novelty = [cluster.binary, "settings", "set", "--currency", "EUR", *at(first)]
-            refused = subprocess.run(novelty, capture_output=True, text=True, timeout=60)
-            assert refused.returncode != 0 and "v2 runs an older release" in refused.stderr, refused.stderr
+            run(cluster, "supplier", "set", "leaf", "--name", "Leaf", "--currency", "EUR", *at(old))
+            # The older node would skip the edit's fields, and report success.
+            edit = [cluster.binary, "supplier", "item", "leaf", sku, "--pack", "6", *at(old)]
+            for command in (novelty, edit):
+                refused = subprocess.run(command, capture_output=True, text=True, timeout=60)
+                assert refused.returncode != 0 and "v2 runs an older release" in refused.stderr, refused.stderr
             restart(old, cluster)
             cluster.wait_ready(old, 30)
             eventually(lambda: subprocess.run(novelty, capture_output=True, timeout=60).returncode == 0, 60, "all read it")

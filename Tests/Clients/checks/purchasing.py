@@ -29,8 +29,12 @@ def a_buyer_orders_and_receives_pieces_and_kilos_on_the_command_line(cluster: Cl
     tea, store = new_item(estoque.node), new_location(estoque.node)
     estoque("item", "upsert", ham, "--title", "Ham", "--price", "30", "--currency", "EUR", "--unit", "kg")
     estoque("supplier", "set", supplier, "--name", "Maker & Co", "--currency", "EUR", "--lead-days", "4", "--tolerance", "10")
-    estoque("supplier", "item", supplier, tea, "--code", "T 25", "--pack", "12", "--cost", "10.00")
-    estoque("supplier", "item", supplier, tea, "--cost", "11.00")
+    estoque("supplier", "item", supplier, tea, "--code", "T 24", "--pack", "12", "--cost", "10.00")
+    reprice = ("supplier", "item", supplier, tea, "--cost", "11.00", "--request-id", new_name("cost"))
+    estoque(*reprice)
+    estoque("supplier", "item", supplier, tea, "--code", "T 25")
+    # A request has only the given fields, so it can't undo another buyer's edit, and its retry is the same request.
+    assert estoque(*reprice)["replayed"]
     (item,) = estoque("supplier", "items", supplier)["items"]
     assert (item["code"], item["packSize"], item["packCost"]) == ("T 25", 12, 1100), item
 

@@ -205,6 +205,12 @@ package nonisolated struct ProtoGetStatusResponse: @unchecked Sendable {
     set {_uniqueStorage()._ledgerID = newValue}
   }
 
+  /// The newest feature version that the node which received the call supports; 0 if its release doesn't report it.
+  package var supportedFeatureVersion: UInt32 {
+    get {_storage._supportedFeatureVersion}
+    set {_uniqueStorage()._supportedFeatureVersion = newValue}
+  }
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
@@ -791,7 +797,7 @@ nonisolated extension ProtoGetStatusRequest: SwiftProtobuf.Message, SwiftProtobu
 
 nonisolated extension ProtoGetStatusResponse: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".GetStatusResponse"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}node_id\0\u{1}role\0\u{1}term\0\u{3}leader_id\0\u{3}commit_position\0\u{3}applied_position\0\u{3}stored_position\0\u{3}log_first_position\0\u{3}log_last_position\0\u{3}staleness_ms\0\u{1}ready\0\u{3}write_refusal\0\u{1}members\0\u{3}cluster_id\0\u{3}configuration_position\0\u{1}joint\0\u{1}joining\0\u{3}given_up\0\u{3}transfer_target_id\0\u{1}removed\0\u{2}\u{a}clocks\0\u{1}ports\0\u{1}versions\0\u{3}ledger_id\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}node_id\0\u{1}role\0\u{1}term\0\u{3}leader_id\0\u{3}commit_position\0\u{3}applied_position\0\u{3}stored_position\0\u{3}log_first_position\0\u{3}log_last_position\0\u{3}staleness_ms\0\u{1}ready\0\u{3}write_refusal\0\u{1}members\0\u{3}cluster_id\0\u{3}configuration_position\0\u{1}joint\0\u{1}joining\0\u{3}given_up\0\u{3}transfer_target_id\0\u{1}removed\0\u{2}\u{a}clocks\0\u{1}ports\0\u{1}versions\0\u{3}ledger_id\0\u{3}supported_feature_version\0")
 
   fileprivate class _StorageClass {
     var _nodeID: String = String()
@@ -818,6 +824,7 @@ nonisolated extension ProtoGetStatusResponse: SwiftProtobuf.Message, SwiftProtob
     var _ports: ProtoPorts? = nil
     var _versions: Dictionary<String,String> = [:]
     var _ledgerID: String = String()
+    var _supportedFeatureVersion: UInt32 = 0
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -852,6 +859,7 @@ nonisolated extension ProtoGetStatusResponse: SwiftProtobuf.Message, SwiftProtob
       _ports = source._ports
       _versions = source._versions
       _ledgerID = source._ledgerID
+      _supportedFeatureVersion = source._supportedFeatureVersion
     }
   }
 
@@ -894,6 +902,7 @@ nonisolated extension ProtoGetStatusResponse: SwiftProtobuf.Message, SwiftProtob
         case 31: try { try decoder.decodeSingularMessageField(value: &_storage._ports) }()
         case 32: try { try decoder.decodeMapField(fieldType: SwiftProtobuf._ProtobufMap<SwiftProtobuf.ProtobufString,SwiftProtobuf.ProtobufString>.self, value: &_storage._versions) }()
         case 33: try { try decoder.decodeSingularStringField(value: &_storage._ledgerID) }()
+        case 34: try { try decoder.decodeSingularUInt32Field(value: &_storage._supportedFeatureVersion) }()
         default: break
         }
       }
@@ -978,6 +987,9 @@ nonisolated extension ProtoGetStatusResponse: SwiftProtobuf.Message, SwiftProtob
       if !_storage._ledgerID.isEmpty {
         try visitor.visitSingularStringField(value: _storage._ledgerID, fieldNumber: 33)
       }
+      if _storage._supportedFeatureVersion != 0 {
+        try visitor.visitSingularUInt32Field(value: _storage._supportedFeatureVersion, fieldNumber: 34)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -1011,6 +1023,7 @@ nonisolated extension ProtoGetStatusResponse: SwiftProtobuf.Message, SwiftProtob
         if _storage._ports != rhs_storage._ports {return false}
         if _storage._versions != rhs_storage._versions {return false}
         if _storage._ledgerID != rhs_storage._ledgerID {return false}
+        if _storage._supportedFeatureVersion != rhs_storage._supportedFeatureVersion {return false}
         return true
       }
       if !storagesAreEqual {return false}

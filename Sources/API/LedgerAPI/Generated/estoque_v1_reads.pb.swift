@@ -433,7 +433,6 @@ package nonisolated struct ProtoAvailability: Sendable {
   package var guaranteed: Int64 = 0
 
   /// False if a store with some of the units is offline: then only `guaranteed` units are sure to be reservable.
-  /// Nodes of releases up to 0.2.0 leave it out.
   package var connected: Bool {
     get {_connected ?? false}
     set {_connected = newValue}

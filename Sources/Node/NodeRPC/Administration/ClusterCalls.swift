@@ -87,6 +87,7 @@ extension ProtoGetStatusResponse {
         removed = status.isRemoved
         clocks = ProtoClocks(status.clocks)
         for (node, version) in status.versions { versions["\(node)"] = version }
+        supportedFeatureVersion = UInt32(FeatureVersion.newest.rawValue)
     }
 }
 

@@ -2,7 +2,9 @@ import ArgumentParser
 import CLIArguments
 import CLIOutput
 import Ledger
+import LedgerAPI
 import LedgerClient
+import ProcessSupport
 
 /// The options that all write commands share: the connection, the actor and the request id.
 struct WriteOptions: ParsableArguments {
@@ -72,6 +74,17 @@ struct WriteOptions: ParsableArguments {
 
     /// Sends a request or, with `--validate-only`, dry-runs it.
     func send(_ request: Request, to client: EstoqueClient) async throws -> Answer {
-        validateOnly ? try await client.validate(request) : try await client.send(request)
+        try await Self.require(request.command.featureVersion, of: client)
+        return validateOnly ? try await client.validate(request) : try await client.send(request)
+    }
+
+    /// Fails at a node that is too old for a command, because it would skip the fields that it doesn't know.
+    private static func require(_ version: FeatureVersion, of client: EstoqueClient) async throws {
+        guard version > .oldestWritten else { return }
+        let status = try await client.ask(ProtoGetStatusRequest())
+        guard status.supportedFeatureVersion < version.rawValue else { return }
+        throw CommandFailure(
+            "\(status.nodeID) runs an older release, which lacks this command; upgrade all nodes first"
+        )
     }
 }

@@ -139,16 +139,7 @@ struct SupplierItemSet: AsyncParsableCommand {
                 packSize: try pack?.steps(of: sku, measures, named: "--pack"),
                 packCost: try cost.map { try minorUnits($0, in: found.currency) }
             )
-            // Send whole entries: during an upgrade, an older node would ignore `edits` and report success.
-            let listed = try await client.supplierItems(of: supplier).map(\.item).filter {
-                $0.sku == sku
-            }
-            let item = edit.applied(
-                to: listed.first ?? SupplierItem(sku: sku, packSize: measures[sku].one)
-            )
-            let items = [item] + listed.dropFirst().filter { $0.code != item.code }
-            // With an expected version, a retry would be another request, and be refused.
-            return .setSupplier(SetSupplier(supplier: supplier, items: items))
+            return .setSupplier(SetSupplier(supplier: supplier, edits: [edit]))
         })
     }
 }
