@@ -12,10 +12,11 @@ Code = grpc.StatusCode
 
 @check
 def a_deadline_that_has_passed_ends_the_call(cluster):
-    node = cluster.nodes[0]
+    # The first use of a node starts the cluster, which must not be timed.
+    service = cluster.nodes[0].cluster
     begun = time.monotonic()
     request = cluster_pb2.GetDigestRequest(position=2**63)
-    failure = failing(lambda: node.cluster.GetDigest(request, timeout=0.3))
+    failure = failing(lambda: service.GetDigest(request, timeout=0.3))
     assert time.monotonic() - begun < 3
     assert failure.code in (Code.DEADLINE_EXCEEDED, Code.UNAVAILABLE), failure
 
