@@ -6,7 +6,6 @@ import signal
 import sqlite3
 import subprocess
 import threading
-import time
 import uuid
 
 import standardwebhooks
@@ -206,15 +205,16 @@ def a_webhook_is_asked_to_resynchronize_after_a_restore(cluster):
         ledger.run("backup", "create", ledger.directory / "night.backup")
         ledger.run("stock", "sell", "lamp@north=1")
         shop.events(1)
-        # The connector is paused while it waits for changes, so it is the restored cluster that answers the waiting call.
-        time.sleep(0.4)
-        connector.process.send_signal(signal.SIGSTOP)
-        ledger.stop()
-        (node.directory / node.name).rename(ledger.directory / "lost")
         peer = f"127.0.0.1:{node.peer_port}"
         printed = subprocess.check_output([cluster.binary, "restore", ledger.directory / "night.backup", "--data",
-                                           node.directory / node.name, "--id", node.name, "--peer-address", peer], text=True).split()
+                                           ledger.directory / "restored", "--id", node.name, "--peer-address", peer], text=True).split()
         assert "erasures of customers after the backup are undone" in " ".join(printed), printed
+        # The connector is paused while it waits for changes, so it is the restored cluster that answers the waiting call.
+        connector.process.send_signal(signal.SIGSTOP)
+        node.process.kill()
+        node.process.wait()
+        (node.directory / node.name).rename(ledger.directory / "lost")
+        (ledger.directory / "restored").rename(node.directory / node.name)
         ledger.start("--cluster-id", printed[printed.index("--cluster-id") + 1])
         ledger.run("stock", "sell", "lamp@north=3")
         connector.process.send_signal(signal.SIGCONT)
