@@ -2,7 +2,7 @@ import Foundation
 
 /// Iterates over the decoded name and value pairs of a query string.
 ///
-/// `+` is a literal plus sign rather than a space, because SKUs may contain `+`.
+/// `+` stands for a space, as browsers and most HTTP libraries write one.
 package struct QueryParameters: Sequence, IteratorProtocol {
     /// One `name=value` pair; a part is nil if its percent-encoding is invalid or it isn't UTF-8.
     package struct Pair: Equatable {
@@ -24,14 +24,18 @@ package struct QueryParameters: Sequence, IteratorProtocol {
             let pair = rest[..<end]
             rest = rest[end...]
             guard let equals = pair.firstIndex(of: UInt8(ascii: "=")) else {
-                return Pair(name: PercentEncoding.decode(pair), value: "")
+                return Pair(name: Self.decode(pair), value: "")
             }
-            return Pair(
-                name: PercentEncoding.decode(pair[..<equals]),
-                value: PercentEncoding.decode(pair[(equals + 1)...])
-            )
+            return Pair(name: Self.decode(pair[..<equals]), value: Self.decode(pair[(equals + 1)...]))
         }
         return nil
+    }
+
+    private static func decode(_ bytes: ArraySlice<UInt8>) -> String? {
+        let (plus, space) = (UInt8(ascii: "+"), UInt8(ascii: " "))
+        return PercentEncoding.decode(
+            bytes.contains(plus) ? bytes.map { $0 == plus ? space : $0 }[...] : bytes
+        )
     }
 }
 

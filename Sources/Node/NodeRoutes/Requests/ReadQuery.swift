@@ -87,7 +87,7 @@ package struct ReadQuery: Sendable {
     /// Returns the time in an optional parameter.
     package func time(_ name: String) throws(HTTPProblem) -> LogTime? {
         guard let text = others[name] else { return nil }
-        guard let time = LogTime(rfc3339: text) else {
+        guard let time = LogTime(parameter: text) else {
             throw .invalid(name, "must be a time like 2026-11-25T18:00:00Z")
         }
         return time
@@ -151,7 +151,14 @@ extension Parameter {
         if let position = UInt64(text), text.utf8.allSatisfy({ (0x30...0x39).contains($0) }) {
             return .position(Position(position))
         }
-        if let time = LogTime(rfc3339: text) { return .time(time) }
+        if let time = LogTime(parameter: text) { return .time(time) }
         throw .invalid("as_of", "must be a position, or a time like 2026-11-25T18:00:00Z")
+    }
+}
+
+extension LogTime {
+    /// Parses a time in a query, where the `+` of an offset that people type arrives as a space.
+    fileprivate init?(parameter text: String) {
+        self.init(rfc3339: String(text.map { $0 == " " ? "+" : $0 }))
     }
 }

@@ -130,14 +130,21 @@ import Testing
     }
 
     @Test(arguments: [
-        "/v1/availability?sku=A%2bB%26C", "/v1/availability?sku=A+B%26C",
-        "/v1/availability?&&s%6bu=A%2BB%26C&", "http://shop.example:80/v1/availability?sku=A+B%26C",
+        "/v1/availability?sku=A%2bB%26C",
+        "/v1/availability?&&s%6bu=A%2BB%26C&", "http://shop.example:80/v1/availability?sku=A%2BB%26C",
     ])
     func `percent-encoding is decoded in parameter names and values`(target: String) async throws {
         try await withServer(FakeNode()) { server in
             let response = try await server.get(target)
             #expect(response.status == 200)
             #expect(response.body.contains("\"sku\":\"A+B&C\""))
+        }
+    }
+
+    @Test func `a plus sign in a query is a space`() async throws {
+        try await withServer(FakeNode()) { server in
+            let response = try await server.get("/v1/availability?sku=A+B%2BC")
+            #expect(response.body.contains("\"sku\":\"A B+C\""))
         }
     }
 }

@@ -36,7 +36,7 @@ import Testing
         }
         try await withServer(node) { server in
             let asked =
-                "/v1/movements?sku=tea&location=s1&from=2025-11-25T20:00:00%2B02:00"
+                "/v1/movements?sku=tea&location=s1&from=2025-11-25T20:00:00+02:00"
                 + "&order=oldest_first&page_size=1"
             let first = try await server.get(asked)
             #expect(
