@@ -26,6 +26,12 @@ extension LedgerRules {
             guard let key = try state.itemKey(sku) else { return .refused(.itemNotFound(sku)) }
             keys.append(key)
         }
+        for (edit, key) in zip(command.edits, keys) where edit.renames {
+            var listed: [SupplierItem] = []
+            if let found { listed = try state.supplierItems(found.number, key) }
+            guard edit.target(in: listed) == nil else { continue }
+            return .refused(.malformed("items", "replaces a code that \(edit.sku) doesn't have"))
+        }
 
         let number: UInt32
         if let found { number = found.number } else { number = try state.takeNumber(of: .supplier) }

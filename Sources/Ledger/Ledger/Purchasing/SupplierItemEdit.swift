@@ -3,7 +3,7 @@
 /// The item's other codes stay, and the edited one becomes its first. See ``SupplierItem`` for the fields.
 public struct SupplierItemEdit: Equatable, Sendable {
     public var sku: SKU
-    /// The code of the entry to edit, or nil for the item's first entry; one that is missing is added.
+    /// The code of the entry to edit, or nil for the item's first entry; a missing one is added, unless it is renamed.
     public var entry: String?
     public var code: String?
     /// The new size of the pack, which then loses its name and has its cost scaled, unless those are given too.
@@ -34,6 +34,9 @@ public struct SupplierItemEdit: Equatable, Sendable {
         self.clearsCost = clearsCost
         self.removes = removes
     }
+
+    /// Whether the edit gives a named entry another code.
+    var renames: Bool { entry != nil && code != nil && code != entry }
 
     /// Returns the entry that the edit names among those of its item; a first code completes an item that had none.
     package func target(in listed: [SupplierItem]) -> SupplierItem? {

@@ -81,7 +81,8 @@ function editItem({ supplier, currency }, known) {
  * @param {API.SupplierItem} item
  */
 const removeItem = ({ supplier }, item) => dialog({
-  title: t("supplierRemoveItem", { title: titleOf(item) }), lead: t("supplierRemoveText"), submit: t("officeRemove"), isDangerous: true,
+  title: t("supplierRemoveItem", { title: item.code ? `${titleOf(item)} (${item.code})` : titleOf(item) }),
+  lead: t("supplierRemoveText"), submit: t("officeRemove"), isDangerous: true,
   action: async () => {
     await write("/v1/suppliers:upsert", { supplier, items: [{ sku: item.sku, code: item.code, remove: true }] });
     return t("officeSaved");
