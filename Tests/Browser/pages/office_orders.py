@@ -67,7 +67,7 @@ def office_picks_ships_takes_back_and_erases_a_warehouses_order(shop):
             dialog.get_by_label("Returned to").select_option(label="Lisboa")
             dialog.get_by_role("button", name="Record the return").click()
             expect(dialog.get_by_role("alert")).to_contain_text("Refund above what is left of the payment")
-            enter(dialog, {"Refund in EUR": "4.35"})
+            enter(dialog, {"Refund in EUR": "4,35"})
             submit(page, "Record the return")
             expect(cell(page, "depot/tea", "Returned")).to_have_text("2")
             expect(page.locator(".facts div", has_text="Refunded")).to_contain_text("€4.35")

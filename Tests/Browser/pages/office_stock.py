@@ -30,6 +30,22 @@ def store_token(one):
 
 
 @check
+def office_fields_take_pieces_as_digits_only(shop):
+    with office(shop) as one, one.visit("/stock/product/tea") as page:
+        before = one.level("lisbon", "tea")["onHand"]
+        dialog = fill_update(page, "lisbon", "Receive")
+        field = dialog.get_by_label("Quantity", exact=True)
+        for text in ("1.000", "1,000", "1,5", "0350", "1e2", "-1"):
+            field.clear()
+            field.press_sequentially(text)
+            dialog.get_by_role("button", name="Save").click()
+            assert field.evaluate("field => field.validationMessage").startswith("Enter a whole number"), text
+        field.fill("7")
+        submit(page, "Save")
+        assert one.level("lisbon", "tea")["onHand"] == before + 7
+
+
+@check
 def office_stock_is_received_adjusted_and_written_off(shop):
     with office(shop, has_roles=True) as one, one.visit("/stock/product/tea", token=store_token(one)) as page:
         for action, quantity, reason, on_hand, damaged in (

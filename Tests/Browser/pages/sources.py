@@ -46,6 +46,11 @@ def imports():
 
 
 @check
+def no_page_has_a_number_field_because_browsers_misread_separators_in_it():
+    assert [folder for folder in FOLDERS if re.search(r'type(: |=)"number"', code_of(folder))] == []
+
+
+@check
 def the_modules_of_the_pages_import_each_other_without_cycles():
     graph = imports()
     assert WEB / "till/state.js" in graph[WEB / "till/main.js"]

@@ -53,13 +53,6 @@ export function field(label, control, hint) {
 export const input = (name, attributes) => h("input", { name, type: "text", autocomplete: "off", ...attributes });
 
 /**
- * Returns a field for a whole number, which is required and at least 1 unless `attributes` say otherwise.
- * @param {string} name
- * @param {Record<string, unknown>} [attributes]
- */
-export const numberInput = (name, attributes) => input(name, { type: "number", inputmode: "numeric", min: 1, max: 1_000_000_000, step: 1, required: true, ...attributes });
-
-/**
  * @param {string} name
  * @param {string[][]} options Values and labels.
  * @param {Record<string, unknown>} attributes `value` selects an option.

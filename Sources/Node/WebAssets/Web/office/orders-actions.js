@@ -6,6 +6,7 @@ import { locationName, myLocations } from "./data.js";
 import { dialog, field, input, locationOptions, select } from "./forms.js";
 import { referenceInput, sum, titleOf, unitsTable } from "./lines.js";
 import { notice } from "./parts.js";
+import { decimalField } from "./quantities.js";
 import { write } from "./write.js";
 import { money, t } from "../shared/text.js";
 
@@ -96,14 +97,11 @@ function refundOf(line, part) {
  */
 function refundField(currency, units) {
   const decimals = money({ amount: 1, currency }).replace(/\D/g, "").length - 1;
-  const control = input("", { type: "number", inputmode: "decimal", min: 0, max: 1_000_000_000, step: (10 ** -decimals).toFixed(decimals) });
-  const suggest = () => {
-    const amount = sum(units.totals(), ({ line, units }) => (line.price?.currency === currency ? refundOf(line, units) : 0));
-    control.value = (amount / 10 ** decimals).toFixed(decimals);
-  };
+  const { control, get, set } = decimalField(null, { decimals });
+  const suggest = () => set(sum(units.totals(), ({ line, units }) => (line.price?.currency === currency ? refundOf(line, units) : 0)));
   units.node.addEventListener("input", suggest);
   control.addEventListener("input", () => units.node.removeEventListener("input", suggest));
-  return { node: field(t("orderRefund", { currency }), control, t("orderRefundHint")), amount: () => Math.round(Number(control.value) * 10 ** decimals) };
+  return { node: field(t("orderRefund", { currency }), control, t("orderRefundHint")), amount: () => get() ?? 0 };
 }
 
 /**

@@ -2,6 +2,7 @@
 import { unitPrice } from "../shared/amounts.js";
 import { segment } from "../shared/api.js";
 import { h, say } from "../shared/dom.js";
+import { parseQuantity } from "../shared/measure.js";
 import { read } from "./data.js";
 import { checkbox, dialog, field, input, Invalid, select } from "./forms.js";
 import { button, failureText, table, toast } from "./parts.js";
@@ -24,7 +25,7 @@ const BATCH_MAX = 100;
  * @returns {Record<string, Change>}
  */
 function changes(currency) {
-  const percent = input("", { type: "number", step: "any" });
+  const percent = input("");
   const price = priceEditor(currency);
   const [name, value] = [input(""), input("")];
   /** @param {API.Item} item */
@@ -39,9 +40,10 @@ function changes(currency) {
     percent: {
       node: field(t("productsPercent"), percent, t("productsPercentHint")),
       of(item) {
-        if (!(percent.valueAsNumber > -100 && percent.valueAsNumber <= 1000)) throw new Invalid(t("productsBadPercent"), percent);
         // In hundredths of a percent, so that half a cent is exactly half and rounds up.
-        const factor = 10_000 + Math.round(percent.valueAsNumber * 100);
+        const [, sign, digits] = /^\s*([-+]?)(.*)$/.exec(percent.value);
+        const factor = 10_000 + (sign === "-" ? -1 : 1) * parseQuantity(digits, { decimals: 2 });
+        if (!(factor > 0 && factor <= 110_000)) throw new Invalid(t("productsBadPercent"), percent);
         return item.price && { price: { ...item.price, amount: Math.round((item.price.amount * factor) / 10_000) } };
       },
       describe: priceText,

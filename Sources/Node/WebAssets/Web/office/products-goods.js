@@ -1,8 +1,9 @@
 // The fields of a product that say how it is measured, and of which product it is a variant.
 import { h } from "../shared/dom.js";
 import { unitSymbol } from "../shared/measure.js";
-import { field, input, Invalid, numberInput, select } from "./forms.js";
+import { field, input, Invalid, select } from "./forms.js";
 import { button } from "./parts.js";
+import { numberInput } from "./quantities.js";
 import { t } from "../shared/text.js";
 
 /** @typedef {import("./products-fields.js").Editor} Editor */
@@ -35,7 +36,10 @@ const textEditor = (member, control, onSet) => ({
 const numberEditor = (member, control) => ({
   node: field(t(`productsMember_${member}`), control, t(`productsHint_${member}`)),
   get: () => Number(control.value),
-  set(value) { control.value = String(value ?? 0); },
+  set(value) {
+    control.value = String(value ?? 0);
+    control.setCustomValidity("");
+  },
   describe: (value) => (value ? String(value) : ""),
 });
 

@@ -17,7 +17,7 @@ const QUANTITY_MAX = 1_000_000_000;
  */
 function withUnit(measure, options) {
   const { control, get: read, set } = plainField(measure, options);
-  if (control.type === "text") control.classList.add("decimal");
+  control.classList.add("decimal");
   const get = () => {
     if (Number.isNaN(read())) throw new Invalid(t("officeBadNumber", { example: quantityText(1250, measure) }), control);
     return read();
@@ -31,7 +31,7 @@ function withUnit(measure, options) {
  * @param {Measured} measure
  * @param {Record<string, unknown>} [attributes]
  */
-export const decimalField = (value, measure, attributes) => withUnit(measure, { value, isText: true, ...attributes });
+export const decimalField = (value, measure, attributes) => withUnit(measure, { value, ...attributes });
 
 /**
  * Returns a field for a product's quantity, which the browser validates. It is required and above zero by default.
@@ -39,9 +39,17 @@ export const decimalField = (value, measure, attributes) => withUnit(measure, { 
  * @param {Parameters<typeof plainField>[1]} options
  */
 export function quantityField(measure, { min = 1, max = QUANTITY_MAX, ...options } = {}) {
-  const hint = t("officeQuantityRange", { least: formatQuantity(min, measure), most: `${quantityText(max, measure)}\u00a0${unitSymbol(measure)}` });
+  const most = `${quantityText(max, measure)}\u00a0${unitSymbol(measure)}`.trim();
+  const hint = t(isMeasured(measure) ? "officeQuantityRange" : "officeWholeRange", { least: formatQuantity(min, measure), most });
   return withUnit(measure, { min, max, hint, required: true, ...options });
 }
+
+/**
+ * Returns a field for a whole number, which is required and at least 1 unless `options` say otherwise.
+ * @param {string} name
+ * @param {Parameters<typeof plainField>[1]} options
+ */
+export const numberInput = (name, options) => quantityField(null, { name, ...options }).control;
 
 /**
  * Handles a second scan of a product that has a field already: it adds a piece, or lets the user correct a measured quantity.

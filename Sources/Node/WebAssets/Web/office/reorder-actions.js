@@ -91,7 +91,7 @@ export const accept = (view, rows, event) => act(view, event, async () => {
 export function editBounds(view, row) {
   const current = row.stored ?? row.suggested;
   const [minimum, maximum] = /** @type {const} */ (["minimum", "maximum"]).map((name) => (
-    quantityField(row, { name, isText: true, required: true, value: current?.[name] }).control));
+    quantityField(row, { name, required: true, value: current?.[name] }).control));
   /** @param {HTMLInputElement} control */
   const parse = (control) => {
     const quantity = parseQuantity(control.value, row);

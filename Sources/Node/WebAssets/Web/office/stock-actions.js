@@ -125,7 +125,7 @@ function levelActions(level) {
    * @param {Record<string, string>} values
    * @param {number} [sign]
    */
-  const body = ({ quantity, reason, document }, sign = 1) => ({ location, lines: [{ sku, quantity: sign * (isMeasured(level) ? parseQuantity(quantity, level) : Number(quantity)) }], reason, document: document || undefined });
+  const body = ({ quantity, reason, document }, sign = 1) => ({ location, lines: [{ sku, quantity: sign * parseQuantity(quantity, level) }], reason, document: document || undefined });
   /** @param {number} [max] */
   const askQuantity = (max) => field(labelIn(t("officeQuantity"), level), quantityField(level, { name: "quantity", max }).control);
   /**

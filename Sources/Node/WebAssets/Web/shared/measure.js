@@ -43,12 +43,13 @@ export function unitSymbol(measure) {
 /**
  * Parses typed text with a point or a comma, such as "0,350", into a quantity.
  *
- * The result is NaN for a sign, a thousands separator, or more decimal places than the item has.
+ * The result is NaN for a sign, a thousands separator, or more decimal places than the item has. So it is for "0350",
+ * which may be a weight from a keypad without a comma.
  * @param {string} text
  * @param {Measured} measure
  */
 export function parseQuantity(text, measure) {
-  const [, whole = "", fraction = ""] = /^(\d*)(?:[.,](\d+))?$/.exec(text.trim()) ?? [];
+  const [, whole = "", fraction = ""] = /^(0?|[1-9]\d*)(?:[.,](\d+))?$/.exec(text.trim()) ?? [];
   if (!(whole || fraction) || fraction.length > placesOf(measure)) return Number.NaN;
   const quantity = Number(whole + fraction.padEnd(placesOf(measure), "0"));
   return Number.isSafeInteger(quantity) ? quantity : Number.NaN;

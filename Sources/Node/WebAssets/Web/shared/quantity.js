@@ -1,6 +1,8 @@
 // The field in which people enter a quantity, of pieces or of goods that are sold by measure.
+//
+// It is always a text field, because a number field reports "1,5" as 15, and "1.000" as 1 in any language.
 import { h } from "./dom.js";
-import { isMeasured, parseQuantity, quantityText } from "./measure.js";
+import { parseQuantity, quantityText } from "./measure.js";
 
 /** @typedef {import("./measure.js").Measured} Measured */
 
@@ -10,8 +12,6 @@ import { isMeasured, parseQuantity, quantityText } from "./measure.js";
  * @property {number} [min]
  * @property {number} [max]
  * @property {string} [hint] With a hint, the browser refuses a text that is out of range, and shows the hint.
- * @property {boolean} [isText] Makes a text field for pieces too, because a number field drops the comma of "0,350" and reports 350.
- * @property {typeof parseQuantity} [parse]
  */
 
 /**
@@ -19,19 +19,16 @@ import { isMeasured, parseQuantity, quantityText } from "./measure.js";
  * @param {Measured} measure
  * @param {Options & Record<string, unknown>} options Other members become attributes.
  */
-export function quantityField(measure, { value, min, max, hint, isText = isMeasured(measure), parse = parseQuantity, ...attributes }) {
+export function quantityField(measure, { value, min, max, hint, ...attributes }) {
   /** @type {HTMLInputElement} */
-  const control = h("input", {
-    ...(isText ? { type: "text" } : { type: "number", min, max }),
-    inputmode: measure?.decimals ? "decimal" : "numeric", autocomplete: "off", ...attributes,
-  });
-  const get = () => (!control.value.trim() ? null : isText ? parse(control.value, measure) : control.valueAsNumber);
+  const control = h("input", { type: "text", inputmode: measure?.decimals ? "decimal" : "numeric", autocomplete: "off", ...attributes });
+  const get = () => (control.value.trim() ? parseQuantity(control.value, measure) : null);
   /** @param {number | null | undefined} next */
   const set = (next) => {
     control.value = next === null || next === undefined ? "" : quantityText(next, measure);
     control.setCustomValidity("");
   };
-  if (isText && hint) {
+  if (hint) {
     control.addEventListener("input", () => {
       const quantity = get();
       control.setCustomValidity((quantity === null ? !control.required : quantity >= min && quantity <= max) ? "" : hint);

@@ -33,7 +33,7 @@ export function stepper(initial, measure, changed, label = t("quantity")) {
   const example = quantityText(firstQuantity(measure), measure);
   const field = quantityField(measure, {
     value: initial, min: 1, max: most, required: true, class: "stepper-value number", onchange: typed,
-    hint: t("quantityWrong", { unit: unitSymbol(measure), example, most: amount(most, measure) }),
+    hint: isPieces ? undefined : t("quantityWrong", { unit: unitSymbol(measure), example, most: amount(most, measure) }),
     "aria-label": isPieces ? label : `${label} (${unitSymbol(measure)})`,
   });
   let value = initial;
@@ -46,7 +46,7 @@ export function stepper(initial, measure, changed, label = t("quantity")) {
   }
 
   function typed() {
-    if (isPieces) set(Math.round(field.get()) || 1);
+    if (isPieces) set(Number.isNaN(field.get()) ? value : field.get() ?? 1);
     else if (field.control.reportValidity()) set(field.get());
   }
 

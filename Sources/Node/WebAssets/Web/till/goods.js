@@ -1,13 +1,13 @@
 // Puts scanned or chosen goods on the slip, after asking for a missing weight and warning about an expiry date.
 import { get, segment } from "../shared/api.js";
 import { announce, h } from "../shared/dom.js";
-import { isMeasured, unitSymbol } from "../shared/measure.js";
+import { isMeasured, parseQuantity, unitSymbol } from "../shared/measure.js";
 import { calendarDay, t } from "../shared/text.js";
 import { refuse } from "./answer.js";
 import { quantityMax, question } from "./ask.js";
 import { known, titleOf } from "./items.js";
 import { today } from "./money.js";
-import { boundedQuantityInput, readQuantity } from "./quantity.js";
+import { boundedQuantityInput } from "./quantity.js";
 import { beep } from "./scanner.js";
 import { send, settled } from "./send.js";
 import { fits, newLine } from "./slip.js";
@@ -56,7 +56,7 @@ async function askQuantity(item) {
   input.value = "";
   const label = isMeasured(item) ? t("tillQuantityIn", { unit: unitSymbol(item) }) : t("tillPieces");
   const answer = await question(t("tillQuantity", { title: titleOf(item.sku) }), "tillAdd", h("label", { class: "field" }, label, input));
-  return answer && readQuantity(answer.quantity, item);
+  return answer && parseQuantity(answer.quantity, item);
 }
 
 /**

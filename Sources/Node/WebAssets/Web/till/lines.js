@@ -1,13 +1,13 @@
 // The lines of the slip. They are changed in place: a field that was replaced would lose what is being typed or scanned.
 import { unitPrice } from "../shared/amounts.js";
 import { h, say } from "../shared/dom.js";
-import { isMeasured, quantityText, unitSymbol, wholeUnit } from "../shared/measure.js";
+import { isMeasured, parseQuantity, quantityText, unitSymbol, wholeUnit } from "../shared/measure.js";
 import { money, t } from "../shared/text.js";
 import { bound, home } from "./ask.js";
 import { known } from "./items.js";
 import { quantified, worthOf } from "./measure.js";
 import { priceOf } from "./money.js";
-import { quantityInput, readQuantity } from "./quantity.js";
+import { quantityInput } from "./quantity.js";
 import { least, most, ordered, remove, set, unitsOf } from "./slip.js";
 import { isPaying, slip, soldLine } from "./state.js";
 import { isOffline, saleText, sellable, stockText } from "./stock.js";
@@ -74,7 +74,7 @@ function makeRow(line, editor) {
     const input = quantityInput({
       role: "spinbutton", "aria-label": isMeasured(line) ? `${t(label, line)} (${unitSymbol(line)})` : t(label, line),
       // Refused text stays in the field, and stops the large button until someone corrects it.
-      onblur: () => { if (rows.has(line)) input.setAttribute("aria-invalid", String(!editor.set(line, readQuantity(input.value, line), field))); },
+      onblur: () => { if (rows.has(line)) input.setAttribute("aria-invalid", String(!editor.set(line, parseQuantity(input.value, line), field))); },
       onkeydown: (/** @type {KeyboardEvent} */ event) => {
         const act = { Enter: home, ArrowUp: step(1), ArrowDown: step(-1) }[event.key];
         if (act) { event.preventDefault(); act(); }

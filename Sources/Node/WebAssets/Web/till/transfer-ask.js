@@ -1,11 +1,11 @@
 // The questions that staff answer before a shipment or an arrival is booked.
 import { h } from "../shared/dom.js";
-import { isMeasured, measureOf } from "../shared/measure.js";
+import { isMeasured, measureOf, parseQuantity } from "../shared/measure.js";
 import { number, t } from "../shared/text.js";
 import { areMeant, question } from "./ask.js";
 import { inStock, known } from "./items.js";
 import { lineText, quantified } from "./measure.js";
-import { boundedQuantityInput, readQuantity } from "./quantity.js";
+import { boundedQuantityInput } from "./quantity.js";
 import { shortageText, stockText } from "./stock.js";
 import { planArrival, planShipment, splitArrival } from "./transfer-plan.js";
 
@@ -73,5 +73,5 @@ export async function askArrival({ id, title, lines }) {
   const answer = await question(t("tillAskArrive", { title }), "tillBookArrival",
     summary(rows), isShort && h("p", { class: "summary-end" }, t("tillStillToCome")));
   if (!answer || !await areMeant(shown.map((line) => ({ ...measureOf(line), title: line.title, quantity: splitArrival(line).surplus.total })))) return null;
-  return planArrival(id, lines, new Map(shown.map((line, index) => [line.sku, readQuantity(answer[`lost${index}`] ?? "0", line)])));
+  return planArrival(id, lines, new Map(shown.map((line, index) => [line.sku, parseQuantity(answer[`lost${index}`] ?? "0", line)])));
 }
