@@ -90,6 +90,26 @@ import Testing
         }
     }
 
+    @Test func `a file that mixes UTF-8 with Windows-1252 imports nothing, in either order`()
+        async throws
+    {
+        let cluster = FakeCluster()
+        func analyze(_ lines: [UInt8]) async throws -> AnalyzedFile<ItemRows> {
+            let input = TextInput(encoding: .windows1252) { () throws(ByteSourceError) in
+                ChunkedSource(Array("sku,title\n".utf8) + lines)
+            }
+            return try await AnalyzedFile(input, at: cluster)
+        }
+        let unicode = Array("a,Feijão\n".utf8)
+        let windows = Array("b,Ma".utf8) + [0xE7, 0xE3, 0x0A]
+        for (lines, other) in [(unicode + windows, 3), (windows + unicode, 2)] {
+            let error = await #expect(throws: FileError.self) { _ = try await analyze(lines) }
+            #expect(error?.description.contains("is UTF-8 and line \(other) is not") == true)
+        }
+        _ = try await runImport(analyze(Array("a,NESCAF".utf8) + [0xC9, 0xAE]), into: cluster)
+        #expect(cluster.item("a")?.title == "NESCAFÉ®")
+    }
+
     @Test func `an import finds a location whose id lost its leading zeros`() async throws {
         let cluster = FakeCluster().stocked()
         _ = try await runImport("id,name\n007,Seven\n", as: LocationRows.self, into: cluster)

@@ -140,6 +140,21 @@ import Testing
         )
     }
 
+    @Test(
+        arguments: [[0xEF, 0xBB, 0xBF, 0x61], [0xFF, 0xFE, 0x61, 0], [0xE2, 0x80, 0x9D]]
+            as [[UInt8]]
+    )
+    func `Unicode text that is read as Windows-1252 gets the other encodings as its remedy`(
+        _ bytes: [UInt8]
+    ) {
+        let error = #expect(throws: ByteSourceError.self) {
+            try rows(of: ChunkedSource(bytes), encoding: .windows1252)
+        }
+        let remedy =
+            "line 1 is not Windows-1252 text: leave out --encoding for UTF-8, or use --encoding utf-16"
+        #expect(error?.description.hasPrefix(remedy) == true)
+    }
+
     @Test func `a Windows-1252 file has its own signs where Latin-1 has control characters`() throws
     {
         let source = ChunkedSource([0x80, 0x2C, 0x93, 0xE3, 0x94])

@@ -81,7 +81,10 @@ struct SupplierItemEditTests {
         for command in [
             SetSupplier(supplier: .farm, edits: [SupplierItemEdit(sku: .apple, packSize: 0)]),
             SetSupplier(supplier: .farm, edits: [SupplierItemEdit(sku: .apple, packCost: -1)]),
-            SetSupplier(supplier: .farm, edits: [SupplierItemEdit(sku: .apple, entry: "A 2", code: "B")]),
+            SetSupplier(
+                supplier: .farm,
+                edits: [SupplierItemEdit(sku: .apple, entry: "A 2", code: "B")]
+            ),
             SetSupplier(
                 supplier: .farm,
                 edits: [SupplierItemEdit(sku: .apple)],

@@ -26,7 +26,10 @@ package struct QueryParameters: Sequence, IteratorProtocol {
             guard let equals = pair.firstIndex(of: UInt8(ascii: "=")) else {
                 return Pair(name: Self.decode(pair), value: "")
             }
-            return Pair(name: Self.decode(pair[..<equals]), value: Self.decode(pair[(equals + 1)...]))
+            return Pair(
+                name: Self.decode(pair[..<equals]),
+                value: Self.decode(pair[(equals + 1)...])
+            )
         }
         return nil
     }

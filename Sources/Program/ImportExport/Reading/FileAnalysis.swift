@@ -45,7 +45,7 @@ package struct FileAnalysis<Rows: RowMapping>: Sendable {
         var reader = try shape.lines(of: input)
         var row = TableRow()
         var numbers = DecimalSignDetector(separator: shape.found.separator, options.measures)
-        var letters = MojibakeDetector()
+        var letters = MojibakeDetector(readAs: input.encoding)
         var subjects = DuplicateDetector()
         let prices = RivalPrices(header, options.columns)
         var sum: (UInt64, UInt64) = (0, 0)
@@ -71,7 +71,7 @@ package struct FileAnalysis<Rows: RowMapping>: Sendable {
                 subjects.note(row, rows.subject)
             }
         }
-        try letters.check(readAs: input.encoding)
+        try letters.check()
         // The known systems write no thousands separators, but a spreadsheet that has saved the file again may.
         let isAsExported = shape.system != nil && shape.found.separator == UInt8(ascii: ",")
         if options.decimal == nil, !isAsExported {

@@ -6,18 +6,25 @@ import Tabular
 
 /// Stops an import of UTF-8 text that was read as Windows-1252, by another program or because of a wrong `--encoding`.
 struct MojibakeDetector {
+    private let encoding: TextEncoding
     private var misread: (line: Int, text: String, original: String)?
-    /// Whether some non-ASCII text can't be the result of such a misreading, which shows that the file is fine.
-    private var isSound = false
+    /// The first line with non-ASCII text that can't be the result of such a misreading.
+    private var soundLine: Int?
+
+    init(readAs encoding: TextEncoding) { self.encoding = encoding }
+
+    /// Whether one sound line clears the file; with Windows-1252, the import itself would garble any other.
+    private var isSound: Bool { soundLine != nil && encoding != .windows1252 }
 
     mutating func note(_ row: TableRow) {
-        guard !isSound, row.bytes.contains(where: { $0 >= 0x80 }) else { return }
+        guard !isSound, soundLine == nil || misread == nil else { return }
+        guard row.bytes.contains(where: { $0 >= 0x80 }) else { return }
         for text in row.fields where text.utf8.contains(where: { $0 >= 0x80 }) {
-            guard let original = Self.original(of: text) else {
-                isSound = true
-                return
+            if let original = Self.original(of: text) {
+                misread = misread ?? (row.line, text, original)
+            } else {
+                soundLine = soundLine ?? row.line
             }
-            if misread == nil { misread = (row.line, text, original) }
         }
     }
 
@@ -27,15 +34,21 @@ struct MojibakeDetector {
         let bytes = text.unicodeScalars.map {
             UInt8(exactly: $0.value) ?? String($0).data(using: .windowsCP1252)?.first ?? 0xFF
         }
-        return String(validating: bytes, as: UTF8.self)
+        guard let original = String(validating: bytes, as: UTF8.self) else { return nil }
+        // The end of a word in capitals and the sign after it, as in `NESCAFÉ®`, are valid UTF-8 by chance.
+        return text.contains(/[A-Z]{2}[ÃÁÉÍÓÚ][®™\u{A0}]/) ? nil : original
     }
 
-    func check(readAs encoding: TextEncoding) throws(FileError) {
+    func check() throws(FileError) {
         guard !isSound, let misread else { return }
         let remedy =
-            encoding == .windows1252
-            ? "the file was read as Windows-1252. It is UTF-8, so leave out --encoding"
-            : "a program misread the file as Windows-1252 and saved it. Open the original file as UTF-8, or use a workbook (.xlsx)"
+            if encoding != .windows1252 {
+                "a program misread the file as Windows-1252 and saved it. Open the original file as UTF-8, or use a workbook (.xlsx)"
+            } else if let soundLine {
+                "the file was read as Windows-1252. That line is UTF-8 and line \(soundLine) is not, so put each kind of line into a file of its own"
+            } else {
+                "the file was read as Windows-1252. It is UTF-8, so leave out --encoding"
+            }
         throw FileError(
             """
             '\(Printable.shortened(misread.text))' on line \(misread.line) was \

@@ -93,11 +93,11 @@ package struct CSVReader<Source: ByteSource>: TableReader {
     /// Returns the error for invalid bytes that follow the given unread text.
     private func wrongEncoding(after text: [UInt8]) -> ByteSourceError {
         let lineEnds = ["\n", "\r"].map { end in text.count { $0 == UInt8(ascii: end) } }
+        let remedies = TextEncoding.allCases.filter { $0 != source.encoding }.map(\.remedy)
         return ByteSourceError(
             description: """
-                line \(line + (lineEnds.max() ?? 0)) is not \(source.encoding.rawValue) text: name the file's \
-                encoding with --encoding windows-1252 for Excel's CSV, or --encoding utf-16 for its Unicode text; \
-                nothing was imported
+                line \(line + (lineEnds.max() ?? 0)) is not \(source.encoding.rawValue) text: \
+                \(remedies.joined(separator: ", or ")). Unpack a compressed file first; nothing was imported
                 """
         )
     }
@@ -110,6 +110,12 @@ package struct CSVReader<Source: ByteSource>: TableReader {
         let head = buffer.prefix(headBytes)
         // No table begins with a zero, but UTF-16 without a byte-order mark can pass for valid UTF-8 that does.
         guard !head.prefix(2).contains(0) else { throw wrongEncoding(after: []) }
+        // These are the byte-order marks of the other encodings, as Windows-1252 reads them.
+        if source.encoding == .windows1252,
+            ["ï»¿", "ÿþ", "þÿ"].contains(where: { head.starts(with: $0.utf8) })
+        {
+            throw wrongEncoding(after: [])
+        }
         endsLinesWithCR =
             head.dropLast().contains(UInt8(ascii: "\r")) && !head.contains(UInt8(ascii: "\n"))
         if head.starts(with: "\u{FEFF}".utf8) { consume(3) }

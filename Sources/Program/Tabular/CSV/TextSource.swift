@@ -7,6 +7,15 @@ package enum TextEncoding: String, CaseIterable, Sendable {
     case utf8 = "UTF-8"
     case utf16 = "UTF-16"
     case windows1252 = "Windows-1252"
+
+    /// How to choose this encoding, for an error about another one.
+    var remedy: String {
+        switch self {
+        case .utf8: "leave out --encoding for UTF-8"
+        case .utf16: "use --encoding utf-16 for Excel's Unicode text"
+        case .windows1252: "use --encoding windows-1252 for Excel's CSV"
+        }
+    }
 }
 
 /// Converts a source's bytes to valid UTF-8.

@@ -131,7 +131,8 @@ import Testing
 
     @Test(arguments: [
         "/v1/availability?sku=A%2bB%26C",
-        "/v1/availability?&&s%6bu=A%2BB%26C&", "http://shop.example:80/v1/availability?sku=A%2BB%26C",
+        "/v1/availability?&&s%6bu=A%2BB%26C&",
+        "http://shop.example:80/v1/availability?sku=A%2BB%26C",
     ])
     func `percent-encoding is decoded in parameter names and values`(target: String) async throws {
         try await withServer(FakeNode()) { server in
