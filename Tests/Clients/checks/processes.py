@@ -1,5 +1,6 @@
 """How the process of a server ends when it crashes, when its parent dies, when it is stopped early and when its files are damaged."""
 import contextlib
+import fcntl
 import json
 import os
 import pathlib
@@ -60,10 +61,11 @@ def handles_sigterm(process):
     return int(status.split("SigCgt:")[1].split()[0], 16) >> (signal.SIGTERM - 1) & 1
 
 
-def stopped_while_starting(command, settings):
-    """Returns the exit code after SIGTERM. The program reads `settings`, a pipe, so its start can't get any further."""
-    os.mkfifo(settings)
-    with subprocess.Popen([*command, settings], stdin=subprocess.DEVNULL) as process:
+def stopped_while_starting(command):
+    """Returns the exit code after SIGTERM. The start fails, but can't end, because its message waits at a full pipe."""
+    reader, writer = os.pipe()
+    os.write(writer, bytes(fcntl.fcntl(writer, fcntl.F_GETPIPE_SZ)))
+    with open(reader, "rb"), open(writer, "wb"), subprocess.Popen(command, stdin=subprocess.DEVNULL, stderr=writer) as process:
         try:
             eventually(lambda: process.poll() is not None or handles_sigterm(process), 20, "the program handles SIGTERM")
             process.terminate()
@@ -79,7 +81,7 @@ def sigterm_during_a_start_exits_with_0(cluster):
                 "agent": [cluster.binary, "store", "run", "--location", "shop", "--data", directory / "unborn", "--token-file"],
                 "connector": [f"{cluster.binary}-connect", "run", "--config"]}
     for name, command in commands.items():
-        assert stopped_while_starting(command, directory / f"{name}.pipe") == 0, name
+        assert stopped_while_starting([*command, directory / "missing"]) == 0, name
 
 
 @check
