@@ -3,6 +3,7 @@ import Testing
 
 @testable import ImportExport
 @testable import ProcessSupport
+@testable import Tabular
 
 @Suite struct `Importing a catalogue` {
     private static func pan(_ cluster: FakeCluster) {
