@@ -209,6 +209,17 @@ import Testing
         #expect(conflict.promises == [.first] && conflict.quantity == 3)
     }
 
+    @Test func `a store's shipment releases no holds at its destination`() throws {
+        var scene = Scene.withStore()
+        scene.featureVersion = .newest
+        var chain = Chain()
+        scene.run(.receive(.line(8, at: .south)), .reserve(.first, .line(8, at: .south)))
+        scene.run(.adjust(.line(-3, at: .south)), .create(.of(3)))
+        let answer = scene.send(chain.submit(.told(.ship(.haul, .of(3)))))
+        #expect(answer.outcome.receipt?.fates == [[]])
+        #expect(try scene.reservation(.first).state == .held)
+    }
+
     @Test func `negative on-hand stock keeps a conflict open until enough goods are received`()
         throws
     {

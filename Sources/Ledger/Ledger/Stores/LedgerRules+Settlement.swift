@@ -84,7 +84,11 @@ extension LedgerRules {
         }
         // Returning an allotment takes nothing from the shelf, so it causes no conflict.
         let isHarmless = origin.featureVersion >= .thirdRelease && fact.isReturnOfAllotment
-        let amiss = isHarmless ? [] : pending.movements.filter { $0.after.hasStockConflict }
+        // A shipment also moves its destination's level, whose shortage is not this store's doing.
+        let amiss = pending.movements.filter {
+            !isHarmless && $0.after.hasStockConflict
+                && ($0.key.location == key || origin.featureVersion < .fourthRelease)
+        }
         if amiss.contains(where: { $0.after.onHand < 0 }) { fate.insert(.negativeOnHand) }
         var shortfalls: [Shortfall] = []
         for movement in amiss {
