@@ -129,12 +129,19 @@ import Testing
         #expect(trace.reason == Self.broken && trace.document == Self.note)
     }
 
-    @Test mutating func `a delivery of an unknown item keeps its cost`() {
+    @Test(arguments: [false, true])
+    mutating func `a delivery of an unknown item is a purchase at its cost`(isCounted: Bool) throws
+    {
         let cost = Money(amount: 900, currency: "EUR")
         let delivery = Receive(lines: [.line(1), .line(3, .late)], costs: [nil, cost])
         scene.run(chain.submit(.told(.receive(delivery))), .item(.late))
+        if isCounted { scene.run(Self.count(3)) }
         applyAll()
-        #expect(scene.state.journal.last?.values.map(\.flow.amount) == [900])
+        let valued = scene.state.journal.filter { $0.values.contains { $0.flow.amount != 0 } }
+        #expect(valued.map(\.valueFlow) == [.purchase])
+        let value = scene.state.levelValue(try scene.key(.late))?.value
+        #expect(value?.units == 3 && value?.amount == 900 && scene.level(.late).onHand == 3)
+        #expect(LedgerAudit.check(scene.state) == [])
     }
 
     @Test(arguments: [false, true], [Quantity(0), 7])

@@ -38,7 +38,7 @@ extension Sample {
             ($0.sku, $0.cause, $0.promises) = (tea, mark, [holdID])
             ($0.mismatch, $0.wanted) = (.saleNotFound, price)
         }
-        let pending = with(conflict) { ($0.damaged, $0.cost, $0.sale) = (288, otherPrice, trace) }
+        let pending = with(conflict) { ($0.damaged, $0.cost, $0.trade) = (288, otherPrice, trace) }
         let closed = ClosedEpoch(instance: instance, lastSequence: 283, lastHash: hash)
         let grants = [
             AccessGrant(name: clerk, as: .manager, locations: [north], tokens: [hash, otherHash]),

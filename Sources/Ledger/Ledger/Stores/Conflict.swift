@@ -41,8 +41,8 @@ public struct Conflict: Equatable, Sendable {
     public var wanted: Money?
     /// The total cost of the pending units, if an unknown item was delivered with one.
     package var cost: Money?
-    /// The time, price and document of the pending units, if an unknown item was sold.
-    package var sale: FactTrace?
+    /// The time, price and document of the pending units, if an unknown item was sold or has a cost.
+    package var trade: FactTrace?
 
     public init(
         kind: Kind,
@@ -79,6 +79,6 @@ public struct QuarantinedFact: Equatable, Sendable {
 
 extension Conflict: HasNumberedFields {
     static let numbered: [NumberedField<Self>] = [
-        .init(1, \.damaged, default: 0), .init(2, \.cost), .init(3, \.sale),
+        .init(1, \.damaged, default: 0), .init(2, \.cost), .init(3, \.trade),
     ]
 }

@@ -31,11 +31,11 @@ extension LedgerRules {
         )
         if origin.featureVersion >= .fourthRelease {
             conflict.damaged = line.damaged
-            switch fact.command {
-            case .receive(let receive) where !receive.costs.isEmpty:
+            if case .receive(let receive) = fact.command, !receive.costs.isEmpty {
                 conflict.cost = receive.costs[index]
-            case .sell(let sell):
-                conflict.sale = FactTrace(
+            }
+            if fact.command.kind == .sell || conflict.cost != nil {
+                conflict.trade = FactTrace(
                     mark: mark,
                     hash: submitted.hash,
                     claimedTime: submitted.claimedTime,
@@ -43,8 +43,7 @@ extension LedgerRules {
                     fate: [],
                     totals: fact.charged(forLine: index, units: -line.change).map { [$0] } ?? []
                 )
-                conflict.sale?.document = sell.document
-            default: break
+                conflict.trade?.document = fact.command.journalNote.document
             }
         }
         state.setStoreRecord(
@@ -108,38 +107,39 @@ extension LedgerRules {
         }
         var onHand = try isCounted(.onHand) ? 0 : conflict.quantity
         let damaged = try isCounted(.damaged) ? 0 : conflict.damaged
-        if let sale = conflict.sale {
-            if let refusal = try bookLateSale(sale, line, origin, &state, &changes) {
-                return refusal
-            }
-            // If a count has booked the sold units as missing, this takes that difference back.
+        if let trade = conflict.trade {
+            let refusal = try bookLateTrade(trade, line, conflict.cost, origin, &state, &changes)
+            if let refusal { return refusal }
+            // If a count has booked these units as a difference, this takes that difference back.
             onHand -= conflict.quantity
         }
         guard pending.add(onHand: onHand, damaged: damaged, try pending.slot(of: line.key, &state))
         else { return .quantityOverflow(line.sku, line.location) }
-        if let cost = conflict.cost { pending.purchase(onHand, at: line.key, costing: cost) }
         return nil
     }
 
-    /// Journals the sale of an item in a row of its own, by which reports count it on its day and at its price.
-    private static func bookLateSale<State: LedgerRows>(
-        _ sale: FactTrace,
+    /// Journals a sale, or a delivery with a `cost`, in a row of its own, so that reports don't take it for a correction.
+    private static func bookLateTrade<State: LedgerRows>(
+        _ trade: FactTrace,
         _ line: MergedLine,
+        _ cost: Money?,
         _ origin: CommandOrigin,
         _ state: inout State,
         _ changes: inout LedgerChanges
     ) throws(State.Failure) -> Refusal? {
-        var pending = PendingLevels(cause: sale.mark)
+        var pending = PendingLevels(cause: trade.mark)
         let outcome = try moveOnHand([line], sign: 1, &state, &pending)
         if case .refused(let refusal) = outcome { return refusal }
         try pending.write(to: &state, &changes)
-        var trace = sale
+        if let cost { pending.purchase(line.quantity, at: line.key, costing: cost) }
+        var trace = trade
         let document = trace.document.take()
         try append(
-            kind: .adjust,
+            kind: cost == nil ? .adjust : .receive,
             cause: .fact(trace, actor: origin.actor, outcome: outcome),
             movements: pending.changedMovements,
-            reason: .lateItem,
+            costs: pending.costs,
+            reason: cost == nil ? .lateItem : nil,
             document: document,
             &state
         )
