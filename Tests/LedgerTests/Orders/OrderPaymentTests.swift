@@ -69,6 +69,21 @@ import Testing
         try scene.expectSoundJournal()
     }
 
+    @Test
+    func `invariant 15: confirming a hold keeps the price that a till has charged for a part`()
+        throws
+    {
+        var scene = Scene.shop()
+        var chain = Chain()
+        scene.run(
+            .reserve(.first, .line(3)),
+            chain.submit(.paidPickUp(1, at: 250)),
+            .confirm(.first)
+        )
+        #expect(try scene.reservation(.first).amountDue == [.euros(cents: 500)])
+        try scene.expectSoundJournal()
+    }
+
     @Test mutating func `an order without a recorded price takes the price that the till charged`()
         throws
     {

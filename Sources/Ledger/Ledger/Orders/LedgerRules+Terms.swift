@@ -30,7 +30,12 @@ extension LedgerRules {
         _ state: inout State
     ) throws(State.Failure) -> Refusal? {
         var prices: [Money?] = []
-        for line in order.lines { prices.append(try price(at: levelKey(line, &state), &state)) }
+        // A till that has handed over a part of a hold has fixed that line's price.
+        let fixed = origin.featureVersion >= .fourthRelease ? order.terms?.prices : nil
+        for (index, line) in order.lines.enumerated() {
+            let current = try price(at: levelKey(line, &state), &state)
+            prices.append(fixed?[index] ?? current)
+        }
         if !expected.isEmpty {
             let current = Dictionary(zip(order.lineNames, prices)) { first, _ in first }
             let changed = expected.compactMap { line -> LinePrice? in
