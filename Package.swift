@@ -384,6 +384,7 @@ let laboratory: [Target] = [
     module("Backtest", in: "Sources/Laboratory", imports: ["Reordering"]),
     module("FreePorts", in: "Sources/Laboratory"),
     module("Histories", in: "Sources/Laboratory", imports: ["Ledger"]),
+    module("LedgerModel", in: "Sources/Laboratory", imports: ["Bytes", "Ledger"]),
     module(
         "Doubles",
         in: "Sources/Laboratory",
@@ -394,7 +395,8 @@ let laboratory: [Target] = [
         in: "Sources/Laboratory",
         imports: [
             "AgentCore", "Bytes", "Doubles", "Histories", "Ledger", "LedgerDatabase",
-            "LedgerMachine", "Node", "NodeInterface", "Raft", "RaftLog", "Replica", "SQLiteSupport",
+            "LedgerMachine", "LedgerModel", "Node", "NodeInterface", "Raft", "RaftLog", "Replica",
+            "SQLiteSupport",
         ]
     ),
     executable(
@@ -403,7 +405,8 @@ let laboratory: [Target] = [
         imports: [
             "AgentCore", "Backtest", "Bytes", "CLI", "CLIArguments", "CLIOutput", "FreePorts",
             "GRPCWire", "Reordering",
-            "ImportExport", "JSON", "Ledger", "LedgerAPI", "LedgerClient", "Node", "ProcessSupport",
+            "ImportExport", "JSON", "Ledger", "LedgerAPI", "LedgerClient", "LedgerModel", "Node",
+            "ProcessSupport",
             "Raft", "RaftLog", "RaftTransport", "SecureWire", "Server", "Simulation", "StoreAgent",
             "Tabular", .argumentParser, .histogram, .nioCore, .nioHTTP1, .nioPosix, .system,
             .unixSignals,
@@ -425,7 +428,8 @@ let testing: [Target] = [
     tests(
         "ClusterTests",
         imports: [
-            "Histories", "Ledger", "LedgerAPI", "LedgerClient", "LedgerDatabase", "Node", "Raft",
+            "Histories", "Ledger", "LedgerAPI", "LedgerClient", "LedgerDatabase", "LedgerModel",
+            "Node", "Raft",
             "RaftLog", "Replica", "TestSupport",
         ]
     ),
@@ -474,7 +478,7 @@ let testing: [Target] = [
             "TestSupport", "Threads",
         ]
     ),
-    tests("LedgerTests", imports: ["Ledger", "TestSupport"]),
+    tests("LedgerTests", imports: ["Ledger", "LedgerModel", "TestSupport"]),
     tests(
         "NetSupportTests",
         imports: ["NetSupport", "TestSupport", .nioCore, .nioEmbedded, .nioPosix]
@@ -530,7 +534,7 @@ let testing: [Target] = [
     ),
     tests(
         "SimulationTests",
-        imports: ["AgentCore", "Bytes", "Ledger", "Raft", "Simulation"],
+        imports: ["AgentCore", "Bytes", "Ledger", "LedgerModel", "Raft", "Simulation"],
         exclude: ["Scripts/Scenarios"]
     ),
     tests(
@@ -663,7 +667,7 @@ if Context.environment["BUILD_CORES_ONLY"] != nil {
     let cores = ["Raft", "RaftLog", "Ledger", "LedgerDatabase", "AgentCore"]
     let helpers = [
         "Barcodes", "Base64Text", "Bytes", "Threads", "CChecksum", "CLinux", "CSQLite", "CZlib",
-        "Doubles",
+        "Doubles", "LedgerModel",
         "AgentTesting", "TestSupport", "SQLiteSupport", "LedgerQueries", "LedgerVerify",
     ]
     let kept = cores + cores.map { $0 + "Tests" } + helpers
@@ -723,7 +727,7 @@ if Context.environment["BUILD_OPTIMIZED_CORES"] != nil {
         "Bytes", "Raft", "RaftLog", "RaftTransport", "Ledger", "LedgerDatabase", "Node", "Replica",
         "LedgerMachine", "SQLiteSupport", "LedgerQueries", "LedgerVerify", "NodeInterface",
         "JournalFeed",
-        "AgentCore", "Doubles", "Histories", "Simulation",
+        "AgentCore", "Doubles", "Histories", "LedgerModel", "Simulation",
     ]
     // Keep the debug assertions. `-num-threads` makes a whole-module build emit the object files that SwiftPM expects.
     let flags = [

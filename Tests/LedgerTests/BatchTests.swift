@@ -197,16 +197,17 @@ import Testing
     }
 
     @Test(arguments: 40...47 as ClosedRange<UInt64>)
-    func `a batch has the same effect as its commands sent one by one`(seed: UInt64) {
+    func `a batch has the same effect as its commands sent one by one`(seed: UInt64) throws {
+        let requests = try RandomHistory(seed: seed, steps: 400).requests
         var whole = Scene()
-        for command in CommandGenerator.opening { whole.send(command) }
-        var generator = CommandGenerator(seed: seed)
-        for _ in 0..<60 { _ = whole.send(generator.request()) }
+        (whole.featureVersion, whole.handlesMeasured) = (.newest, true)
+        for request in requests.prefix(60) { whole.send(request.command) }
         var single = whole
         var commands: [Command] = []
-        while commands.count < LedgerLimits.batchCommandsMax {
-            let request = generator.request()
-            if case .batch = request.command { continue }
+        for request in requests.dropFirst(60) where commands.count < LedgerLimits.batchCommandsMax {
+            var inBatch = request
+            inBatch.command = .batch(request.command)
+            guard inBatch.validate().isEmpty else { continue }
             var attempt = single
             // Skip sales without an explicit id, because their default id depends on the request id.
             if case .sell(let sell) = request.command, sell.sale == nil { continue }
@@ -215,6 +216,7 @@ import Testing
             commands.append(request.command)
         }
         let answer = whole.send(.batch(Batch(commands: commands)))
+        #expect(commands.count > 50)
         #expect(answer.outcome.parts?.count == commands.count, "\(answer.outcome)")
         #expect(LedgerAudit.check(whole.state) == [])
         let (left, right) = (whole.state.digest(), single.state.digest())

@@ -256,18 +256,7 @@ extension Scene {
     func `random commands keep the value invariant, and damaged rows never crash their reader`(
         seed: UInt64
     ) throws {
-        var scene = Scene()
-        scene.featureVersion = .newest
-        for command in CommandGenerator.opening { scene.send(command) }
-        var generator = CommandGenerator(seed: seed)
-        for step in 0..<500 {
-            var request = generator.request()
-            if case .receive(let plain) = request.command, step > 40, !step.isMultiple(of: 3) {
-                let costs = plain.lines.map { _ in Money.euros(cents: Int64(step * step % 997)) }
-                request.command = .receive(Receive(lines: plain.lines, costs: costs))
-            }
-            _ = scene.send(request)
-        }
+        let scene = try RandomHistory(seed: seed, steps: 500).scene
         try scene.expectSoundJournal()
         let valued = scene.state.journal.filter { $0.values.contains { $0.flow.amount != 0 } }
         #expect(valued.count > 10)

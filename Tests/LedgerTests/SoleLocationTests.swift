@@ -25,7 +25,7 @@ import Testing
     )
         throws
     {
-        let scene = RandomHistory(seed: seed, steps: 800).scene
+        let scene = try RandomHistory(seed: seed, steps: 800).scene
         var kinds = Set<JournalRow.Kind>()
         for row in scene.state.journal {
             let all = locations(row, scene)

@@ -154,7 +154,7 @@ import Testing
     @Test func `every journal row of a random history is unchanged after encoding and decoding`()
         throws
     {
-        let history = RandomHistory(seed: 99, steps: 300)
+        let history = try RandomHistory(seed: 99, steps: 300)
         for row in history.scene.state.journal {
             let encoded = bytes(row)
             #expect(try JournalRow.decode(encoded.span.bytes) == row)

@@ -3,18 +3,20 @@ import Testing
 
 @Suite struct DigestTests {
     @Test
-    func `equal histories have equal digests, and a different history has a different digest`() {
-        let first = RandomHistory(seed: 5, steps: 200).scene.state.digest()
-        let second = RandomHistory(seed: 5, steps: 200).scene.state.digest()
-        let third = RandomHistory(seed: 6, steps: 200).scene.state.digest()
+    func `equal histories have equal digests, and a different history has a different digest`()
+        throws
+    {
+        let first = try RandomHistory(seed: 5, steps: 200).scene.state.digest()
+        let second = try RandomHistory(seed: 5, steps: 200).scene.state.digest()
+        let third = try RandomHistory(seed: 6, steps: 200).scene.state.digest()
         #expect(first == second)
         #expect(first.description == second.description)
         #expect(first.description != third.description)
         #expect(first.description.count == 16)
     }
 
-    @Test func `a digest does not depend on the order in which journal rows are added`() {
-        let journal = RandomHistory(seed: 5, steps: 100).scene.state.journal
+    @Test func `a digest does not depend on the order in which journal rows are added`() throws {
+        let journal = try RandomHistory(seed: 5, steps: 100).scene.state.journal
         var forward = LedgerDigester()
         var backward = LedgerDigester()
         for row in journal { forward.visit(row) }
@@ -102,7 +104,7 @@ import Testing
         #expect(was.description != before.description)
     }
 
-    @Test func `the same stock level under a different key gives a different digest`() {
+    @Test func `the same stock level under a different key gives a different digest`() throws {
         var level = StockLevel()
         level.onHand = 1
         var first = LedgerDigester()

@@ -262,23 +262,17 @@ import Testing
     }
 
     @Test(arguments: 60...63 as ClosedRange<UInt64>)
-    func `invariant 11: two ledgers that apply the same entries have the same digest`(seed: UInt64)
-    {
+    func `invariant 11: two ledgers that apply the same entries have the same digest`(
+        seed: UInt64
+    ) throws {
         var first = Scene()
         var second = Scene()
-        var generator = CommandGenerator(seed: seed)
-        for command in CommandGenerator.opening {
-            first.send(command)
-            second.send(command)
-        }
-        for step in 0..<200 {
-            let clock = UInt64(Int64(first.clock) + generator.clockStep())
-            let request = generator.request()
-            first.clock = clock
-            second.clock = clock
+        for (step, entry) in try RandomHistory(seed: seed, steps: 200).entries.enumerated() {
             // A dry run must not affect the digest.
-            _ = LedgerRules.validate(request, on: &second.state)
-            #expect(first.send(request) == second.send(request))
+            if case .request(let request, _) = entry.content {
+                _ = LedgerRules.validate(request, featureVersion: .newest, on: &second.state)
+            }
+            #expect(first.apply(entry) == second.apply(entry))
             if step % 20 == 0 { #expect(first.state.digest() == second.state.digest()) }
         }
         #expect(first.state.digest() == second.state.digest())

@@ -58,13 +58,10 @@ import Testing
         Array(20...25) + (0..<2).map { _ in UInt64.random(in: 1_000...1_000_000_000) }
 
     @Test(arguments: seeds)
-    func `a random history keeps all invariants after every step`(seed: UInt64) {
+    func `a random history keeps all invariants after every step`(seed: UInt64) throws {
         var scene = Scene()
-        for command in CommandGenerator.opening { scene.send(command) }
-        var generator = CommandGenerator(seed: seed)
-        for step in 0..<120 {
-            scene.clock = UInt64(Int64(scene.clock) + generator.clockStep())
-            _ = scene.send(generator.request())
+        for (step, entry) in try RandomHistory(seed: seed, steps: 120).entries.enumerated() {
+            _ = scene.apply(entry)
             #expect(LedgerAudit.check(scene.state) == [], "step \(step)")
         }
     }

@@ -1,4 +1,5 @@
 import AgentCore
+import LedgerModel
 import Testing
 
 @testable import Simulation
@@ -64,6 +65,29 @@ import Testing
         )
     }
     #endif
+
+    @Test(arguments: LedgerBug.allCases)
+    func `the store simulation's model finds each wrong rule`(bug: LedgerBug) {
+        let seeds = stride(from: UInt64(2), through: 200, by: 2).lazy
+        #expect(
+            seeds.contains {
+                AgentRun.run(seed: $0, ledgerBug: bug).failure?.violation.rule == .model
+            }
+        )
+    }
+
+    @Test func `stores keep every invariant through a cluster's elections, crashes and snapshots`()
+    {
+        var total = AgentStatistics()
+        for seed in 1...6 as ClosedRange<UInt64> {
+            let run = AgentRun.run(seed: seed, nodes: 3)
+            #expect(run.failure.map { "seed \(seed): \($0.violation)" } == nil)
+            total.add(run.statistics)
+        }
+        #expect(total.facts > 100 && total.doneAfterRecall > 0)
+        #expect(total.nodes.elections > 6 && total.nodes.kills + total.nodes.powerCuts > 0)
+        #expect(total.nodes.snapshotsInstalled > 0 && total.nodes.membershipChanges > 0)
+    }
 
     @Test func `a simulation of two hundred stores violates no invariant`() {
         let run = AgentRun.run(seed: 3, stores: 200)

@@ -1,4 +1,5 @@
 import Ledger
+import LedgerModel
 import Raft
 import Testing
 

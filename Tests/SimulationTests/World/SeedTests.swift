@@ -1,3 +1,4 @@
+import LedgerModel
 import Testing
 
 @testable import Simulation
@@ -39,12 +40,24 @@ import Testing
     }
 
     @Test func `a simulated ledger that is stocked before the faults accepts most commands`() {
-        let all = checkSome { $0.opensWithoutFaults }
+        let all = checkSome { $0.opensWithoutFaults && !$0.clients.sendsEverything }
         #expect(2 * all.commandsRefusedByRule < all.commandsAnswered)
     }
 
     @Test func `simulations with weighed items hand over other weights than were ordered`() {
         #expect(checkSome { $0.clients.weighs && $0.opensWithoutFaults }.weighedHandOvers > 0)
+    }
+
+    @Test(arguments: LedgerBug.allCases)
+    func `the cluster simulation's model finds each wrong rule`(bug: LedgerBug) {
+        let seeds = stride(from: UInt64(2), through: 200, by: 3).lazy
+        #expect(
+            seeds.contains { seed in
+                var options = SimulationOptions(seed: seed, nodes: 3)
+                options.ledgerBug = bug
+                return SimulationRun.run(options).failure?.violation.rule == .model
+            }
+        )
     }
 
     /// Uses different seeds in each run, and reports a failure with the seed that reproduces it.

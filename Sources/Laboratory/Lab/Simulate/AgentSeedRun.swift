@@ -7,13 +7,14 @@ struct AgentSeedRun {
     private let first: UInt64
     private let count: UInt64
     private let stores: Int?
+    private let nodes: Int?
     private let isTraced: Bool
 
     init(_ options: SeedOptions, isTraced: Bool) {
         count = options.seeds ?? 1
         // A short seed is easier to type and to share.
         first = options.seed ?? .random(in: 0..<1_000_000_000)
-        stores = options.stores
+        (stores, nodes) = (options.stores, options.nodes)
         self.isTraced = isTraced
     }
 
@@ -24,7 +25,12 @@ struct AgentSeedRun {
         var total = AgentStatistics()
         var failures = 0
         for seed in first..<first + count {
-            let run = AgentRun.run(seed: seed, stores: stores, trace: isTraced ? print : nil)
+            let run = AgentRun.run(
+                seed: seed,
+                stores: stores,
+                nodes: nodes,
+                trace: isTraced ? print : nil
+            )
             total.add(run.statistics)
             if count == 1 {
                 Terminal.out(
@@ -40,13 +46,14 @@ struct AgentSeedRun {
         }
         if count > 1, Terminal.errIsTerminal { Terminal.rewriteLine("") }
         for line in total.lines { Terminal.out(line) }
+        let isCovered = total.coverage.report(worlds: total.worlds)
         let days = total.simulatedNanoseconds / 86_400_000_000_000
         let took = (ContinuousClock.now - start).components.seconds
         Terminal.out(
             "\(total.worlds) worlds, seeds \(first)…\(first + count - 1), \(failures) broken, "
                 + "\(days) days simulated in \(took) s; \(total.steps) steps"
         )
-        guard failures == 0 else { throw ExitCode.failure }
+        guard failures == 0, isCovered else { throw ExitCode.failure }
     }
 
     private func show(_ failure: AgentRun.Failure) {
@@ -60,7 +67,8 @@ struct AgentSeedRun {
         Terminal.out("  \(failure.violation)")
         Terminal.out(
             "  to reproduce it: estoque simulate --agents --seed \(failure.seed) --trace"
-                + (stores.map { " --stores \($0)" } ?? "")
+                + (stores.map { " --stores \($0)" } ?? "") + (nodes.map { " --nodes \($0)" } ?? "")
+
         )
     }
 }

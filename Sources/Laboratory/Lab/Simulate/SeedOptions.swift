@@ -16,7 +16,8 @@ struct SeedOptions: ParsableArguments {
 
     @Option(
         name: .long,
-        help: "The initial number of nodes, from 1 to 5 (default: chosen by the seed)."
+        help:
+            "The initial number of nodes, from 1 to 5 (default: chosen by the seed; with --agents, none)."
     )
     var nodes: Int?
 
@@ -50,9 +51,9 @@ struct SeedOptions: ParsableArguments {
         if let seed, seed > UInt64.max - (seeds ?? 1) {
             throw ValidationError("--seed is too large: --seed plus --seeds must fit in 64 bits.")
         }
-        if agents, nodes != nil {
+        if nodes != nil, stores != nil {
             throw ValidationError(
-                "--nodes cannot be used with --agents, which doesn't simulate the cluster's nodes."
+                "--nodes cannot be used with --stores, whose runs would take too long."
             )
         }
         if let stores, !agents || !(10...1_000).contains(stores) {

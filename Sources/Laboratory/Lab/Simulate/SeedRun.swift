@@ -35,12 +35,13 @@ struct SeedRun {
         }
         if count > 1, Terminal.errIsTerminal { Terminal.rewriteLine("") }
         for line in total.lines { Terminal.out(line) }
+        let isCovered = total.coverage.report(worlds: total.runs)
         Terminal.out(
             "\(total.runs) worlds, seeds \(first)…\(first + count - 1), \(failures) broken, "
                 + "\(seconds(total.simulatedNanoseconds)) simulated in \(seconds(.now - start)); "
                 + "\(total.steps) steps"
         )
-        guard failures == 0 else { throw ExitCode.failure }
+        guard failures == 0, isCovered else { throw ExitCode.failure }
     }
 
     private func simulationOptions(_ seed: UInt64) -> SimulationOptions {

@@ -12,7 +12,7 @@ struct SimulateCommand: ParsableCommand {
 
             With --agents, the simulation runs the ledger's rules and the store agents' logic, with tills and online \
             orders, for several simulated days. Stores are cut off, killed, cloned, restored from old copies and \
-            lost, and the ledger is restored from a backup.
+            lost, and the ledger is restored from a backup. With --nodes too, they work for a minute with a faulty cluster.
 
             With --script, scenario files drive the Raft cores one command at a time, and control every clock tick, \
             message and disk write.

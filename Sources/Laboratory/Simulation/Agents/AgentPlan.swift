@@ -1,5 +1,6 @@
 import AgentCore
 import Ledger
+import LedgerModel
 
 /// The parameters of a store agent simulation, drawn from its seed so that each run stresses something different.
 struct AgentPlan: Sendable {
@@ -14,6 +15,9 @@ struct AgentPlan: Sendable {
         case secondAgent
         case revocation
         case clusterRestored
+
+        /// The name under which the fault is counted, apart from those of nodes.
+        var name: String { "store.\(self)" }
     }
 
     var stores: Int
@@ -41,6 +45,8 @@ struct AgentPlan: Sendable {
     var onlineShare: UInt8
     /// How often all feeds advance in a many-store run, or nil to advance them after every log entry.
     var feedsEvery: Nanoseconds?
+    /// How often a run checks, after its faults, whether everything has settled.
+    var settleEvery = Span.seconds(60)
 
     init(_ chance: inout Chance) {
         stores = chance.number(in: 1...3)
@@ -88,6 +94,20 @@ struct AgentPlan: Sendable {
         settings.heartbeatInterval = Milliseconds(120_000)
         settings.reviewEvery = Milliseconds(600_000)
         settings.behindEntriesMax = UInt64(4 * count)
+    }
+
+    /// Squeezes the run into about half a minute, because nodes take a hundred steps for each second.
+    mutating func shortenForNodes() {
+        let scale = Span.milliseconds(300)
+        requests = min(requests, 120)
+        (tillEvery, onlineEvery, adminEvery) = (scale, 2 * scale, 10 * scale)
+        (faultEvery, cutOffMax) = (15 * scale, 30 * scale)
+        delayMax = min(delayMax, scale)
+        settleEvery = Span.seconds(4)
+        faults.removeAll { $0 == .clusterRestored }
+        (settings.heartbeatInterval, settings.reviewEvery) = (
+            Milliseconds(3_000), Milliseconds(2_000)
+        )
     }
 
     /// Whether the plan excludes every policy, correction and fault that could legitimately oversell.

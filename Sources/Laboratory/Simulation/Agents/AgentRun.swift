@@ -1,4 +1,5 @@
 package import AgentCore
+package import LedgerModel
 
 /// The result of one store agent simulation.
 package struct AgentRun: Sendable {
@@ -21,13 +22,24 @@ package struct AgentRun: Sendable {
     package var fingerprintText: String { RunningHash(fingerprint).text }
 
     /// Runs a simulation to its end or its first violation, scaled up to `stores` stores if that is given.
+    ///
+    /// With `nodes`, the stores work with a faulty cluster of that many nodes.
     package static func run(
         seed: UInt64,
         stores: Int? = nil,
+        nodes: Int? = nil,
         bug: AgentBug? = nil,
+        ledgerBug: LedgerBug? = nil,
         trace: (@Sendable (String) -> Void)? = nil
     ) -> AgentRun {
-        let world = AgentWorld(seed: seed, stores: stores, bug: bug, trace: trace)
+        let world = AgentWorld(
+            seed: seed,
+            stores: stores,
+            nodes: nodes,
+            bug: bug,
+            ledgerBug: ledgerBug,
+            trace: trace
+        )
         var failure: Failure?
         do throws(Violation) {
             try world.run()
@@ -39,6 +51,22 @@ package struct AgentRun: Sendable {
                 violation: error,
                 trace: Array(world.lastLines.suffix(60))
             )
+        }
+        let faults = AgentPlan.Fault.allCases.filter {
+            $0 != .clusterRestored || nodes == nil && stores == nil
+        }
+        world.statistics.coverage.expect(faults.map(\.name), of: .faults)
+        if stores == nil {
+            world.statistics.coverage.expect(CommandGenerator.factKinds, of: .facts)
+        }
+        world.statistics.coverage.add(world.cluster.coverage)
+        if let cluster = world.nodes?.world {
+            world.statistics.nodes = cluster.statistics
+            world.statistics.coverage.expect(
+                FaultKind.allCases.filter { !FaultKind.destructive.contains($0) },
+                of: .faults
+            )
+            world.statistics.coverage.add(cluster.statistics.coverage)
         }
         world.statistics.worlds = 1
         world.statistics.steps = world.step

@@ -1,3 +1,5 @@
+package import LedgerModel
+
 /// Counters of the events in one or more store agent simulations.
 package struct AgentStatistics: Equatable, Sendable {
     package var worlds = 0
@@ -53,6 +55,9 @@ package struct AgentStatistics: Equatable, Sendable {
     package var weighedSales = 0
     /// The number of hand-overs at tills that weighed more than was ordered.
     package var heavierHandOvers = 0
+    package var coverage = Coverage()
+    /// What happened in the cluster, in runs with simulated nodes.
+    package var nodes = RunStatistics()
 
     package init() {}
 
@@ -100,6 +105,8 @@ package struct AgentStatistics: Equatable, Sendable {
         lateDeliveries += other.lateDeliveries
         weighedSales += other.weighedSales
         heavierHandOvers += other.heavierHandOvers
+        coverage.add(other.coverage)
+        nodes.add(other.nodes)
     }
 
     /// The counters as human-readable lines.
@@ -124,6 +131,6 @@ package struct AgentStatistics: Equatable, Sendable {
             "costs      \(valuedMovements) movements valued, \(costDifferences) differences booked",
             "weights    \(weighedSales) sales, \(heavierHandOvers) hand-overs heavier than ordered",
             "cluster    \(revocations) revocations, \(clusterRestores) restores",
-        ]
+        ] + (nodes.starts > 0 ? nodes.lines.dropLast(2) : [])
     }
 }

@@ -1,6 +1,7 @@
 import AgentCore
 import Doubles
 import Ledger
+import LedgerModel
 
 /// The invariants of the store agent simulation, checked while it runs and at its end.
 extension AgentWorld {
@@ -85,6 +86,9 @@ extension AgentWorld {
         countValueChanges()
         let found = LedgerAudit.check(cluster.state)
         guard found.isEmpty else { throw Violation(.ledger, "\(found.prefix(3))") }
+        try Violation.comparing { () throws(Disagreement) in
+            try cluster.model?.checkEverything(of: cluster.state)
+        }
         try judgeOrders()
         countPurchases()
         if plan.weighs { try judgeWeights() }

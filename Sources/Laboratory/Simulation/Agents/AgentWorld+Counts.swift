@@ -32,7 +32,8 @@ extension AgentWorld {
             )
         )
         lateCounts.removeAll { $0.level == key }
-        if unsent != 0 {
+        // Through nodes, the count may reach the log after the facts.
+        if unsent != 0, nodes == nil {
             lateCounts.append(LateCount(level: key, agent: agent, sequence: head.sequence))
         }
     }

@@ -1,5 +1,6 @@
 import AgentCore
 import Ledger
+import LedgerModel
 
 /// Generates exchanges that race with sales, and checks that no unit is sold to both.
 extension AgentWorld {

@@ -1,5 +1,6 @@
 import AgentCore
 import Ledger
+import LedgerModel
 
 /// The faults that happen to stores, and the operators' responses.
 extension AgentWorld {
@@ -10,7 +11,9 @@ extension AgentWorld {
         guard !living.isEmpty else { return }
         let agent = chance.pick(living)
         if chance.once(in: 3), agent.core != nil { agent.backups.append(agent.rows) }
-        switch chance.pick(plan.faults) {
+        let fault = chance.pick(plan.faults)
+        statistics.coverage.count(fault.name, of: .faults)
+        switch fault {
         case .cutOff: try cutOff(agent)
         case .kill:
             guard agent.core != nil else { return }

@@ -1,6 +1,7 @@
 import AgentCore
 import Doubles
 import Ledger
+import LedgerModel
 
 /// Starts and kills agents, and carries their calls and feeds to and from the ledger.
 extension AgentWorld {
@@ -69,6 +70,7 @@ extension AgentWorld {
     func connect(_ agent: SimulatedAgent, _ life: UInt64) throws(Violation) {
         guard agent.lives(life), !agent.isCutOff, !agent.isReachable else { return }
         agent.isReachable = true
+        if let nodes { agent.node = nodes.anyMember(&chance) }
         try handle([.connected(to: cluster.identity)], agent)
     }
 
@@ -150,22 +152,31 @@ extension AgentWorld {
 
     /// Delivers a call to the ledger, even if its sender has crashed since sending it.
     func submit(_ call: ClusterCall, _ agent: SimulatedAgent, _ life: UInt64) throws(Violation) {
+        if let nodes { return submit(call, agent, life, to: nodes) }
         let before = cluster.state.header.position
         let answer = cluster.answer(call.payload, to: agent.location)
         if case .applied(let applied, credit: _) = answer {
             fingerprint.add(applied.position.rawValue)
         }
-        if cluster.state.header.position > before {
-            try resumeRecalls()
-            try checkLateCounts()
-            try check(after: before)
-        }
+        if cluster.state.header.position > before { try logAdvanced(after: before) }
         feed(plan.feedsEvery == nil ? agents : [agent])
+        reply(answer, toCall: call.id, of: agent, life)
+    }
+
+    func logAdvanced(after position: Position) throws(Violation) {
+        try resumeRecalls()
+        try checkLateCounts()
+        try check(after: position)
+    }
+
+    func reply(
+        _ answer: ClusterAnswer,
+        toCall call: UInt64,
+        of agent: SimulatedAgent,
+        _ life: UInt64
+    ) {
         guard agent.lives(life), isHealing || !chance.permille(plan.lostPermille) else { return }
-        schedule(
-            .answer(agent: agent.index, life: life, call: call.id, answer),
-            after: delay
-        )
+        schedule(.answer(agent: agent.index, life: life, call: call, answer), after: delay)
     }
 
     func feedAll() {
@@ -195,7 +206,12 @@ extension AgentWorld {
             return try handle([.feedLost(.compacted)], agent)
         }
         guard after < cluster.state.header.position else { return }
-        let (rows, through) = cluster.rows(
+        guard let seen = clusterSeen(by: agent) else {
+            agent.feedAfter = nil
+            return try handle([.feedLost(.broken)], agent)
+        }
+        guard after < seen.state.header.position else { return feedSoon(agent) }
+        let (rows, through) = seen.rows(
             after: after,
             at: agent.location,
             entries: isHealing || plan.feedsEvery != nil ? 1_000 : chance.number(in: 1...20)

@@ -1,5 +1,6 @@
 import AgentCore
 import Ledger
+import LedgerModel
 
 /// Generates the payments, refunds and erasures of orders, and checks them at the end of a run.
 extension AgentWorld {

@@ -1,6 +1,7 @@
 import AgentCore
 import Doubles
 import Ledger
+import LedgerModel
 
 /// Generates purchase orders, their invoices and their deliveries; ``LedgerAudit`` checks that they add up.
 extension AgentWorld {

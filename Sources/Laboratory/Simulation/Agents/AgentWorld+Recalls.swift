@@ -54,8 +54,16 @@ extension AgentWorld {
     }
 
     private func attempt(_ waiting: RecallingRequest) throws(Violation) {
+        guard nodes != nil else {
+            return try conclude(waiting, with: cluster.apply(waiting.request))
+        }
+        cluster.unsent?.append(waiting.request)
+        undecided[waiting.request.id] = waiting
+    }
+
+    /// Acts on the ledger's answer, which either decides a request or asks for a recall.
+    func conclude(_ waiting: RecallingRequest, with answer: Answer) throws(Violation) {
         defer { feedAll() }
-        let answer = cluster.apply(waiting.request)
         let isFirst = waiting.levels.isEmpty
         guard answer.levelsToRecall.isEmpty else {
             var waiting = waiting
@@ -69,7 +77,8 @@ extension AgentWorld {
                     .recallAllotment(RecallAllotment(location: view.location, lines: [all]))
                 )
             }
-            guard isFirst, !waiting.mustSucceed else { return }
+            // An earlier timeout has no effect if it passed while the nodes had the request.
+            guard isFirst || nodes != nil, !waiting.mustSucceed else { return }
             let timeout = Span.milliseconds(Int(NodeLimits().recallMilliseconds))
             return schedule(.recallTimeout(waiting.request.id), after: timeout)
         }
@@ -117,6 +126,7 @@ extension AgentWorld {
         var state = cluster.state
         guard let stock = agent.core?.stock(sku), let key = cluster.key(sku, at: agent.location),
             let location = state.location(key.location),
+            location.state == .active, location.sellsOnline, stock.item.state == .active,
             let (known, allotment) = state.agentAllotment(key)
         else { return 0 }
         let level = LocatedLevel(
@@ -127,7 +137,8 @@ extension AgentWorld {
         let shown = Availability(ItemView(item: stock.item, levels: [level]), at: agent.location)
         // A lost database may have sold the frozen units, so they don't count as being on the shelf.
         let shelf = max(0, stock.onHand - stock.unavailable - stock.reserved - allotment.frozen)
-        guard shown.isConnected, shown.available == min(shelf, Availability.shownMax),
+        let online = max(0, shelf - level.level.safetyStock)
+        guard shown.isConnected, shown.available == min(online, Availability.shownMax),
             allotment.open <= shelf
         else {
             throw Violation(

@@ -1,6 +1,7 @@
 import AgentCore
 import Doubles
 import Ledger
+import LedgerModel
 
 /// Generates till requests and checks their answers, and generates online orders and head office commands.
 extension AgentWorld {
@@ -13,7 +14,7 @@ extension AgentWorld {
         let agent = chance.pick(open)
         lastRequest += 1
         if plan.exchanges, chance.once(in: 6) { return try raceExchange(at: agent) }
-        let request = addingPayment(to: request(at: agent))
+        let request = generatedRequest(at: agent) ?? addingPayment(to: request(at: agent))
         try submit(request, at: agent)
         // An impatient till sends its request twice.
         if chance.once(in: 20) { try submit(request, at: agent) }

@@ -1,11 +1,12 @@
 import AgentCore
 import Ledger
+import LedgerModel
 
 /// A deterministic, single-threaded simulation of stores with their agents, tills and online orders.
 ///
-/// It runs the production code of the ledger's rules and of `AgentCore`. Replication is simulated separately
-/// (``World``). Here the log is one sequence, whose answers may come late, twice or never, and which may be restored
-/// from a backup. Agents are cut off for days, killed between any two steps, cloned, restored from old copies and run
+/// It runs the production code of the ledger's rules and of `AgentCore`. Usually the log is one sequence, whose answers
+/// may come late, twice or never, and which may be restored from a backup. A shorter run has ``SimulatedNodes`` instead.
+/// Agents are cut off for days, killed between any two steps, cloned, restored from old copies and run
 /// twice. They also lose their disks, and their clocks jump.
 ///
 /// A run has two phases. First it injects faults. Then everything becomes reachable, and the outboxes must drain until
@@ -21,6 +22,8 @@ final class AgentWorld {
         case till
         case online
         case admin
+        case headOffice
+        case headOfficeRetries
         case fault
         case reconnect(agent: Int)
         case reprovision(agent: Int)
@@ -40,6 +43,14 @@ final class AgentWorld {
     private var checkedAt = Position(.max)
 
     var cluster: SimulatedCluster
+    /// The source of head office's further commands, in a run that has them.
+    var generator: CommandGenerator?
+    let nodes: SimulatedNodes?
+    /// The number of head office's requests that the nodes have answered.
+    var headOfficeTurn = 0
+    var isHeadOfficeWaiting = false
+    /// The requests that may need a recall, and that the nodes have yet to answer.
+    var undecided: [RequestID: RecallingRequest] = [:]
     var agents: [SimulatedAgent] = []
     var lastRequest = 0
     var lastOrder = 0
@@ -65,7 +76,9 @@ final class AgentWorld {
     init(
         seed: UInt64,
         stores: Int? = nil,
+        nodes: Int? = nil,
         bug: AgentBug? = nil,
+        ledgerBug: LedgerBug? = nil,
         trace: (@Sendable (String) -> Void)? = nil
     ) {
         chance = Chance(seed: seed)
@@ -74,6 +87,8 @@ final class AgentWorld {
         plan.weighs = seed.isMultiple(of: 3)
         plan.exchanges = seed % 4 == 1
         if let stores { plan.becomeChain(of: stores) }
+        if nodes != nil { plan.shortenForNodes() }
+        self.nodes = nodes.map { SimulatedNodes(seed: seed, nodes: $0, trace: trace) }
         #if KNOWN_BUGS
         plan.settings.knownBug = bug
         #endif
@@ -82,7 +97,16 @@ final class AgentWorld {
         keepsPromises = plan.keepsPromises
         requestsLeft = plan.requests
         cluster = SimulatedCluster()
+        // The model computes every level after each entry, which is too slow for a whole chain.
+        if stores == nil { cluster.model = NaiveLedger() }
+        cluster.bug = ledgerBug
+        if nodes != nil { cluster.unsent = [] }
         cluster.found(plan, &chance)
+        if stores == nil, plan.corrects, seed.isMultiple(of: 2) { addGenerator(seed: seed) }
+    }
+
+    private func openStores() {
+        if generator != nil { schedule(.headOffice, after: plan.tillEvery) }
         for index in 0..<plan.stores {
             addAgent(at: Self.store(index), takesOver: false)
         }
@@ -96,27 +120,35 @@ final class AgentWorld {
 
     /// Runs the simulation to its end, and throws at the first violation.
     func run() throws(Violation) {
-        while true {
-            guard let (time, event) = queue.next() else {
-                throw Violation(.liveness, "the event queue is empty before the end of the run")
-            }
-            now = time
-            step += 1
-            fingerprint.add(now.nanoseconds)
-            cluster.setTime(now)
-            if case .checkIdle = event {
-                if try checkIdle() { break }
-                continue
-            }
-            try take(event)
+        if let nodes { try open(nodes) }
+        openStores()
+        while try advance() {
+            if let found = cluster.disagreement { throw Violation(.model, found.description) }
             guard step < 3_000_000 else {
                 throw Violation(.liveness, "the run exceeded its limit of steps")
             }
         }
         try judge()
+        if let nodes { try settle(nodes) }
         statistics.worlds = 1
         statistics.steps = step
         statistics.simulatedNanoseconds = now.nanoseconds
+    }
+
+    /// Takes the next event, and returns false if the run has ended.
+    func advance() throws(Violation) -> Bool {
+        defer { sendForHeadOffice() }
+        if try advanceNodes() { return true }
+        guard let (time, event) = queue.next() else {
+            throw Violation(.liveness, "the event queue is empty before the end of the run")
+        }
+        now = time
+        step += 1
+        fingerprint.add(now.nanoseconds)
+        cluster.setTime(now)
+        if case .checkIdle = event { return try !checkIdle() }
+        try take(event)
+        return true
     }
 
     private func take(_ event: Event) throws(Violation) {
@@ -136,6 +168,8 @@ final class AgentWorld {
         case .till: try comeToTill()
         case .online: try orderOnline()
         case .admin: try administer()
+        case .headOffice: try sendGeneratedCommand()
+        case .headOfficeRetries: sendForHeadOffice(isRetry: true)
         case .recallTimeout(let id): try timeOutRecall(of: id)
         case .fault: try strike()
         case .reconnect(let agent): try reconnect(agents[agent])
@@ -169,6 +203,7 @@ final class AgentWorld {
         isHealing = true
         healedAt = now
         note("-- FAULTS HAVE ENDED")
+        nodes?.world.beginHealing()
         for agent in agents where !agent.isGone {
             if agent.core == nil {
                 agent.isCutOff = false
@@ -179,23 +214,23 @@ final class AgentWorld {
                 try connect(agent, agent.life)
             }
         }
-        schedule(.checkIdle, after: Span.seconds(60))
+        schedule(.checkIdle, after: plan.settleEvery)
     }
 
     /// Returns whether the simulation has settled, and throws if that takes too long.
     private func checkIdle() throws(Violation) -> Bool {
         let busy = agents.filter { !$0.isGone && !isIdle($0) }
         checkedAt = cluster.state.header.position
-        if busy.isEmpty, recalling.isEmpty {
+        if busy.isEmpty, recalling.isEmpty, cluster.unsent?.isEmpty != false {
             guard !hasReservedShelves else { return true }
             try reserveShelves()
-        } else if busy.isEmpty, now >= healedAt.advanced(by: Span.seconds(3_600)) {
+        } else if busy.isEmpty, now >= healedAt.advanced(by: 60 * plan.settleEvery) {
             throw Violation(
                 .shelf,
-                "shown online, but never returned by the store: \(recalling[0].levels)"
+                "shown online, but never returned by the store: \(recalling.map(\.levels))"
             )
         }
-        guard now < healedAt.advanced(by: Span.seconds(4 * 3_600)) else {
+        guard now < healedAt.advanced(by: 240 * plan.settleEvery) else {
             let depths = busy.map { agent in
                 """
                 \(agent.location)#\(agent.index): \(agent.core?.head.outboxDepth ?? 0) in the outbox, mirror \
@@ -208,7 +243,7 @@ final class AgentWorld {
             }
             throw Violation(.liveness, "outboxes don't drain: \(depths)")
         }
-        schedule(.checkIdle, after: Span.seconds(60))
+        schedule(.checkIdle, after: plan.settleEvery)
         return false
     }
 

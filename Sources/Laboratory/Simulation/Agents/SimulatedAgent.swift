@@ -39,6 +39,8 @@ final class SimulatedAgent {
     /// The position that the agent's feed has reached, or nil if it follows none.
     var feedAfter: Position?
     var isFeeding = false
+    /// The slot of the node that the agent calls, in a run with simulated nodes.
+    var node = 0
     /// Earlier copies of the agent's database, which a fault may restore.
     var backups: [InMemoryAgentRows] = []
     /// Whether the database has been cloned or restored from a backup, so that two versions of it were in use.

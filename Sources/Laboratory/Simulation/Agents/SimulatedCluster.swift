@@ -1,10 +1,11 @@
 import AgentCore
 import Doubles
 import Ledger
+import LedgerModel
 
 /// A stand-in for the cluster that applies the ledger's rules in memory, and serves agents a feed and pages.
 ///
-/// It is a value, so that a copy serves as a backup.
+/// It is a value, so that a copy serves as a backup. With ``SimulatedNodes``, it decides nothing and follows their log.
 struct SimulatedCluster {
     private static let base: UInt64 = 1_700_000_000_000_000
 
@@ -15,6 +16,14 @@ struct SimulatedCluster {
     var usesStoreLinks = true
     /// The number of rows in a page, which is small by default so that a mirror's download takes several pages.
     var pageRows = 2
+    /// The model that predicts each answer, if the run has one.
+    var model: NaiveLedger?
+    var bug: LedgerBug?
+    /// Head office's requests that wait to be sent to simulated nodes, or nil if each is applied at once.
+    var unsent: [Request]?
+    /// The first answer that the model didn't predict.
+    private(set) var disagreement: Disagreement?
+    private(set) var coverage = Coverage()
     private var time = Self.base
     private var requests = 0
     private let codec = EntryFactCodec()
@@ -69,26 +78,44 @@ struct SimulatedCluster {
     static func sku(_ index: Int) -> SKU { SKU(unchecked: "item-\(index)") }
 
     /// Applies a command from a client other than an agent.
-    @discardableResult
-    mutating func send(_ command: Command) -> Outcome { apply(request(command)).outcome }
+    mutating func send(_ command: Command) {
+        let request = request(command)
+        if unsent == nil { _ = apply(request) } else { unsent?.append(request) }
+    }
 
     /// Wraps a command in a request with a new id.
     mutating func request(_ command: Command) -> Request {
         requests += 1
         // The time keeps ids unique even after a restore has reset the counter.
         let id = RequestID(unchecked: "centre-\(requests)-\(time)")
-        var request = Request(id: id, actor: Actor(unchecked: "centre"), command: command)
-        request.handlesMeasured = state.hasMeasuredItems
-        return request
+        return Request(id: id, actor: Actor(unchecked: "centre"), command: command).asNodesLogIt
     }
 
-    mutating func answer(
-        _ payload: ClusterCall.Payload,
-        to location: LocationID
-    ) -> ClusterAnswer {
+    /// Returns the request that a node makes of an agent's call, after recomputing any hashes, or nil for a query.
+    func request(for payload: ClusterCall.Payload) -> Request? {
         switch payload {
-        case .command(let request): return .applied(apply(request), credit: nil)
-        case .submit(let submission): return .applied(take(submission), credit: 1_024)
+        case .command(let request): request.asNodesLogIt
+        case .submit(let submission):
+            Request(
+                id: submission.request,
+                actor: Actor(unchecked: submission.location.text),
+                command: .submitFacts(submission.command(by: codec))
+            ).asNodesLogIt
+        case .page, .items, .find: nil
+        }
+    }
+
+    /// Returns the cluster as a node sees it that has applied only a part of the log.
+    func seen(with rows: InMemoryLedgerState) -> SimulatedCluster {
+        var seen = self
+        seen.state = rows
+        return seen
+    }
+
+    mutating func answer(_ payload: ClusterCall.Payload, to location: LocationID) -> ClusterAnswer {
+        if let request = request(for: payload) { return ClusterAnswer(apply(request)) }
+        switch payload {
+        case .command, .submit: return .failed
         case .page(let table, let token, let atLeast):
             guard atLeast <= state.header.position else { return .failed }
             let page = MirrorPage(table, token, rows: pageRows, of: location, in: state)
@@ -105,52 +132,67 @@ struct SimulatedCluster {
     mutating func apply(_ request: Request) -> Answer {
         var entry = LedgerEntry.request(request, stamp: LogTime(microseconds: time))
         entry.featureVersion = usesStoreLinks ? .newest : .first
+        guard let answer = apply(entry) else { preconditionFailure("a request has an answer") }
+        return answer
+    }
+
+    /// Takes the next position, whose entry is nil if it is one of Raft's own.
+    @discardableResult
+    mutating func apply(_ entry: LedgerEntry?) -> Answer? {
+        let position = Position(state.header.position.rawValue + 1)
+        guard let entry else {
+            state.header.position = position
+            return nil
+        }
+        var read = entry
+        if let bug, case .request(let request, let digest) = entry.content {
+            read.content = .request(bug.misreading(request), digest: digest)
+        }
         var changes = LedgerChanges()
-        let applied = LedgerRules.apply(
-            entry,
-            at: Position(state.header.position.rawValue + 1),
-            to: &state,
-            changes: &changes
-        )
-        guard let answer = applied.answer else {
-            preconditionFailure("a request has an answer")
+        let answer = LedgerRules.apply(read, at: position, to: &state, changes: &changes).answer
+        let prediction = model?.apply(entry, at: position)
+        guard case .request(let request, _) = entry.content, let answer else { return nil }
+        compare(answer, to: request, with: prediction)
+        remember(answer.outcome, of: request.command)
+        return answer
+    }
+
+    private mutating func compare(
+        _ answer: Answer,
+        to request: Request,
+        with prediction: Prediction?
+    ) {
+        guard let model, disagreement == nil else { return }
+        coverage.count(answer, to: request.command)
+        coverage.countConflicts(of: model)
+        do {
+            try prediction?.check(answer, to: request)
+        } catch {
+            disagreement = error
         }
-        if case .store(let agent) = answer.outcome {
+    }
+
+    /// Records who owns each epoch, and the result of each fact.
+    private mutating func remember(_ outcome: Outcome, of command: Command) {
+        switch (outcome, command) {
+        case (.store(let agent), _):
             owners[EpochName(location: agent.location, epoch: agent.epoch)] = agent.instance
-        }
-        if case .allotments(let epoch, _) = answer.outcome,
-            case .revokeAllotment(let command) = request.command
-        {
+        case (.allotments(let epoch, _), .revokeAllotment(let command)):
             let before = EpochName(location: command.location, epoch: epoch - 1)
             let after = EpochName(location: command.location, epoch: epoch)
             if let owner = owners[before], owners[after] == nil { owners[after] = owner }
-        }
-        return answer
-    }
-
-    /// Applies a submission, after recomputing its hashes as a node does.
-    private mutating func take(_ submission: OutboxSubmission) -> Answer {
-        let answer = apply(
-            Request(
-                id: submission.request,
-                actor: Actor(unchecked: submission.location.text),
-                command: .submitFacts(submission.command(by: codec))
-            )
-        )
-        if case .facts(let receipt) = answer.outcome { remember(receipt, submission) }
-        return answer
-    }
-
-    private mutating func remember(_ receipt: FactsReceipt, _ submission: OutboxSubmission) {
-        for (index, fate) in receipt.fates.enumerated() {
-            let mark = FactMark(
-                location: submission.location,
-                epoch: submission.epoch,
-                sequence: submission.firstSequence + UInt64(index)
-            )
-            if let before = fates.updateValue(fate, forKey: mark), before != fate {
-                changedFates.append(mark)
+        case (.facts(let receipt), .submitFacts(let submission)):
+            for (sequence, fate) in zip(submission.firstSequence..., receipt.fates) {
+                let mark = FactMark(
+                    location: submission.location,
+                    epoch: submission.epoch,
+                    sequence: sequence
+                )
+                if let before = fates.updateValue(fate, forKey: mark), before != fate {
+                    changedFates.append(mark)
+                }
             }
+        default: break
         }
     }
 
@@ -213,5 +255,25 @@ struct SimulatedCluster {
             return nil
         }
         return (item.sku, locationKey.id)
+    }
+}
+
+extension Request {
+    /// The request with the flags that a node sets.
+    fileprivate var asNodesLogIt: Request {
+        var request = self
+        (request.handlesMeasured, request.movesUnchangedLines) = (true, command.replacesHold)
+        return request
+    }
+}
+
+extension ClusterAnswer {
+    /// Wraps the ledger's answer as a node does, which gives the store credit for more facts.
+    init(_ answer: Answer) {
+        if case .facts = answer.outcome {
+            self = .applied(answer, credit: 1_024)
+        } else {
+            self = .applied(answer)
+        }
     }
 }

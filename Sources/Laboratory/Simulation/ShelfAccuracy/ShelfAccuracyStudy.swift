@@ -1,4 +1,5 @@
 import Ledger
+import LedgerModel
 
 /// A way of keeping online stock in step with a store's shelves.
 package enum ShelfPolicy: String, CaseIterable, Sendable {

@@ -1,4 +1,5 @@
 import Ledger
+import LedgerModel
 
 /// The customer visits, opening stock and outage of one store on one day, which are the same for every policy.
 struct StoreDay: Sendable {

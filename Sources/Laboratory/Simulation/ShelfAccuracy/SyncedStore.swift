@@ -1,4 +1,5 @@
 import Ledger
+import LedgerModel
 import NodeInterface
 
 /// The usual alternative to Estoque: a till with its own database, and a web shop that syncs with it periodically.

@@ -1,5 +1,6 @@
 import Histories
 import Ledger
+import LedgerModel
 
 /// The simulated clients: how they choose operations and nodes, and how they handle replies.
 extension World {
@@ -85,6 +86,14 @@ extension World {
             return ClientIntent(.boundary(entry: entry), requestedAt: now)
         }
         clients[number].lastRequest += 1
+        while let model = checks.model?.ledger,
+            let command = clientPool.generator?.command(for: model)
+        {
+            if case .reserve(let hold) = command { clients[number].remember(hold.reservation) }
+            let intent = newIntent(command, of: number)
+            // A node refuses a malformed request before the log.
+            if intent.request?.validate().isEmpty == true { return intent }
+        }
         return newIntent(
             clientPool.source.command(&clients[number], &clientPool.chance),
             of: number
@@ -98,6 +107,13 @@ extension World {
             actor: Actor(unchecked: "client-\(number)"),
             command: command
         )
+        guard !plan.clients.sendsEverything else {
+            // No agent answers a recall here, so a request is decided without one.
+            (request.handlesMeasured, request.skipsRecall) = (true, true)
+            request.movesUnchangedLines = command.replacesHold
+            checks.model?.requests[request.id] = request
+            return ClientIntent(options.ledgerBug?.misreading(request) ?? request, requestedAt: now)
+        }
         // A real log has requests with and without this flag, since nodes set it only once they know the feature
         // version.
         request.movesUnchangedLines = command.replacesHold && number.isMultiple(of: 2)
@@ -143,6 +159,9 @@ extension World {
 
     /// Handles a node's reply, or a broken connection, at the client.
     func hear(_ reply: ClientReply, to attempt: Attempt) throws(Violation) {
+        guard attempt.client != Attempt.outsider else {
+            return outsideReplies.append((attempt.number, reply))
+        }
         let number = Int(attempt.client)
         guard let operation = clients[number].operation,
             attempt.number >= operation.firstAttempt
@@ -228,7 +247,7 @@ extension World {
         if answer.replayed { statistics.commandsReplayed += 1 }
         if case .refused = answer.outcome { statistics.commandsRefusedByRule += 1 }
         if case .fulfill(let handOver) = command, !handOver.lines.isEmpty,
-            case .reservation = answer.outcome
+            case .reservation = answer.outcome, plan.clients.weighs
         {
             statistics.weighedHandOvers += 1
         }

@@ -1,5 +1,6 @@
 import Doubles
 import Ledger
+import LedgerModel
 import Node
 import Raft
 import Replica

@@ -2,6 +2,7 @@ import Doubles
 import Histories
 import Ledger
 import LedgerMachine
+import LedgerModel
 import Raft
 import Replica
 
@@ -52,6 +53,14 @@ extension World {
             schedule(.inspection, after: Span.milliseconds(20))
         default: break
         }
+    }
+
+    /// Runs a cluster that has served stores to its end, once they have nothing more to send.
+    func settle() throws(Violation) {
+        healedAt = now
+        enter(.settling)
+        schedule(.inspection, after: Span.milliseconds(20))
+        try run()
     }
 
     func wakeClients() {
@@ -133,7 +142,8 @@ extension World {
             )
         }
         try checks.attempts.check(checks.committed.entries)
-        try checkHistory(leader.machine.state)
+        try checks.model?.check(leader.machine.state.rows)
+        if !plan.clients.sendsEverything { try checkHistory(leader.machine.state) }
         enter(.done)
     }
 

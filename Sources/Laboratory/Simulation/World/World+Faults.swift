@@ -1,4 +1,5 @@
 import Doubles
+import LedgerModel
 import Raft
 import Replica
 
@@ -38,6 +39,7 @@ extension World {
     }
 
     func note(_ kind: FaultKind, _ slots: [Int]) {
+        statistics.coverage.count(kind, of: .faults)
         trace.add(now, nil, .fault(kind, slots))
         fingerprint.add(kind.rawValue)
         for slot in slots { fingerprint.add(slot) }

@@ -1,3 +1,4 @@
+import LedgerModel
 import Raft
 import Replica
 

@@ -1,6 +1,7 @@
 import Histories
 import Ledger
 import LedgerMachine
+import LedgerModel
 import Raft
 import Replica
 
@@ -167,6 +168,7 @@ extension World {
             position: position,
             claimedStaleness: age(of: node)
         )
+        try checks.model?.check(report.value, of: subject, at: position)
         sendReply(.read(report), call.attempt)
     }
 }

@@ -1,4 +1,5 @@
 import Doubles
+import LedgerModel
 import Node
 import Replica
 

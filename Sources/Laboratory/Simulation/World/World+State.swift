@@ -1,5 +1,6 @@
 import Ledger
 import LedgerMachine
+import LedgerModel
 import Node
 import Raft
 import RaftLog

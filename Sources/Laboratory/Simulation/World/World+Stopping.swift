@@ -1,5 +1,6 @@
 import Doubles
 import Ledger
+import LedgerModel
 import Raft
 import RaftLog
 import Replica

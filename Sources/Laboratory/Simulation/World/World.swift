@@ -1,4 +1,5 @@
 import Ledger
+import LedgerModel
 import Raft
 
 /// A deterministic, single-threaded simulation of a whole cluster with its network, disks, clocks and clients.
@@ -53,6 +54,8 @@ final class World {
     /// Whether nodes halt when a peer's watermarks show a disk rollback, which a test turns off to exercise the checks.
     var haltsOnDiskRollback = true
 
+    /// The replies to callers outside this simulation that have yet to be collected.
+    var outsideReplies: [(attempt: Int32, reply: ClientReply)] = []
     var checks: Checks
     var statistics = RunStatistics()
     var trace: Trace
@@ -69,7 +72,9 @@ final class World {
             plan.drawApart(&apart)
             // The search for a linearization has no model of weighing, so most runs do without it.
             plan.clients.weighs = apart.once(in: 8)
+            if options.seed % 3 == 2 { plan.sendEverything() }
         }
+        if options.servesStores { plan.serveStores() }
         self.options = options
         self.plan = plan
         let ids = (1...plan.nodes).map { NodeID(stringLiteral: "n\($0)") }
@@ -82,6 +87,7 @@ final class World {
             bootstrapConfiguration: bootstrapConfiguration,
             driftPPM: plan.clock.driftPPM
         )
+        if plan.clients.sendsEverything, !options.servesStores { checks.model = ModelFollower() }
         network = SimulatedNetwork(plan: plan.network, nodes: plan.nodes, chance: chance.fork())
         clientPool = ClientPool(plan: plan, chance: chance.fork())
         faults = FaultSchedule(kinds: plan.faults, chance: chance.fork())
@@ -131,16 +137,22 @@ final class World {
     /// Runs the simulation to its end, and throws at the first violation.
     func run() throws(Violation) {
         while stage != .done {
-            guard let (time, event) = queue.next() else {
-                throw Violation(.liveness, "the event queue is empty before the end of the run")
-            }
-            now = time
-            step += 1
-            note(event)
-            try take(event)
+            try advance()
             try checkSettlingTimeout()
         }
         statistics.simulatedNanoseconds = now.nanoseconds
+        statistics.entriesCommitted = Int(checks.committed.lastIndex.rawValue)
+    }
+
+    /// Takes the next event.
+    func advance() throws(Violation) {
+        guard let (time, event) = queue.next() else {
+            throw Violation(.liveness, "the event queue is empty before the end of the run")
+        }
+        now = time
+        step += 1
+        note(event)
+        try take(event)
     }
 
     private func take(_ event: WorldEvent) throws(Violation) {

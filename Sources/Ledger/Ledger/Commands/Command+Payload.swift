@@ -76,7 +76,7 @@ extension Command {
     }
 
     /// Whether the command records a physical movement of goods, so that a store's agent can report it as a fact.
-    public var isPhysical: Bool { kind.commandType?.isPhysical == true }
+    public var isPhysical: Bool { kind.isPhysical }
 
     /// Whether the command is forbidden inside a batch.
     var standsAlone: Bool { kind.commandType?.scope != .batchable }
@@ -89,4 +89,6 @@ extension Command {
 extension JournalRow.Kind {
     /// Whether rows of this kind concern a store's agent, in which case their `document` field holds the store's id.
     package var isOfStore: Bool { self == .setAsideFact || commandType?.scope == .store }
+
+    package var isPhysical: Bool { commandType?.isPhysical == true }
 }

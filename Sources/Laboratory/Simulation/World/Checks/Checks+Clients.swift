@@ -10,7 +10,8 @@ extension Checks {
         _ answer: Answer,
         at now: WorldTime
     ) throws(Violation) {
-        guard let request = intent.request else { return }
+        // An answer that asks for a recall is provisional.
+        guard let request = intent.request, answer.levelsToRecall.isEmpty else { return }
         try times.note(answer.logTime, at: now)
         try answers.note(request.id, answer)
         try holds.answered(intent, answer, at: now)

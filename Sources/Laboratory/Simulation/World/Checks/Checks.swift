@@ -19,6 +19,8 @@ struct Checks {
     var acknowledged = AckTimeline()
     var holds: HoldTracker
     var times = AnswerTimes()
+    /// The model of the ledger, in a run whose clients send every kind of command.
+    var model: ModelFollower?
 
     init(bootstrapConfiguration: Configuration, driftPPM: Int) {
         committed = CommittedLog(bootstrapConfiguration: bootstrapConfiguration)
@@ -163,7 +165,10 @@ struct Checks {
             in: status.term,
             registry
         )
-        if isNews { try checkQuorum(node, status, nodes) }
+        if isNews {
+            try checkQuorum(node, status, nodes)
+            try model?.follow(committed)
+        }
         node.record.configuration = status.configuration.configuration
         for mark in marks {
             guard mark.position.rawValue <= committed.lastIndex.rawValue else {

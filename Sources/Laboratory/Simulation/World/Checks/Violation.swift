@@ -18,6 +18,7 @@ package struct Violation: Error, Hashable, Sendable, CustomStringConvertible {
         case levels = "no entry is paced below its feature version, which never falls"
         case equalDigests = "equal position, equal ledger digest"
         case ledger = "the ledger's own invariants"
+        case model = "answers, stock, money and value are those of the model"
         case shelf = "when all is quiet and connected, online stock equals the shelf"
         case recovery = "durable writes survive a restart"
         case damage = "a damaged log is refused with a remedy"

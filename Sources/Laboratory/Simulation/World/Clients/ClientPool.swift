@@ -1,10 +1,13 @@
 import Histories
 import Ledger
+import LedgerModel
 
 /// The state that all simulated clients share: the work to do, and the history of their calls.
 struct ClientPool: Sendable {
     let plan: SwarmPlan.ClientPlan
     let source: CommandSource
+    /// The source of commands in a run whose clients send every kind.
+    var generator: CommandGenerator?
     var chance: Chance
     var history = HistoryRecorder()
 
@@ -30,7 +33,17 @@ struct ClientPool: Sendable {
         self.plan = plan.clients
         self.chance = chance
         source = CommandSource(plan.clients)
-        opening = source.opening(burst: plan.burst?.holds ?? 0).reversed()
+        if plan.clients.sendsEverything {
+            generator = CommandGenerator(
+                skus: source.skus,
+                places: source.places,
+                chance: self.chance.fork()
+            )
+        }
+        let units = Quantity(
+            20 + 4 * (plan.burst?.holds ?? 0) / (source.skus.count * source.places.count)
+        )
+        opening = (generator?.opening(units: units) ?? source.opening(units: units)).reversed()
         isOpening = plan.opensWithoutFaults
     }
 

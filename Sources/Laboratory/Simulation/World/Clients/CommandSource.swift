@@ -1,5 +1,6 @@
 import Histories
 import Ledger
+import LedgerModel
 
 /// Generates random commands and reads over only a few items and locations, so that clients conflict.
 struct CommandSource: Sendable {
@@ -18,10 +19,9 @@ struct CommandSource: Sendable {
         places = (1...plan.locations).map { LocationID(unchecked: "place-\($0)") }
     }
 
-    /// Returns the commands that create the catalogue and the initial stock, with extra units for `burst` holds.
-    func opening(burst: Int) -> [Command] {
-        let units = Quantity(20 + 4 * burst / (skus.count * places.count))
-        return skus.map(item)
+    /// Returns the commands that create the catalogue, and deliver `units` to each level.
+    func opening(units: Quantity) -> [Command] {
+        skus.map(item)
             + places.map { .upsertLocation(UpsertLocation(id: $0, name: $0.text)) }
             + skus.map { sku in
                 let lines = places.map { StockLine(sku: sku, location: $0, quantity: units) }

@@ -1,4 +1,5 @@
 import Doubles
+import LedgerModel
 
 /// The faults that a simulated world can inject, and those that are active.
 struct FaultSchedule: Sendable {

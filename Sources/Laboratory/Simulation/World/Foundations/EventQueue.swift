@@ -15,6 +15,8 @@ struct TimedQueue<Event: Sendable>: Sendable {
 
     var count: Int { heap.count }
 
+    var nextTime: WorldTime? { heap.first?.time }
+
     mutating func schedule(_ event: Event, at time: WorldTime) {
         lastOrder += 1
         heap.append(Slot(time: time, order: lastOrder, event: event))

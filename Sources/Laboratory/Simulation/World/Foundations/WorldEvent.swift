@@ -26,6 +26,9 @@ struct Parcel: Sendable {
 
 /// One attempt of a client to send an operation to a node.
 struct Attempt: Hashable, Sendable {
+    /// The `client` of an attempt by a store or by head office.
+    static let outsider: Int32 = -1
+
     var client: Int32
     /// The attempt's number among this client's attempts.
     var number: Int32

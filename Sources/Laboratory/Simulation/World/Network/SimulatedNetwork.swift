@@ -1,3 +1,5 @@
+import LedgerModel
+
 /// The simulated links between nodes, which delay, lose and duplicate messages.
 struct SimulatedNetwork: Sendable {
     private struct Link: Sendable {

@@ -1,6 +1,7 @@
 import Doubles
 import Ledger
 import LedgerMachine
+import LedgerModel
 import Node
 import Raft
 import RaftLog

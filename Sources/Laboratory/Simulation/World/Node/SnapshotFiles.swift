@@ -1,6 +1,7 @@
 import Doubles
 import Ledger
 import LedgerDatabase
+import LedgerModel
 import Node
 import Raft
 import RaftLog

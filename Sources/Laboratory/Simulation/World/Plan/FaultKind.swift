@@ -48,4 +48,6 @@ enum FaultKind: Int, CaseIterable, Sendable {
     /// The faults that are drawn from a separate generator, and never with a known bug, so that the bugs' seeds stay
     /// valid.
     static let drawnApart: [FaultKind] = [.stateRot, .rewind]
+    /// The faults that destroy a node's data, and so may leave a cluster without a quorum for good.
+    static let destructive: [FaultKind] = [.bitRot, .stateRot, .rewind]
 }

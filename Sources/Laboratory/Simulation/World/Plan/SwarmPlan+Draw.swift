@@ -1,3 +1,4 @@
+import LedgerModel
 import Node
 import Raft
 import RaftLog

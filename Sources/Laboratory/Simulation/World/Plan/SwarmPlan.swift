@@ -68,6 +68,11 @@ struct SwarmPlan: Sendable {
         var leaderFirstPermille: Int
         /// Whether the items are sold by weight, and handed over at other weights than were ordered.
         var weighs = false
+        /// Whether the clients send every kind of command, to a ledger that starts at the newest feature version.
+        ///
+        /// Otherwise they send only those of which the search for a linearization has a model, and the ledger starts with
+        /// the rules that old logs replay.
+        var sendsEverything = false
     }
 
     struct ReplicaPlan: Sendable {
@@ -153,6 +158,22 @@ struct SwarmPlan: Sendable {
 }
 
 extension SwarmPlan {
+    /// Lets the clients send every kind of command, and raises the limits that some of them would always exceed.
+    mutating func sendEverything() {
+        (clients.sendsEverything, clients.weighs) = (true, false)
+        raftLimits.uncommittedBytesMax = max(raftLimits.uncommittedBytesMax, 20_000)
+        replica.queuedRequestsMax = max(replica.queuedRequestsMax, 64)
+    }
+
+    /// Makes the cluster one that stores can work with: it has no other clients, and never loses its quorum for good.
+    mutating func serveStores() {
+        sendEverything()
+        clients.count = 0
+        (opensWithoutFaults, burst) = (true, nil)
+        faults.removeAll(where: FaultKind.destructive.contains)
+        faultEvery = max(faultEvery, Span.seconds(1))
+    }
+
     /// Switches a known bug on in every node.
     mutating func switchOn(_ bug: KnownBug?) {
         knownBug = bug
@@ -175,6 +196,9 @@ extension SwarmPlan {
         // Each node proposes a different ledger id, so that the checks would notice a second id in the log.
         let nameHash = id.name.utf8.reduce(UInt64(0)) { $0 &* 31 &+ UInt64($1) }
         settings.raft.proposedLedger = LedgerID(high: 1, low: nameHash)
+        if clients.sendsEverything {
+            settings.raft.proposedFeatureVersion = FeatureVersion.newest.rawValue
+        }
         #if KNOWN_BUGS
         settings.raft.knownBug = knownBug
         #endif

@@ -1,3 +1,5 @@
+package import LedgerModel
+
 /// Counters of the events in one or more runs of the cluster simulation.
 package struct RunStatistics: Hashable, Sendable {
     package var runs = 0
@@ -64,6 +66,7 @@ package struct RunStatistics: Hashable, Sendable {
     /// The number of turns after which a leader still had due holds left to expire.
     package var turnsDuringBursts = 0
     package var undecidedHistories = 0
+    package var coverage = Coverage()
 
     package init() {}
 
@@ -88,6 +91,7 @@ package struct RunStatistics: Hashable, Sendable {
     package mutating func add(_ other: RunStatistics) {
         for counter in Self.counters { self[keyPath: counter] += other[keyPath: counter] }
         simulatedNanoseconds += other.simulatedNanoseconds
+        coverage.add(other.coverage)
     }
 
     /// The counters as human-readable lines.

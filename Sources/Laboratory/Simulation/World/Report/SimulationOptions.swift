@@ -1,3 +1,4 @@
+package import LedgerModel
 package import Raft
 
 /// The options of one run of the cluster simulation.
@@ -12,6 +13,10 @@ package struct SimulationOptions: Sendable {
     package var steps: Int
     /// A known bug to switch on, in debug builds only, to test that the checks find it.
     package var knownBug: KnownBug?
+    /// A wrong rule to switch on, in a run whose clients send every kind of command.
+    package var ledgerBug: LedgerBug?
+    /// Whether the cluster has no clients of its own, and serves an ``AgentWorld`` instead.
+    var servesStores = false
     /// Receives each line of the trace as it happens, or is nil to keep only the last lines for a failure report.
     package var trace: (@Sendable (String) -> Void)?
 

@@ -1,3 +1,5 @@
+import Ledger
+import LedgerModel
 import Raft
 
 /// The result of one run of the cluster simulation.
@@ -35,10 +37,14 @@ package struct SimulationRun: Sendable {
                 trace: world.trace.lines
             )
         }
+        world.statistics.coverage.expect(FaultKind.allCases, of: .faults)
+        // A simulated client never reuses a request id for another command.
+        world.statistics.coverage.expectWholeLedger(except: [.idempotencyKeyReused])
+        if let model = world.checks.model { world.statistics.coverage.add(model.coverage) }
         world.statistics.runs = 1
         world.statistics.steps = world.step
         world.statistics.simulatedNanoseconds = world.now.nanoseconds
-        world.statistics.entriesCommitted = Int(world.checks.committed.lastIndex.rawValue)
+
         return SimulationRun(
             statistics: world.statistics,
             fingerprint: world.fingerprint.value,

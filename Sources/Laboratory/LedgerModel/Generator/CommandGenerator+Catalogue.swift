@@ -1,0 +1,99 @@
+import Ledger
+
+/// Generates edits of the catalogue and of the chain's settings.
+extension CommandGenerator {
+    mutating func itemEdit() -> UpsertItem {
+        let sku = rarely(3) ? lateSKU : sku()
+        let price = sometimes(8) { _ in Money(amount: 0, currency: "") } ?? money()
+        var edit = UpsertItem(
+            sku: sku,
+            title: chance.pick(["A", "B"]),
+            attributes: attributes(),
+            price: price.amount,
+            currency: price.currency,
+            state: rarely(5) ? .archived : .active,
+            expectedVersion: version(ledger.items[sku]?.version)
+        )
+        if rarely(3) { edit.barcodes = [chance.pick(["96385074", "0000096385074", "code-128"])] }
+        if rarely(6) { (edit.unit, edit.decimals) = ("kg", chance.pick([0, 1, 1, 5])) }
+        if rarely(6) { edit.tolerance = chance.pick([20, 50]) }
+        // An edit without a mask would create the item that has to stay unknown.
+        if sku == Self.ghost || rarely(2) {
+            edit.fields = chance.pick([
+                .title, .price, .price, .state, [.attributes, .state], .barcodes, .tolerance,
+                [.unit, .decimals],
+            ])
+        }
+        return edit
+    }
+
+    mutating func locationEdit() -> UpsertLocation {
+        let id = rarely(4) ? LocationID(unchecked: "kiosk") : place()
+        var edit = UpsertLocation(
+            id: id,
+            name: chance.pick(["A", "B"]),
+            kind: chance.pick([.store, .warehouse]),
+            priority: chance.pick([1, 2, 3]),
+            sellsOnline: !rarely(4),
+            state: rarely(3) ? chance.pick([.draining, .closed, .closed]) : .active,
+            expectedVersion: version(ledger.locations[id]?.version)
+        )
+        edit.defaultTimeZone = chance.pick(["", "Europe/Lisbon"])
+        if rarely(6) { edit.quantityBound = chance.pick([-1, 5, 5]) }
+        if id.text == "nowhere" || rarely(2) {
+            edit.fields = chance.pick([
+                [.name, .kind], .priority, .sellsOnline, .state, [.state, .quantityBound],
+                .quantityBound,
+            ])
+        }
+        return edit
+    }
+
+    mutating func offer() -> SetOffer {
+        let pair = NaiveLedger.Pair(sku(), place())
+        let current = ledger.offers[pair]
+        var edit = SetOffer(
+            sku: pair.sku,
+            location: pair.location,
+            price: rarely(4) ? nil : money(),
+            attributes: attributes(),
+            fields: chance.pick([[], .price, .price, .attributes, .all]),
+            expectedVersion: version(current?.version)
+        )
+        if edit.fields == .price, rarely(2) {
+            edit.basePrice = chance.pick([.nothing, .price(current?.price ?? money())])
+        }
+        return edit
+    }
+
+    private mutating func attributes() -> [Attribute] {
+        ["b", "a"].prefix(chance.below(3)).map { Attribute(name: $0, value: "x") }
+    }
+
+    mutating func access() -> SetAccess {
+        let role = rarely(5) ? nil : chance.pick(AccessRole.allCases)
+        let hasLocations = (role == .store) != rarely(10)
+        let token = role == nil ? nil : sometimes(2) { $0.hash() }
+        return SetAccess(
+            name: Actor(unchecked: chance.pick(["till", "web-shop"])),
+            role: role,
+            locations: hasLocations ? [place()] : [],
+            token: token,
+            rotates: token != nil && rarely(2)
+        )
+    }
+
+    mutating func settings() -> SetSettings {
+        SetSettings(
+            timeZone: chance.pick([nil, "", "America/Sao_Paulo"]),
+            currency: chance.pick(["", "EUR", "EUR", "euros"])
+        )
+    }
+
+    mutating func orderPolicy() -> SetOrderPolicy {
+        SetOrderPolicy(
+            unpaidMinutes: chance.pick([0, 0, 1, 1, 60, .max]),
+            recipientDays: chance.pick([0, 90])
+        )
+    }
+}

@@ -1,0 +1,147 @@
+package import Ledger
+
+/// A plain, slow model of the whole ledger, which predicts the answer to each entry of a log.
+///
+/// It shares only data types with the real rules, and knows only those of the newest feature version. It has no journal
+/// and no indexes, and it recomputes reserved, allotted and incoming stock from the documents. A command changes the
+/// model as it goes, and a refusal puts an earlier copy back.
+package struct NaiveLedger: Sendable {
+    /// An item at a location.
+    struct Pair: Hashable, Comparable {
+        let sku: SKU
+        let location: LocationID
+
+        init(_ sku: SKU, _ location: LocationID) { (self.sku, self.location) = (sku, location) }
+
+        static func < (left: Pair, right: Pair) -> Bool {
+            (left.location, left.sku) < (right.location, right.sku)
+        }
+    }
+
+    /// Carries a refusal out of the rule that found it.
+    struct Refused: Error {
+        let refusal: Refusal
+
+        init(_ refusal: Refusal) { self.refusal = refusal }
+    }
+
+    private(set) var position = Position(0)
+    private(set) var time = LogTime(microseconds: 0)
+    var answers: [RequestID: (command: Command, answer: Answer)] = [:]
+    var actor = Actor.anonymous
+
+    // The catalogue and the settings.
+    var items = Table<SKU, Item>()
+    var locations = Table<LocationID, Location>()
+    var offers: [Pair: Offer] = [:]
+    var grants: [Actor: AccessGrant] = [:]
+    var settings = LedgerSettings()
+    var orderPolicy = OrderPolicy()
+    var retention = Retention()
+
+    // Stock and its value.
+    /// The numbers of each level that no document explains: on hand, unavailable, and the stock policy.
+    var shelves: [Pair: StockLevel] = [:]
+    /// Each level that has ever changed, as of the last finished change.
+    var booked: [Pair: StockLevel] = [:]
+    var valuation = Valuation()
+
+    // Documents.
+    var reservations = Table<ReservationID, Reservation>()
+    /// The reservations that are held or confirmed, oldest first.
+    var openReservations: [ReservationID] = []
+    var recipients: [ReservationID: Recipient] = [:]
+    var sales = Table<SaleID, Sale>()
+    var transfers = Table<TransferID, Transfer>()
+    var lastChanges: [Document.Name: LogTime] = [:]
+    /// The last state of each retired sale and reservation, as a node would find it in its volumes.
+    var retired = Table<Document.Name, Document>()
+    /// The costed units that each sale or order took from a level, less those that came back.
+    var soldCosts: [Document.Name: [Pair: CostedUnits]] = [:]
+
+    // Purchasing.
+    var suppliers = Table<SupplierID, Supplier>()
+    var supplierItems: [SupplierID: [SKU: [SupplierItem]]] = [:]
+    var purchaseOrders = Table<PurchaseOrderID, PurchaseOrder>()
+    var invoices = Table<InvoiceKey, PurchaseOrderID>()
+    var reorderLimits: [Pair: ReorderLimits] = [:]
+
+    // Stores.
+    var stores = Table<LocationID, Store>()
+    var allotments: [Pair: Allotment] = [:]
+    var conflicts = Table<StoreRecordKey, Conflict>()
+    /// The conflicts about unknown items that hold a sale.
+    var waitingSales: Set<StoreRecordKey> = []
+    /// The fact that is being booked, which no lack of stock and no state of an item or a location can refuse.
+    var booking: Booking?
+
+    package init() {}
+
+    /// Applies an entry, and returns the answer if it is a request.
+    package mutating func apply(_ entry: LedgerEntry, at position: Position) -> Prediction? {
+        let previous = time
+        self.position = position
+        time = max(LogTime(microseconds: previous.microseconds + 1), entry.stamp)
+        moveHorizon(after: previous)
+        expireDueHolds(isTick: entry.content == .tick, after: previous)
+        guard case .request(let request, _) = entry.content else { return nil }
+        if let repeated = repeatedAnswer(to: request) { return .answer(repeated) }
+        reopen(request.copies)
+        guard let outcome = decide(request) else { return .recall }
+        answers[request.id] = (request.command, answer(outcome))
+        return .answer(answer(outcome))
+    }
+
+    /// Predicts a dry run, before which no time passes.
+    package func dryRun(_ request: Request) -> Prediction {
+        var copy = self
+        copy.reopen(request.copies)
+        guard var answer = repeatedAnswer(to: request) ?? copy.decide(request).map(answer) else {
+            return .recall
+        }
+        answer.validated = true
+        return .answer(answer)
+    }
+
+    private func repeatedAnswer(to request: Request) -> Answer? {
+        guard var known = answers[request.id] else { return nil }
+        guard known.command == request.command else {
+            return answer(.refused(.idempotencyKeyReused(request.id)))
+        }
+        known.answer.replayed = true
+        return known.answer
+    }
+
+    private func answer(_ outcome: Outcome) -> Answer {
+        Answer(position: position, logTime: time, outcome: outcome)
+    }
+
+    func require(_ condition: Bool, else refusal: @autoclosure () -> Refusal) throws(Refused) {
+        if !condition { throw Refused(refusal()) }
+    }
+
+    func require<Value>(
+        _ value: Value?,
+        else refusal: @autoclosure () -> Refusal
+    ) throws(Refused) -> Value {
+        guard let value else { throw Refused(refusal()) }
+        return value
+    }
+
+    func require(version current: UInt64?, toBe expected: UInt64?) throws(Refused) {
+        let current = current ?? 0
+        try require(expected ?? current == current, else: .versionMismatch(current: current))
+    }
+}
+
+/// What the model expects the ledger to do with a request.
+package enum Prediction: Sendable {
+    case answer(Answer)
+    /// The ledger decides nothing yet, and asks for stores' allotments to be recalled.
+    case recall
+}
+
+extension Refusal {
+    /// Stands for any refusal of a request's form, whose wording the model doesn't predict.
+    static let anyMalformed = malformed(FieldViolation(field: "", description: ""))
+}
