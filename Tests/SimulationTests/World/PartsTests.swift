@@ -64,7 +64,7 @@ import Testing
         var client = SimulatedClient(number: 0)
         var state = SimulatedLedgerState()
         var changes = LedgerChanges()
-        var commands = source.opening(burst: 0)
+        var commands = source.opening(units: 20)
         for _ in 0..<300 {
             client.lastRequest += 1
             commands.append(source.command(&client, &chance))

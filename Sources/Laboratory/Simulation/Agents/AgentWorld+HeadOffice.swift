@@ -4,12 +4,15 @@ import LedgerModel
 
 /// Lets head office send generated commands of every kind that is not a store's own, and the stores act on them.
 extension AgentWorld {
+    private static let depot = LocationID(unchecked: "depot")
+
     func addGenerator(seed: UInt64) {
-        let depot = LocationID(unchecked: "depot")
-        cluster.send(.upsertLocation(UpsertLocation(id: depot, name: "Depot", kind: .warehouse)))
+        cluster.send(
+            .upsertLocation(UpsertLocation(id: Self.depot, name: "Depot", kind: .warehouse))
+        )
         generator = CommandGenerator(
             skus: (0..<plan.items).map(SimulatedCluster.sku),
-            places: (0..<plan.stores).map(Self.store) + [depot],
+            places: (0..<plan.stores).map(Self.store) + [Self.depot],
             // Real agents send the first six here, and the final audit needs the whole journal.
             leavingOut: [
                 .registerStore, .submitFacts, .grantAllotment, .disconnectStore, .revokeAllotment,
@@ -29,10 +32,24 @@ extension AgentWorld {
         try submit(command)
     }
 
+    /// Ships goods to a store, so that its tills have a transfer to receive the next time.
+    private func replenish(_ store: LocationID) {
+        let id = TransferID(unchecked: "refill-\(lastRequest)")
+        let line = StockLine(sku: SimulatedCluster.sku(0), location: Self.depot, quantity: 4)
+        let lines = [ItemLine(sku: line.sku, quantity: line.quantity)]
+        cluster.send(.receive(Receive(lines: [line])))
+        cluster.send(
+            .createTransfer(CreateTransfer(transfer: id, from: Self.depot, to: store, lines: lines))
+        )
+        cluster.send(.shipTransfer(ShipTransfer(transfer: id)))
+        feedAll()
+    }
+
     /// Sometimes returns a request of a kind that needs head office's transfers, or damaged goods.
     func generatedRequest(at agent: SimulatedAgent) -> TillRequest? {
         guard generator != nil, chance.once(in: 4), let model = cluster.model else { return nil }
         let kind = chance.pick([JournalRow.Kind.shipTransfer, .receiveTransfer, .writeOff])
+        if kind == .receiveTransfer { replenish(agent.location) }
         return generator?.event(kind, at: agent.location, for: model).map {
             TillRequest(id: RequestID(unchecked: "till-\(lastRequest)"), command: $0)
         }

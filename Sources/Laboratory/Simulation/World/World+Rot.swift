@@ -11,6 +11,7 @@ extension World {
         guard !sound.isEmpty else { return }
         let node = faults.chance.pick(sound)
         guard damage(node) else { return }
+        statistics.coverage.count(FaultKind.bitRot, of: .faults)
         trace.add(now, nil, .fault(.bitRot, [node.slot]))
         fingerprint.add(node.slot)
         node.isRotten = true

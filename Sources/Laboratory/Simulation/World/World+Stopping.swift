@@ -12,6 +12,7 @@ extension World {
         let running = nodes.filter { $0.phase == .running }
         guard !running.isEmpty else { return }
         let node = faults.chance.pick(running)
+        statistics.coverage.count(FaultKind.stop, of: .faults)
         trace.add(now, nil, .fault(.stop, [node.slot]))
         fingerprint.add(node.slot)
         node.core?.seal()
