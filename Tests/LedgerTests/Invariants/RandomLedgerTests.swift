@@ -20,8 +20,10 @@ import Testing
         #expect(coverage.missing == [])
     }
 
-    /// These seeds once found a purchase that counted as a correction, a price that changed after a till had charged it,
-    /// and a shipment that was blamed for its destination's shortage. Each of those has a test of its own too.
+    /// Each of these seeds once found a bug, which has a test of its own too.
+    ///
+    /// They are a purchase that counted as a correction, a price that changed after a till had charged it, and a shipment
+    /// that was blamed for its destination's shortage.
     @Test(arguments: [4, 5, 54] as [UInt64])
     func `the model agrees on seeds that have found bugs`(seed: UInt64) { check(seed) }
 
