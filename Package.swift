@@ -662,7 +662,7 @@ if Context.environment["BUILD_CONNECTOR"] != nil {
     ]
 }
 
-// For `cluster/test --quick`: keep only the targets that need no third-party package.
+// For `cluster/test --quick`: keep only the targets that need no package but swift-collections.
 if Context.environment["BUILD_CORES_ONLY"] != nil {
     let cores = ["Raft", "RaftLog", "Ledger", "LedgerDatabase", "AgentCore"]
     let helpers = [
@@ -673,7 +673,10 @@ if Context.environment["BUILD_CORES_ONLY"] != nil {
     let kept = cores + cores.map { $0 + "Tests" } + helpers
     package.targets.removeAll { !kept.contains($0.name) }
     package.products = []
-    package.dependencies = []
+    package.dependencies.removeAll {
+        guard case .sourceControl(_, let location, _) = $0.kind else { return true }
+        return !location.hasSuffix("/swift-collections")
+    }
 }
 
 /// The only packages, with their own dependencies, that a user fetches who depends on this one with `traits: []`.
