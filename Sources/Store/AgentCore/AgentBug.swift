@@ -10,6 +10,8 @@ package enum AgentBug: String, CaseIterable, Sendable {
     case keepsUncoveredAllotment = "keeps-uncovered-allotment"
     /// The agent sells the units of an exchange to another till while the exchange waits for the ledger.
     case sellsExchangedUnits = "sells-exchanged-units"
+    /// The agent fetches an edited item from a node that hasn't caught up yet.
+    case readsLaggingNode = "reads-lagging-node"
 }
 
 extension AgentSettings {

@@ -55,13 +55,17 @@ import Testing
     @Test(arguments: AgentBug.allCases)
     func `the store simulation finds each known agent bug`(bug: AgentBug) {
         let seeds = (1...60 as ClosedRange<UInt64>).lazy
+        let nodes = bug == .readsLaggingNode ? 3 : nil
         let expected: Violation.Rule =
             switch bug {
             case .keepsRecalledUnits, .sellsExchangedUnits: .ledger
             case .ignoresRecalls, .keepsUncoveredAllotment: .shelf
+            case .readsLaggingNode: .history
             }
         #expect(
-            seeds.contains { AgentRun.run(seed: $0, bug: bug).failure?.violation.rule == expected }
+            seeds.contains {
+                AgentRun.run(seed: $0, nodes: nodes, bug: bug).failure?.violation.rule == expected
+            }
         )
     }
     #endif

@@ -79,6 +79,23 @@ extension AgentWorld {
         }
     }
 
+    /// Checks that an agent whose mirror is up to date has the ledger's items, apart from those that it still fetches.
+    func checkItems(of agent: SimulatedAgent) throws(Violation) {
+        guard let mirror = agent.head?.mirror,
+            mirror.position >= cluster.lastPosition(at: agent.location)
+        else { return }
+        for sku in (0..<plan.items).map(SimulatedCluster.sku) {
+            guard agent.rows.record(AgentKey(.stale, sku.text)) == nil,
+                case .item(let item)? = agent.rows.record(AgentKey(.item, sku.text)),
+                item != cluster.state.itemKey(sku).flatMap({ cluster.state.item($0) })
+            else { continue }
+            throw Violation(
+                .history,
+                "\(agent.location)#\(agent.index) has an outdated item: \(item)"
+            )
+        }
+    }
+
     // MARK: - At the end
 
     func judge() throws(Violation) {
@@ -209,6 +226,7 @@ extension AgentWorld {
             let mirror = core.head.mirror,
             mirror.position >= cluster.lastPosition(at: agent.location)
         else { return }
+        try checkItems(of: agent)
         try checkPurchaseOrders(of: agent)
         for index in 0..<plan.items {
             let sku = SimulatedCluster.sku(index)
@@ -216,16 +234,13 @@ extension AgentWorld {
                 continue
             }
             let key = LevelKey(location: locationKey, item: item)
-            let isStale = core.rows.record(AgentKey(.stale, sku.text)) != nil
             let offer = core.rows.record(AgentKey(.offer, sku.text))
-            guard isStale || stock.item == cluster.state.item(item),
-                offer == cluster.state.offer(key).map(AgentRecord.offer)
-            else {
+            guard offer == cluster.state.offer(key).map(AgentRecord.offer) else {
                 throw Violation(
                     .history,
                     """
-                    \(agent.location)#\(agent.index) has an item or offer that differs from the ledger's: \
-                    \(stock.item), \(String(describing: offer))
+                    \(agent.location)#\(agent.index) has an offer that differs from the ledger's: \
+                    \(String(describing: offer))
                     """
                 )
             }

@@ -56,6 +56,8 @@ extension AgentWorld {
                 at: now
             )
         }
+        // An agent may switch nodes between its feed and a query, and the worst choice is the one that lags most.
+        if chance.once(in: 2) { agent.node = nodes.mostBehind ?? agent.node }
         var seen = clusterSeen(by: agent)
         reply(
             seen?.answer(call.payload, to: agent.location) ?? .failed,

@@ -206,6 +206,8 @@ extension AgentWorld {
             quantity: Quantity(chance.number(in: 1...20))
         )
         try administerOrders(line)
+        // Agents fetch each edited item, which is the query that most often meets a node that lags.
+        if nodes != nil { edit(sku) }
         buy(line)
         switch chance.below(plan.corrects ? 10 : 6) {
         case 6:
@@ -222,17 +224,7 @@ extension AgentWorld {
                     )
                 )
             )
-        case 3:
-            cluster.send(
-                .upsertItem(
-                    UpsertItem(
-                        sku: sku,
-                        title: "Item \(lastRequest)",
-                        price: 100,
-                        currency: "EUR"
-                    )
-                )
-            )
+        case 3: edit(sku)
         case 4:
             cluster.send(
                 .setOffer(
@@ -250,6 +242,11 @@ extension AgentWorld {
             )
         }
         feedAll()
+    }
+
+    private func edit(_ sku: SKU) {
+        let edit = UpsertItem(sku: sku, title: "Item \(lastRequest)", price: 100, currency: "EUR")
+        cluster.send(edit.command)
     }
 }
 

@@ -157,6 +157,7 @@ final class AgentWorld {
         case .answer(let agent, let life, let call, let answer):
             guard agents[agent].lives(life), agents[agent].isReachable else { return }
             try handle([.answered(call: call, answer)], agents[agent])
+            if nodes != nil, case .items = answer { try checkItems(of: agents[agent]) }
         case .feed(let agent, let life): try feed(agents[agent], life)
         case .tick(let agent, let life):
             // Ignore the tick if the agent has requested another wake time since it was scheduled.

@@ -30,6 +30,14 @@ final class SimulatedNodes {
 
     func anyMember(_ chance: inout Chance) -> Int { chance.pick(world.members).slot }
 
+    /// The slot of the node that has applied the least, among those that serve reads.
+    var mostBehind: Int? {
+        world.members.compactMap { node in
+            rows(at: node.slot).map { ($0.header.position, node.slot) }
+        }
+        .min(by: <)?.1
+    }
+
     /// Returns the rows that a node has applied, or nil if it serves no reads or has left the cluster.
     func rows(at slot: Int) -> InMemoryLedgerState? {
         let node = world.nodes[slot]

@@ -17,7 +17,8 @@ extension AgentCore {
             return EditedItem(sku: SKU(unchecked: entry.name), position: position)
         }
         guard let latest = edited.map(\.position).max() else { return }
-        call(.items(edited), .items(edited.map(\.sku), atLeast: Position(UInt64(clamping: latest))))
+        let least = Position(settings.has(.readsLaggingNode) ? 0 : UInt64(clamping: latest))
+        call(.items(edited), .items(edited.map(\.sku), atLeast: least))
     }
 
     mutating func take(_ items: [Item], for edited: ArraySlice<EditedItem>) throws(Rows.Failure) {
