@@ -93,6 +93,13 @@ import Testing
         #expect(total.nodes.snapshotsInstalled > 0 && total.nodes.membershipChanges > 0)
     }
 
+    /// A node has died with the request for a grant, and the agent returns no allotment until that times out.
+    @Test func `a store isn't settled while its request for a grant is in flight`() {
+        #expect(
+            AgentRun.run(seed: 2_027_030_059, nodes: 3).failure.map { "\($0.violation)" } == nil
+        )
+    }
+
     @Test func `a simulation of two hundred stores violates no invariant`() {
         let run = AgentRun.run(seed: 3, stores: 200)
         #expect(run.failure.map { "\($0.violation)" } == nil)

@@ -271,7 +271,7 @@ final class AgentWorld {
         guard core.head.outboxDepth == 0, let mirror = core.head.mirror,
             isChainInLedger(core.head, agent),
             core.head.cluster == cluster.identity, !core.head.isRestored,
-            core.head.allotmentsUnknownThrough == nil,
+            core.mayReview,
             mirror.position <= cluster.state.header.position,
             cluster.agent(at: agent.location)?.link.isConnected == true
         else { return false }

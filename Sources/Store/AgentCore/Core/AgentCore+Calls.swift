@@ -111,7 +111,7 @@ extension AgentCore {
     var isIdle: Bool { head.outboxDepth == 0 && link.submissionCount == 0 && !awaitsSource }
 
     /// Whether the agent can compare allotments with their watermarks at the moment.
-    var mayReview: Bool {
+    package var mayReview: Bool {
         head.allotmentsUnknownThrough == nil && trouble == nil && !link.isGranting
     }
 
