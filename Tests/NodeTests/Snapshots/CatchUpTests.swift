@@ -67,6 +67,12 @@ import Testing
         settings.limits.snapshots.snapshotIdleMilliseconds = 2_000
     }
 
+    /// Keeps the snapshot while its receiver is stopped, however slow the machine is.
+    private static func sendsForLong(_ settings: inout NodeSettings) {
+        sendsSlowly(&settings)
+        settings.limits.snapshots.snapshotIdleMilliseconds = 60_000
+    }
+
     /// Stops a follower, writes until the others have compacted past the end of its log, and returns that follower.
     private func leaveBehind(_ cluster: NodeCluster, _ leader: NodeID) async throws -> NodeID {
         try await cluster.fill(200, at: leader)
@@ -91,7 +97,7 @@ import Testing
     @Test func `a node that restarts during a snapshot transfer resumes where it stopped`()
         async throws
     {
-        try await NodeCluster.run(change: Self.sendsSlowly) { cluster in
+        try await NodeCluster.run(change: Self.sendsForLong) { cluster in
             let leader = try await cluster.leader()
             let away = try await leaveBehind(cluster, leader)
             try await cluster.start(away)
@@ -117,11 +123,7 @@ import Testing
         `rule 24: compaction during a snapshot transfer keeps the entries that follow the snapshot`()
         async throws
     {
-        @Sendable func sendsForLong(_ settings: inout NodeSettings) {
-            Self.sendsSlowly(&settings)
-            settings.limits.snapshots.snapshotIdleMilliseconds = 60_000
-        }
-        try await NodeCluster.run(change: sendsForLong) { cluster in
+        try await NodeCluster.run(change: Self.sendsForLong) { cluster in
             let leader = try await cluster.leader()
             let away = try await leaveBehind(cluster, leader)
             try await cluster.start(away)
