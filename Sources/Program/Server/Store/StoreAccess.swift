@@ -134,6 +134,8 @@ final class StoreAccess: Service {
 }
 
 extension EstoqueError {
-    /// Whether the cluster didn't answer, which is temporary and needs no log message.
-    fileprivate var isAbsence: Bool { code == .unavailable || code == .deadlineExceeded }
+    /// Whether the cluster didn't answer or the agent is reconnecting, which is temporary and needs no log message.
+    var isAbsence: Bool {
+        [.unavailable, .deadlineExceeded].contains(code) || reason == .cancelled
+    }
 }
