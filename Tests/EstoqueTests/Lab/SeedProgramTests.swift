@@ -25,7 +25,7 @@ extension `The program` {
     @Test(arguments: [
         ["--seed", "x"], ["--seed", "1", "--nodes", "6"], ["--seed", "1", "--operations", "0"],
         ["--seed", "1", "--seeds", "0"], ["--seed", "1", "--steps", "0"],
-        ["--seed", "1", "--script", "a"],
+        ["--seed", "1", "--script", "a"], ["--seed", "1", "--agents", "--operations", "5"],
     ])
     func `simulate refuses invalid seed options with exit code 2`(arguments: [String]) throws {
         let ended = try run(["simulate"] + arguments)

@@ -47,11 +47,11 @@ struct AgentSeedRun {
         if count > 1, Terminal.errIsTerminal { Terminal.rewriteLine("") }
         for line in total.lines { Terminal.out(line) }
         let isCovered = total.coverage.report(worlds: total.worlds)
-        let days = total.simulatedNanoseconds / 86_400_000_000_000
+        let simulated = total.simulatedNanoseconds / 1_000_000_000
         let took = (ContinuousClock.now - start).components.seconds
         Terminal.out(
             "\(total.worlds) worlds, seeds \(first)…\(first + count - 1), \(failures) broken, "
-                + "\(days) days simulated in \(took) s; \(total.steps) steps"
+                + "\(simulated) s simulated in \(took) s; \(total.steps) steps"
         )
         guard failures == 0, isCovered else { throw ExitCode.failure }
     }
@@ -68,7 +68,6 @@ struct AgentSeedRun {
         Terminal.out(
             "  to reproduce it: estoque simulate --agents --seed \(failure.seed) --trace"
                 + (stores.map { " --stores \($0)" } ?? "") + (nodes.map { " --nodes \($0)" } ?? "")
-
         )
     }
 }

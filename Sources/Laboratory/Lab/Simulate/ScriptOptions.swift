@@ -21,7 +21,11 @@ struct ScriptOptions: ParsableArguments {
     @Flag(name: .long, help: "Rewrite the --golden file if all scenarios pass.")
     var update = false
 
-    @Flag(name: .long, help: "Print every input and effect of the simulated nodes or agents.")
+    @Flag(
+        name: .long,
+        help:
+            "Print every input and effect of the simulated nodes, and the faults and recalls of stores."
+    )
     var trace = false
 
     /// Whether the user asked to run scripts.

@@ -4,7 +4,7 @@ import ArgumentParser
 struct SeedOptions: ParsableArguments {
     @Option(
         name: .long,
-        help: "The seed of the simulation (default: a random seed, which is printed)."
+        help: "The seed of the simulation (default with --seeds: a random seed, which is printed)."
     )
     var seed: UInt64?
 
@@ -21,11 +21,17 @@ struct SeedOptions: ParsableArguments {
     )
     var nodes: Int?
 
-    @Option(name: .long, help: "The number of client operations to start before the faults stop.")
-    var operations = 300
+    @Option(
+        name: .long,
+        help: "The number of client operations to start before the faults stop (default: 300)."
+    )
+    var operations: Int?
 
-    @Option(name: .long, help: "The maximum number of events before the faults stop.")
-    var steps = 2_000_000
+    @Option(
+        name: .long,
+        help: "The maximum number of events before the faults stop (default: 2000000)."
+    )
+    var steps: Int?
 
     @Flag(
         name: .long,
@@ -62,10 +68,15 @@ struct SeedOptions: ParsableArguments {
         if let nodes, !(1...5).contains(nodes) {
             throw ValidationError("--nodes must be between 1 and 5.")
         }
-        guard (1...1_000_000).contains(operations) else {
+        if agents, operations != nil || steps != nil {
+            throw ValidationError(
+                "--operations and --steps cannot be used with --agents, where the seed decides the length."
+            )
+        }
+        if let operations, !(1...1_000_000).contains(operations) {
             throw ValidationError("--operations must be between 1 and 1000000.")
         }
-        guard (1...1_000_000_000).contains(steps) else {
+        if let steps, !(1...1_000_000_000).contains(steps) {
             throw ValidationError("--steps must be between 1 and 1000000000.")
         }
     }

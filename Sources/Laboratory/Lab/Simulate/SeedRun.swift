@@ -6,14 +6,18 @@ import Simulation
 struct SeedRun {
     private let first: UInt64
     private let count: UInt64
-    private let options: SeedOptions
+    private let nodes: Int?
+    private let operations: Int
+    private let steps: Int
     private let isTraced: Bool
 
     init(_ options: SeedOptions, isTraced: Bool) {
         count = options.seeds ?? 1
         // A short seed is easier to type and to share.
         first = options.seed ?? .random(in: 0..<1_000_000_000)
-        self.options = options
+        nodes = options.nodes
+        operations = options.operations ?? 300
+        steps = options.steps ?? 2_000_000
         self.isTraced = isTraced
     }
 
@@ -47,9 +51,9 @@ struct SeedRun {
     private func simulationOptions(_ seed: UInt64) -> SimulationOptions {
         var simulation = SimulationOptions(
             seed: seed,
-            nodes: options.nodes,
-            operations: options.operations,
-            steps: options.steps
+            nodes: nodes,
+            operations: operations,
+            steps: steps
         )
         if isTraced { simulation.trace = { Terminal.out($0) } }
         return simulation
@@ -77,8 +81,8 @@ struct SeedRun {
 
     private func reproduction(of seed: UInt64) -> String {
         var arguments = ["estoque simulate --seed \(seed)"]
-        if let nodes = options.nodes { arguments.append("--nodes \(nodes)") }
-        arguments.append("--operations \(options.operations) --steps \(options.steps) --trace")
+        if let nodes { arguments.append("--nodes \(nodes)") }
+        arguments.append("--operations \(operations) --steps \(steps) --trace")
         return arguments.joined(separator: " ")
     }
 

@@ -11,8 +11,11 @@ struct SimulateCommand: ParsableCommand {
             history is checked for linearizability. The same seed always gives exactly the same run.
 
             With --agents, the simulation runs the ledger's rules and the store agents' logic, with tills and online \
-            orders, for several simulated days. Stores are cut off, killed, cloned, restored from old copies and \
+            orders, for simulated minutes to days. Stores are cut off, killed, cloned, restored from old copies and \
             lost, and the ledger is restored from a backup. With --nodes too, they work for a minute with a faulty cluster.
+
+            A seeded run ends with counts of the commands that were accepted and refused, and of each kind of fact, \
+            refusal, opened conflict and injected fault. A run of 1000 seeds or more fails if a listed count is 0.
 
             With --script, scenario files drive the Raft cores one command at a time, and control every clock tick, \
             message and disk write.
