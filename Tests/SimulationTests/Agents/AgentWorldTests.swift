@@ -1,4 +1,5 @@
 import AgentCore
+import Ledger
 import LedgerModel
 import Testing
 
@@ -93,11 +94,37 @@ import Testing
         #expect(total.nodes.snapshotsInstalled > 0 && total.nodes.membershipChanges > 0)
     }
 
-    /// A node has died with the request for a grant, and the agent returns no allotment until that times out.
-    @Test func `a store isn't settled while its request for a grant is in flight`() {
-        #expect(
-            AgentRun.run(seed: 2_027_030_059, nodes: 3).failure.map { "\($0.violation)" } == nil
+    /// These seeds have a lost grant that delays the return of an allotment, and a malformed batch.
+    @Test(arguments: [2_027_030_059, 2_027_031_850] as [UInt64])
+    func `stores and a faulty cluster violate no invariant with known seeds`(seed: UInt64) {
+        #expect(AgentRun.run(seed: seed, nodes: 3).failure.map { "\($0.violation)" } == nil)
+    }
+
+    @Test func `the model adds up the lines that a paid order repeats, as the ledger does`() {
+        var cluster = SimulatedCluster()
+        cluster.model = NaiveLedger()
+        let (sku, store) = (SimulatedCluster.sku(0), AgentWorld.store(0))
+        cluster.send(UpsertLocation(id: store, name: "Store").command)
+        cluster.send(UpsertItem(sku: sku, title: "Item").command)
+        let price = Money(amount: 1_290, currency: "EUR")
+        let order = BookPaidOrder(
+            source: Reference(unchecked: "market"),
+            number: Reference(unchecked: "4"),
+            lines: [2, 4].map { OrderLine(sku: sku, location: store, quantity: $0, price: price) },
+            payment: Reference(unchecked: "card"),
+            recipient: nil
         )
+        cluster.send(order.command)
+        #expect(cluster.state.reservation(order.reservation)?.lines.map(\.requested) == [6])
+        #expect(cluster.disagreement?.description == nil)
+    }
+
+    @Test func `a store's fault is counted only if it took effect`() {
+        // Most attempts to restore the ledger only take a backup.
+        var total = AgentStatistics()
+        for seed in 1...3 as ClosedRange<UInt64> { total.add(AgentRun.run(seed: seed).statistics) }
+        let report = total.coverage.lines.joined()
+        #expect(report.contains("store.clusterRestored \(total.clusterRestores),"))
     }
 
     @Test func `a simulation of two hundred stores violates no invariant`() {

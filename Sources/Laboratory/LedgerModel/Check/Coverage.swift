@@ -31,8 +31,8 @@ package struct Coverage: Hashable, Sendable {
         expect(Conflict.Kind.allCases, of: .conflicts)
     }
 
-    package mutating func count(_ event: some Sendable, of topic: Topic) {
-        counts[topic, default: [:]]["\(event)", default: 0] += 1
+    package mutating func count(_ event: some Sendable, of topic: Topic, times: Int = 1) {
+        counts[topic, default: [:]]["\(event)", default: 0] += times
     }
 
     package mutating func count(_ answer: Answer, to command: Command) {

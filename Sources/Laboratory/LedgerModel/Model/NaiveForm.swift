@@ -40,8 +40,11 @@ enum NaiveForm {
         case .release(let command): command.lines.map(\.quantity).allSatisfy(quantities.contains)
         case .returnGoods(let command): accepts(command.lines.map(\.quantity))
         case .bookPaidOrder(let command):
-            areDistinct(command.lines.map { NaiveLedger.Pair($0.sku, $0.location) })
-                && command.lines.allSatisfy { accepts([$0.quantity]) && accepts($0.price) }
+            !command.lines.isEmpty
+                && command.lines.allSatisfy {
+                    accepts([$0.quantity]) && accepts($0.price)
+                        && $0.price == command.price(of: NaiveLedger.Pair($0.sku, $0.location))
+                }
         case .eraseRecipients(let command): areDistinct(command.orders)
         case .createTransfer(let command):
             command.from != command.to && accepts(command.lines.map(\.quantity))

@@ -194,7 +194,11 @@ extension NaiveLedger {
         var order = newReservation(id, of: owner, command.stockLines, until: time)
         order.state = .confirmed
         order.orderReference = command.number
-        order.terms = terms(of: order, at: command.lines.map(\.price), payBy: nil)
+        order.terms = terms(
+            of: order,
+            at: order.lines.map { command.price(of: $0.pair) },
+            payBy: nil
+        )
         order.payment = OrderPayment(reference: command.payment, time: time)
         address(&order, to: command.recipient)
         soldCosts[.reservation(id)] = nil
@@ -220,6 +224,11 @@ extension NaiveLedger {
 }
 
 extension BookPaidOrder {
+    /// Returns the price of a level's first line; further lines add their units to it.
+    func price(of pair: NaiveLedger.Pair) -> Money? {
+        lines.first { NaiveLedger.Pair($0.sku, $0.location) == pair }?.price
+    }
+
     fileprivate var stockLines: [StockLine] {
         lines.map { StockLine(sku: $0.sku, location: $0.location, quantity: $0.quantity) }
     }

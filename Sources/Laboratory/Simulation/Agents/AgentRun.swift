@@ -55,7 +55,10 @@ package struct AgentRun: Sendable {
         let faults = AgentPlan.Fault.allCases.filter {
             $0 != .clusterRestored || nodes == nil && stores == nil
         }
-        world.statistics.coverage.expect(faults.map(\.name), of: .faults)
+        for fault in faults {
+            let times = world.statistics.count(of: fault)
+            world.statistics.coverage.count(fault.name, of: .faults, times: times)
+        }
         if stores == nil {
             world.statistics.coverage.expect(CommandGenerator.factKinds, of: .facts)
         }

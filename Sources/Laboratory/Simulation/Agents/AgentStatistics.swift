@@ -109,11 +109,26 @@ package struct AgentStatistics: Equatable, Sendable {
         nodes.add(other.nodes)
     }
 
+    /// Returns how often a fault took effect; an attempt may find nothing to break.
+    func count(of fault: AgentPlan.Fault) -> Int {
+        switch fault {
+        case .cutOff: cutOffs
+        case .kill: kills
+        case .clockJump: clockJumps
+        case .clone: clones
+        case .restore: restores
+        case .lostDisk: lostDisks
+        case .secondAgent: secondAgents
+        case .revocation: revocations
+        case .clusterRestored: clusterRestores
+        }
+    }
+
     /// The counters as human-readable lines.
     package var lines: [String] {
         [
             "tills      \(done) done, \(refused) refused, \(unanswered) unavailable",
-            "facts      \(facts) booked, \(overdrawn) overdrawn, \(conflicts) conflicts, \(cures) holds released",
+            "booked     \(facts) facts, \(overdrawn) overdrawn, \(conflicts) with a conflict, \(cures) holds released",
             """
             stores     \(cutOffs) cut off, \(kills) killed, \(clockJumps) clock jumps, \(redials) redials, \(resyncs) \
             mirror downloads, \(grants) grant requests
@@ -130,7 +145,7 @@ package struct AgentStatistics: Equatable, Sendable {
             "purchases  \(purchases) orders, \(deliveries) deliveries as facts, \(lateDeliveries) with a conflict",
             "costs      \(valuedMovements) movements valued, \(costDifferences) differences booked",
             "weights    \(weighedSales) sales, \(heavierHandOvers) hand-overs heavier than ordered",
-            "cluster    \(revocations) revocations, \(clusterRestores) restores",
+            "ledger     \(revocations) revocations, \(clusterRestores) restores",
         ] + (nodes.starts > 0 ? nodes.lines.dropLast(2) : [])
     }
 }

@@ -11,9 +11,7 @@ extension AgentWorld {
         guard !living.isEmpty else { return }
         let agent = chance.pick(living)
         if chance.once(in: 3), agent.core != nil { agent.backups.append(agent.rows) }
-        let fault = chance.pick(plan.faults)
-        statistics.coverage.count(fault.name, of: .faults)
-        switch fault {
+        switch chance.pick(plan.faults) {
         case .cutOff: try cutOff(agent)
         case .kill:
             guard agent.core != nil else { return }

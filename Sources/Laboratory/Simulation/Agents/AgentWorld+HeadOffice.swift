@@ -26,6 +26,13 @@ extension AgentWorld {
         guard !isHealing, let command = cluster.model.flatMap({ generator?.command(for: $0) })
         else { return }
         schedule(.headOffice, after: chance.span(about: 2 * plan.tillEvery))
+        // A node refuses a malformed request before the log, which can't encode all of them.
+        let request = Request(
+            id: RequestID(unchecked: "check"),
+            actor: Actor(unchecked: "centre"),
+            command: command
+        )
+        guard nodes == nil || request.validate().isEmpty else { return }
         note("HEAD OFFICE sends \(command.kind)")
         // Another count, or a decision, closes the conflict that an earlier count is expected to leave.
         if [.count, .resolveConflict, .batch].contains(command.kind) { lateCounts = [] }
