@@ -26,6 +26,8 @@ def numbers(names):
 
 RULES = [
     (rf"{YEAR}-\d\d-\d\d[T ]\d\d:\d\d(:\d\d(\.\d+)?)?", zeros),
+    # An example in a message is a fixed date, so its distance from today changes.
+    (rf"(?<=such as ){YEAR}-\d\d-\d\d", zeros),
     (rf"{YEAR}-\d\d-\d\d", relative_date),
     (rf"{YEAR}-\d\d\b", zeros),
     (r"(?<=\b7-\d{9}-)\w+-\w+", "x-x"),
