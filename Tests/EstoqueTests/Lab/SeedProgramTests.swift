@@ -26,6 +26,7 @@ extension `The program` {
         ["--seed", "x"], ["--seed", "1", "--nodes", "6"], ["--seed", "1", "--operations", "0"],
         ["--seed", "1", "--seeds", "0"], ["--seed", "1", "--steps", "0"],
         ["--seed", "1", "--script", "a"], ["--seed", "1", "--agents", "--operations", "5"],
+        ["--seed", "1", "--output", "json"],
     ])
     func `simulate refuses invalid seed options with exit code 2`(arguments: [String]) throws {
         let ended = try run(["simulate"] + arguments)

@@ -100,6 +100,10 @@ import Testing
         #expect(AgentRun.run(seed: seed, nodes: 3).failure.map { "\($0.violation)" } == nil)
     }
 
+    @Test func `a count that is refused as unusual is not expected to leave a conflict`() {
+        #expect(AgentRun.run(seed: 2_027_043_160).failure.map { "\($0.violation)" } == nil)
+    }
+
     @Test func `the model adds up the lines that a paid order repeats, as the ledger does`() {
         var cluster = SimulatedCluster()
         cluster.model = NaiveLedger()

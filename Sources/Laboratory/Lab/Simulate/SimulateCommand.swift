@@ -1,4 +1,5 @@
 import ArgumentParser
+import CLIOutput
 
 /// The `estoque simulate` command, which runs whole clusters in one thread with simulated time and seeded randomness.
 struct SimulateCommand: ParsableCommand {
@@ -60,6 +61,11 @@ struct SimulateCommand: ParsableCommand {
         }
         if !scripts.isSelected, scripts.golden != nil || scripts.update {
             throw ValidationError("--golden and --update require --script.")
+        }
+        if study.output != .table, !studies.contains(true) {
+            throw ValidationError(
+                "--output requires --disconnections, --shelf-accuracy or --reordering."
+            )
         }
         try scripts.validateTogether()
         try seeds.validateTogether()

@@ -32,8 +32,8 @@ extension AgentWorld {
             )
         )
         lateCounts.removeAll { $0.level == key }
-        // Through nodes, the count may reach the log after the facts.
-        if unsent != 0, nodes == nil {
+        // The ledger may refuse the count as unusual. Through nodes, it may reach the log after the facts.
+        if nodes == nil, cluster.state.level(key).onHand != book {
             lateCounts.append(LateCount(level: key, agent: agent, sequence: head.sequence))
         }
     }
