@@ -58,8 +58,13 @@ def office_stock_is_received_adjusted_and_written_off(shop):
             assert (level["onHand"], level["unavailable"]) == (on_hand, damaged), (action, level)
         movements = page.get_by_role("table", name="Movements").locator("tbody th")
         expect(movements).to_contain_text(["Write-offFaulty", "Write-offBroken", "AdjustmentFound", "AdjustmentStolen", "Delivery"])
-        page.get_by_role("img", name="Units for sale over time").press("End")
-        expect(page.locator(".plot-readout")).to_contain_text(": 45")
+
+        def last_point():
+            page.get_by_role("img", name="Units for sale over time").press("End")
+            return page.locator(".plot-readout").inner_text()
+
+        # The chart may be redrawn after the movements, which clears its readout.
+        eventually(lambda: ": 45" in last_point(), 10, "the chart ends at the chain's units for sale")
         one.assert_well_made(page, "stock-product")
 
         dialog = fill_update(page, "porto", "Write off units for sale", 4, "Broken")
