@@ -94,8 +94,9 @@ import Testing
         #expect(total.nodes.snapshotsInstalled > 0 && total.nodes.membershipChanges > 0)
     }
 
-    /// These seeds have a lost grant that delays the return of an allotment, and a malformed batch.
-    @Test(arguments: [2_027_030_059, 2_027_031_850] as [UInt64])
+    /// These seeds have a lost grant that delays the return of an allotment, a malformed batch, and a store that is
+    /// due to be set up anew during the final check.
+    @Test(arguments: [2_027_030_059, 2_027_031_850, 2_027_080_393] as [UInt64])
     func `stores and a faulty cluster violate no invariant with known seeds`(seed: UInt64) {
         #expect(AgentRun.run(seed: seed, nodes: 3).failure.map { "\($0.violation)" } == nil)
     }

@@ -174,7 +174,9 @@ final class AgentWorld {
         case .recallTimeout(let id): try timeOutRecall(of: id)
         case .fault: try strike()
         case .reconnect(let agent): try reconnect(agents[agent])
-        case .reprovision(let agent): reprovision(agents[agent])
+        case .reprovision(let agent):
+            // The final check of the shelves assumes that no store is set up anew while it runs.
+            if !hasReservedShelves { reprovision(agents[agent]) }
         case .feeds:
             feed(agents)
             if let span = plan.feedsEvery { schedule(.feeds, after: span) }
