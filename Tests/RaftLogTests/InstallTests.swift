@@ -294,7 +294,6 @@ private final class RecordedInstallHook: SnapshotInstallHook {
         while writer.reader.lastIndex < 3, .now < deadline {}
         writer.submit([batch(2, entries(4...5))])
         #expect(installHook.calls == [])
-        #expect(writer.oldestPendingAge != nil)
         fixture.disk.stallSyncs(of: nil)
         writer.close()
         #expect(installHook.calls == ["durable 1", "durable 2"])

@@ -51,7 +51,6 @@ private final class EventRecorder: Sendable {
         #expect(tickets.last == 300)
         #expect(writer.metrics.counters.batches == 300)
         #expect(writer.metrics.syncTimes.count == UInt64(tickets.count))
-        #expect(writer.oldestPendingAge == nil)
         #expect(try fixture.reopen(after: .everything).contents() == entries(1...300))
     }
 
@@ -63,7 +62,6 @@ private final class EventRecorder: Sendable {
         writer.submit(batch(1, [entry(1)]))
         #expect(recorder.wait { $0.count == 1 } == [.durable(through: 1)])
         for index in UInt64(2)...100 { writer.submit(batch(index, [entry(index)])) }
-        #expect(writer.oldestPendingAge ?? .zero > .zero)
         recorder.hold(false)
         writer.close()
         #expect(recorder.events == [.durable(through: 1), .durable(through: 100)])
@@ -114,7 +112,6 @@ private final class EventRecorder: Sendable {
         #expect(ticket == Ticket(UInt64(durable.count + 1)))
         let isUntouched = fixture.disk.image() == image
         #expect(isUntouched)
-        #expect(writer.oldestPendingAge == nil)
         // Every batch that was reported as durable survives a power cut.
         let left = try fixture.reopen(after: .everything)
         #expect(left.lastIndex >= LogIndex(UInt64(durable.count)))
@@ -134,7 +131,6 @@ private final class EventRecorder: Sendable {
         let events = try #require(recorder.wait { $0.contains(where: isWaiting) })
         #expect(events.filter(isWaiting).count == 1)
         #expect(writer.metrics.isShortOfSpace)
-        #expect(writer.oldestPendingAge != nil)
         #expect(try writer.reader.entries(from: 1, through: 1, payloadBytesMax: 0) == [entry(1)])
         fixture.disk.setCapacity(nil)
         #expect(recorder.wait { $0.last == .durable(through: 60) } != nil)

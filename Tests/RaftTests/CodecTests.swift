@@ -105,7 +105,7 @@ struct CodecTests {
         ]
         var bytes: [UInt8] = [0xAA]
         for entry in entries { entry.encode(into: &bytes) }
-        #expect(bytes.count == 1 + entries.reduce(0) { $0 + $1.encodedByteCount })
+        #expect(bytes.count == 1 + entries.reduce(0) { $0 + 21 + $1.payload.count })
         var cursor = ByteCursor(offset: 1)
         for entry in entries {
             #expect(try Entry(decoding: bytes.span.bytes, at: &cursor) == entry)

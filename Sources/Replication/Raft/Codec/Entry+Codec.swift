@@ -2,12 +2,6 @@ public import Bytes
 
 /// The encoding of a single entry: kind (1), term (8), index (8), payload length (4), payload.
 extension Entry {
-    /// The size of an encoded entry without its payload.
-    public static let encodedHeaderByteCount = 21
-
-    /// The number of bytes that `encode(into:)` appends.
-    @inlinable public var encodedByteCount: Int { Self.encodedHeaderByteCount + payload.count }
-
     public func encode(into bytes: inout [UInt8]) {
         bytes.append(kind.rawValue)
         bytes.appendCounter(term)

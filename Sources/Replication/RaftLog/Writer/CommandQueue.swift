@@ -1,32 +1,23 @@
 /// The commands that are waiting for the log writer's thread, with the writer's metrics and lifecycle flags.
 struct CommandQueue: Sendable {
     private var commands: [LogCommand] = []
-    private var queuedSince: ContinuousClock.Instant?
-    private var takenSince: ContinuousClock.Instant?
     var metrics = LogMetrics()
     /// Whether the writer should stop once the queue is empty.
     var isClosing = false
     /// Whether the writer has stopped, after which new commands are dropped.
     private(set) var hasEnded = false
 
-    /// When the oldest unfinished command was queued.
-    var oldestSince: ContinuousClock.Instant? { takenSince ?? queuedSince }
-
     /// Adds commands at the end.
     mutating func append(_ new: some Collection<LogCommand>) {
         guard !hasEnded else { return }
-        if commands.isEmpty { queuedSince = .now }
         commands.append(contentsOf: new)
     }
 
     /// Moves all queued commands into `taken` by swapping the arrays; returns false if there are none.
     mutating func take(into taken: inout [LogCommand]) -> Bool {
         taken.removeAll(keepingCapacity: true)
-        takenSince = nil
         guard !commands.isEmpty else { return false }
         swap(&commands, &taken)
-        takenSince = queuedSince
-        queuedSince = nil
         return true
     }
 
@@ -34,7 +25,5 @@ struct CommandQueue: Sendable {
     mutating func end() {
         hasEnded = true
         commands = []
-        queuedSince = nil
-        takenSince = nil
     }
 }

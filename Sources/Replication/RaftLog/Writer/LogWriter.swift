@@ -73,13 +73,6 @@ package final class LogWriter: Sendable {
         queue.update { $0.append(commands) }
     }
 
-    /// An upper bound on how long the oldest unfinished command has waited; nil if there is none.
-    ///
-    /// Once this exceeds an election timeout, a leader must not rely on its own disk (rule 18).
-    package var oldestPendingAge: Duration? {
-        queue.update { $0.oldestSince }.map { .now - $0 }
-    }
-
     package var metrics: LogMetrics {
         var metrics = queue.update { $0.metrics }
         metrics.isShortOfSpace = metrics.isShortOfSpace || preallocator.failure != nil
