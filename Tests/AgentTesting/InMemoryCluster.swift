@@ -46,10 +46,7 @@ package struct InMemoryCluster: Sendable {
         case .submit(let submission): return .applied(apply(submission))
         case .page(let table, let token, atLeast: let position):
             precondition(position <= state.header.position)
-            guard let page = MirrorPage(table, token, rows: 3, of: location, in: state) else {
-                preconditionFailure("tokens come from pages")
-            }
-            return .page(page)
+            return .page(MirrorPage(table, token, rows: 3, of: location, in: state))
         case .items(let skus, atLeast: let position):
             guard position <= state.header.position else { return .failed }
             let items = skus.compactMap { state.itemKey($0).flatMap { state.item($0) } }

@@ -4,38 +4,33 @@ package import Ledger
 extension MirrorPage {
     /// Builds a page of at most `size` rows of a location's table from an in-memory ledger.
     ///
-    /// Returns nil if the token is invalid.
-    package init?(
+    /// As on a node, the token names the last row, so that a row which leaves the table doesn't shift the later pages.
+    package init(
         _ table: MirrorTable,
         _ token: String?,
         rows size: Int,
         of location: LocationID,
         in state: InMemoryLedgerState
     ) {
-        guard let start = Int(token ?? "0"), start >= 0 else { return nil }
         var tables = LocationTables(location: location)
         state.visit(&tables)
-        var count = 0
-        func cut<Row>(_ rows: [Row]) -> [Row] {
-            count = rows.count
-            return Array(rows.dropFirst(start).prefix(size))
+        var nextToken: String?
+        func cut<Row>(_ rows: [Row], by name: (Row) -> String) -> [Row] {
+            let rest = rows.filter { name($0) > token ?? "" }.sorted { name($0) < name($1) }
+            if rest.count > size { nextToken = name(rest[size - 1]) }
+            return Array(rest.prefix(size))
         }
         let rows: Rows =
             switch table {
-            case .items: .items(cut(tables.items))
-            case .offers: .offers(cut(tables.offers))
-            case .levels: .levels(cut(tables.levels))
-            case .allotments: .allotments(cut(tables.allotments))
-            case .reservations: .reservations(cut(tables.reservations))
-            case .transfers: .transfers(cut(tables.transfers))
-            case .purchaseOrders: .purchaseOrders(cut(tables.purchaseOrders))
+            case .items: .items(cut(tables.items, by: \.sku.text))
+            case .offers: .offers(cut(tables.offers, by: \.sku.text))
+            case .levels: .levels(cut(tables.levels, by: \.sku.text))
+            case .allotments: .allotments(cut(tables.allotments, by: \.sku.text))
+            case .reservations: .reservations(cut(tables.reservations, by: \.id.text))
+            case .transfers: .transfers(cut(tables.transfers, by: \.id.text))
+            case .purchaseOrders: .purchaseOrders(cut(tables.purchaseOrders, by: \.id.description))
             }
-        let end = start + size
-        self.init(
-            position: state.header.position,
-            rows: rows,
-            nextToken: end < count ? String(end) : nil
-        )
+        self.init(position: state.header.position, rows: rows, nextToken: nextToken)
     }
 }
 

@@ -8,6 +8,8 @@ extension AgentWorld {
     func open(_ nodes: SimulatedNodes) throws(Violation) {
         sendForHeadOffice(isRetry: true)
         while cluster.unsent?.isEmpty == false {
+            // Some plans' usual delays are longer than their election timeout, so that no leader lasts.
+            if now.nanoseconds > Span.seconds(300) { nodes.world.network.heal() }
             guard now.nanoseconds < Span.seconds(600) else {
                 throw Violation(.liveness, "a cluster without faults doesn't take the catalogue")
             }

@@ -118,8 +118,7 @@ struct SimulatedCluster {
         case .command, .submit: return .failed
         case .page(let table, let token, let atLeast):
             guard atLeast <= state.header.position else { return .failed }
-            let page = MirrorPage(table, token, rows: pageRows, of: location, in: state)
-            return page.map { .page($0) } ?? .failed
+            return .page(MirrorPage(table, token, rows: pageRows, of: location, in: state))
         case .items(let skus, let atLeast):
             guard atLeast <= state.header.position else { return .failed }
             let first = skus.prefix(pageRows)
