@@ -8,6 +8,7 @@ from checks.asking import ask, level, line, stocked
 from checks.backup import founded, kill, killed_later, run
 from checks.customers import at, customer, files_with, order, recipients
 from checks.harness import check, eventually
+from checks.stores import Outbox, tell
 from checks.volumes import days_ago
 
 
@@ -70,6 +71,29 @@ def unpaid_orders_and_old_recipients_expire_by_the_order_policy(cluster):
         found = recipients(node)
         assert [found[one] for one in (before_policy, unpaid, paid, recent)] == [customer(n) for n in (0, 1, 2, 4)]
         assert run(own, "cluster", "verify", *at(*own.nodes))["isWell"]
+
+
+@check
+def unpaid_orders_wait_for_their_offline_store_and_delay_no_others(cluster):
+    with in_the_past(cluster, 3, ("waiting",)) as (own, restart):
+        (node,) = own.nodes
+        (sku, store), (other, depot) = stocked(node, 300), stocked(node, 1)
+        tell(node, "RegisterStore", location_id=store, instance="till")
+        run(own, "order", "policy", "--pay-within", "30m", *at(node))
+        # One sweep reads 256 orders, oldest first.
+        waiting = [order(node, sku, store, customer(n)).reservation.reservation_id for n in range(300)]
+        order(node, other, depot, customer(300))
+        restart(0)
+
+        eventually(lambda: level(node, other, depot).reserved == 0, 60, "the order at the depot is cancelled")
+        assert level(node, sku, store).reserved == 300
+        assert run(own, "history", "--reservation", waiting[0], *at(node))["entries"][0]["kind"] == "CONFIRM"
+
+        def is_cancelled_after_a_heartbeat():
+            tell(node, "SubmitFacts", complete_through_us=int(time.time()) * 10**6, **Outbox(store).write())
+            return level(node, sku, store).reserved == 0
+
+        eventually(is_cancelled_after_a_heartbeat, 60, "the store's orders are cancelled once it is connected")
 
 
 def age(node, restart, sku, location):

@@ -139,6 +139,24 @@ import Testing
         try scene.expectSoundJournal()
     }
 
+    @Test(arguments: [FeatureVersion.thirdRelease, .fourthRelease])
+    mutating func `an order is not cancelled as overdue while its store is offline`(
+        version: FeatureVersion
+    ) throws {
+        (scene, chain) = Scene.withConnectedStore()
+        scene.featureVersion = version
+        scene.run(.setOrderPolicy(SetOrderPolicy(unpaidMinutes: 1, recipientDays: 0)))
+        order(.line(2))
+        try scene.disconnectStore()
+        scene.pass(milliseconds: 3_600_000)
+        // The logs of 0.3.0 replay as they were written.
+        if version == .fourthRelease {
+            #expect(scene.send(cancelIfOverdue).outcome == .refused(.notOverdue(.first)))
+            scene.report(&chain)
+        }
+        #expect(scene.send(cancelIfOverdue).outcome.reservation?.state == .released)
+    }
+
     @Test(arguments: [Command.markPaid(.first), .fulfill(.first, .line(1))])
     mutating func `an order that is paid or partly handed over is never overdue`(command: Command) {
         scene.run(.setOrderPolicy(SetOrderPolicy(unpaidMinutes: 1, recipientDays: 0)))

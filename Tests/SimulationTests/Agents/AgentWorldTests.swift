@@ -94,11 +94,21 @@ import Testing
         #expect(total.nodes.snapshotsInstalled > 0 && total.nodes.membershipChanges > 0)
     }
 
-    /// These seeds have a lost grant that delays the return of an allotment, a malformed batch, and a store that is
-    /// due to be set up anew during the final check.
-    @Test(arguments: [2_027_030_059, 2_027_031_850, 2_027_080_393] as [UInt64])
+    @Test(
+        arguments: [
+            2_027_030_059,  // A lost grant delays the return of an allotment.
+            2_027_031_850,  // A batch is malformed.
+            2_027_080_058,  // A purchase order closes between two pages of a download.
+            2_027_080_159,  // The network is too slow for a leader to last.
+            2_027_080_393,  // A store is due to be set up anew during the final check.
+        ] as [UInt64]
+    )
     func `stores and a faulty cluster violate no invariant with known seeds`(seed: UInt64) {
         #expect(AgentRun.run(seed: seed, nodes: 3).failure.map { "\($0.violation)" } == nil)
+    }
+
+    @Test func `an overdue order that an offline till has handed over is not promised again`() {
+        #expect(AgentRun.run(seed: 2_027_071_680).failure.map { "\($0.violation)" } == nil)
     }
 
     @Test func `a count that is refused as unusual is not expected to leave a conflict`() {

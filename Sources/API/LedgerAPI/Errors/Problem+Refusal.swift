@@ -103,7 +103,7 @@ extension Problem {
             currentPrices = lines
         case .notOverdue(let id):
             describe(
-                "reservation \(id) is not an unpaid order whose time for payment has passed",
+                "reservation \(id) is not an unpaid order whose time for payment has passed, or its store is offline",
                 [Name.reservation: id]
             )
         case .exceedsPayment(let rest):

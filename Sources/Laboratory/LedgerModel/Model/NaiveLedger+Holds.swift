@@ -83,7 +83,10 @@ extension NaiveLedger {
             let isLate = reservation.terms?.payBy.map { $0 <= time } ?? false
             let isUntouched =
                 reservation.payment == nil && reservation.lines.allSatisfy { $0.fulfilled == 0 }
-            try require(isLate && isUntouched, else: .notOverdue(reservation.id))
+            let isKnown = reservation.openLines.allSatisfy {
+                stores[$0.location]?.agent.link.isConnected ?? true
+            }
+            try require(isLate && isUntouched && isKnown, else: .notOverdue(reservation.id))
             reservation.terms?.isExpired = true
         }
         let open = reservation.openLines

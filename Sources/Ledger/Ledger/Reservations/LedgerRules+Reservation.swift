@@ -174,6 +174,11 @@ extension LedgerRules {
             guard !command.ifOverdue || previous.isOverdue(at: state.header.logTime) else {
                 return .refused(.notOverdue(previous.id))
             }
+            if command.ifOverdue, origin.featureVersion >= .fourthRelease,
+                try waitsAtOfflineStore(previous.id, &state)
+            {
+                return .refused(.notOverdue(previous.id))
+            }
             var order = previous
             if let refusal = try settle(&order, quantities, as: .givenBack, &state, &pending) {
                 return .refused(refusal)
@@ -181,6 +186,18 @@ extension LedgerRules {
             if command.ifOverdue { order.terms?.isExpired = true }
             return finish(order, previous: previous, origin, &state, &changes)
         }
+    }
+
+    /// Whether an offline till may have taken the payment for an order and handed it over.
+    package static func waitsAtOfflineStore<State: LedgerRows>(
+        _ order: ReservationID,
+        _ state: inout State
+    ) throws(State.Failure) -> Bool {
+        for line in try state.reservation(order)?.lines ?? [] where line.open > 0 {
+            let store = try agent(levelKey(line, &state).location, &state)
+            if store?.link.isConnected == false { return true }
+        }
+        return false
     }
 
     /// The two ways in which a reservation's open units are closed: fulfilled or released.

@@ -47,11 +47,13 @@ extension DatabaseReader {
     /// Returns the unpaid orders that are overdue at `time`, oldest first.
     package func overdueOrders(
         at time: LogTime,
+        skipping offset: Int = 0,
         limit: Int
     ) throws(DatabaseError) -> [ReservationID] {
         try orders(
             "FROM unpaid_order WHERE pay_by <= ?1 ORDER BY pay_by",
             time.microseconds,
+            offset: offset,
             limit: limit
         )
     }
@@ -77,10 +79,11 @@ extension DatabaseReader {
     private func orders(
         _ clauses: String,
         _ bound: UInt64,
+        offset: Int = 0,
         limit: Int
     ) throws(DatabaseError) -> [ReservationID] {
-        let statement = try connection.prepare("SELECT reservation \(clauses) LIMIT ?2")
-        statement.bind(values: Int64(clamping: bound), limit)
+        let statement = try connection.prepare("SELECT reservation \(clauses) LIMIT ?2 OFFSET ?3")
+        statement.bind(values: Int64(clamping: bound), limit, offset)
         return try statement.all { ReservationID(unchecked: $0.text(0)) }
     }
 }

@@ -1,5 +1,6 @@
 import Ledger
 import LedgerDatabase
+import LedgerMachine
 import Logging
 import NIOCore
 import NodeInterface
@@ -11,9 +12,14 @@ import SQLiteSupport
 ///
 /// The sweeper only proposes. The rules check each order again, so a payment that arrives first always wins.
 final class OrderSweeper {
+    /// The unpaid orders to cancel, and the closed orders whose recipients have expired.
+    private typealias Due = (overdue: [ReservationID], expired: [ReservationID])
+
     private unowned let node: NodeLoop
     /// The time of the next sweep, which is in the distant future while a sweep is in flight.
     private var nextSweep = NIODeadline.distantPast
+    /// The number of oldest overdue orders that the next sweep passes over, because they wait at offline stores.
+    private var skipped = 0
 
     /// The maximum number of orders that one sweep cancels.
     private static let releasesMax = 256
@@ -37,46 +43,64 @@ final class OrderSweeper {
     }
 
     private func search() {
-        let now = node.ledgerTime
+        let (now, skipped) = (node.ledgerTime, skipped)
         let report = node.callback { $0.sweeper.submit($1) }
         let isQueued = node.database.queryReaders.run { reader in
-            report(Result { () throws(DatabaseError) in try Self.commands(at: now, reader.get()) })
+            report(
+                Result { () throws(DatabaseError) in
+                    try Self.due(at: now, skipping: skipped, reader.get())
+                }
+            )
         }
         if !isQueued { finish(hasProgressed: false) }
     }
 
-    private static func commands(
+    private static func due(
         at now: LogTime,
+        skipping skipped: Int,
         _ reader: DatabaseReader
-    ) throws(DatabaseError) -> [Command] {
-        var commands = try reader.overdueOrders(at: now, limit: releasesMax).map {
-            Command.release(Release(reservation: $0, ifOverdue: true))
-        }
+    ) throws(DatabaseError) -> Due {
+        let overdue = try reader.overdueOrders(at: now, skipping: skipped, limit: releasesMax)
         let days = try reader.orderPolicy().recipientDays
-        guard days > 0 else { return commands }
+        guard days > 0 else { return (overdue, []) }
         // Recipients expire on the hour, because every erasure makes each node discard its log.
         let hour = LogTime(microseconds: now.microseconds - now.microseconds % 3_600_000_000)
         let expired = try reader.recipientsDue(
             closedBy: hour.earlier(by: .days(days)),
             limit: LedgerLimits.linesMax
         )
-        if !expired.isEmpty {
-            let reason = Reference(unchecked: "EXPIRED")
-            commands.append(.eraseRecipients(EraseRecipients(orders: expired, reason: reason)))
-        }
-        return commands
+        return (overdue, expired)
     }
 
-    private func submit(_ found: Result<[Command], DatabaseError>) {
+    /// Leaves out the orders that wait at offline stores, whose refusals would fill the journal.
+    private func releases(of overdue: [ReservationID]) -> [Command]? {
+        let read: ReadResult<[Command]> = node.reads.stamped { () throws(DatabaseError) in
+            var releases: [Command] = []
+            for id in overdue
+            where try !LedgerRules.waitsAtOfflineStore(id, &node.core.machine.state) {
+                releases.append(.release(Release(reservation: id, ifOverdue: true)))
+            }
+            return releases
+        }
+        return try? read.get().value
+    }
+
+    private func submit(_ found: Result<Due, DatabaseError>) {
         if case .failure(let error) = found, error.code != .cancelled {
             node.logger.warning(
                 "could not search for expired orders",
                 metadata: ["error": "\(error)"]
             )
         }
-        guard case .success(let commands) = found, !commands.isEmpty else {
-            return finish(hasProgressed: false)
+        guard case .success(let (overdue, expired)) = found, var commands = releases(of: overdue)
+        else { return finish(hasProgressed: false) }
+        let hasMore = overdue.count == Self.releasesMax
+        skipped = hasMore ? skipped + overdue.count - commands.count : 0
+        if !expired.isEmpty {
+            let reason = Reference(unchecked: "EXPIRED")
+            commands.append(.eraseRecipients(EraseRecipients(orders: expired, reason: reason)))
         }
+        guard !commands.isEmpty else { return finish(hasProgressed: hasMore) }
         var options = SubmitOptions()
         options.priority = .bulk
         var (unanswered, areAllAccepted) = (commands.count, true)
