@@ -101,6 +101,7 @@ import Testing
             2_027_080_058,  // A purchase order closes between two pages of a download.
             2_027_080_159,  // The network is too slow for a leader to last.
             2_027_080_393,  // A store is due to be set up anew during the final check.
+            2_027_082_621,  // A shelf has more than 100 steps of a measured item.
         ] as [UInt64]
     )
     func `stores and a faulty cluster violate no invariant with known seeds`(seed: UInt64) {

@@ -138,8 +138,8 @@ extension AgentWorld {
         // A lost database may have sold the frozen units, so they don't count as being on the shelf.
         let shelf = max(0, stock.onHand - stock.unavailable - stock.reserved - allotment.frozen)
         let online = max(0, shelf - level.level.safetyStock)
-        guard shown.isConnected, shown.available == min(online, Availability.shownMax),
-            allotment.open <= shelf
+        let cap = stock.item.measure.steps(wholeUnits: Availability.shownMax)
+        guard shown.isConnected, shown.available == min(online, cap), allotment.open <= shelf
         else {
             throw Violation(
                 .shelf,
