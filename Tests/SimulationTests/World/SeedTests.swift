@@ -18,6 +18,10 @@ import Testing
         check(SimulationOptions(seed: 50_707, nodes: 3, operations: 300, steps: 10_000))
     }
 
+    @Test func `a cluster whose second voter is lost before it joins is not expected to recover`() {
+        check(SimulationOptions(seed: 2_027_062_651, operations: 300, steps: 2_000_000))
+    }
+
     /// The last fault kills one of the two nodes that are left, and it restarts twelve seconds later.
     @Test func `a hold isn't overdue while the cluster waits for a node that its quorum needs`() {
         check(SimulationOptions(seed: 61_001_116, operations: 300, steps: 2_000_000))

@@ -198,14 +198,20 @@ extension World {
     }
 
     /// Whether the quorum is lost for good, so that nothing can commit again, which no software could prevent.
+    ///
+    /// A node campaigns under the last configuration in its log, even if that one never commits.
     var hasLostQuorum: Bool {
-        let configuration = checks.committed.configuration
-        return [configuration.voters, configuration.outgoing].contains { voters in
-            let sound = nodes.count {
-                voters.contains($0.id) && $0.phase != .lost && !$0.isStateDamaged
+        let committed = checks.committed.configuration
+        let sound = nodes.filter { $0.phase != .lost && !$0.isStateDamaged }
+        func lacksQuorum(_ configuration: Configuration) -> Bool {
+            [configuration.voters, configuration.outgoing].contains { voters in
+                !voters.isEmpty && sound.count { voters.contains($0.id) } <= voters.count / 2
             }
-            return !voters.isEmpty && sound <= voters.count / 2
         }
+        return lacksQuorum(committed)
+            || sound.filter { committed.isVoter($0.id) }.allSatisfy {
+                lacksQuorum($0.record.issued.configurations.last?.configuration ?? committed)
+            }
     }
 }
 
