@@ -124,6 +124,7 @@ import Testing
     @Test mutating func `an unpaid order can be cancelled as overdue only from its deadline on`()
         throws
     {
+        scene.report(&chain)
         scene.run(.setOrderPolicy(SetOrderPolicy(unpaidMinutes: 30, recipientDays: 0)))
         order(.line(2))
         let payBy = try #require(scene.reservation(.first).terms?.payBy)
@@ -159,6 +160,7 @@ import Testing
 
     @Test(arguments: [Command.markPaid(.first), .fulfill(.first, .line(1))])
     mutating func `an order that is paid or partly handed over is never overdue`(command: Command) {
+        scene.report(&chain)
         scene.run(.setOrderPolicy(SetOrderPolicy(unpaidMinutes: 1, recipientDays: 0)))
         order(.line(2))
         scene.pass(milliseconds: 3_600_000)
