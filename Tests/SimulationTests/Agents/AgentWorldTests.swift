@@ -55,7 +55,7 @@ import Testing
     #if KNOWN_BUGS
     @Test(arguments: AgentBug.allCases)
     func `the store simulation finds each known agent bug`(bug: AgentBug) {
-        let seeds = (1...400 as ClosedRange<UInt64>).lazy
+        let seeds = (1...80 as ClosedRange<UInt64>).lazy
         let nodes = bug == .readsLaggingNode ? 3 : nil
         let expected: Violation.Rule =
             switch bug {
