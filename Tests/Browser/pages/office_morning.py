@@ -13,6 +13,7 @@ from playwright.sync_api import expect
 from checks.cluster import Cluster, reserve_ports
 from checks.harness import check, eventually
 from checks.store_agent import StoreAgent
+from estoque.v1 import cluster_pb2
 from pages.office import Office, cell, loaded, row, submit
 from pages.office_conflicts import conflict, remedy
 from pages.office_desk import download, go_to, grant_access, import_file, read_sales_report, records, revoke_access
@@ -51,7 +52,8 @@ def chain_of_three(shop, has_roles):
     staff = {node: f"127.0.0.1:{one.getsockname()[1]}" for node, one in zip(cluster.nodes, reserved, strict=True)}
     cluster.start(lambda node: ("--staff-address", staff[node], *(("--access", "roles") if has_roles else ())))
     try:
-        yield cluster, Office(shop, f"http://{staff[cluster.followers()[0]]}", token)
+        node = cluster.followers()[0]
+        yield cluster, Office(shop, f"http://{staff[node]}", token, node)
     finally:
         cluster.end()
         for one in reserved + cluster.reserved:
@@ -77,6 +79,18 @@ def selling(tills):
             closing.set()
         for cashier in cashiers:
             cashier.result()
+
+
+def leader_besides(cluster, node):
+    """Returns the leader, which is not `node`: on a busy machine, a follower may have won an election since it was chosen."""
+    def another_leads():
+        if (leader := cluster.leader()) is not node:
+            return leader
+        with contextlib.suppress(grpc.RpcError):
+            node.cluster.TransferLeadership(cluster_pb2.TransferLeadershipRequest(node_id=cluster.followers()[0].name), timeout=10)
+        return None
+
+    return eventually(another_leads, 60, f"another node than {node.name} leads")
 
 
 def ship_as_the_leader_dies(page, leader):
@@ -140,10 +154,10 @@ def correct_the_stock(chain, page):
     expect(cell(page, "mug@depot", "On hand")).to_have_text("60")
 
 
-def move_and_count(cluster, page):
+def move_and_count(cluster, chain, page):
     # Only a part is shipped, so the ledger would accept a second shipment if the page sent one by mistake.
     create_transfer(page, "Central depot", "Porto", {"Green tea": 50})
-    ship_as_the_leader_dies(page, cluster.leader())
+    ship_as_the_leader_dies(page, leader_besides(cluster, chain.node))
     expect(row(page, "tea").locator("td")).to_have_text(["50", "20", "20", "0", "0", "0"])
     book_units(page, "Receive", {"Good: Green tea": 15})
     book_units(page, "Cancel transfer")
@@ -212,7 +226,7 @@ def play_the_morning(shop, has_roles):
             expect(page.get_by_text("No conflicts")).to_be_visible()
             edit_the_catalogue(chain, page)
             correct_the_stock(chain, page)
-            move_and_count(cluster, page)
+            move_and_count(cluster, chain, page)
             sold_before = sold.copy()
             work_through_the_orders(page)
             import_file(page, "stock", "jam.csv", "Code,location,receive,document\njam,depot,12,note-7\n", {"Code": "sku"})

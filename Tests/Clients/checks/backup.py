@@ -109,7 +109,9 @@ def a_backup_taken_while_selling_makes_a_new_cluster(cluster):
     assert proof["isWell"] and proof["position"] == backup["position"], proof
 
     damaged = bytearray(file.read_bytes())
-    damaged[len(damaged) // 2] ^= 4
+    # A single bit may be padding, or point to an equal run of bytes, and then the file unpacks to the same database.
+    for offset in range(len(damaged) // 2, len(damaged) // 2 + 32):
+        damaged[offset] ^= 0x55
     (directory / "damaged").write_bytes(damaged)
     (directory / "short").write_bytes(file.read_bytes()[:-9])
     for name in ("damaged", "short"):
