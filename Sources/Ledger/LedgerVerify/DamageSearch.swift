@@ -208,9 +208,9 @@ struct DamageSearch: VerifyVisitor {
             settled.append((hasher.hash(reservation.id), made, "reservation \(reservation.id)"))
         }
         guard reservation.isOpen else { return }
-        for line in reservation.lines where line.open != 0 {
+        for line in reservation.reservedUnits {
             let bucket = reservation.owner.kind == .store ? Bucket.allotted : Bucket.reserved
-            promise(line.open, bucket, line.sku, line.location)
+            promise(line.quantity, bucket, line.sku, line.location)
         }
     }
 

@@ -244,7 +244,7 @@ struct LedgerCheck: VerifyVisitor {
     private mutating func checkBatch(_ row: JournalRow) {
         switch row.cause {
         case .expiry, .fact, .cure: break
-        case .part where row.kind == .reopen: break
+        case .part where row.kind.isSideEffect: break
         case .part(of: let id, let index, actor: _, outcome: _):
             if index != (batch?.count ?? 0) || batch.map({ $0.id != id }) ?? false {
                 fault(10, "journal row \(row.sequence): a command of batch \(id) is out of order")
@@ -339,7 +339,7 @@ struct LedgerCheck: VerifyVisitor {
             step(name, to: reservation.version)
         }
         overdue.visit(reservation, at: header.logTime)
-        if let time = reservation.overdueTime { unpaid &+= BalanceHash.of(name, time.microseconds) }
+        if let time = reservation.dueTime { unpaid &+= BalanceHash.of(name, time.microseconds) }
         for line in reservation.lines {
             if line.requested <= 0 || line.open < 0 || line.fulfilled < 0 || line.released < 0 {
                 fault(3, "\(reservation.id): \(line)")
@@ -347,11 +347,13 @@ struct LedgerCheck: VerifyVisitor {
             if !(0...max(0, line.fulfilled)).contains(line.returned) {
                 fault(7, "\(reservation.id): \(line)")
             }
-            guard reservation.isOpen, line.open != 0 else { continue }
+        }
+        guard reservation.isOpen else { return }
+        for line in reservation.reservedUnits {
             let names = VerifyWalk.names(line.sku, line.location)
             let bucket =
                 reservation.owner.kind == .store ? Bucket.allotted : Bucket.reserved
-            promised.add(quantity: -line.open, BalanceHash.of(names, bucket))
+            promised.add(quantity: -line.quantity, BalanceHash.of(names, bucket))
         }
     }
 

@@ -45,7 +45,7 @@ struct StoreRecordCheck {
             }
         case (.closedEpoch, .closedEpoch), (.access, .access), (.retention, .retention),
             (.lastCount, .lastCount), (.orderPolicy, .orderPolicy), (.settings, .settings),
-            (.lastErasure, .lastErasure):
+            (.lastErasure, .lastErasure), (.levelOrders, .levelOrders):
             break
         default: report(10, "\(name): the record stored under \(key) has the wrong kind")
         }

@@ -127,7 +127,7 @@ extension StoreRecordKey.Kind {
         switch self {
         case .levelValue, .transitValue: true
         case .costTotals: false
-        case .allotment, .oversold, .negativeOnHand, .editConflict, .lastCount: true
+        case .allotment, .oversold, .negativeOnHand, .editConflict, .lastCount, .levelOrders: true
         case .agent, .closedEpoch, .fact, .factConflict, .fork, .quarantined, .access, .retention,
             .orderPolicy, .settings, .lastErasure, .purchasingCounter, .purchasingName, .supplier,
             .supplierItems, .purchaseOrder, .openPurchaseOrder, .expectedDeliveries, .invoice,

@@ -29,6 +29,7 @@ extension HistoryEntry {
         }
         if let reservation = row.reservation {
             locations.formUnion(reservation.lines.map(\.location))
+            locations.formUnion(reservation.routing?.formerLocations ?? [])
         } else if row.concernsAllLocations {
             return .everybody
         } else {

@@ -60,7 +60,10 @@ package struct Lookup<Row: Sendable>: Sendable {
 
     package func find<Rows: LedgerRows>(in rows: inout Rows) throws(Rows.Failure) -> Row? {
         switch name {
-        case .reservation(let id): return try rows.reservation(id) as? Row
+        case .reservation(let id):
+            guard var found = try rows.reservation(id) else { return nil }
+            found.isAtRisk = try rows.isAtRisk(found)
+            return found as? Row
         case .sale(let id): return try rows.sale(id) as? Row
         case .transfer(let id): return try rows.transfer(id) as? Row
         case .offer(let sku, let location):

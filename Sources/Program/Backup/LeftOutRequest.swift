@@ -113,6 +113,7 @@ extension Command {
         switch self {
         case .disconnectStore, .eraseRecipients: false
         case .release(let release): !release.ifOverdue
+        case .decideOrder(let decision): !decision.ifOverdue
         default: true
         }
     }

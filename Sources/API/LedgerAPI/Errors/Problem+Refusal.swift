@@ -87,7 +87,10 @@ extension Problem {
                 [Name.reservation: id, Name.state: state.word]
             )
         case .reservationNotConfirmed(let id):
-            describe("reservation \(id) is a hold; confirm it first", [Name.reservation: id])
+            describe(
+                "reservation \(id) is not confirmed; confirm a hold first, and wait for the decision of a request",
+                [Name.reservation: id]
+            )
         case .alreadyPaid(let id, let payment):
             describe(
                 "reservation \(id) is already marked as paid, with payment \(payment)",
@@ -103,7 +106,12 @@ extension Problem {
             currentPrices = lines
         case .notOverdue(let id):
             describe(
-                "reservation \(id) is not an unpaid order whose time for payment has passed, or its store is offline",
+                "reservation \(id) has no deadline that has passed, or a change of it waits for a store",
+                [Name.reservation: id]
+            )
+        case .orderWaiting(let id):
+            describe(
+                "another change of order \(id) waits for a store; try again once the store has answered, or decide the order without it",
                 [Name.reservation: id]
             )
         case .exceedsPayment(let rest):
@@ -302,6 +310,7 @@ extension Refusal {
         case .reservationNotConfirmed: try .reservationNotConfirmed(read.id(Name.reservation))
         case .alreadyPaid: try .alreadyPaid(read.id(Name.reservation), read.id(Name.payment))
         case .priceChanged: try .priceChanged(read.id(Name.reservation), problem.currentPrices)
+        case .orderWaiting: try .orderWaiting(read.id(Name.reservation))
         case .notOverdue: try .notOverdue(read.id(Name.reservation))
         case .exceedsPayment: try .exceedsPayment(remaining: read.remaining())
         case .orderNumberTaken: try .orderNumberTaken(read.id(Name.orderReference))

@@ -5,23 +5,24 @@ import Ledger
 
 /// Refusals by the ledger's rules.
 extension Reason {
-    public static let insufficientStock = refusal("INSUFFICIENT_STOCK", .failedPrecondition, 409, .change, "There is not enough stock", of: [.reserve, .sell, .markUnavailable, .adjust, .fulfill, .shipTransfer], pt: "Não há estoque suficiente")
+    public static let insufficientStock = refusal("INSUFFICIENT_STOCK", .failedPrecondition, 409, .change, "There is not enough stock", of: [.reserve, .confirm, .moveOrder, .sell, .markUnavailable, .adjust, .fulfill, .shipTransfer], pt: "Não há estoque suficiente")
     public static let itemNotFound = refusal("ITEM_NOT_FOUND", .notFound, 404, .change, "The item does not exist", of: anyCommand, pt: "O produto não existe")
     public static let itemArchived = refusal("ITEM_ARCHIVED", .failedPrecondition, 409, .change, "The item is no longer sold", of: anyCommand, pt: "O produto não é mais vendido")
     public static let barcodeTaken = refusal("BARCODE_TAKEN", .alreadyExists, 409, .change, "Another item has that barcode", of: [.upsertItem], pt: "Outro produto tem esse código de barras")
     public static let locationNotFound = refusal("LOCATION_NOT_FOUND", .notFound, 404, .change, "The location does not exist", of: anyCommand, pt: "O local não existe")
     public static let locationClosed = refusal("LOCATION_CLOSED", .failedPrecondition, 409, .change, "The location is closed", of: anyCommand, pt: "O local está fechado")
-    public static let reservationNotFound = refusal("RESERVATION_NOT_FOUND", .notFound, 404, .change, "The reservation does not exist", of: [.reserve, .extend, .confirm, .release, .fulfill, .returnGoods, .markPaid], pt: "A reserva não existe")
+    public static let reservationNotFound = refusal("RESERVATION_NOT_FOUND", .notFound, 404, .change, "The reservation does not exist", of: [.reserve, .extend, .confirm, .release, .fulfill, .returnGoods, .markPaid, .moveOrder, .decideOrder, .reportMissing], pt: "A reserva não existe")
     public static let reservationExists = refusal("RESERVATION_EXISTS", .alreadyExists, 409, .change, "A reservation with this id already exists", of: [.reserve, .bookPaidOrder], pt: "Já existe uma reserva com este id")
-    public static let reservationExpired = refusal("RESERVATION_EXPIRED", .failedPrecondition, 409, .change, "The hold has expired, and its stock is no longer reserved", of: [.extend, .confirm, .release, .fulfill, .markPaid], pt: "A reserva expirou, e seu estoque não está mais reservado")
-    public static let reservationClosed = refusal("RESERVATION_CLOSED", .failedPrecondition, 409, .change, "The reservation has ended or is already confirmed", of: [.reserve, .extend, .confirm, .release, .fulfill, .markPaid], pt: "A reserva foi encerrada ou já está confirmada")
-    public static let reservationNotConfirmed = refusal("RESERVATION_NOT_CONFIRMED", .failedPrecondition, 409, .change, "The hold must be confirmed first", of: [.markPaid], pt: "É preciso confirmar a reserva primeiro")
+    public static let reservationExpired = refusal("RESERVATION_EXPIRED", .failedPrecondition, 409, .change, "The hold has expired, and its stock is no longer reserved", of: [.extend, .confirm, .release, .fulfill, .markPaid, .moveOrder, .reportMissing], pt: "A reserva expirou, e seu estoque não está mais reservado")
+    public static let reservationClosed = refusal("RESERVATION_CLOSED", .failedPrecondition, 409, .change, "The reservation has ended or is already confirmed", of: [.reserve, .extend, .confirm, .release, .fulfill, .markPaid, .moveOrder, .reportMissing], pt: "A reserva foi encerrada ou já está confirmada")
+    public static let reservationNotConfirmed = refusal("RESERVATION_NOT_CONFIRMED", .failedPrecondition, 409, .change, "The hold or request must be confirmed first", of: [.markPaid, .fulfill, .moveOrder, .reportMissing], pt: "É preciso confirmar a reserva ou a solicitação primeiro")
     public static let alreadyPaid = refusal("ALREADY_PAID", .alreadyExists, 409, .change, "The order is already marked as paid", of: [.markPaid], pt: "O pedido já está marcado como pago")
     public static let priceChanged = refusal("PRICE_CHANGED", .aborted, 409, .reread, "A price has changed since the customer saw it", of: [.confirm], pt: "Um preço mudou desde que o cliente o viu")
     public static let notOverdue = refusal("NOT_OVERDUE", .failedPrecondition, 409, .change, "The order is not overdue for payment", of: [], pt: "O pagamento do pedido não está atrasado")
+    public static let orderWaiting = refusal("ORDER_WAITING", .failedPrecondition, 409, .change, "Another change of the order waits for a store", of: [.release, .moveOrder], pt: "Outra alteração do pedido aguarda uma loja")
     public static let maxTTLReached = refusal("MAX_TTL_REACHED", .failedPrecondition, 409, .change, "The hold has reached its maximum lifetime", of: [.extend], pt: "A reserva atingiu sua duração máxima")
     public static let holdQuotaExceeded = refusal("HOLD_QUOTA_EXCEEDED", .resourceExhausted, 429, .wait(seconds: 1), "The cart has too many open holds", of: [.reserve, .confirm], pt: "O carrinho tem reservas abertas demais")
-    public static let exceedsOpenQuantity = refusal("EXCEEDS_OPEN_QUANTITY", .failedPrecondition, 409, .change, "The quantity exceeds what the reservation has left to fulfil", of: [.fulfill], pt: "A quantidade excede o que falta entregar da reserva")
+    public static let exceedsOpenQuantity = refusal("EXCEEDS_OPEN_QUANTITY", .failedPrecondition, 409, .change, "The quantity exceeds what the reservation has left to fulfil", of: [.fulfill, .moveOrder, .reportMissing], pt: "A quantidade excede o que falta entregar da reserva")
     public static let versionMismatch = refusal("VERSION_MISMATCH", .aborted, 409, .reread, "The record has changed since the version that the edit is based on", of: [])
     public static let exceedsUnavailable = refusal("EXCEEDS_UNAVAILABLE", .failedPrecondition, 409, .change, "The quantity exceeds the stock that is marked as unavailable", of: [.writeOff], pt: "A quantidade excede o estoque marcado como indisponível")
     public static let saleNotFound = refusal("SALE_NOT_FOUND", .notFound, 404, .change, "The sale does not exist", of: [.returnGoods], pt: "A venda não existe")
@@ -140,7 +141,7 @@ extension Reason {
     package static let all: [Reason] = [
         .insufficientStock, .itemNotFound, .itemArchived, .barcodeTaken, .locationNotFound, .locationClosed, .reservationNotFound,
         .reservationExists, .reservationExpired, .reservationClosed, .reservationNotConfirmed, .alreadyPaid, .maxTTLReached, .holdQuotaExceeded, .exceedsOpenQuantity,
-        .priceChanged, .notOverdue, .exceedsPayment, .returnExists, .orderNumberTaken, .versionMismatch, .exceedsUnavailable, .saleNotFound, .saleExists, .exceedsSoldQuantity, .countOutdated,
+        .priceChanged, .notOverdue, .orderWaiting, .exceedsPayment, .returnExists, .orderNumberTaken, .versionMismatch, .exceedsUnavailable, .saleNotFound, .saleExists, .exceedsSoldQuantity, .countOutdated,
         .transferNotFound, .transferExists, .transferClosed, .exceedsRequested, .exceedsInTransit, .batchRefused, .reasonRequired,
         .supplierNotFound, .supplierExists, .purchaseOrderNotFound, .purchaseOrderState, .exceedsOrdered, .invoiceExists,
         .quantityOverflow, .quantityUnusual, .measuredItem, .unitFixed, .stockRemains, .idempotencyKeyReused, .storeNotRegistered, .storeTaken, .storeFrozen, .epochFenced,

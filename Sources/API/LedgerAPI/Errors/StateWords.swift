@@ -23,6 +23,35 @@ extension Reservation.State: NamedByWord {
         case .fulfilled: "FULFILLED"
         case .released: "RELEASED"
         case .expired: "EXPIRED"
+        case .requested: "REQUESTED"
+        }
+    }
+}
+
+extension OrderRouting.Step: NamedByWord {
+    /// The step's upper-case name, as used in the API and in output.
+    package var word: String {
+        switch self {
+        case .requested: "REQUESTED"
+        case .accepted: "ACCEPTED"
+        case .servedFromBacking: "SERVED_FROM_BACKING"
+        case .declined: "DECLINED"
+        case .waiting: "WAITING"
+        case .moved: "MOVED"
+        case .cancelled: "CANCELLED"
+        case .notFound: "NOT_FOUND"
+        case .unchanged: "UNCHANGED"
+        }
+    }
+}
+
+extension OrderWait.Kind: NamedByWord {
+    /// The kind's upper-case name, as used in the API and in output.
+    package var word: String {
+        switch self {
+        case .request: "REQUEST"
+        case .move: "MOVE"
+        case .cancellation: "CANCELLATION"
         }
     }
 }

@@ -15,6 +15,8 @@ public enum FactPayload {
     static let ordersVersion: UInt32 = 3
     /// The payload format's version for facts with measured items.
     static let measuredVersion: UInt32 = 4
+    /// The payload format's version for a report of missing goods, and for a count that keeps them unavailable.
+    static let missingVersion: UInt32 = 5
 
     /// Encodes a fact.
     /// - Parameters:
@@ -85,6 +87,9 @@ extension ProtoFactPayload {
     /// The oldest version that has all of the payload's fields, which the fact's hash covers.
     fileprivate var version: UInt32 {
         switch what {
+        case .reportMissing?: FactPayload.missingVersion
+        case .count(let message)? where !message.keepsUnavailable.isEmpty:
+            FactPayload.missingVersion
         case _ where measured: FactPayload.measuredVersion
         case .fulfill(let message)? where message.releasesRest: FactPayload.ordersVersion
         case .return(let message)? where !message.returnID.isEmpty || message.hasRefund:
@@ -118,6 +123,7 @@ extension ProtoFactPayload.OneOf_What {
         case .shipTransfer(let inner): self = .shipTransfer(.init(inner))
         case .receiveTransfer(let inner): self = .receiveTransfer(.init(inner))
         case .receivePurchase(let inner): self = .receivePurchase(.init(inner))
+        case .reportMissing(let inner): self = .reportMissing(.init(inner))
         case .returnAllotment(let inner): self = .returnAllotment(.init(inner))
         default: return nil
         }
@@ -137,6 +143,7 @@ extension ProtoFactPayload.OneOf_What {
         case .shipTransfer(let message): message
         case .receiveTransfer(let message): message
         case .receivePurchase(let message): message
+        case .reportMissing(let message): message
         case .returnAllotment: nil
         }
     }

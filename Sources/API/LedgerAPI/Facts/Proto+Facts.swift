@@ -9,7 +9,7 @@ extension ProtoSubmitFactsRequest: CommandMessage {
         let location: LocationID = reader.identifier(locationID, "location_id")
         let first = reader.hash(previousHash, "previous_hash")
         let facts = submittedFacts(at: location, after: first, &reader)
-        return SubmitFacts(
+        var command = SubmitFacts(
             location: location,
             epoch: epoch,
             firstSequence: firstSequence,
@@ -19,6 +19,9 @@ extension ProtoSubmitFactsRequest: CommandMessage {
                 ? LogTime(microseconds: completeThroughUs) : nil,
             isSalvage: isSalvage
         )
+        command.reviewedOrders = reviewedOrders.map { reader.identifier($0, "reviewed_orders") }
+        command.reviewedThrough = Position(reviewedThrough)
+        return command
     }
 
     /// Hashes and decodes each fact.
@@ -82,6 +85,8 @@ extension ProtoSubmitFactsRequest: CommandMessage {
         facts = command.facts.map(ProtoSubmittedFact.init)
         if let time = command.completeThrough { completeThroughUs = time.microseconds }
         isSalvage = command.isSalvage
+        reviewedOrders = command.reviewedOrders.map(\.text)
+        reviewedThrough = command.reviewedThrough.rawValue
     }
 }
 

@@ -102,6 +102,7 @@ extension Count {
             document: !proto.document.isEmpty ? reader.identifier(proto.document, path() + "document") : nil,
             really: proto.really
         )
+        self.keepsUnavailable = proto.keepsUnavailable.enumerated().map { index, element in reader.identifier(element, path() + "keeps_unavailable[\(index)]") }
     }
 }
 
@@ -111,6 +112,7 @@ extension ProtoCountRequest: CommandMessage {
         self.lines = value.lines.map { ProtoCountLine($0) }
         if let some = value.document { self.document = some.text }
         self.really = value.really
+        self.keepsUnavailable = value.keepsUnavailable.map { $0.text }
     }
 
     func payload(_ reader: inout FieldReader) -> Count {
@@ -308,7 +310,9 @@ extension Release {
             reservation: reader.identifier(proto.reservationID, path() + "reservation_id"),
             lines: proto.lines.enumerated().map { index, element in StockLine(element, &reader, at: path() + "lines[\(index)].") },
             reason: !proto.reason.isEmpty ? reader.identifier(proto.reason, path() + "reason") : nil,
-            ifOverdue: proto.ifOverdue
+            ifOverdue: proto.ifOverdue,
+            waitsForStore: proto.waitsForStore,
+            force: proto.force
         )
     }
 }
@@ -320,6 +324,8 @@ extension ProtoReleaseRequest: CommandMessage {
         self.lines = value.lines.map { ProtoStockLine($0) }
         if let some = value.reason { self.reason = some.text }
         self.ifOverdue = value.ifOverdue
+        self.waitsForStore = value.waitsForStore
+        self.force = value.force
     }
 
     func payload(_ reader: inout FieldReader) -> Release {
@@ -436,6 +442,77 @@ extension ProtoEraseRecipientsRequest: CommandMessage {
 
     func payload(_ reader: inout FieldReader) -> EraseRecipients {
         EraseRecipients(self, &reader, at: "")
+    }
+}
+
+extension MoveOrder {
+    init(_ proto: ProtoMoveOrderRequest, _ reader: inout FieldReader, at path: @autoclosure () -> String) {
+        self.init(
+            reservation: reader.identifier(proto.reservationID, path() + "reservation_id"),
+            destination: reader.identifier(proto.destinationLocationID, path() + "destination_location_id"),
+            lines: proto.lines.enumerated().map { index, element in StockLine(element, &reader, at: path() + "lines[\(index)].") },
+            bringsGoods: proto.bringsGoods,
+            force: proto.force,
+            byCustomer: proto.byCustomer
+        )
+    }
+}
+
+extension ProtoMoveOrderRequest: CommandMessage {
+    package init(_ value: MoveOrder) {
+        self.init()
+        self.reservationID = value.reservation.text
+        self.destinationLocationID = value.destination.text
+        self.lines = value.lines.map { ProtoStockLine($0) }
+        self.bringsGoods = value.bringsGoods
+        self.force = value.force
+        self.byCustomer = value.byCustomer
+    }
+
+    func payload(_ reader: inout FieldReader) -> MoveOrder {
+        MoveOrder(self, &reader, at: "")
+    }
+}
+
+extension DecideOrder {
+    init(_ proto: ProtoDecideOrderRequest, _ reader: inout FieldReader, at path: @autoclosure () -> String) {
+        self.init(
+            reservation: reader.identifier(proto.reservationID, path() + "reservation_id"),
+            ifOverdue: proto.ifOverdue
+        )
+    }
+}
+
+extension ProtoDecideOrderRequest: CommandMessage {
+    package init(_ value: DecideOrder) {
+        self.init()
+        self.reservationID = value.reservation.text
+        self.ifOverdue = value.ifOverdue
+    }
+
+    func payload(_ reader: inout FieldReader) -> DecideOrder {
+        DecideOrder(self, &reader, at: "")
+    }
+}
+
+extension ReportMissing {
+    init(_ proto: ProtoReportMissingRequest, _ reader: inout FieldReader, at path: @autoclosure () -> String) {
+        self.init(
+            reservation: reader.identifier(proto.reservationID, path() + "reservation_id"),
+            lines: proto.lines.enumerated().map { index, element in StockLine(element, &reader, at: path() + "lines[\(index)].") }
+        )
+    }
+}
+
+extension ProtoReportMissingRequest: CommandMessage {
+    package init(_ value: ReportMissing) {
+        self.init()
+        self.reservationID = value.reservation.text
+        self.lines = value.lines.map { ProtoStockLine($0) }
+    }
+
+    func payload(_ reader: inout FieldReader) -> ReportMissing {
+        ReportMissing(self, &reader, at: "")
     }
 }
 
@@ -1093,7 +1170,9 @@ extension SetSettings {
     package init(_ proto: ProtoSetSettingsRequest) {
         self.init(
             timeZone: proto.hasTimeZone ? proto.timeZone : nil,
-            currency: proto.hasCurrency ? proto.currency : nil
+            currency: proto.hasCurrency ? proto.currency : nil,
+            requestMinutes: proto.hasRequestMinutes ? proto.requestMinutes : nil,
+            backingDays: proto.hasBackingDays ? proto.backingDays : nil
         )
     }
 }
@@ -1103,6 +1182,8 @@ extension ProtoSetSettingsRequest: CommandMessage {
         self.init()
         if let some = value.timeZone { self.timeZone = some }
         if let some = value.currency { self.currency = some }
+        if let some = value.requestMinutes { self.requestMinutes = some }
+        if let some = value.backingDays { self.backingDays = some }
     }
 
     func payload(_ reader: inout FieldReader) -> SetSettings {
@@ -1570,6 +1651,7 @@ extension ReservationLine {
         self.fulfilled = proto.fulfilled
         self.released = proto.released
         self.returned = proto.returned
+        self.waiting = proto.waiting
     }
 
     package init?(_ proto: ProtoReservationLine) {
@@ -1588,6 +1670,7 @@ extension ProtoReservationLine {
         self.fulfilled = value.fulfilled
         self.released = value.released
         self.returned = value.returned
+        self.waiting = value.waiting
     }
 }
 
@@ -1636,6 +1719,74 @@ extension ProtoTillPayment {
         self.receipt = value.receipt.text
         self.amount = ProtoMoney(value.amount)
         self.listAmount = value.listAmount
+    }
+}
+
+extension OrderWait {
+    init(_ proto: ProtoOrderWait, _ reader: inout FieldReader, at path: @autoclosure () -> String) {
+        self.init(
+            kind: reader.choice(proto.kind.rawValue, path() + "kind", else: OrderWait.Kind.request),
+            stores: proto.stores.enumerated().map { index, element in reader.identifier(element, path() + "stores[\(index)]") },
+            since: Position(proto.since)
+        )
+        self.decideBy = proto.decideByUs != 0 ? LogTime(microseconds: proto.decideByUs) : nil
+        self.lines = proto.lines.enumerated().map { index, element in StockLine(element, &reader, at: path() + "lines[\(index)].") }
+        self.destination = !proto.destinationLocationID.isEmpty ? reader.identifier(proto.destinationLocationID, path() + "destination_location_id") : nil
+        self.backing = proto.backing.enumerated().map { index, element in StockLine(element, &reader, at: path() + "backing[\(index)].") }
+        self.bringsGoods = proto.bringsGoods
+        self.reason = !proto.reason.isEmpty ? reader.identifier(proto.reason, path() + "reason") : nil
+        self.ifOverdue = proto.ifOverdue
+        self.unpaidMinutes = proto.unpaidMinutes
+    }
+}
+
+extension ProtoOrderWait {
+    package init(_ value: OrderWait) {
+        self.init()
+        self.kind = ProtoOrderWait.Kind(matching: value.kind)
+        self.stores = value.stores.map { $0.text }
+        self.since = value.since.rawValue
+        if let some = value.decideBy { self.decideByUs = some.microseconds }
+        self.lines = value.lines.map { ProtoStockLine($0) }
+        if let some = value.destination { self.destinationLocationID = some.text }
+        self.backing = value.backing.map { ProtoStockLine($0) }
+        self.bringsGoods = value.bringsGoods
+        if let some = value.reason { self.reason = some.text }
+        self.ifOverdue = value.ifOverdue
+        self.unpaidMinutes = value.unpaidMinutes
+    }
+}
+
+extension OrderRouting {
+    init(_ proto: ProtoOrderRouting, _ reader: inout FieldReader, at path: @autoclosure () -> String) {
+        self.init(
+            lastStep: reader.choice(proto.lastStep.rawValue, path() + "last_step", else: OrderRouting.Step.requested)
+        )
+        self.wait = proto.hasWait ? OrderWait(proto.wait, &reader, at: path() + "wait.") : nil
+        self.pickUp = !proto.pickUpLocationID.isEmpty ? reader.identifier(proto.pickUpLocationID, path() + "pick_up_location_id") : nil
+        self.promisedBy = proto.promisedByUs != 0 ? LogTime(microseconds: proto.promisedByUs) : nil
+        self.notFoundAt = proto.notFoundAt.enumerated().map { index, element in reader.identifier(element, path() + "not_found_at[\(index)]") }
+        self.formerLocations = proto.formerLocations.enumerated().map { index, element in reader.identifier(element, path() + "former_locations[\(index)]") }
+        self.automaticMoves = proto.automaticMoves
+    }
+
+    package init?(_ proto: ProtoOrderRouting) {
+        var reader = FieldReader()
+        self.init(proto, &reader, at: "")
+        guard reader.isClean else { return nil }
+    }
+}
+
+extension ProtoOrderRouting {
+    package init(_ value: OrderRouting) {
+        self.init()
+        self.lastStep = ProtoOrderRouting.Step(matching: value.lastStep)
+        if let some = value.wait { self.wait = ProtoOrderWait(some) }
+        if let some = value.pickUp { self.pickUpLocationID = some.text }
+        if let some = value.promisedBy { self.promisedByUs = some.microseconds }
+        self.notFoundAt = value.notFoundAt.map { $0.text }
+        self.formerLocations = value.formerLocations.map { $0.text }
+        self.automaticMoves = value.automaticMoves
     }
 }
 
@@ -3180,6 +3331,9 @@ extension ProtoCommand {
         case .setOffer(let message): message
         case .atomicBatch(let message): message
         case .markPaid(let message): message
+        case .moveOrder(let message): message
+        case .decideOrder(let message): message
+        case .reportMissing(let message): message
         case .setSupplier(let message): message
         case .createPurchaseOrder(let message): message
         case .updatePurchaseOrder(let message): message

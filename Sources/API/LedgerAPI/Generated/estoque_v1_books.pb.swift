@@ -1002,6 +1002,26 @@ package nonisolated struct ProtoSetSettingsRequest: Sendable {
   /// Clears the value of `currency`. Subsequent reads from it will return its default value.
   package mutating func clearCurrency() {self._currency = nil}
 
+  /// The minutes after which a request is decided without its store; 0 means 1,440.
+  package var requestMinutes: Int32 {
+    get {_requestMinutes ?? 0}
+    set {_requestMinutes = newValue}
+  }
+  /// Returns true if `requestMinutes` has been explicitly set.
+  package var hasRequestMinutes: Bool {self._requestMinutes != nil}
+  /// Clears the value of `requestMinutes`. Subsequent reads from it will return its default value.
+  package mutating func clearRequestMinutes() {self._requestMinutes = nil}
+
+  /// The days that goods from a request's backing take to reach the customer; 0 means 3.
+  package var backingDays: Int32 {
+    get {_backingDays ?? 0}
+    set {_backingDays = newValue}
+  }
+  /// Returns true if `backingDays` has been explicitly set.
+  package var hasBackingDays: Bool {self._backingDays != nil}
+  /// Clears the value of `backingDays`. Subsequent reads from it will return its default value.
+  package mutating func clearBackingDays() {self._backingDays = nil}
+
   package var validateOnly: Bool = false
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -1010,6 +1030,8 @@ package nonisolated struct ProtoSetSettingsRequest: Sendable {
 
   fileprivate var _timeZone: String? = nil
   fileprivate var _currency: String? = nil
+  fileprivate var _requestMinutes: Int32? = nil
+  fileprivate var _backingDays: Int32? = nil
 }
 
 package nonisolated struct ProtoGetSettingsRequest: Sendable {
@@ -1051,6 +1073,11 @@ package nonisolated struct ProtoGetSettingsResponse: Sendable {
   package var hasStamp: Bool {self._stamp != nil}
   /// Clears the value of `stamp`. Subsequent reads from it will return its default value.
   package mutating func clearStamp() {self._stamp = nil}
+
+  /// As in SetSettingsRequest.
+  package var requestMinutes: Int32 = 0
+
+  package var backingDays: Int32 = 0
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -2702,7 +2729,7 @@ nonisolated extension ProtoGetRetentionResponse: SwiftProtobuf.Message, SwiftPro
 
 nonisolated extension ProtoSetSettingsRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".SetSettingsRequest"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{3}time_zone\0\u{1}currency\0\u{4}\u{b}validate_only\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{3}time_zone\0\u{1}currency\0\u{3}request_minutes\0\u{3}backing_days\0\u{4}\u{9}validate_only\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -2714,6 +2741,8 @@ nonisolated extension ProtoSetSettingsRequest: SwiftProtobuf.Message, SwiftProto
       case 2: try { try decoder.decodeSingularStringField(value: &self.actor) }()
       case 3: try { try decoder.decodeSingularStringField(value: &self._timeZone) }()
       case 4: try { try decoder.decodeSingularStringField(value: &self._currency) }()
+      case 5: try { try decoder.decodeSingularInt32Field(value: &self._requestMinutes) }()
+      case 6: try { try decoder.decodeSingularInt32Field(value: &self._backingDays) }()
       case 15: try { try decoder.decodeSingularBoolField(value: &self.validateOnly) }()
       default: break
       }
@@ -2737,6 +2766,12 @@ nonisolated extension ProtoSetSettingsRequest: SwiftProtobuf.Message, SwiftProto
     try { if let v = self._currency {
       try visitor.visitSingularStringField(value: v, fieldNumber: 4)
     } }()
+    try { if let v = self._requestMinutes {
+      try visitor.visitSingularInt32Field(value: v, fieldNumber: 5)
+    } }()
+    try { if let v = self._backingDays {
+      try visitor.visitSingularInt32Field(value: v, fieldNumber: 6)
+    } }()
     if self.validateOnly != false {
       try visitor.visitSingularBoolField(value: self.validateOnly, fieldNumber: 15)
     }
@@ -2748,6 +2783,8 @@ nonisolated extension ProtoSetSettingsRequest: SwiftProtobuf.Message, SwiftProto
     if lhs.actor != rhs.actor {return false}
     if lhs._timeZone != rhs._timeZone {return false}
     if lhs._currency != rhs._currency {return false}
+    if lhs._requestMinutes != rhs._requestMinutes {return false}
+    if lhs._backingDays != rhs._backingDays {return false}
     if lhs.validateOnly != rhs.validateOnly {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
@@ -2790,7 +2827,7 @@ nonisolated extension ProtoGetSettingsRequest: SwiftProtobuf.Message, SwiftProto
 
 nonisolated extension ProtoGetSettingsResponse: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".GetSettingsResponse"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}time_zone\0\u{1}currency\0\u{1}stamp\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}time_zone\0\u{1}currency\0\u{1}stamp\0\u{3}request_minutes\0\u{3}backing_days\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -2801,6 +2838,8 @@ nonisolated extension ProtoGetSettingsResponse: SwiftProtobuf.Message, SwiftProt
       case 1: try { try decoder.decodeSingularStringField(value: &self.timeZone) }()
       case 2: try { try decoder.decodeSingularStringField(value: &self.currency) }()
       case 3: try { try decoder.decodeSingularMessageField(value: &self._stamp) }()
+      case 4: try { try decoder.decodeSingularInt32Field(value: &self.requestMinutes) }()
+      case 5: try { try decoder.decodeSingularInt32Field(value: &self.backingDays) }()
       default: break
       }
     }
@@ -2820,6 +2859,12 @@ nonisolated extension ProtoGetSettingsResponse: SwiftProtobuf.Message, SwiftProt
     try { if let v = self._stamp {
       try visitor.visitSingularMessageField(value: v, fieldNumber: 3)
     } }()
+    if self.requestMinutes != 0 {
+      try visitor.visitSingularInt32Field(value: self.requestMinutes, fieldNumber: 4)
+    }
+    if self.backingDays != 0 {
+      try visitor.visitSingularInt32Field(value: self.backingDays, fieldNumber: 5)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -2827,6 +2872,8 @@ nonisolated extension ProtoGetSettingsResponse: SwiftProtobuf.Message, SwiftProt
     if lhs.timeZone != rhs.timeZone {return false}
     if lhs.currency != rhs.currency {return false}
     if lhs._stamp != rhs._stamp {return false}
+    if lhs.requestMinutes != rhs.requestMinutes {return false}
+    if lhs.backingDays != rhs.backingDays {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

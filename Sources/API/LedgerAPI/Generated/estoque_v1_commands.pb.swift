@@ -28,7 +28,7 @@ package nonisolated enum ProtoPlacement: SwiftProtobuf.Enum, Swift.CaseIterable 
   /// All such lines come from a single location.
   case whole // = 1
 
-  /// Each line is placed separately, and is split over several locations if necessary.
+  /// The lines come from as few locations as possible: connected ones first, and then by priority.
   case split // = 2
   case UNRECOGNIZED(Int)
 
@@ -527,6 +527,10 @@ package nonisolated struct ProtoReserveRequest: Sendable {
   /// doesn't sell online has nothing available. These rules always apply where the ledger chooses the location.
   package var online: Bool = false
 
+  /// Accepts units that only an offline store can promise as the lines' `waiting` units, which are no promise. Confirming
+  /// such a hold makes a request. The rules of `online` apply.
+  package var mayRequest: Bool = false
+
   package var validateOnly: Bool = false
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -641,6 +645,13 @@ package nonisolated struct ProtoReleaseRequest: Sendable {
   /// reason is NOT_OVERDUE.
   package var ifOverdue: Bool = false
 
+  /// The cancellation of an order at an offline store waits for that store. With this, it also waits for a connected
+  /// store's agent, which takes a moment.
+  package var waitsForStore: Bool = false
+
+  /// Cancels without waiting for any store. If a till hands the goods over all the same, a conflict opens.
+  package var force: Bool = false
+
   package var validateOnly: Bool = false
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -663,6 +674,86 @@ package nonisolated struct ProtoMarkPaidRequest: Sendable {
 
   /// The payment's identifier in the system that took the money.
   package var paymentReference: String = String()
+
+  package var validateOnly: Bool = false
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+}
+
+/// Moves units of an order to another location, with their prices. If a store with an agent has them, the destination's
+/// units are reserved at once, and the answer's routing.wait shows that the move waits for that store.
+package nonisolated struct ProtoMoveOrderRequest: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  package var requestID: String = String()
+
+  package var actor: String = String()
+
+  package var reservationID: String = String()
+
+  package var destinationLocationID: String = String()
+
+  /// The units at their present locations. If empty, the whole order moves.
+  package var lines: [ProtoStockLine] = []
+
+  /// The goods themselves have arrived at the destination, so they move too, and its own stock isn't needed.
+  package var bringsGoods: Bool = false
+
+  /// Moves without waiting for any store. If a till hands the goods over all the same, a conflict opens.
+  package var force: Bool = false
+
+  /// The customer asks, who may only move a whole request or order at risk, by the rules for online sales.
+  package var byCustomer: Bool = false
+
+  package var validateOnly: Bool = false
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+}
+
+/// Ends an order's wait without the stores that have not answered. A request is served from its backing or declined,
+/// and a move or a cancellation takes effect.
+package nonisolated struct ProtoDecideOrderRequest: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  package var requestID: String = String()
+
+  package var actor: String = String()
+
+  package var reservationID: String = String()
+
+  /// Decides only a request whose decide_by_us has passed. Otherwise the reason is NOT_OVERDUE.
+  package var ifOverdue: Bool = false
+
+  package var validateOnly: Bool = false
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+}
+
+/// Records that staff can't find goods of an order. All units of the item that are promised to nobody at that location
+/// go off sale until they are counted. A delivery moves on by itself, and any other order is at risk.
+package nonisolated struct ProtoReportMissingRequest: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  package var requestID: String = String()
+
+  package var actor: String = String()
+
+  package var reservationID: String = String()
+
+  /// The units that were not found.
+  package var lines: [ProtoStockLine] = []
 
   package var validateOnly: Bool = false
 
@@ -952,6 +1043,10 @@ package nonisolated struct ProtoCountRequest: Sendable {
 
   /// Confirms differences that exceed the location's quantity_bound.
   package var really: Bool = false
+
+  /// Set by agents: the items whose units that were reported missing stay unavailable, because the next fact says how
+  /// many are damaged.
+  package var keepsUnavailable: [String] = []
 
   package var validateOnly: Bool = false
 
@@ -1400,6 +1495,30 @@ package nonisolated struct ProtoCommand: Sendable {
     set {command = .markPaid(newValue)}
   }
 
+  package var moveOrder: ProtoMoveOrderRequest {
+    get {
+      if case .moveOrder(let v)? = command {return v}
+      return ProtoMoveOrderRequest()
+    }
+    set {command = .moveOrder(newValue)}
+  }
+
+  package var decideOrder: ProtoDecideOrderRequest {
+    get {
+      if case .decideOrder(let v)? = command {return v}
+      return ProtoDecideOrderRequest()
+    }
+    set {command = .decideOrder(newValue)}
+  }
+
+  package var reportMissing: ProtoReportMissingRequest {
+    get {
+      if case .reportMissing(let v)? = command {return v}
+      return ProtoReportMissingRequest()
+    }
+    set {command = .reportMissing(newValue)}
+  }
+
   package var setSupplier: ProtoSetSupplierRequest {
     get {
       if case .setSupplier(let v)? = command {return v}
@@ -1474,6 +1593,9 @@ package nonisolated struct ProtoCommand: Sendable {
     case setOffer(ProtoSetOfferRequest)
     case atomicBatch(ProtoAtomicBatchRequest)
     case markPaid(ProtoMarkPaidRequest)
+    case moveOrder(ProtoMoveOrderRequest)
+    case decideOrder(ProtoDecideOrderRequest)
+    case reportMissing(ProtoReportMissingRequest)
     case setSupplier(ProtoSetSupplierRequest)
     case createPurchaseOrder(ProtoCreatePurchaseOrderRequest)
     case updatePurchaseOrder(ProtoUpdatePurchaseOrderRequest)
@@ -2616,7 +2738,7 @@ nonisolated extension ProtoSellRequest: SwiftProtobuf.Message, SwiftProtobuf._Me
 
 nonisolated extension ProtoReserveRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".ReserveRequest"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{3}reservation_id\0\u{1}owner\0\u{1}lines\0\u{3}ttl_ms\0\u{3}replaces_id\0\u{1}placement\0\u{1}online\0\u{4}\u{6}validate_only\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{3}reservation_id\0\u{1}owner\0\u{1}lines\0\u{3}ttl_ms\0\u{3}replaces_id\0\u{1}placement\0\u{1}online\0\u{3}may_request\0\u{4}\u{5}validate_only\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -2633,6 +2755,7 @@ nonisolated extension ProtoReserveRequest: SwiftProtobuf.Message, SwiftProtobuf.
       case 7: try { try decoder.decodeSingularStringField(value: &self.replacesID) }()
       case 8: try { try decoder.decodeSingularEnumField(value: &self.placement) }()
       case 9: try { try decoder.decodeSingularBoolField(value: &self.online) }()
+      case 10: try { try decoder.decodeSingularBoolField(value: &self.mayRequest) }()
       case 15: try { try decoder.decodeSingularBoolField(value: &self.validateOnly) }()
       default: break
       }
@@ -2671,6 +2794,9 @@ nonisolated extension ProtoReserveRequest: SwiftProtobuf.Message, SwiftProtobuf.
     if self.online != false {
       try visitor.visitSingularBoolField(value: self.online, fieldNumber: 9)
     }
+    if self.mayRequest != false {
+      try visitor.visitSingularBoolField(value: self.mayRequest, fieldNumber: 10)
+    }
     if self.validateOnly != false {
       try visitor.visitSingularBoolField(value: self.validateOnly, fieldNumber: 15)
     }
@@ -2687,6 +2813,7 @@ nonisolated extension ProtoReserveRequest: SwiftProtobuf.Message, SwiftProtobuf.
     if lhs.replacesID != rhs.replacesID {return false}
     if lhs.placement != rhs.placement {return false}
     if lhs.online != rhs.online {return false}
+    if lhs.mayRequest != rhs.mayRequest {return false}
     if lhs.validateOnly != rhs.validateOnly {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
@@ -2864,7 +2991,7 @@ nonisolated extension ProtoFulfillRequest: SwiftProtobuf.Message, SwiftProtobuf.
 
 nonisolated extension ProtoReleaseRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".ReleaseRequest"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{3}reservation_id\0\u{1}lines\0\u{1}reason\0\u{3}if_overdue\0\u{4}\u{9}validate_only\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{3}reservation_id\0\u{1}lines\0\u{1}reason\0\u{3}if_overdue\0\u{3}waits_for_store\0\u{1}force\0\u{4}\u{7}validate_only\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -2878,6 +3005,8 @@ nonisolated extension ProtoReleaseRequest: SwiftProtobuf.Message, SwiftProtobuf.
       case 4: try { try decoder.decodeRepeatedMessageField(value: &self.lines) }()
       case 5: try { try decoder.decodeSingularStringField(value: &self.reason) }()
       case 6: try { try decoder.decodeSingularBoolField(value: &self.ifOverdue) }()
+      case 7: try { try decoder.decodeSingularBoolField(value: &self.waitsForStore) }()
+      case 8: try { try decoder.decodeSingularBoolField(value: &self.force) }()
       case 15: try { try decoder.decodeSingularBoolField(value: &self.validateOnly) }()
       default: break
       }
@@ -2903,6 +3032,12 @@ nonisolated extension ProtoReleaseRequest: SwiftProtobuf.Message, SwiftProtobuf.
     if self.ifOverdue != false {
       try visitor.visitSingularBoolField(value: self.ifOverdue, fieldNumber: 6)
     }
+    if self.waitsForStore != false {
+      try visitor.visitSingularBoolField(value: self.waitsForStore, fieldNumber: 7)
+    }
+    if self.force != false {
+      try visitor.visitSingularBoolField(value: self.force, fieldNumber: 8)
+    }
     if self.validateOnly != false {
       try visitor.visitSingularBoolField(value: self.validateOnly, fieldNumber: 15)
     }
@@ -2916,6 +3051,8 @@ nonisolated extension ProtoReleaseRequest: SwiftProtobuf.Message, SwiftProtobuf.
     if lhs.lines != rhs.lines {return false}
     if lhs.reason != rhs.reason {return false}
     if lhs.ifOverdue != rhs.ifOverdue {return false}
+    if lhs.waitsForStore != rhs.waitsForStore {return false}
+    if lhs.force != rhs.force {return false}
     if lhs.validateOnly != rhs.validateOnly {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
@@ -2966,6 +3103,176 @@ nonisolated extension ProtoMarkPaidRequest: SwiftProtobuf.Message, SwiftProtobuf
     if lhs.actor != rhs.actor {return false}
     if lhs.reservationID != rhs.reservationID {return false}
     if lhs.paymentReference != rhs.paymentReference {return false}
+    if lhs.validateOnly != rhs.validateOnly {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoMoveOrderRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".MoveOrderRequest"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{3}reservation_id\0\u{3}destination_location_id\0\u{1}lines\0\u{3}brings_goods\0\u{1}force\0\u{3}by_customer\0\u{4}\u{7}validate_only\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.requestID) }()
+      case 2: try { try decoder.decodeSingularStringField(value: &self.actor) }()
+      case 3: try { try decoder.decodeSingularStringField(value: &self.reservationID) }()
+      case 4: try { try decoder.decodeSingularStringField(value: &self.destinationLocationID) }()
+      case 5: try { try decoder.decodeRepeatedMessageField(value: &self.lines) }()
+      case 6: try { try decoder.decodeSingularBoolField(value: &self.bringsGoods) }()
+      case 7: try { try decoder.decodeSingularBoolField(value: &self.force) }()
+      case 8: try { try decoder.decodeSingularBoolField(value: &self.byCustomer) }()
+      case 15: try { try decoder.decodeSingularBoolField(value: &self.validateOnly) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.requestID.isEmpty {
+      try visitor.visitSingularStringField(value: self.requestID, fieldNumber: 1)
+    }
+    if !self.actor.isEmpty {
+      try visitor.visitSingularStringField(value: self.actor, fieldNumber: 2)
+    }
+    if !self.reservationID.isEmpty {
+      try visitor.visitSingularStringField(value: self.reservationID, fieldNumber: 3)
+    }
+    if !self.destinationLocationID.isEmpty {
+      try visitor.visitSingularStringField(value: self.destinationLocationID, fieldNumber: 4)
+    }
+    if !self.lines.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.lines, fieldNumber: 5)
+    }
+    if self.bringsGoods != false {
+      try visitor.visitSingularBoolField(value: self.bringsGoods, fieldNumber: 6)
+    }
+    if self.force != false {
+      try visitor.visitSingularBoolField(value: self.force, fieldNumber: 7)
+    }
+    if self.byCustomer != false {
+      try visitor.visitSingularBoolField(value: self.byCustomer, fieldNumber: 8)
+    }
+    if self.validateOnly != false {
+      try visitor.visitSingularBoolField(value: self.validateOnly, fieldNumber: 15)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoMoveOrderRequest, rhs: ProtoMoveOrderRequest) -> Bool {
+    if lhs.requestID != rhs.requestID {return false}
+    if lhs.actor != rhs.actor {return false}
+    if lhs.reservationID != rhs.reservationID {return false}
+    if lhs.destinationLocationID != rhs.destinationLocationID {return false}
+    if lhs.lines != rhs.lines {return false}
+    if lhs.bringsGoods != rhs.bringsGoods {return false}
+    if lhs.force != rhs.force {return false}
+    if lhs.byCustomer != rhs.byCustomer {return false}
+    if lhs.validateOnly != rhs.validateOnly {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoDecideOrderRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".DecideOrderRequest"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{3}reservation_id\0\u{3}if_overdue\0\u{4}\u{b}validate_only\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.requestID) }()
+      case 2: try { try decoder.decodeSingularStringField(value: &self.actor) }()
+      case 3: try { try decoder.decodeSingularStringField(value: &self.reservationID) }()
+      case 4: try { try decoder.decodeSingularBoolField(value: &self.ifOverdue) }()
+      case 15: try { try decoder.decodeSingularBoolField(value: &self.validateOnly) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.requestID.isEmpty {
+      try visitor.visitSingularStringField(value: self.requestID, fieldNumber: 1)
+    }
+    if !self.actor.isEmpty {
+      try visitor.visitSingularStringField(value: self.actor, fieldNumber: 2)
+    }
+    if !self.reservationID.isEmpty {
+      try visitor.visitSingularStringField(value: self.reservationID, fieldNumber: 3)
+    }
+    if self.ifOverdue != false {
+      try visitor.visitSingularBoolField(value: self.ifOverdue, fieldNumber: 4)
+    }
+    if self.validateOnly != false {
+      try visitor.visitSingularBoolField(value: self.validateOnly, fieldNumber: 15)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoDecideOrderRequest, rhs: ProtoDecideOrderRequest) -> Bool {
+    if lhs.requestID != rhs.requestID {return false}
+    if lhs.actor != rhs.actor {return false}
+    if lhs.reservationID != rhs.reservationID {return false}
+    if lhs.ifOverdue != rhs.ifOverdue {return false}
+    if lhs.validateOnly != rhs.validateOnly {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoReportMissingRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".ReportMissingRequest"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{3}reservation_id\0\u{1}lines\0\u{4}\u{b}validate_only\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.requestID) }()
+      case 2: try { try decoder.decodeSingularStringField(value: &self.actor) }()
+      case 3: try { try decoder.decodeSingularStringField(value: &self.reservationID) }()
+      case 4: try { try decoder.decodeRepeatedMessageField(value: &self.lines) }()
+      case 15: try { try decoder.decodeSingularBoolField(value: &self.validateOnly) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.requestID.isEmpty {
+      try visitor.visitSingularStringField(value: self.requestID, fieldNumber: 1)
+    }
+    if !self.actor.isEmpty {
+      try visitor.visitSingularStringField(value: self.actor, fieldNumber: 2)
+    }
+    if !self.reservationID.isEmpty {
+      try visitor.visitSingularStringField(value: self.reservationID, fieldNumber: 3)
+    }
+    if !self.lines.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.lines, fieldNumber: 4)
+    }
+    if self.validateOnly != false {
+      try visitor.visitSingularBoolField(value: self.validateOnly, fieldNumber: 15)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoReportMissingRequest, rhs: ProtoReportMissingRequest) -> Bool {
+    if lhs.requestID != rhs.requestID {return false}
+    if lhs.actor != rhs.actor {return false}
+    if lhs.reservationID != rhs.reservationID {return false}
+    if lhs.lines != rhs.lines {return false}
     if lhs.validateOnly != rhs.validateOnly {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
@@ -3358,7 +3665,7 @@ nonisolated extension ProtoCountLine: SwiftProtobuf.Message, SwiftProtobuf._Mess
 
 nonisolated extension ProtoCountRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".CountRequest"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{1}lines\0\u{1}document\0\u{1}really\0\u{4}\u{a}validate_only\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{1}lines\0\u{1}document\0\u{1}really\0\u{3}keeps_unavailable\0\u{4}\u{9}validate_only\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -3371,6 +3678,7 @@ nonisolated extension ProtoCountRequest: SwiftProtobuf.Message, SwiftProtobuf._M
       case 3: try { try decoder.decodeRepeatedMessageField(value: &self.lines) }()
       case 4: try { try decoder.decodeSingularStringField(value: &self.document) }()
       case 5: try { try decoder.decodeSingularBoolField(value: &self.really) }()
+      case 6: try { try decoder.decodeRepeatedStringField(value: &self.keepsUnavailable) }()
       case 15: try { try decoder.decodeSingularBoolField(value: &self.validateOnly) }()
       default: break
       }
@@ -3393,6 +3701,9 @@ nonisolated extension ProtoCountRequest: SwiftProtobuf.Message, SwiftProtobuf._M
     if self.really != false {
       try visitor.visitSingularBoolField(value: self.really, fieldNumber: 5)
     }
+    if !self.keepsUnavailable.isEmpty {
+      try visitor.visitRepeatedStringField(value: self.keepsUnavailable, fieldNumber: 6)
+    }
     if self.validateOnly != false {
       try visitor.visitSingularBoolField(value: self.validateOnly, fieldNumber: 15)
     }
@@ -3405,6 +3716,7 @@ nonisolated extension ProtoCountRequest: SwiftProtobuf.Message, SwiftProtobuf._M
     if lhs.lines != rhs.lines {return false}
     if lhs.document != rhs.document {return false}
     if lhs.really != rhs.really {return false}
+    if lhs.keepsUnavailable != rhs.keepsUnavailable {return false}
     if lhs.validateOnly != rhs.validateOnly {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
@@ -3876,7 +4188,7 @@ nonisolated extension ProtoAtomicBatchRequest: SwiftProtobuf.Message, SwiftProto
 
 nonisolated extension ProtoCommand: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".Command"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}upsert_item\0\u{3}upsert_location\0\u{1}receive\0\u{1}adjust\0\u{1}sell\0\u{1}reserve\0\u{1}extend\0\u{1}confirm\0\u{1}fulfill\0\u{1}release\0\u{3}mark_unavailable\0\u{3}write_off\0\u{3}set_stock_policy\0\u{1}return\0\u{1}count\0\u{3}create_transfer\0\u{3}ship_transfer\0\u{3}receive_transfer\0\u{3}cancel_transfer\0\u{3}set_offer\0\u{3}atomic_batch\0\u{4}\u{a}mark_paid\0\u{4}\u{9}set_supplier\0\u{3}create_purchase_order\0\u{3}update_purchase_order\0\u{3}receive_purchase\0\u{3}book_invoice\0\u{3}set_reorder_points\0\u{4}\u{a}set_opening_cost\0\u{c}\u{16}\u{9}\u{c} \u{4}")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}upsert_item\0\u{3}upsert_location\0\u{1}receive\0\u{1}adjust\0\u{1}sell\0\u{1}reserve\0\u{1}extend\0\u{1}confirm\0\u{1}fulfill\0\u{1}release\0\u{3}mark_unavailable\0\u{3}write_off\0\u{3}set_stock_policy\0\u{1}return\0\u{1}count\0\u{3}create_transfer\0\u{3}ship_transfer\0\u{3}receive_transfer\0\u{3}cancel_transfer\0\u{3}set_offer\0\u{3}atomic_batch\0\u{4}\u{a}mark_paid\0\u{4}\u{5}move_order\0\u{3}decide_order\0\u{3}report_missing\0\u{4}\u{2}set_supplier\0\u{3}create_purchase_order\0\u{3}update_purchase_order\0\u{3}receive_purchase\0\u{3}book_invoice\0\u{3}set_reorder_points\0\u{4}\u{a}set_opening_cost\0\u{c}\u{16}\u{9}\u{c} \u{4}")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -4170,6 +4482,45 @@ nonisolated extension ProtoCommand: SwiftProtobuf.Message, SwiftProtobuf._Messag
           self.command = .markPaid(v)
         }
       }()
+      case 36: try {
+        var v: ProtoMoveOrderRequest?
+        var hadOneofValue = false
+        if let current = self.command {
+          hadOneofValue = true
+          if case .moveOrder(let m) = current {v = m}
+        }
+        try decoder.decodeSingularMessageField(value: &v)
+        if let v = v {
+          if hadOneofValue {try decoder.handleConflictingOneOf()}
+          self.command = .moveOrder(v)
+        }
+      }()
+      case 37: try {
+        var v: ProtoDecideOrderRequest?
+        var hadOneofValue = false
+        if let current = self.command {
+          hadOneofValue = true
+          if case .decideOrder(let m) = current {v = m}
+        }
+        try decoder.decodeSingularMessageField(value: &v)
+        if let v = v {
+          if hadOneofValue {try decoder.handleConflictingOneOf()}
+          self.command = .decideOrder(v)
+        }
+      }()
+      case 38: try {
+        var v: ProtoReportMissingRequest?
+        var hadOneofValue = false
+        if let current = self.command {
+          hadOneofValue = true
+          if case .reportMissing(let m) = current {v = m}
+        }
+        try decoder.decodeSingularMessageField(value: &v)
+        if let v = v {
+          if hadOneofValue {try decoder.handleConflictingOneOf()}
+          self.command = .reportMissing(v)
+        }
+      }()
       case 40: try {
         var v: ProtoSetSupplierRequest?
         var hadOneofValue = false
@@ -4359,6 +4710,18 @@ nonisolated extension ProtoCommand: SwiftProtobuf.Message, SwiftProtobuf._Messag
     case .markPaid?: try {
       guard case .markPaid(let v)? = self.command else { preconditionFailure() }
       try visitor.visitSingularMessageField(value: v, fieldNumber: 31)
+    }()
+    case .moveOrder?: try {
+      guard case .moveOrder(let v)? = self.command else { preconditionFailure() }
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 36)
+    }()
+    case .decideOrder?: try {
+      guard case .decideOrder(let v)? = self.command else { preconditionFailure() }
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 37)
+    }()
+    case .reportMissing?: try {
+      guard case .reportMissing(let v)? = self.command else { preconditionFailure() }
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 38)
     }()
     case .setSupplier?: try {
       guard case .setSupplier(let v)? = self.command else { preconditionFailure() }

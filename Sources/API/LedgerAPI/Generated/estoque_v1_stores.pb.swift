@@ -125,6 +125,13 @@ package nonisolated struct ProtoSubmitFactsRequest: Sendable {
   /// Marks facts of an ended epoch, recovered from a disk that was thought lost. All of them are quarantined.
   package var isSalvage: Bool = false
 
+  /// The oldest orders that wait for this store, at most 64, which the ledger decides if complete_through_us is set. The
+  /// agent has given back its allotments of the units that they request, and hands over none that they move or cancel.
+  package var reviewedOrders: [String] = []
+
+  /// The position of the mirror in which the agent saw those orders.
+  package var reviewedThrough: UInt64 = 0
+
   package var validateOnly: Bool = false
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -282,6 +289,14 @@ package nonisolated struct ProtoFactPayload: @unchecked Sendable {
     set {_uniqueStorage()._what = .receivePurchase(newValue)}
   }
 
+  package var reportMissing: ProtoReportMissingRequest {
+    get {
+      if case .reportMissing(let v)? = _storage._what {return v}
+      return ProtoReportMissingRequest()
+    }
+    set {_uniqueStorage()._what = .reportMissing(newValue)}
+  }
+
   /// Whether the agent knew the units of measured items. Without it, a fact about such an item is quarantined.
   package var measured: Bool {
     get {_storage._measured}
@@ -311,6 +326,7 @@ package nonisolated struct ProtoFactPayload: @unchecked Sendable {
     case receiveTransfer(ProtoReceiveTransferRequest)
     case returnAllotment(ProtoReturnAllotment)
     case receivePurchase(ProtoReceivePurchaseRequest)
+    case reportMissing(ProtoReportMissingRequest)
 
   }
 
@@ -936,7 +952,7 @@ nonisolated extension ProtoSubmittedFact: SwiftProtobuf.Message, SwiftProtobuf._
 
 nonisolated extension ProtoSubmitFactsRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".SubmitFactsRequest"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{3}location_id\0\u{1}epoch\0\u{3}first_sequence\0\u{3}previous_hash\0\u{1}facts\0\u{3}complete_through_us\0\u{3}is_salvage\0\u{4}\u{6}validate_only\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{3}location_id\0\u{1}epoch\0\u{3}first_sequence\0\u{3}previous_hash\0\u{1}facts\0\u{3}complete_through_us\0\u{3}is_salvage\0\u{3}reviewed_orders\0\u{3}reviewed_through\0\u{4}\u{4}validate_only\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -953,6 +969,8 @@ nonisolated extension ProtoSubmitFactsRequest: SwiftProtobuf.Message, SwiftProto
       case 7: try { try decoder.decodeRepeatedMessageField(value: &self.facts) }()
       case 8: try { try decoder.decodeSingularUInt64Field(value: &self._completeThroughUs) }()
       case 9: try { try decoder.decodeSingularBoolField(value: &self.isSalvage) }()
+      case 10: try { try decoder.decodeRepeatedStringField(value: &self.reviewedOrders) }()
+      case 11: try { try decoder.decodeSingularUInt64Field(value: &self.reviewedThrough) }()
       case 15: try { try decoder.decodeSingularBoolField(value: &self.validateOnly) }()
       default: break
       }
@@ -991,6 +1009,12 @@ nonisolated extension ProtoSubmitFactsRequest: SwiftProtobuf.Message, SwiftProto
     if self.isSalvage != false {
       try visitor.visitSingularBoolField(value: self.isSalvage, fieldNumber: 9)
     }
+    if !self.reviewedOrders.isEmpty {
+      try visitor.visitRepeatedStringField(value: self.reviewedOrders, fieldNumber: 10)
+    }
+    if self.reviewedThrough != 0 {
+      try visitor.visitSingularUInt64Field(value: self.reviewedThrough, fieldNumber: 11)
+    }
     if self.validateOnly != false {
       try visitor.visitSingularBoolField(value: self.validateOnly, fieldNumber: 15)
     }
@@ -1007,6 +1031,8 @@ nonisolated extension ProtoSubmitFactsRequest: SwiftProtobuf.Message, SwiftProto
     if lhs.facts != rhs.facts {return false}
     if lhs._completeThroughUs != rhs._completeThroughUs {return false}
     if lhs.isSalvage != rhs.isSalvage {return false}
+    if lhs.reviewedOrders != rhs.reviewedOrders {return false}
+    if lhs.reviewedThrough != rhs.reviewedThrough {return false}
     if lhs.validateOnly != rhs.validateOnly {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
@@ -1015,7 +1041,7 @@ nonisolated extension ProtoSubmitFactsRequest: SwiftProtobuf.Message, SwiftProto
 
 nonisolated extension ProtoFactPayload: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".FactPayload"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}occurred_at_us\0\u{3}rights_epoch\0\u{1}receive\0\u{1}adjust\0\u{1}sell\0\u{1}rights\0\u{1}prices\0\u{1}payment\0\u{1}fulfill\0\u{4}\u{3}mark_unavailable\0\u{3}write_off\0\u{2}\u{2}return\0\u{1}count\0\u{4}\u{2}ship_transfer\0\u{3}receive_transfer\0\u{4}\u{b}return_allotment\0\u{4}\u{d}receive_purchase\0\u{2}9measured\0\u{1}totals\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}occurred_at_us\0\u{3}rights_epoch\0\u{1}receive\0\u{1}adjust\0\u{1}sell\0\u{1}rights\0\u{1}prices\0\u{1}payment\0\u{1}fulfill\0\u{4}\u{3}mark_unavailable\0\u{3}write_off\0\u{2}\u{2}return\0\u{1}count\0\u{4}\u{2}ship_transfer\0\u{3}receive_transfer\0\u{4}\u{b}return_allotment\0\u{4}\u{d}receive_purchase\0\u{4}\u{7}report_missing\0\u{2}2measured\0\u{1}totals\0")
 
   fileprivate class _StorageClass {
     var _occurredAtUs: UInt64 = 0
@@ -1223,6 +1249,19 @@ nonisolated extension ProtoFactPayload: SwiftProtobuf.Message, SwiftProtobuf._Me
             _storage._what = .receivePurchase(v)
           }
         }()
+        case 50: try {
+          var v: ProtoReportMissingRequest?
+          var hadOneofValue = false
+          if let current = _storage._what {
+            hadOneofValue = true
+            if case .reportMissing(let m) = current {v = m}
+          }
+          try decoder.decodeSingularMessageField(value: &v)
+          if let v = v {
+            if hadOneofValue {try decoder.handleConflictingOneOf()}
+            _storage._what = .reportMissing(v)
+          }
+        }()
         case 100: try { try decoder.decodeSingularBoolField(value: &_storage._measured) }()
         case 101: try { try decoder.decodeRepeatedInt64Field(value: &_storage._totals) }()
         default: break
@@ -1303,6 +1342,10 @@ nonisolated extension ProtoFactPayload: SwiftProtobuf.Message, SwiftProtobuf._Me
       case .receivePurchase?: try {
         guard case .receivePurchase(let v)? = _storage._what else { preconditionFailure() }
         try visitor.visitSingularMessageField(value: v, fieldNumber: 43)
+      }()
+      case .reportMissing?: try {
+        guard case .reportMissing(let v)? = _storage._what else { preconditionFailure() }
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 50)
       }()
       default: break
       }

@@ -448,6 +448,10 @@ package nonisolated struct ProtoReservationLine: Sendable {
   /// Clears the value of `price`. Subsequent reads from it will return its default value.
   package mutating func clearPrice() {self._price = nil}
 
+  /// The units that are neither fulfilled nor released, but not reserved: a store has yet to promise them, or staff
+  /// couldn't find them.
+  package var waiting: Int64 = 0
+
   /// The unit of a measured item, and the decimal places of this line's quantities.
   package var unit: String = String()
 
@@ -555,6 +559,22 @@ package nonisolated struct ProtoReservation: @unchecked Sendable {
     set {_uniqueStorage()._refunds = newValue}
   }
 
+  /// Absent unless the order was a request, has moved, has waited for a store, or had goods that were not found.
+  package var routing: ProtoOrderRouting {
+    get {_storage._routing ?? ProtoOrderRouting()}
+    set {_uniqueStorage()._routing = newValue}
+  }
+  /// Returns true if `routing` has been explicitly set.
+  package var hasRouting: Bool {_storage._routing != nil}
+  /// Clears the value of `routing`. Subsequent reads from it will return its default value.
+  package mutating func clearRouting() {_uniqueStorage()._routing = nil}
+
+  /// Whether the order may not be filled. Set only by GetReservation.
+  package var atRisk: Bool {
+    get {_storage._atRisk}
+    set {_uniqueStorage()._atRisk = newValue}
+  }
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package nonisolated enum State: SwiftProtobuf.Enum, Swift.CaseIterable {
@@ -569,6 +589,10 @@ package nonisolated struct ProtoReservation: @unchecked Sendable {
     case fulfilled // = 3
     case released // = 4
     case expired // = 5
+
+    /// An order that is not confirmed yet, because it wants units from a store that is offline. It is promised only if
+    /// routing.wait has a backing.
+    case requested // = 6
     case UNRECOGNIZED(Int)
 
     package init() {
@@ -583,6 +607,7 @@ package nonisolated struct ProtoReservation: @unchecked Sendable {
       case 3: self = .fulfilled
       case 4: self = .released
       case 5: self = .expired
+      case 6: self = .requested
       default: self = .UNRECOGNIZED(rawValue)
       }
     }
@@ -595,6 +620,7 @@ package nonisolated struct ProtoReservation: @unchecked Sendable {
       case .fulfilled: return 3
       case .released: return 4
       case .expired: return 5
+      case .requested: return 6
       case .UNRECOGNIZED(let i): return i
       }
     }
@@ -607,6 +633,7 @@ package nonisolated struct ProtoReservation: @unchecked Sendable {
       .fulfilled,
       .released,
       .expired,
+      .requested,
     ]
 
   }
@@ -614,6 +641,230 @@ package nonisolated struct ProtoReservation: @unchecked Sendable {
   package init() {}
 
   fileprivate var _storage = _StorageClass.defaultInstance
+}
+
+/// What has happened to an order that could not simply be served where it was placed.
+package nonisolated struct ProtoOrderRouting: @unchecked Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  package var lastStep: ProtoOrderRouting.Step {
+    get {_storage._lastStep}
+    set {_uniqueStorage()._lastStep = newValue}
+  }
+
+  /// Absent unless a change waits for stores.
+  package var wait: ProtoOrderWait {
+    get {_storage._wait ?? ProtoOrderWait()}
+    set {_uniqueStorage()._wait = newValue}
+  }
+  /// Returns true if `wait` has been explicitly set.
+  package var hasWait: Bool {_storage._wait != nil}
+  /// Clears the value of `wait`. Subsequent reads from it will return its default value.
+  package mutating func clearWait() {_uniqueStorage()._wait = nil}
+
+  /// The store at which the customer collects the order, while some of its goods have yet to be sent there.
+  package var pickUpLocationID: String {
+    get {_storage._pickUpLocationID}
+    set {_uniqueStorage()._pickUpLocationID = newValue}
+  }
+
+  /// The time by which the customer gets the goods even if they come from the backing; 0 if there is none.
+  package var promisedByUs: UInt64 {
+    get {_storage._promisedByUs}
+    set {_uniqueStorage()._promisedByUs = newValue}
+  }
+
+  /// The locations that lacked the goods.
+  package var notFoundAt: [String] {
+    get {_storage._notFoundAt}
+    set {_uniqueStorage()._notFoundAt = newValue}
+  }
+
+  /// The locations at which the order no longer has a line.
+  package var formerLocations: [String] {
+    get {_storage._formerLocations}
+    set {_uniqueStorage()._formerLocations = newValue}
+  }
+
+  /// The number of times that the order has moved by itself, which is at most 3.
+  package var automaticMoves: Int32 {
+    get {_storage._automaticMoves}
+    set {_uniqueStorage()._automaticMoves = newValue}
+  }
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package nonisolated enum Step: SwiftProtobuf.Enum, Swift.CaseIterable {
+    package typealias RawValue = Int
+    case unspecified // = 0
+
+    /// The order was accepted as a request to a store that is offline.
+    case requested // = 1
+
+    /// The store that was asked has the goods.
+    case accepted // = 2
+
+    /// The store lacked goods or stayed offline, so the order took the units of its backing.
+    case servedFromBacking // = 3
+
+    /// The store lacked goods or stayed offline, and the request had no backing.
+    case declined // = 4
+
+    /// A move or a cancellation waits for a store.
+    case waiting // = 5
+    case moved // = 6
+    case cancelled // = 7
+
+    /// Staff couldn't find some of the goods, and no other location has taken them on.
+    case notFound // = 8
+
+    /// A move or a cancellation was dropped, because the order was handed over or paid first.
+    case unchanged // = 9
+    case UNRECOGNIZED(Int)
+
+    package init() {
+      self = .unspecified
+    }
+
+    package init?(rawValue: Int) {
+      switch rawValue {
+      case 0: self = .unspecified
+      case 1: self = .requested
+      case 2: self = .accepted
+      case 3: self = .servedFromBacking
+      case 4: self = .declined
+      case 5: self = .waiting
+      case 6: self = .moved
+      case 7: self = .cancelled
+      case 8: self = .notFound
+      case 9: self = .unchanged
+      default: self = .UNRECOGNIZED(rawValue)
+      }
+    }
+
+    package var rawValue: Int {
+      switch self {
+      case .unspecified: return 0
+      case .requested: return 1
+      case .accepted: return 2
+      case .servedFromBacking: return 3
+      case .declined: return 4
+      case .waiting: return 5
+      case .moved: return 6
+      case .cancelled: return 7
+      case .notFound: return 8
+      case .unchanged: return 9
+      case .UNRECOGNIZED(let i): return i
+      }
+    }
+
+    // The compiler won't synthesize support with the UNRECOGNIZED case.
+    package static let allCases: [ProtoOrderRouting.Step] = [
+      .unspecified,
+      .requested,
+      .accepted,
+      .servedFromBacking,
+      .declined,
+      .waiting,
+      .moved,
+      .cancelled,
+      .notFound,
+      .unchanged,
+    ]
+
+  }
+
+  package init() {}
+
+  fileprivate var _storage = _StorageClass.defaultInstance
+}
+
+/// A change of an order that takes effect once stores have seen it and reported all their sales.
+package nonisolated struct ProtoOrderWait: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  package var kind: ProtoOrderWait.Kind = .unspecified
+
+  /// The stores that have not answered yet.
+  package var stores: [String] = []
+
+  /// The position of the entry that began the wait.
+  package var since: UInt64 = 0
+
+  /// When a request is decided without its stores; 0 for a move or a cancellation.
+  package var decideByUs: UInt64 = 0
+
+  /// The units to move or to cancel.
+  package var lines: [ProtoStockLine] = []
+
+  /// Where a move goes.
+  package var destinationLocationID: String = String()
+
+  /// The units that are reserved for the order at other locations.
+  package var backing: [ProtoStockLine] = []
+
+  /// As in MoveOrderRequest.
+  package var bringsGoods: Bool = false
+
+  /// As in ReleaseRequest.
+  package var reason: String = String()
+
+  package var ifOverdue: Bool = false
+
+  /// The time for paying a request, which starts when it is confirmed; 0 means no limit.
+  package var unpaidMinutes: Int32 = 0
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package nonisolated enum Kind: SwiftProtobuf.Enum, Swift.CaseIterable {
+    package typealias RawValue = Int
+    case unspecified // = 0
+
+    /// The order wants its waiting units from the stores.
+    case request // = 1
+    case move // = 2
+    case cancellation // = 3
+    case UNRECOGNIZED(Int)
+
+    package init() {
+      self = .unspecified
+    }
+
+    package init?(rawValue: Int) {
+      switch rawValue {
+      case 0: self = .unspecified
+      case 1: self = .request
+      case 2: self = .move
+      case 3: self = .cancellation
+      default: self = .UNRECOGNIZED(rawValue)
+      }
+    }
+
+    package var rawValue: Int {
+      switch self {
+      case .unspecified: return 0
+      case .request: return 1
+      case .move: return 2
+      case .cancellation: return 3
+      case .UNRECOGNIZED(let i): return i
+      }
+    }
+
+    // The compiler won't synthesize support with the UNRECOGNIZED case.
+    package static let allCases: [ProtoOrderWait.Kind] = [
+      .unspecified,
+      .request,
+      .move,
+      .cancellation,
+    ]
+
+  }
+
+  package init() {}
 }
 
 /// What was agreed when an order was confirmed, besides its lines' prices. A total has one amount for each currency.
@@ -1522,7 +1773,7 @@ nonisolated extension ProtoOwner.Kind: SwiftProtobuf._ProtoNameProviding {
 
 nonisolated extension ProtoReservationLine: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".ReservationLine"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}sku\0\u{3}location_id\0\u{1}requested\0\u{1}fulfilled\0\u{1}released\0\u{1}returned\0\u{1}price\0\u{2}\u{d}unit\0\u{1}decimals\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}sku\0\u{3}location_id\0\u{1}requested\0\u{1}fulfilled\0\u{1}released\0\u{1}returned\0\u{1}price\0\u{1}waiting\0\u{2}\u{c}unit\0\u{1}decimals\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1537,6 +1788,7 @@ nonisolated extension ProtoReservationLine: SwiftProtobuf.Message, SwiftProtobuf
       case 5: try { try decoder.decodeSingularInt64Field(value: &self.released) }()
       case 6: try { try decoder.decodeSingularInt64Field(value: &self.returned) }()
       case 7: try { try decoder.decodeSingularMessageField(value: &self._price) }()
+      case 8: try { try decoder.decodeSingularInt64Field(value: &self.waiting) }()
       case 20: try { try decoder.decodeSingularStringField(value: &self.unit) }()
       case 21: try { try decoder.decodeSingularInt32Field(value: &self.decimals) }()
       default: break
@@ -1570,6 +1822,9 @@ nonisolated extension ProtoReservationLine: SwiftProtobuf.Message, SwiftProtobuf
     try { if let v = self._price {
       try visitor.visitSingularMessageField(value: v, fieldNumber: 7)
     } }()
+    if self.waiting != 0 {
+      try visitor.visitSingularInt64Field(value: self.waiting, fieldNumber: 8)
+    }
     if !self.unit.isEmpty {
       try visitor.visitSingularStringField(value: self.unit, fieldNumber: 20)
     }
@@ -1587,6 +1842,7 @@ nonisolated extension ProtoReservationLine: SwiftProtobuf.Message, SwiftProtobuf
     if lhs.released != rhs.released {return false}
     if lhs.returned != rhs.returned {return false}
     if lhs._price != rhs._price {return false}
+    if lhs.waiting != rhs.waiting {return false}
     if lhs.unit != rhs.unit {return false}
     if lhs.decimals != rhs.decimals {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
@@ -1596,7 +1852,7 @@ nonisolated extension ProtoReservationLine: SwiftProtobuf.Message, SwiftProtobuf
 
 nonisolated extension ProtoReservation: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".Reservation"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}reservation_id\0\u{1}owner\0\u{1}state\0\u{1}lines\0\u{3}expire_time_us\0\u{3}max_expire_time_us\0\u{3}order_reference\0\u{1}version\0\u{1}recipient\0\u{1}payment\0\u{1}terms\0\u{3}till_payments\0\u{1}refunds\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}reservation_id\0\u{1}owner\0\u{1}state\0\u{1}lines\0\u{3}expire_time_us\0\u{3}max_expire_time_us\0\u{3}order_reference\0\u{1}version\0\u{1}recipient\0\u{1}payment\0\u{1}terms\0\u{3}till_payments\0\u{1}refunds\0\u{1}routing\0\u{3}at_risk\0")
 
   fileprivate class _StorageClass {
     var _reservationID: String = String()
@@ -1612,6 +1868,8 @@ nonisolated extension ProtoReservation: SwiftProtobuf.Message, SwiftProtobuf._Me
     var _terms: ProtoOrderTerms? = nil
     var _tillPayments: [ProtoTillPayment] = []
     var _refunds: [ProtoRefund] = []
+    var _routing: ProtoOrderRouting? = nil
+    var _atRisk: Bool = false
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -1635,6 +1893,8 @@ nonisolated extension ProtoReservation: SwiftProtobuf.Message, SwiftProtobuf._Me
       _terms = source._terms
       _tillPayments = source._tillPayments
       _refunds = source._refunds
+      _routing = source._routing
+      _atRisk = source._atRisk
     }
   }
 
@@ -1666,6 +1926,8 @@ nonisolated extension ProtoReservation: SwiftProtobuf.Message, SwiftProtobuf._Me
         case 11: try { try decoder.decodeSingularMessageField(value: &_storage._terms) }()
         case 12: try { try decoder.decodeRepeatedMessageField(value: &_storage._tillPayments) }()
         case 13: try { try decoder.decodeRepeatedMessageField(value: &_storage._refunds) }()
+        case 14: try { try decoder.decodeSingularMessageField(value: &_storage._routing) }()
+        case 15: try { try decoder.decodeSingularBoolField(value: &_storage._atRisk) }()
         default: break
         }
       }
@@ -1717,6 +1979,12 @@ nonisolated extension ProtoReservation: SwiftProtobuf.Message, SwiftProtobuf._Me
       if !_storage._refunds.isEmpty {
         try visitor.visitRepeatedMessageField(value: _storage._refunds, fieldNumber: 13)
       }
+      try { if let v = _storage._routing {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 14)
+      } }()
+      if _storage._atRisk != false {
+        try visitor.visitSingularBoolField(value: _storage._atRisk, fieldNumber: 15)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -1739,6 +2007,8 @@ nonisolated extension ProtoReservation: SwiftProtobuf.Message, SwiftProtobuf._Me
         if _storage._terms != rhs_storage._terms {return false}
         if _storage._tillPayments != rhs_storage._tillPayments {return false}
         if _storage._refunds != rhs_storage._refunds {return false}
+        if _storage._routing != rhs_storage._routing {return false}
+        if _storage._atRisk != rhs_storage._atRisk {return false}
         return true
       }
       if !storagesAreEqual {return false}
@@ -1749,7 +2019,207 @@ nonisolated extension ProtoReservation: SwiftProtobuf.Message, SwiftProtobuf._Me
 }
 
 nonisolated extension ProtoReservation.State: SwiftProtobuf._ProtoNameProviding {
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0STATE_UNSPECIFIED\0\u{1}STATE_HELD\0\u{1}STATE_CONFIRMED\0\u{1}STATE_FULFILLED\0\u{1}STATE_RELEASED\0\u{1}STATE_EXPIRED\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0STATE_UNSPECIFIED\0\u{1}STATE_HELD\0\u{1}STATE_CONFIRMED\0\u{1}STATE_FULFILLED\0\u{1}STATE_RELEASED\0\u{1}STATE_EXPIRED\0\u{1}STATE_REQUESTED\0")
+}
+
+nonisolated extension ProtoOrderRouting: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".OrderRouting"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}last_step\0\u{1}wait\0\u{3}pick_up_location_id\0\u{3}promised_by_us\0\u{3}not_found_at\0\u{3}former_locations\0\u{3}automatic_moves\0")
+
+  fileprivate class _StorageClass {
+    var _lastStep: ProtoOrderRouting.Step = .unspecified
+    var _wait: ProtoOrderWait? = nil
+    var _pickUpLocationID: String = String()
+    var _promisedByUs: UInt64 = 0
+    var _notFoundAt: [String] = []
+    var _formerLocations: [String] = []
+    var _automaticMoves: Int32 = 0
+
+      // This property is used as the initial default value for new instances of the type.
+      // The type itself is protecting the reference to its storage via CoW semantics.
+      // This will force a copy to be made of this reference when the first mutation occurs;
+      // hence, it is safe to mark this as `nonisolated(unsafe)`.
+      static nonisolated(unsafe) let defaultInstance = _StorageClass()
+
+    private init() {}
+
+    init(copying source: _StorageClass) {
+      _lastStep = source._lastStep
+      _wait = source._wait
+      _pickUpLocationID = source._pickUpLocationID
+      _promisedByUs = source._promisedByUs
+      _notFoundAt = source._notFoundAt
+      _formerLocations = source._formerLocations
+      _automaticMoves = source._automaticMoves
+    }
+  }
+
+  fileprivate mutating func _uniqueStorage() -> _StorageClass {
+    if !isKnownUniquelyReferenced(&_storage) {
+      _storage = _StorageClass(copying: _storage)
+    }
+    return _storage
+  }
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    _ = _uniqueStorage()
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      while let fieldNumber = try decoder.nextFieldNumber() {
+        // The use of inline closures is to circumvent an issue where the compiler
+        // allocates stack space for every case branch when no optimizations are
+        // enabled. https://github.com/apple/swift-protobuf/issues/1034
+        switch fieldNumber {
+        case 1: try { try decoder.decodeSingularEnumField(value: &_storage._lastStep) }()
+        case 2: try { try decoder.decodeSingularMessageField(value: &_storage._wait) }()
+        case 3: try { try decoder.decodeSingularStringField(value: &_storage._pickUpLocationID) }()
+        case 4: try { try decoder.decodeSingularUInt64Field(value: &_storage._promisedByUs) }()
+        case 5: try { try decoder.decodeRepeatedStringField(value: &_storage._notFoundAt) }()
+        case 6: try { try decoder.decodeRepeatedStringField(value: &_storage._formerLocations) }()
+        case 7: try { try decoder.decodeSingularInt32Field(value: &_storage._automaticMoves) }()
+        default: break
+        }
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every if/case branch local when no optimizations
+      // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+      // https://github.com/apple/swift-protobuf/issues/1182
+      if _storage._lastStep != .unspecified {
+        try visitor.visitSingularEnumField(value: _storage._lastStep, fieldNumber: 1)
+      }
+      try { if let v = _storage._wait {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 2)
+      } }()
+      if !_storage._pickUpLocationID.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._pickUpLocationID, fieldNumber: 3)
+      }
+      if _storage._promisedByUs != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._promisedByUs, fieldNumber: 4)
+      }
+      if !_storage._notFoundAt.isEmpty {
+        try visitor.visitRepeatedStringField(value: _storage._notFoundAt, fieldNumber: 5)
+      }
+      if !_storage._formerLocations.isEmpty {
+        try visitor.visitRepeatedStringField(value: _storage._formerLocations, fieldNumber: 6)
+      }
+      if _storage._automaticMoves != 0 {
+        try visitor.visitSingularInt32Field(value: _storage._automaticMoves, fieldNumber: 7)
+      }
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoOrderRouting, rhs: ProtoOrderRouting) -> Bool {
+    if lhs._storage !== rhs._storage {
+      let storagesAreEqual: Bool = withExtendedLifetime((lhs._storage, rhs._storage)) { (_args: (_StorageClass, _StorageClass)) in
+        let _storage = _args.0
+        let rhs_storage = _args.1
+        if _storage._lastStep != rhs_storage._lastStep {return false}
+        if _storage._wait != rhs_storage._wait {return false}
+        if _storage._pickUpLocationID != rhs_storage._pickUpLocationID {return false}
+        if _storage._promisedByUs != rhs_storage._promisedByUs {return false}
+        if _storage._notFoundAt != rhs_storage._notFoundAt {return false}
+        if _storage._formerLocations != rhs_storage._formerLocations {return false}
+        if _storage._automaticMoves != rhs_storage._automaticMoves {return false}
+        return true
+      }
+      if !storagesAreEqual {return false}
+    }
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoOrderRouting.Step: SwiftProtobuf._ProtoNameProviding {
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0STEP_UNSPECIFIED\0\u{1}STEP_REQUESTED\0\u{1}STEP_ACCEPTED\0\u{1}STEP_SERVED_FROM_BACKING\0\u{1}STEP_DECLINED\0\u{1}STEP_WAITING\0\u{1}STEP_MOVED\0\u{1}STEP_CANCELLED\0\u{1}STEP_NOT_FOUND\0\u{1}STEP_UNCHANGED\0")
+}
+
+nonisolated extension ProtoOrderWait: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".OrderWait"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}kind\0\u{1}stores\0\u{1}since\0\u{3}decide_by_us\0\u{1}lines\0\u{3}destination_location_id\0\u{1}backing\0\u{3}brings_goods\0\u{1}reason\0\u{3}if_overdue\0\u{3}unpaid_minutes\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularEnumField(value: &self.kind) }()
+      case 2: try { try decoder.decodeRepeatedStringField(value: &self.stores) }()
+      case 3: try { try decoder.decodeSingularUInt64Field(value: &self.since) }()
+      case 4: try { try decoder.decodeSingularUInt64Field(value: &self.decideByUs) }()
+      case 5: try { try decoder.decodeRepeatedMessageField(value: &self.lines) }()
+      case 6: try { try decoder.decodeSingularStringField(value: &self.destinationLocationID) }()
+      case 7: try { try decoder.decodeRepeatedMessageField(value: &self.backing) }()
+      case 8: try { try decoder.decodeSingularBoolField(value: &self.bringsGoods) }()
+      case 9: try { try decoder.decodeSingularStringField(value: &self.reason) }()
+      case 10: try { try decoder.decodeSingularBoolField(value: &self.ifOverdue) }()
+      case 11: try { try decoder.decodeSingularInt32Field(value: &self.unpaidMinutes) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.kind != .unspecified {
+      try visitor.visitSingularEnumField(value: self.kind, fieldNumber: 1)
+    }
+    if !self.stores.isEmpty {
+      try visitor.visitRepeatedStringField(value: self.stores, fieldNumber: 2)
+    }
+    if self.since != 0 {
+      try visitor.visitSingularUInt64Field(value: self.since, fieldNumber: 3)
+    }
+    if self.decideByUs != 0 {
+      try visitor.visitSingularUInt64Field(value: self.decideByUs, fieldNumber: 4)
+    }
+    if !self.lines.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.lines, fieldNumber: 5)
+    }
+    if !self.destinationLocationID.isEmpty {
+      try visitor.visitSingularStringField(value: self.destinationLocationID, fieldNumber: 6)
+    }
+    if !self.backing.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.backing, fieldNumber: 7)
+    }
+    if self.bringsGoods != false {
+      try visitor.visitSingularBoolField(value: self.bringsGoods, fieldNumber: 8)
+    }
+    if !self.reason.isEmpty {
+      try visitor.visitSingularStringField(value: self.reason, fieldNumber: 9)
+    }
+    if self.ifOverdue != false {
+      try visitor.visitSingularBoolField(value: self.ifOverdue, fieldNumber: 10)
+    }
+    if self.unpaidMinutes != 0 {
+      try visitor.visitSingularInt32Field(value: self.unpaidMinutes, fieldNumber: 11)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoOrderWait, rhs: ProtoOrderWait) -> Bool {
+    if lhs.kind != rhs.kind {return false}
+    if lhs.stores != rhs.stores {return false}
+    if lhs.since != rhs.since {return false}
+    if lhs.decideByUs != rhs.decideByUs {return false}
+    if lhs.lines != rhs.lines {return false}
+    if lhs.destinationLocationID != rhs.destinationLocationID {return false}
+    if lhs.backing != rhs.backing {return false}
+    if lhs.bringsGoods != rhs.bringsGoods {return false}
+    if lhs.reason != rhs.reason {return false}
+    if lhs.ifOverdue != rhs.ifOverdue {return false}
+    if lhs.unpaidMinutes != rhs.unpaidMinutes {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoOrderWait.Kind: SwiftProtobuf._ProtoNameProviding {
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0KIND_UNSPECIFIED\0\u{1}KIND_REQUEST\0\u{1}KIND_MOVE\0\u{1}KIND_CANCELLATION\0")
 }
 
 nonisolated extension ProtoOrderTerms: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {

@@ -23,6 +23,11 @@ extension Reservation {
             version: proto.version
         )
         if proto.hasRecipient { recipient = proto.recipient.value }
+        if proto.hasRouting {
+            guard let routed = OrderRouting(proto.routing) else { return nil }
+            routing = routed
+        }
+        isAtRisk = proto.atRisk
         guard let whole = withAmounts(of: proto) else { return nil }
         self = whole
     }

@@ -32,6 +32,8 @@ extension ProtoReservation {
         orderReference = reservation.orderReference?.text ?? ""
         version = reservation.version
         setAmounts(of: reservation)
+        if let routed = reservation.routing { routing = ProtoOrderRouting(routed) }
+        atRisk = reservation.isAtRisk
     }
 }
 

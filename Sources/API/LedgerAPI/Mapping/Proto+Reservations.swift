@@ -13,7 +13,8 @@ extension ProtoReserveRequest: CommandMessage {
             unplaced: lines.unplaced,
             placement: placement == .unspecified
                 ? .whole : reader.choice(placement.rawValue, "placement", else: .whole),
-            online: online
+            online: online,
+            mayRequest: mayRequest
         )
     }
 
@@ -37,5 +38,6 @@ extension ProtoReserveRequest: CommandMessage {
         case .split: placement = .split
         }
         online = command.online
+        mayRequest = command.mayRequest
     }
 }

@@ -22,7 +22,8 @@ extension Answer {
         guard measures.isEmpty else { return false }
         return switch outcome {
         case .version, .levels, .facts: !validated
-        case .reservation(let reservation): !validated && !reservation.hasAmounts
+        case .reservation(let reservation):
+            !validated && !reservation.hasAmounts && !reservation.isRouted
         case .batch(let outcomes): !validated && outcomes.allSatisfy { part($0).isPlain }
         case .counted, .sale, .transfer, .offer, .store, .allotments, .done, .erased, .supplier,
             .purchaseOrder, .refused:

@@ -55,7 +55,9 @@ extension Request {
 
 extension Reserve {
     /// Whether the hand-written encoder can handle the command: every line has a location, and no option is set.
-    fileprivate var isPlain: Bool { unplaced.isEmpty && placement == .whole && !online }
+    fileprivate var isPlain: Bool {
+        unplaced.isEmpty && placement == .whole && !online && !mayRequest
+    }
 }
 
 extension Owner {

@@ -21,7 +21,12 @@ extension EstoqueClient {
         timeout: Duration? = nil
     ) async throws(EstoqueError) -> ReadResult<LedgerSettings> {
         try await read(ProtoGetSettingsRequest(), consistency, timeout) {
-            LedgerSettings(timeZone: $0.timeZone, currency: $0.currency)
+            LedgerSettings(
+                timeZone: $0.timeZone,
+                currency: $0.currency,
+                requestMinutes: $0.requestMinutes,
+                backingDays: $0.backingDays
+            )
         }
     }
 

@@ -97,6 +97,30 @@ extension CommandSender {
         try await reservation(.markPaid(command), id)
     }
 
+    /// Moves an order, or some of its units, to another location.
+    public func moveOrder(
+        _ command: MoveOrder,
+        id: RequestID = .mint()
+    ) async throws(EstoqueError) -> Applied<Reservation> {
+        try await reservation(.moveOrder(command), id)
+    }
+
+    /// Ends an order's wait without the stores that have not answered.
+    public func decideOrder(
+        _ command: DecideOrder,
+        id: RequestID = .mint()
+    ) async throws(EstoqueError) -> Applied<Reservation> {
+        try await reservation(.decideOrder(command), id)
+    }
+
+    /// Records that staff can't find goods of an order.
+    public func reportMissing(
+        _ command: ReportMissing,
+        id: RequestID = .mint()
+    ) async throws(EstoqueError) -> Applied<Reservation> {
+        try await reservation(.reportMissing(command), id)
+    }
+
     /// Records that reserved goods have been handed over or shipped.
     public func fulfill(
         _ fulfill: Fulfill,

@@ -38,6 +38,10 @@ public struct FactSubmission: Equatable, Sendable {
     public var completeThrough: LogTime?
     /// Whether the facts belong to an ended epoch, and were recovered from a disk that was thought lost.
     public var isSalvage: Bool
+    /// The oldest orders that wait for this store; see ``SubmitFacts/reviewedOrders``.
+    public var reviewedOrders: [ReservationID] = []
+    /// The position of the mirror in which the agent saw those orders.
+    public var reviewedThrough = Position(0)
 
     /// Creates a submission, whose facts must have consecutive sequence numbers.
     public init(
@@ -60,7 +64,7 @@ public struct FactSubmission: Equatable, Sendable {
 
     /// The submission as a command, with placeholder hashes because the node computes the real ones.
     var command: SubmitFacts {
-        SubmitFacts(
+        var command = SubmitFacts(
             location: location,
             epoch: epoch,
             firstSequence: firstSequence,
@@ -77,6 +81,8 @@ public struct FactSubmission: Equatable, Sendable {
             completeThrough: completeThrough,
             isSalvage: isSalvage
         )
+        (command.reviewedOrders, command.reviewedThrough) = (reviewedOrders, reviewedThrough)
+        return command
     }
 }
 

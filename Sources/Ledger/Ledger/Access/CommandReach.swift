@@ -17,6 +17,7 @@ extension Command {
     package var isAllowedForCarts: Bool {
         switch self {
         case .reserve, .extend, .confirm, .release: true
+        case .moveOrder(let move): move.byCustomer
         case .batch(let batch): batch.commands.allSatisfy(\.isAllowedForCarts)
         default: false
         }
@@ -31,7 +32,7 @@ extension Command {
             .release, .markPaid, .bookPaidOrder, .eraseRecipients, .createTransfer, .shipTransfer,
             .receiveTransfer, .cancelTransfer, .resolveConflict, .recallAllotment, .setSupplier,
             .createPurchaseOrder, .updatePurchaseOrder, .receivePurchase, .bookInvoice,
-            .setReorderPoints:
+            .setReorderPoints, .moveOrder, .decideOrder, .reportMissing:
             true
         case .batch(let batch): batch.commands.allSatisfy(\.isAllowedForManagers)
         default: false

@@ -66,6 +66,7 @@ extension LedgerRules {
             case .fulfill(let handOver) where handOver.lines.isEmpty:
                 try openItems(of: handOver.reservation, &state)
             case .release(let release): release.lines.map(\.sku)
+            case .moveOrder(let move): move.lines.map(\.sku)
             case .createTransfer(let transfer): transfer.lines.map(\.sku)
             case .shipTransfer(let shipment) where shipment.lines.isEmpty:
                 try state.transfer(shipment.transfer)?.lines.map(\.sku) ?? []
@@ -86,7 +87,7 @@ extension LedgerRules {
         of id: ReservationID,
         _ state: inout State
     ) throws(State.Failure) -> [SKU] {
-        try state.reservation(id)?.lines.filter { $0.open > 0 }.map(\.sku) ?? []
+        try state.reservation(id)?.lines.filter { $0.outstanding > 0 }.map(\.sku) ?? []
     }
 
     /// Returns the most by which a hand-over may differ from each line's open quantity.

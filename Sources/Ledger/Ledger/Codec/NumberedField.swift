@@ -77,10 +77,79 @@ extension Money: FieldValue {
     }
 }
 
-extension Reference: FieldValue {
+extension FieldValue where Self: ClientIdentifier {
     func write(field bytes: inout [UInt8]) { bytes.append(identifier: self) }
     init(field cursor: inout ByteCursor, _ bytes: RawSpan) throws(LedgerCodecError) {
         self = try cursor.identifier(bytes)
+    }
+}
+
+extension Reference: FieldValue {}
+extension SKU: FieldValue {}
+extension LocationID: FieldValue {}
+extension ReservationID: FieldValue {}
+
+extension FieldValue where Self: RawRepresentable<UInt8> {
+    func write(field bytes: inout [UInt8]) { bytes.append(rawValue) }
+    init(field cursor: inout ByteCursor, _ bytes: RawSpan) throws(LedgerCodecError) {
+        self = try cursor.enumeration(bytes)
+    }
+}
+
+extension LogTime: FieldValue {
+    func write(field bytes: inout [UInt8]) { bytes.append(varint: microseconds) }
+    init(field cursor: inout ByteCursor, _ bytes: RawSpan) throws(LedgerCodecError) {
+        self = try cursor.logTime(bytes)
+    }
+}
+
+extension Position: FieldValue {
+    func write(field bytes: inout [UInt8]) { bytes.append(varint: rawValue) }
+    init(field cursor: inout ByteCursor, _ bytes: RawSpan) throws(LedgerCodecError) {
+        self.init(try cursor.varint(bytes))
+    }
+}
+
+extension StockLine: FieldValue {
+    func write(field bytes: inout [UInt8]) {
+        bytes.append(identifier: sku)
+        bytes.append(identifier: location)
+        bytes.append(signed: quantity)
+    }
+
+    init(field cursor: inout ByteCursor, _ bytes: RawSpan) throws(LedgerCodecError) {
+        self.init(
+            sku: try cursor.identifier(bytes),
+            location: try cursor.identifier(bytes),
+            quantity: try cursor.signed(bytes)
+        )
+    }
+}
+
+extension Array: FieldValue where Element: FieldValue {
+    func write(field bytes: inout [UInt8]) {
+        bytes.append(count: count)
+        for element in self { element.write(field: &bytes) }
+    }
+
+    init(field cursor: inout ByteCursor, _ bytes: RawSpan) throws(LedgerCodecError) {
+        self = try cursor.list(ofAtLeast: 1, bytes) { cursor throws(LedgerCodecError) in
+            try Element(field: &cursor, bytes)
+        }
+    }
+}
+
+/// A record that consists of numbered fields alone.
+protocol NumberedRecord: FieldValue, HasNumberedFields {
+    /// Creates the record in which every field has its default value.
+    init()
+}
+
+extension NumberedRecord {
+    func write(field bytes: inout [UInt8]) { numberedFields.write(to: &bytes) }
+    init(field cursor: inout ByteCursor, _ bytes: RawSpan) throws(LedgerCodecError) {
+        self.init()
+        try load(NumberedFields(&cursor, bytes))
     }
 }
 

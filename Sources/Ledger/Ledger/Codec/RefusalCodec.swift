@@ -60,6 +60,7 @@ private enum RefusalTag: UInt8 {
     case invoiceExists = 59
     case measuredItem = 49
     case unitFixed = 50
+    case orderWaiting = 60
 }
 
 extension [UInt8] {
@@ -87,6 +88,7 @@ extension [UInt8] {
             append(.priceChanged, id)
             append(linePrices: prices)
         case .notOverdue(let id): append(.notOverdue, id)
+        case .orderWaiting(let id): append(.orderWaiting, id)
         case .exceedsPayment(let remaining):
             append(.exceedsPayment)
             append(money: remaining)
@@ -237,6 +239,7 @@ extension ByteCursor {
         case .reservationNotConfirmed: return .reservationNotConfirmed(try identifier(bytes))
         case .alreadyPaid: return .alreadyPaid(try identifier(bytes), try identifier(bytes))
         case .priceChanged: return .priceChanged(try identifier(bytes), try linePrices(bytes))
+        case .orderWaiting: return .orderWaiting(try identifier(bytes))
         case .notOverdue: return .notOverdue(try identifier(bytes))
         case .exceedsPayment: return .exceedsPayment(remaining: try money(bytes))
         case .returnExists: return .returnExists(try identifier(bytes))

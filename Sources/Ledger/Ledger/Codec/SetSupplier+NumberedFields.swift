@@ -15,21 +15,14 @@ extension SupplierItemEdit: HasNumberedFields {
     }
 }
 
-extension [SupplierItemEdit]: FieldValue {
+extension SupplierItemEdit: FieldValue {
     func write(field bytes: inout [UInt8]) {
-        bytes.append(count: count)
-        for edit in self {
-            bytes.append(identifier: edit.sku)
-            edit.numberedFields.write(to: &bytes)
-        }
+        bytes.append(identifier: sku)
+        numberedFields.write(to: &bytes)
     }
 
     init(field cursor: inout ByteCursor, _ bytes: RawSpan) throws(LedgerCodecError) {
-        self.init()
-        for _ in 0..<(try cursor.count(ofAtLeast: 2, bytes)) {
-            var edit = SupplierItemEdit(sku: try cursor.identifier(bytes))
-            try edit.load(try NumberedFields(&cursor, bytes))
-            append(edit)
-        }
+        self.init(sku: try cursor.identifier(bytes))
+        try load(NumberedFields(&cursor, bytes))
     }
 }

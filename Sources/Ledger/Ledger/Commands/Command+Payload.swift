@@ -90,5 +90,8 @@ extension JournalRow.Kind {
     /// Whether rows of this kind concern a store's agent, in which case their `document` field holds the store's id.
     package var isOfStore: Bool { self == .setAsideFact || commandType?.scope == .store }
 
+    /// Whether a row of this kind can be a part of a request that is not a batch.
+    package var isSideEffect: Bool { self == .reopen || self == .decideOrder }
+
     package var isPhysical: Bool { commandType?.isPhysical == true }
 }

@@ -14,6 +14,9 @@ public indirect enum Command: Equatable, Sendable {
     case fulfill(Fulfill)
     case release(Release)
     case markPaid(MarkPaid)
+    case moveOrder(MoveOrder)
+    case decideOrder(DecideOrder)
+    case reportMissing(ReportMissing)
     case markUnavailable(MarkUnavailable)
     case writeOff(WriteOff)
     case setStockPolicy(SetStockPolicy)
@@ -105,6 +108,9 @@ extension JournalRow {
         case setReorderPoints = 45
         case setOpeningCost = 46
         case setSettings = 47
+        case moveOrder = 48
+        case decideOrder = 49
+        case reportMissing = 50
     }
 }
 
@@ -124,6 +130,9 @@ extension Command {
         case .fulfill(let command): visitor.visit(command)
         case .release(let command): visitor.visit(command)
         case .markPaid(let command): visitor.visit(command)
+        case .moveOrder(let command): visitor.visit(command)
+        case .decideOrder(let command): visitor.visit(command)
+        case .reportMissing(let command): visitor.visit(command)
         case .markUnavailable(let command): visitor.visit(command)
         case .writeOff(let command): visitor.visit(command)
         case .setStockPolicy(let command): visitor.visit(command)
@@ -176,6 +185,9 @@ extension JournalRow.Kind {
         case .fulfill: Fulfill.self
         case .release: Release.self
         case .markPaid: MarkPaid.self
+        case .moveOrder: MoveOrder.self
+        case .decideOrder: DecideOrder.self
+        case .reportMissing: ReportMissing.self
         case .markUnavailable: MarkUnavailable.self
         case .writeOff: WriteOff.self
         case .setStockPolicy: SetStockPolicy.self
@@ -253,6 +265,10 @@ extension LedgerRules {
         case .fulfill(let command): try fulfill(command, origin, &state, &pending, &changes)
         case .release(let command): try release(command, origin, &state, &pending, &changes)
         case .markPaid(let command): try markPaid(command, origin, &state, &changes)
+        case .moveOrder(let command): try moveOrder(command, origin, &state, &pending, &changes)
+        case .decideOrder(let command): try decideOrder(command, origin, &state, &pending, &changes)
+        case .reportMissing(let command):
+            try reportMissing(command, origin, &state, &pending, &changes)
         case .markUnavailable(let command): try markUnavailable(command, &state, &pending)
         case .writeOff(let command): try writeOff(command, &state, &pending)
         case .setStockPolicy(let command): try setStockPolicy(command, &state, &pending)

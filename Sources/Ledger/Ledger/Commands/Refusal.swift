@@ -64,7 +64,7 @@ public enum Refusal: Equatable, Sendable {
     case alreadyPaid(ReservationID, Reference)
     /// The prices that the customer saw are outdated; the list has the current price of each line that differs.
     case priceChanged(ReservationID, [LinePrice])
-    /// The order can't be cancelled as unpaid, because it is paid, partly handed over or not yet due.
+    /// The order is paid, partly handed over or not yet due, so its deadline can't cancel or decide it.
     case notOverdue(ReservationID)
     /// The refund exceeds the amount that was paid and not yet refunded.
     case exceedsPayment(remaining: Money)
@@ -87,6 +87,8 @@ public enum Refusal: Equatable, Sendable {
     case measuredItem(SKU)
     /// The item's unit and decimal places can't change, because it has had stock levels.
     case unitFixed(SKU)
+    /// Another change of the order waits for a store.
+    case orderWaiting(ReservationID)
 }
 
 extension Refusal {
@@ -150,6 +152,7 @@ extension Refusal {
         case measuredItem
         case unitFixed
         case orderNumberTaken
+        case orderWaiting
     }
 
     /// The kind of the refusal, without its details.
@@ -211,6 +214,7 @@ extension Refusal {
         case .invoiceExists: .invoiceExists
         case .measuredItem: .measuredItem
         case .unitFixed: .unitFixed
+        case .orderWaiting: .orderWaiting
         }
     }
 }
@@ -241,7 +245,8 @@ extension Refusal {
         case .reservationNotFound(let id), .reservationExists(let id),
             .reservationExpired(let id), .reservationClosed(let id, _),
             .maxTTLReached(let id, latest: _), .reservationNotConfirmed(let id),
-            .alreadyPaid(let id, _), .priceChanged(let id, _), .notOverdue(let id):
+            .alreadyPaid(let id, _), .priceChanged(let id, _), .notOverdue(let id),
+            .orderWaiting(let id):
             id
         case .batchRefused(index: _, let refusal): refusal.reservation
         default: nil

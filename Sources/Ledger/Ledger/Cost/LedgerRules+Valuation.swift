@@ -31,6 +31,8 @@ extension LedgerRules {
         let inputs = inputs.filter { $0.currency ?? totals.currency == totals.currency }
         if row.kind == .setOpeningCost {
             row.values = try open(inputs, &state)
+        } else if row.kind == .moveOrder || row.kind == .decideOrder {
+            row.values = try valueMovedGoods(of: row, &state)
         } else if let transfer = row.transfer {
             row.values = try value(transfer, in: row, &state)
         } else {
@@ -93,6 +95,31 @@ extension LedgerRules {
                 )
             }
         }
+    }
+
+    /// Values the goods that travelled with an order, which arrive at the cost with which they left.
+    private static func valueMovedGoods<State: LedgerRows>(
+        of row: JournalRow,
+        _ state: inout State
+    ) throws(State.Failure) -> [ValueChange] {
+        var carried: [ItemKey: CostedUnits] = [:]
+        var changes: [ValueChange] = []
+        for move in row.movements where move.onHand < 0 {
+            let sent = try change(move.key, &state) { level, change in
+                change.flow = -level.remove(-move.onHand, onHand: move.onHandBefore)
+            }
+            carried[move.key.item, default: CostedUnits()].add(-sent.flow)
+            changes.append(sent)
+        }
+        for move in row.movements where move.onHand > 0 {
+            let lot = carried[move.key.item] ?? CostedUnits()
+            let arrived = try change(move.key, &state) { level, change in
+                change.flow = lot
+                change.difference = level.add(move.onHand, costing: lot, onHand: move.onHandBefore)
+            }
+            changes.append(arrived)
+        }
+        return changes
     }
 
     /// Values each line that a transfer's row ships, receives or takes back.

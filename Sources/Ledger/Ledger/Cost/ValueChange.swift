@@ -33,7 +33,7 @@ extension JournalRow {
         case .receive, .receivePurchase: .purchase
         case .sell, .fulfill: .sale
         case .returnGoods: .customerReturn
-        case .shipTransfer, .cancelTransfer: .transfer
+        case .shipTransfer, .cancelTransfer, .moveOrder, .decideOrder: .transfer
         case .receiveTransfer: .lossInTransit
         case .writeOff: .writeOff
         default: unmatchedTrade ?? .adjustment

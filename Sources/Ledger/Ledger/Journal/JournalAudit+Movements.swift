@@ -58,7 +58,8 @@ extension Movement {
     func breaksPromises(in kind: JournalRow.Kind) -> Bool {
         guard onHand - reserved - allotted - unavailable < 0 else { return false }
         switch kind {
-        case .sell, .reserve, .confirm, .fulfill: return !after.canPromise(0)
+        case .sell, .reserve, .confirm, .fulfill, .moveOrder, .decideOrder:
+            return !after.canPromise(0)
         case .shipTransfer, .markUnavailable: return after.available < 0
         default: return false
         }
@@ -71,6 +72,8 @@ extension Movement {
         guard case .fact = row.cause else { return isAllowed(in: row.kind) }
         var alone = self
         alone.allotted = 0
+        // A sale of units that were thought missing makes them available again.
+        if row.kind == .sell { alone.unavailable = max(0, unavailable) }
         switch row.kind {
         // A count without a difference, a repeated return and a returned allotment change only `allotted`.
         case .count where isOfAllotments, .returnGoods where isOfAllotments,

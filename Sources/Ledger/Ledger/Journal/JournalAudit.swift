@@ -100,7 +100,7 @@ private struct BatchAudit {
     mutating func follow(_ row: JournalRow) -> Bool {
         switch row.cause {
         case .expiry, .fact, .cure: return true
-        case .part where row.kind == .reopen: return true
+        case .part where row.kind.isSideEffect: return true
         case .part(of: let id, let index, actor: _, let outcome):
             let isNext = (self.id ?? id) == id && index == outcomes.count && !outcome.isRefusal
             self.id = id

@@ -80,4 +80,12 @@ extension Reference {
     package static let countedDamage = Reference(unchecked: "COUNT")
     /// The reason code of a journal row that cancels an order because it was not paid in time.
     public static let unpaid = Reference(unchecked: "UNPAID")
+    /// The reason code of a journal row in which a customer empties their cart or cancels their order.
+    public static let cart = Reference(unchecked: "cart")
+    /// The reason code of a journal row that moves or decides an order without waiting for its store.
+    public static let forced = Reference(unchecked: "FORCED")
+    /// The reason code of a journal row that decides a request because its store stayed offline.
+    public static let deadline = Reference(unchecked: "DEADLINE")
+    /// The reason code of a journal row that takes an item off sale because staff couldn't find it.
+    public static let notFound = Reference(unchecked: "NOT_FOUND")
 }

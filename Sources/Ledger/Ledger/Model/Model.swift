@@ -72,7 +72,7 @@ public struct Owner: Equatable, Hashable, Sendable {
 public struct ReservationLine: Equatable, Sendable {
     public var sku: SKU
     public var location: LocationID
-    /// The number of units that were reserved originally.
+    /// The number of units that were ordered from this location, less those that have moved to another.
     public var requested: Quantity
     /// The number of units that were handed over.
     public var fulfilled: Quantity = 0
@@ -80,9 +80,13 @@ public struct ReservationLine: Equatable, Sendable {
     public var released: Quantity = 0
     /// The number of fulfilled units that the customer has returned.
     public var returned: Quantity = 0
+    /// The number of outstanding units that are not reserved: a store has yet to promise them, or they were not found.
+    public var waiting: Quantity = 0
 
-    /// The number of units that are still reserved: neither fulfilled nor released.
-    public var open: Quantity { requested - fulfilled - released }
+    /// The number of units that the customer is still to get: neither fulfilled nor released.
+    public var outstanding: Quantity { requested - fulfilled - released }
+    /// The number of outstanding units that are reserved.
+    public var open: Quantity { outstanding - waiting }
 
     public init(sku: SKU, location: LocationID, requested: Quantity) {
         self.sku = sku
@@ -99,12 +103,16 @@ public struct Reservation: Equatable, Sendable {
         case fulfilled = 3
         case released = 4
         case expired = 5
+        /// An order that is not confirmed yet, because it wants units from a store that is offline.
+        case requested = 6
     }
 
     /// The identifier that the client chose.
     public var id: ReservationID
     public var owner: Owner
     public var state: State
+    /// Whether the order may not be filled, which a node adds when it is looked up, and the ledger doesn't store.
+    public var isAtRisk = false
     /// One line per SKU and location, in the order of their first appearance in the request.
     public var lines: [ReservationLine]
     /// The time at which the reservation expires, which matters only while it is HELD.

@@ -45,6 +45,21 @@ extension LedgerRules {
             }
             guard changed.isEmpty else { return .priceChanged(order.id, changed) }
         }
+        order.agree(
+            on: prices,
+            decimals: decimals(of: order, state),
+            payBy: try orderPolicy(for: order, origin, &state)
+                .payBy(confirmedAt: state.header.logTime)
+        )
+        return nil
+    }
+
+    /// Returns the policy that gives an order its time for payment.
+    static func orderPolicy<State: LedgerRows>(
+        for order: Reservation,
+        _ origin: CommandOrigin,
+        _ state: inout State
+    ) throws(State.Failure) -> OrderPolicy {
         // A store that sets stock aside for itself pays nothing, so its reservation has no deadline.
         var policy = order.owner.kind == .store ? OrderPolicy() : try state.orderPolicy()
         // Anybody can be a visitor, so a visitor's order must not take stock off sale for good.
@@ -53,12 +68,7 @@ extension LedgerRules {
         {
             policy.unpaidMinutes = OrderPolicy.visitorUnpaidMinutes
         }
-        order.agree(
-            on: prices,
-            decimals: decimals(of: order, state),
-            payBy: policy.payBy(confirmedAt: state.header.logTime)
-        )
-        return nil
+        return policy
     }
 
     /// Returns the refusal for an order whose total is too large to be shown, paid or refunded exactly.

@@ -1,6 +1,6 @@
 /// Records that an order has been paid, which moves no stock.
 ///
-/// An order can be marked once, while it is confirmed or after its goods were handed over.
+/// An order can be marked once, while it is promised or after its goods were handed over.
 public struct MarkPaid: Equatable, Sendable {
     public var reservation: ReservationID
     /// The payment's identifier in the system that took the money.
@@ -37,7 +37,8 @@ extension LedgerRules {
         if let earlier = order.payment { return .refused(.alreadyPaid(id, earlier.reference)) }
         switch order.state {
         case .confirmed, .fulfilled: break
-        case .held: return .refused(.reservationNotConfirmed(id))
+        case .requested where order.isPromised: break
+        case .held, .requested: return .refused(.reservationNotConfirmed(id))
         case .expired: return .refused(.reservationExpired(id))
         case .released: return .refused(.reservationClosed(id, order.state))
         }

@@ -66,6 +66,7 @@ struct OrderDetails: Equatable, Sendable {
     var tillPayments: [TillPayment] = []
     var refunds: [Refund] = []
     var costs: [CostedUnits] = []
+    var routing: OrderRouting?
 }
 
 extension Reservation {
@@ -107,9 +108,10 @@ extension Reservation {
     /// The value of the units that were not cancelled, with one amount for each currency.
     public var currentTotal: [Money] { value { $0.requested - $0.released }.amounts }
 
-    /// The amounts that the customer still owes, or an empty list if the order is paid or has no recorded price.
+    /// The amounts that the customer still owes, or an empty list if the order is paid, not promised or without prices.
     public var amountDue: [Money] {
-        payment == nil ? notPaidAtTills { $0.requested - $0.released }.amounts : []
+        guard payment == nil, state != .requested || isPromised else { return [] }
+        return notPaidAtTills { $0.requested - $0.released }.amounts
     }
 
     /// Whether the order is unpaid after its deadline, and none of it has been handed over.

@@ -78,7 +78,8 @@ extension JournalRow.Kind {
     /// Whether a row of this kind can contain a confirmed order.
     var mayHaveRecipient: Bool {
         switch self {
-        case .confirm, .fulfill, .release, .markPaid, .returnGoods, .reopen, .batch, .bookPaidOrder:
+        case .confirm, .fulfill, .release, .markPaid, .returnGoods, .reopen, .batch, .bookPaidOrder,
+            .moveOrder, .decideOrder, .reportMissing:
             true
         default: false
         }

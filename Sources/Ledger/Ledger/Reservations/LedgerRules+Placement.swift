@@ -94,6 +94,8 @@ extension LedgerRules {
     }
 
     /// Spreads each line across locations in priority order, and uses backorders only after all physical stock.
+    ///
+    /// Only entries from before ``FeatureVersion/fourthRelease`` are placed like this.
     private static func placeSplit<State: LedgerRows>(
         _ lines: [UnplacedLine],
         at locations: [OnlineLocation],
@@ -145,30 +147,16 @@ extension LedgerRules {
 }
 
 extension UnplacedLine {
-    fileprivate func key(_ location: OnlineLocation) -> LevelKey {
+    func key(_ location: OnlineLocation) -> LevelKey {
         LevelKey(location: location.key, item: item)
     }
 
-    fileprivate func taken(_ quantity: Quantity, at location: OnlineLocation) -> MergedLine {
+    func taken(_ quantity: Quantity, at location: OnlineLocation) -> MergedLine {
         MergedLine(
             sku: sku,
             location: location.id,
             key: key(location),
             quantity: quantity
         )
-    }
-}
-
-extension [MergedLine] {
-    /// Appends `others`, adding each quantity to the existing line for the same level if there is one.
-    mutating func merge(_ others: [MergedLine]) {
-        var table = SlotTable<LevelKey>()
-        for line in others {
-            if let slot = table.slot(of: line.key, in: self, by: \.key) {
-                self[slot].quantity += line.quantity
-            } else {
-                append(line)
-            }
-        }
     }
 }

@@ -1,4 +1,4 @@
-/// The rules that extend, confirm, fulfil and release an existing reservation.
+/// The rules that extend, confirm and fulfil an existing reservation.
 extension LedgerRules {
     static func extend<State: LedgerRows>(
         _ command: Extend,
@@ -12,7 +12,7 @@ extension LedgerRules {
         switch held.state {
         case .held: break
         case .expired: return .refused(.reservationExpired(id))
-        case .confirmed, .fulfilled, .released:
+        case .requested, .confirmed, .fulfilled, .released:
             return .refused(.reservationClosed(id, held.state))
         }
         let expireTime = state.header.logTime.advanced(by: command.ttl)
@@ -41,7 +41,7 @@ extension LedgerRules {
         case .held: break
         case .expired:
             if let refusal = try retake(previous, &state, &pending) { return .refused(refusal) }
-        case .confirmed, .fulfilled, .released:
+        case .requested, .confirmed, .fulfilled, .released:
             return .refused(.reservationClosed(id, previous.state))
         }
         var confirmed = previous
@@ -64,8 +64,33 @@ extension LedgerRules {
             return .refused(refusal)
         }
         if let refusal = refusal(ofTotalOf: confirmed, origin) { return .refused(refusal) }
-        confirmed.version += 1
-        return store(confirmed, previous: previous, origin, &state, &changes)
+        if let refusal = try refusal(ofPickUp: confirmed, origin, &state) {
+            return .refused(refusal)
+        }
+        if confirmed.isRouted, let refusal = try request(&confirmed, origin, &state, &pending) {
+            return .refused(refusal)
+        }
+        return try finish(confirmed, previous: previous, origin, &state, &changes)
+    }
+
+    /// Refuses a visitor's pick-up unless all of it is at one store.
+    private static func refusal<State: LedgerRows>(
+        ofPickUp order: Reservation,
+        _ origin: CommandOrigin,
+        _ state: inout State
+    ) throws(State.Failure) -> Refusal? {
+        guard origin.featureVersion >= .fourthRelease, order.isPickUp,
+            origin.actor.isVisitor || order.isRouted
+        else { return nil }
+        if order.locations.count == 1, let key = try state.locationKey(order.locations[0]),
+            try state.location(key)?.kind == .store
+        {
+            return nil
+        }
+        return .malformed(
+            "recipient.address",
+            "is required unless the whole cart is held at one store, where the customer can pick it up"
+        )
     }
 
     /// Reserves all lines of an expired hold again when it is confirmed late.
@@ -117,6 +142,9 @@ extension LedgerRules {
         {
         case .refused(let refusal): return .refused(refusal)
         case .taken(let previous, let quantities):
+            // Staff hand over only what the customer was promised, and a request has no promise of these lines.
+            guard previous.state != .requested, previous.state != .held || !previous.isRouted
+            else { return .refused(.reservationNotConfirmed(previous.id)) }
             var order = previous
             if !allowances.isEmpty,
                 let refusal = try grow(
@@ -150,54 +178,18 @@ extension LedgerRules {
             if let refusal = try settle(&order, remainders, as: .givenBack, &state, &pending) {
                 return .refused(refusal)
             }
-            if command.releasesRest {
+            if command.releasesRest || order.wait != nil {
+                let before = order
                 let store = pending.cause?.location
-                let rest = order.lines.map { store ?? $0.location == $0.location ? $0.open : 0 }
-                if let refusal = try settle(&order, rest, as: .givenBack, &state, &pending) {
+                let rest = order.lines.filter { store ?? $0.location == $0.location }
+                if command.releasesRest { order.cancel(rest.map { $0.units($0.outstanding) }) }
+                order.trimWait(at: state.header.logTime)
+                if let refusal = try rebook(order, since: before, &state, &pending) {
                     return .refused(refusal)
                 }
             }
-            return finish(order, previous: previous, origin, &state, &changes)
+            return try finish(order, previous: previous, origin, &state, &changes)
         }
-    }
-
-    static func release<State: LedgerRows>(
-        _ command: Release,
-        _ origin: CommandOrigin,
-        _ state: inout State,
-        _ pending: inout PendingLevels,
-        _ changes: inout LedgerChanges
-    ) throws(State.Failure) -> Outcome {
-        switch try openLines(command.lines, of: command.reservation, &state, &changes) {
-        case .refused(let refusal): return .refused(refusal)
-        case .taken(let previous, let quantities):
-            guard !command.ifOverdue || previous.isOverdue(at: state.header.logTime) else {
-                return .refused(.notOverdue(previous.id))
-            }
-            if command.ifOverdue, origin.featureVersion >= .fourthRelease,
-                try waitsAtOfflineStore(previous.id, &state)
-            {
-                return .refused(.notOverdue(previous.id))
-            }
-            var order = previous
-            if let refusal = try settle(&order, quantities, as: .givenBack, &state, &pending) {
-                return .refused(refusal)
-            }
-            if command.ifOverdue { order.terms?.isExpired = true }
-            return finish(order, previous: previous, origin, &state, &changes)
-        }
-    }
-
-    /// Whether an offline till may have taken the payment for an order and handed it over.
-    package static func waitsAtOfflineStore<State: LedgerRows>(
-        _ order: ReservationID,
-        _ state: inout State
-    ) throws(State.Failure) -> Bool {
-        for line in try state.reservation(order)?.lines ?? [] where line.open > 0 {
-            let store = try agent(levelKey(line, &state).location, &state)
-            if store?.link.isConnected == false { return true }
-        }
-        return false
     }
 
     /// The two ways in which a reservation's open units are closed: fulfilled or released.
@@ -227,19 +219,5 @@ extension LedgerRules {
             guard done else { return .quantityOverflow(line.sku, line.location) }
         }
         return nil
-    }
-
-    /// Stores a reservation after some of its units were settled, and closes it if none is open.
-    private static func finish<State: LedgerRows>(
-        _ settled: consuming Reservation,
-        previous: Reservation,
-        _ origin: CommandOrigin,
-        _ state: inout State,
-        _ changes: inout LedgerChanges
-    ) -> Outcome {
-        settled.version += 1
-        settled.closeIfDone()
-        settled.markPaidIfSettled(at: state.header.logTime)
-        return store(settled, previous: previous, origin, &state, &changes)
     }
 }

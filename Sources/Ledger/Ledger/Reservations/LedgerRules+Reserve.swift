@@ -17,8 +17,8 @@ extension LedgerRules {
             guard let found = try current(id, &state, &changes), found.owner == command.owner
             else { return .refused(.reservationNotFound(id)) }
             // Only a hold can be replaced, because a confirmed order is already promised to the customer.
-            guard found.state != .confirmed else {
-                return .refused(.reservationClosed(id, .confirmed))
+            guard found.state == .held || !found.isOpen else {
+                return .refused(.reservationClosed(id, found.state))
             }
             if found.state == .held { replaced = found }
         }
@@ -34,34 +34,87 @@ extension LedgerRules {
             )
         }
         if let replaced { try giveBack(replaced, &state, &pending) }
-        var lines = resolved.named
+        var reservation = held(command, now: state.header.logTime)
         if let refusal = try take(
-            lines,
-            for: command.owner,
-            online: command.online,
+            resolved.named,
+            into: &reservation,
+            command,
+            origin,
             &state,
             &pending
         ) {
             return .refused(refusal)
         }
         if !resolved.unplaced.isEmpty {
-            let places = try place(resolved.unplaced, command.placement, &state, &pending)
+            let places =
+                command.placement == .split && origin.featureVersion >= .fourthRelease
+                ? try route(resolved.unplaced, routeOptions(command, origin), &state, &pending)
+                : try place(resolved.unplaced, command.placement, &state, &pending)
             switch places {
             case .refused(let refusal): return .refused(refusal)
             case .merged(let placed):
-                if let refusal = try add(placed, for: command.owner, &state, &pending) {
+                // Routing counts on recalls, and a refusal here is what starts them.
+                var online = command
+                online.online = true
+                if let refusal = try take(
+                    placed,
+                    into: &reservation,
+                    online,
+                    origin,
+                    &state,
+                    &pending
+                ) {
                     return .refused(refusal)
                 }
-                lines.merge(placed)
             }
         }
         if let replaced {
             state.setReservation(replaced.releasedWhole(), previous: replaced)
             if origin.movesUnchangedLines { pending.countAllAsChanged() }
         }
-        let reservation = held(command, lines, now: state.header.logTime)
         state.setReservation(reservation, previous: nil)
         return .reservation(reservation)
+    }
+
+    private static func routeOptions(_ command: Reserve, _ origin: CommandOrigin) -> RouteOptions {
+        RouteOptions(
+            sources: [.stock, .backorders] + (command.mayRequest ? [.requests] : []),
+            used: command.lines.map { $0.location },
+            recalls: origin.recalls
+        )
+    }
+
+    /// Adds lines to a new hold, or returns the refusal if any of them can be neither reserved nor requested.
+    private static func take<State: LedgerRows>(
+        _ lines: [MergedLine],
+        into hold: inout Reservation,
+        _ command: Reserve,
+        _ origin: CommandOrigin,
+        _ state: inout State,
+        _ pending: inout PendingLevels
+    ) throws(State.Failure) -> Refusal? {
+        let (waiting, refusal) =
+            command.mayRequest
+            ? try takeOrRequest(lines, for: hold.owner, origin, &state, &pending)
+            : ([], try take(lines, for: hold.owner, online: command.online, &state, &pending))
+        if let refusal { return refusal }
+        let earlier = hold.lines.count
+        hold.lines.reserveCapacity(earlier + lines.count)
+        for (index, line) in lines.enumerated() {
+            var added = ReservationLine(
+                sku: line.sku,
+                location: line.location,
+                requested: line.quantity
+            )
+            if command.mayRequest { added.waiting = waiting[index] }
+            if earlier > 0, let same = hold.index(of: line.sku, at: line.location) {
+                hold.lines[same].requested += added.requested
+                hold.lines[same].waiting += added.waiting
+            } else {
+                hold.lines.append(added)
+            }
+        }
+        return nil
     }
 
     /// Reserves all lines for the owner, or returns the refusal if any line lacks stock.
@@ -93,18 +146,12 @@ extension LedgerRules {
         return nil
     }
 
-    private static func held(
-        _ command: Reserve,
-        _ lines: [MergedLine],
-        now: LogTime
-    ) -> Reservation {
+    private static func held(_ command: Reserve, now: LogTime) -> Reservation {
         Reservation(
             id: command.reservation,
             owner: command.owner,
             state: .held,
-            lines: lines.map {
-                ReservationLine(sku: $0.sku, location: $0.location, requested: $0.quantity)
-            },
+            lines: [],
             expireTime: now.advanced(by: command.ttl),
             maxExpireTime: now.advanced(by: LedgerLimits.lifetimeMax),
             orderReference: nil,
@@ -118,16 +165,17 @@ extension Reservation {
     func releasedWhole() -> Reservation {
         var released = self
         for index in released.lines.indices {
-            released.lines[index].released += released.lines[index].open
+            released.lines[index].released += released.lines[index].outstanding
+            released.lines[index].waiting = 0
         }
         released.version += 1
         released.closeIfDone()
         return released
     }
 
-    /// Closes the reservation if no units are open: as FULFILLED if any unit was fulfilled, and otherwise as RELEASED.
+    /// Closes the reservation if no units are outstanding: as FULFILLED if any unit was fulfilled, and otherwise as RELEASED.
     mutating func closeIfDone() {
-        guard lines.allSatisfy({ $0.open == 0 }) else { return }
+        guard lines.allSatisfy({ $0.outstanding == 0 }) else { return }
         state = lines.contains { $0.fulfilled > 0 } ? .fulfilled : .released
     }
 }

@@ -51,7 +51,9 @@ extension LedgerRows {
         in state: Reservation.State,
         limit: Int
     ) throws(Failure) -> [Reservation] {
-        Array(try allPromises(at: level).filter { $0.state == state }.prefix(limit))
+        // A request counts as confirmed, because neither expires.
+        let matching = try allPromises(at: level).filter { ($0.state == .held) == (state == .held) }
+        return Array(matching.prefix(limit))
     }
 }
 

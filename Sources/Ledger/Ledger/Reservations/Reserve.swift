@@ -15,6 +15,10 @@ public struct Reserve: Equatable, Sendable {
     ///
     /// Safety stock is then excluded, and a location that doesn't sell online counts as having no stock.
     public var online: Bool
+    /// Whether units that only an offline store can promise are accepted as waiting units, which are no promise.
+    ///
+    /// The limits of ``online`` then apply. Confirming such a hold makes a request.
+    public var mayRequest = false
     public init(
         reservation: ReservationID,
         owner: Owner,
@@ -23,7 +27,8 @@ public struct Reserve: Equatable, Sendable {
         replaces: ReservationID? = nil,
         unplaced: [ItemLine] = [],
         placement: Placement = .whole,
-        online: Bool = false
+        online: Bool = false,
+        mayRequest: Bool = false
     ) {
         self.reservation = reservation
         self.owner = owner
@@ -33,6 +38,7 @@ public struct Reserve: Equatable, Sendable {
         self.unplaced = unplaced
         self.placement = placement
         self.online = online
+        self.mayRequest = mayRequest
     }
 }
 
@@ -40,7 +46,7 @@ public struct Reserve: Equatable, Sendable {
 public enum Placement: UInt8, Sendable {
     /// Takes all lines from a single location.
     case whole = 1
-    /// Places each line separately, and splits it across several locations if necessary.
+    /// Takes the lines from as few locations as possible.
     case split = 2
 }
 
@@ -74,5 +80,12 @@ extension Reserve: LedgerCommand {
             )
         )
         validation.check(ttl: ttl)
+        validation.require(
+            !mayRequest || owner.kind != .store,
+            "may_request",
+            "must not be set for a store's own reservation"
+        )
     }
+
+    static let numbered: [NumberedField<Self>] = [.init(1, flag: \.mayRequest)]
 }

@@ -70,7 +70,7 @@ extension JournalRow.Kind {
             .writeOff, .setStockPolicy, .count, .batch, .registerStore, .submitFacts,
             .grantAllotment, .recallAllotment, .revokeAllotment, .returnAllotment, .replayFact,
             .setAccess, .setRetention, .disconnectStore, .expire, .setAsideFact, .setOrderPolicy,
-            .setSettings,
+            .setSettings, .moveOrder, .decideOrder, .reportMissing,
             .eraseRecipients, .setSupplier, .createPurchaseOrder, .updatePurchaseOrder,
             .receivePurchase, .bookInvoice, .setReorderPoints:
             .other
@@ -138,7 +138,7 @@ extension Command {
             .release, .createTransfer, .shipTransfer, .receiveTransfer, .cancelTransfer,
             .registerStore, .disconnectStore, .grantAllotment, .recallAllotment, .revokeAllotment,
             .returnAllotment, .resolveConflict, .setAccess, .setRetention, .setOrderPolicy,
-            .setSettings,
+            .setSettings, .moveOrder, .decideOrder, .reportMissing,
             .eraseRecipients, .setSupplier, .createPurchaseOrder, .updatePurchaseOrder,
             .receivePurchase, .bookInvoice, .setReorderPoints:
             []

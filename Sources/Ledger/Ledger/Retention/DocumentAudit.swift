@@ -18,11 +18,7 @@ struct DocumentAudit {
         if let reservation = row.reservation {
             let before = reservations.updateValue(reservation, forKey: reservation.id)
             replaced.remove(reservation.id)
-            let prices = reservation.terms?.prices ?? []
-            if let agreed = before?.terms?.prices,
-                !agreed.elementsEqual(prices, by: { $0 == nil || $0 == $1 })
-                    || before?.terms?.decimals != reservation.terms?.decimals
-            {
+            if let before, !reservation.keepsPrices(of: before) {
                 found.append(LedgerViolation(invariant: 15, detail: "an agreed price has changed"))
             }
             let handedOver = reservation.sum(\.fulfilled) - (before?.sum(\.fulfilled) ?? 0)
@@ -146,6 +142,24 @@ extension JournalRow {
 }
 
 extension Reservation {
+    /// Whether each line has the price and the decimal places that it had, or that a line of its item had elsewhere.
+    fileprivate func keepsPrices(of before: Reservation) -> Bool {
+        guard let agreed = before.terms else { return true }
+        guard let terms, terms.decimals.isEmpty == agreed.decimals.isEmpty else { return false }
+        func isKept(_ index: Int, from old: Int) -> Bool {
+            (agreed.prices[old] ?? terms.prices[index]) == terms.prices[index]
+                && (agreed.decimals.isEmpty || agreed.decimals[old] == terms.decimals[index])
+        }
+        if lineNames == before.lineNames {
+            return lines.indices.allSatisfy { isKept($0, from: $0) }
+        }
+        return lines.indices.allSatisfy { index in
+            before.lines.indices.contains {
+                before.lines[$0].sku == lines[index].sku && isKept(index, from: $0)
+            }
+        }
+    }
+
     fileprivate func sum(_ part: KeyPath<ReservationLine, Quantity>) -> Quantity {
         lines.reduce(0) { $0 + $1[keyPath: part] }
     }

@@ -1,6 +1,6 @@
 extension Reservation {
-    /// Whether the reservation is HELD or CONFIRMED, and so holds stock and counts against its owner's quota.
-    public var isOpen: Bool { state == .held || state == .confirmed }
+    /// Whether the reservation has not ended, and so holds stock and counts against its owner's quota.
+    public var isOpen: Bool { state == .held || state == .confirmed || state == .requested }
 }
 
 extension StockLevel {

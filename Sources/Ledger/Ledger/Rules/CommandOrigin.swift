@@ -10,6 +10,8 @@ struct CommandOrigin {
     let actor: Actor
     let movesUnchangedLines: Bool
     let handlesMeasured: Bool
+    /// Whether routing may count on the units that connected stores would return in a recall.
+    var recalls: Bool
     /// The version whose rules apply to the command.
     let featureVersion: FeatureVersion
     private(set) var role: Role
@@ -19,6 +21,7 @@ struct CommandOrigin {
         actor = request.actor
         movesUnchangedLines = request.movesUnchangedLines
         handlesMeasured = request.handlesMeasured
+        recalls = !request.skipsRecall
         self.featureVersion = featureVersion
         self.role = role
     }

@@ -78,6 +78,8 @@ public enum LedgerRules {
         _ state: inout State
     ) throws(State.Failure) -> (outcome: Outcome, needed: [LevelKey]) {
         var needed: [LevelKey] = []
+        var origin = origin
+        if recalling { origin.recalls = false }
         let outcome = try staging(&state) { staged, _ throws(State.Failure) in
             var changes = LedgerChanges()
             staged.assumesRecalls = recalling
@@ -129,10 +131,6 @@ public enum LedgerRules {
             if review.outcome.isRefusal { outcome = review.outcome }
         }
         try record(request.command, origin, outcome, pending, &state, &changes)
-        if case .bookPaidOrder = request.command, !outcome.isRefusal {
-            // The search for reservations at risk reads the journal, so it finds the order only now.
-            for movement in pending.movements { try nameRisks(movement.key, &state) }
-        }
         return Answer(position: position, logTime: logTime, outcome: outcome)
     }
 
@@ -244,6 +242,13 @@ public enum LedgerRules {
             reason: pending.reason,
             &state
         )
+        // The search for reservations at risk reads the journal, so it finds a new order only now.
+        guard command.kind == .bookPaidOrder || origin.featureVersion >= .fourthRelease else {
+            return
+        }
+        for movement in movements where movement.after.isOversold {
+            try nameRisks(movement.key, &state)
+        }
     }
 }
 

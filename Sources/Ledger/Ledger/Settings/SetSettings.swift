@@ -4,10 +4,36 @@ public struct LedgerSettings: Equatable, Sendable {
     public var timeZone: String
     /// The ISO 4217 code of prices and costs that are imported or typed without a currency.
     public var currency: String
+    /// The minutes after which a request is decided without its store, or 0 for ``defaultRequestMinutes``.
+    public var requestMinutes: Int32
+    /// The days that goods from a backing take to reach the customer, or 0 for ``defaultBackingDays``.
+    public var backingDays: Int32
 
-    public init(timeZone: String = "", currency: String = "") {
+    public static let defaultRequestMinutes: Int32 = 1_440
+    public static let defaultBackingDays: Int32 = 3
+    /// The longest that a customer can be asked to wait for a decision or for goods from a backing.
+    static let waitingDaysMax: Int32 = 60
+
+    public init(
+        timeZone: String = "",
+        currency: String = "",
+        requestMinutes: Int32 = 0,
+        backingDays: Int32 = 0
+    ) {
         self.timeZone = timeZone
         self.currency = currency
+        self.requestMinutes = requestMinutes
+        self.backingDays = backingDays
+    }
+
+    var requestTime: Milliseconds {
+        Milliseconds(
+            UInt64(requestMinutes > 0 ? requestMinutes : Self.defaultRequestMinutes) * 60_000
+        )
+    }
+
+    var backingTime: Milliseconds {
+        .days(UInt32(backingDays > 0 ? backingDays : Self.defaultBackingDays))
     }
 }
 
@@ -15,16 +41,26 @@ public struct LedgerSettings: Equatable, Sendable {
 public struct SetSettings: Equatable, Sendable {
     public var timeZone: String?
     public var currency: String?
+    public var requestMinutes: Int32?
+    public var backingDays: Int32?
 
-    public init(timeZone: String? = nil, currency: String? = nil) {
+    public init(
+        timeZone: String? = nil,
+        currency: String? = nil,
+        requestMinutes: Int32? = nil,
+        backingDays: Int32? = nil
+    ) {
         self.timeZone = timeZone
         self.currency = currency
+        self.requestMinutes = requestMinutes
+        self.backingDays = backingDays
     }
 }
 
 extension LedgerSettings: HasNumberedFields {
     static let numbered: [NumberedField<Self>] = [
         .init(1, \.timeZone, default: ""), .init(2, \.currency, default: ""),
+        .init(3, \.requestMinutes, default: 0), .init(4, \.backingDays, default: 0),
     ]
 }
 
@@ -42,13 +78,27 @@ extension SetSettings: LedgerCommand {
         validation.require(
             self != SetSettings(),
             "time_zone",
-            "is required unless currency is given"
+            "is required unless another setting is given"
         )
         validation.check(timeZone: timeZone ?? "")
         if let currency, !currency.isEmpty { validation.check(costCurrency: currency) }
+        let days = LedgerSettings.waitingDaysMax
+        validation.require(
+            (0...days * 1_440).contains(requestMinutes ?? 0),
+            "request_minutes",
+            "must be 1 to \(days * 1_440), or 0 for the default"
+        )
+        validation.require(
+            (0...days).contains(backingDays ?? 0),
+            "backing_days",
+            "must be 1 to \(days), or 0 for the default"
+        )
     }
 
-    static let numbered: [NumberedField<Self>] = [.init(1, \.timeZone), .init(2, \.currency)]
+    static let numbered: [NumberedField<Self>] = [
+        .init(1, \.timeZone), .init(2, \.currency), .init(3, \.requestMinutes),
+        .init(4, \.backingDays),
+    ]
 
     func write(to bytes: inout [UInt8]) {}
 
@@ -76,6 +126,8 @@ extension LedgerRules {
         var settings = try state.settings()
         settings.timeZone = command.timeZone ?? settings.timeZone
         settings.currency = command.currency ?? settings.currency
+        settings.requestMinutes = command.requestMinutes ?? settings.requestMinutes
+        settings.backingDays = command.backingDays ?? settings.backingDays
         state.setStoreRecord(.settings(settings), key: .settings)
         return .done
     }

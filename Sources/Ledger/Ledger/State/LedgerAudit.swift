@@ -17,7 +17,7 @@ public struct LedgerViolation: Equatable, Sendable, CustomStringConvertible {
 ///
 /// 1. `reserved` and `allotted` equal the sums of the open reservations and allotments.
 /// 2. Every bucket equals the sum of its movements in the journal.
-/// 3. For each reservation line, requested = open + fulfilled + released, and no term is negative.
+/// 3. For each reservation line, requested = open + waiting + fulfilled + released, and no term is negative.
 /// 4. Only facts and orders that were paid elsewhere take `available` below `−backorderLimit`. A conflict is open
 ///    exactly while that is the case, or while on-hand stock is negative.
 /// 5. For transfers, shipped = received + rejected + lost + in transit, and `incoming` equals the units in transit
@@ -42,6 +42,7 @@ public struct LedgerAudit: LedgerVisitor {
     private var locationVersions: [(location: Location, key: LocationKey)] = []
     private var levels: [LevelKey: StockLevel] = [:]
     private var reservations: [Reservation] = []
+    private var requested: [LevelKey: Quantity] = [:]
     private var offers: [Offer] = []
     private var sales: [Sale] = []
     private var transfers: [Transfer] = []
@@ -82,6 +83,9 @@ public struct LedgerAudit: LedgerVisitor {
     public mutating func visit(_ transfer: Transfer) { transfers.append(transfer) }
 
     public mutating func visit(_ record: StoreRecord, key: StoreRecordKey) {
+        if case .levelOrders(let orders) = record {
+            requested[LevelKey(rawValue: key.place)] = orders.requested
+        }
         if case .cost(let cost) = record { values.visit(cost, key: key) }
         guard case .purchasing(let record) = record else { return stores.visit(record, key: key) }
         purchasing.visit(record, key: key)
@@ -101,6 +105,7 @@ public struct LedgerAudit: LedgerVisitor {
         journal.finish()
         violations = journal.violations
         checkPromises()
+        checkRequests()
         checkBuckets()
         checkLines()
         checkTransfers()
@@ -114,7 +119,7 @@ public struct LedgerAudit: LedgerVisitor {
     private mutating func checkPromises() {
         var promised: [LevelKey: StockLevel] = [:]
         for reservation in reservations where reservation.isOpen {
-            for line in reservation.lines {
+            for line in reservation.reservedUnits {
                 guard let item = itemKeys[line.sku], let location = locationKeys[line.location]
                 else {
                     report(
@@ -125,8 +130,8 @@ public struct LedgerAudit: LedgerVisitor {
                 }
                 let key = LevelKey(location: location, item: item)
                 switch reservation.owner.bucket {
-                case .allotted: promised[key, default: StockLevel()].allotted += line.open
-                default: promised[key, default: StockLevel()].reserved += line.open
+                case .allotted: promised[key, default: StockLevel()].allotted += line.quantity
+                default: promised[key, default: StockLevel()].reserved += line.quantity
                 }
             }
         }
@@ -140,6 +145,18 @@ public struct LedgerAudit: LedgerVisitor {
             if level.allotted != sums.allotted {
                 report(1, "\(key.text): allotted \(level.allotted), open \(sums.allotted)")
             }
+        }
+    }
+
+    private mutating func checkRequests() {
+        var unexplained = requested
+        for line in reservations.flatMap(\.requestedUnits) {
+            guard let item = itemKeys[line.sku], let location = locationKeys[line.location]
+            else { continue }
+            unexplained[LevelKey(location: location, item: item), default: 0] -= line.quantity
+        }
+        for (key, units) in unexplained.sorted(by: { $0.key < $1.key }) where units != 0 {
+            report(1, "\(key.text): the requested units differ from the requests by \(units)")
         }
     }
 

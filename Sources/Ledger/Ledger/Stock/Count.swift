@@ -6,6 +6,8 @@ public struct Count: Equatable, Sendable {
     public var document: Reference?
     /// Confirms that the quantities are intended, even if they exceed ``Location/quantityBound``.
     public var really: Bool
+    /// The items whose missing units stay unavailable, because the next fact reports how many units are damaged.
+    public var keepsUnavailable: [SKU] = []
     public init(lines: [CountLine], document: Reference? = nil, really: Bool = false) {
         self.really = really
         self.lines = lines
@@ -51,12 +53,15 @@ extension Count: FactCommand {
     }
 
     static func allows(_ move: Movement) -> Bool {
-        move.reserved == 0 && move.allotted <= 0 && move.incoming == 0 && move.unavailable == 0
+        move.reserved == 0 && move.allotted <= 0 && move.incoming == 0 && move.unavailable <= 0
     }
+
+    static let numbered: [NumberedField<Self>] = [.init(1, \.keepsUnavailable, default: [])]
 
     func validate(_ validation: inout Validation) {
         validation.require(!lines.isEmpty, "lines", "must not be empty")
         guard validation.fits(lines) else { return }
+        _ = validation.fits(keepsUnavailable, "keeps_unavailable")
         var names: Set<LineName> = []
         for (index, line) in lines.enumerated() {
             validation.require(

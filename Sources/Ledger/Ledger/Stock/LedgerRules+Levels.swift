@@ -74,6 +74,7 @@ extension LedgerRules {
         )
         var applied: [LevelView] = []
         var outdated: [LevelView] = []
+        var withUnavailable: [LevelKey] = []
         var booked: [(line: CountLine, key: LevelKey)] = []
         for (line, requested) in zip(lines, command.lines) {
             let slot = try pending.slot(of: line.key, &state)
@@ -88,11 +89,16 @@ extension LedgerRules {
             if !pending.isFact, pending.level(slot).allotted > 0 {
                 try freeFrozen(line.key, slot, &state, &pending)
             }
+            if pending.level(slot).unavailable > 0 { withUnavailable.append(line.key) }
+            if !command.keepsUnavailable.contains(line.sku) {
+                try restoreMissing(at: line.key, &state, &pending)
+            }
             applied.append(line.view(pending.level(slot)))
             if origin.featureVersion >= .thirdRelease, !pending.isFact {
                 booked.append((requested, line.key))
             }
         }
+        for key in withUnavailable { try forgetMissing(.max, at: key, &state) }
         for (line, key) in booked { try noteCount(line, at: key, origin, &state) }
         return applied.isEmpty
             ? .refused(.countOutdated(outdated))
@@ -141,6 +147,9 @@ extension LedgerRules {
                 }
             }
             views.append(line.view(pending.level(slot)))
+        }
+        for movement in pending.movements where movement.unavailable < 0 {
+            try forgetMissing(-movement.unavailable, at: movement.key, &state)
         }
         return .levels(views)
     }

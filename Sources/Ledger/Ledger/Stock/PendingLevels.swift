@@ -60,10 +60,16 @@ struct PendingLevels {
         backorders: Bool,
         _ state: inout State
     ) throws(State.Failure) -> Quantity {
-        if let slot = table.slot(of: key, in: movements, by: \.key) {
-            return level(slot).capacity(backorders: backorders)
-        }
-        return try state.levelToPlace(key)?.capacity(backorders: backorders) ?? 0
+        try levelToPlace(key, &state)?.capacity(backorders: backorders) ?? 0
+    }
+
+    /// Returns a level with its pending changes, without buffering it, or nil if it can't supply an online order.
+    mutating func levelToPlace<State: LedgerRows>(
+        _ key: LevelKey,
+        _ state: inout State
+    ) throws(State.Failure) -> StockLevel? {
+        if let slot = table.slot(of: key, in: movements, by: \.key) { return level(slot) }
+        return try state.levelToPlace(key)
     }
 
     /// Changes the stock policy of the only buffered level, which gets a new version although no bucket moves.

@@ -54,7 +54,9 @@ extension LedgerRules {
         var granted: [(MergedLine, Quantity)] = []
         for line in lines {
             let slot = try pending.slot(of: line.key, &state)
-            let quantity = pending.level(slot).grantable(line.quantity, agent.settings)
+            // Requests that wait for this store come before its next allotment.
+            let left = try pending.level(slot).available - state.levelOrders(line.key).requested
+            let quantity = pending.level(slot).grantable(min(line.quantity, left), agent.settings)
             if quantity > 0 {
                 granted.append((line, quantity))
             } else {

@@ -127,11 +127,18 @@ extension LedgerRules {
     ) throws(State.Failure) {
         let recordKey = StoreRecordKey.oversold(key)
         guard case .conflict(var conflict)? = try state.storeRecord(recordKey) else { return }
-        guard try state.level(key).reserved > 0 else { return }
+        guard try state.level(key).reserved > 0, let sku = conflict.sku else { return }
         let limit = LedgerLimits.promisesNamedMax
         let held = try promises(at: key, in: .held, limit: limit, &state)
+        var movedIn: [ReservationID] = []
+        for id in try state.levelOrders(key).movedIn where movedIn.count < limit {
+            if try state.reservation(id)?.reserved(sku, at: conflict.location) ?? 0 > 0 {
+                movedIn.append(id)
+            }
+        }
         let confirmed = try promises(at: key, in: .confirmed, limit: limit - held.count, &state)
-        conflict.promises = (held + confirmed).map(\.id)
+        let named = held.map { $0.id } + movedIn + confirmed.map { $0.id }
+        conflict.promises = Array(named.withoutRepeats.prefix(limit))
         state.setStoreRecord(.conflict(conflict), key: recordKey)
     }
 

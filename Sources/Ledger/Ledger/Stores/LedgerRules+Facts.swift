@@ -62,6 +62,7 @@ extension LedgerRules {
             changes.stores.append(key)
         }
         state.setStoreRecord(.agent(agent), key: .agent(key))
+        if isCaughtUp { try decideReviewed(in: command, origin, &state, &changes) }
         return .facts(
             FactsReceipt(
                 location: command.location,

@@ -68,6 +68,15 @@ extension LedgerRules {
             return fate
         }
         for line in known { try use(line, of: fact, &agent, &fate, &state, &pending) }
+        if booked.kind == .sell {
+            // Units that a till has sold were not missing after all, and must not cost another order its own.
+            for line in known {
+                let shortfall = pending.level(try pending.slot(of: line.level, &state)).shortfall
+                let sold = min(shortfall, -line.change)
+                let found = try restoreMissing(upTo: sold, at: line.level, &state, &pending)
+                try forgetMissing(found, at: line.level, &state)
+            }
+        }
         try pending.write(to: &state, &changes)
         if origin.featureVersion >= .thirdRelease, !booked.isRepeat {
             for line in known {

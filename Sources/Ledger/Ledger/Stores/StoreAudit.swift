@@ -26,7 +26,8 @@ struct StoreAudit {
         case (.cost, _): break
         case (.quarantined, .quarantined): quarantined.insert(key)
         case (.access, .access), (.retention, .retention), (.lastCount, .lastCount),
-            (.orderPolicy, .orderPolicy), (.settings, .settings), (.lastErasure, .lastErasure):
+            (.orderPolicy, .orderPolicy), (.settings, .settings), (.lastErasure, .lastErasure),
+            (.levelOrders, .levelOrders):
             break
         default: report(10, "the record stored under \(key) has the wrong kind")
         }

@@ -20,6 +20,7 @@ public enum StoreRecord: Equatable, Sendable {
     /// The position of the newest erasure of recipients.
     case lastErasure(Position)
     indirect case purchasing(PurchasingRecord)
+    case levelOrders(LevelOrders)
 }
 
 /// The key of a `StoreRecord`, ordered so that one store's records of the same kind are adjacent.
@@ -54,6 +55,7 @@ public struct StoreRecordKey: Hashable, Comparable, Sendable {
         case levelValue = 27
         case transitValue = 28
         case settings = 29
+        case levelOrders = 30
     }
 
     public let kind: Kind
@@ -154,7 +156,7 @@ public struct StoreRecordKey: Hashable, Comparable, Sendable {
         case .agent, .closedEpoch, .allotment, .fact, .quarantined, .access, .retention, .lastCount,
             .orderPolicy, .settings, .lastErasure, .purchasingCounter, .purchasingName, .supplier,
             .supplierItems, .purchaseOrder, .openPurchaseOrder, .expectedDeliveries, .invoice,
-            .reorderLimits:
+            .reorderLimits, .levelOrders:
             false
         }
     }

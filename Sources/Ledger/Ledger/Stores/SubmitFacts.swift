@@ -15,6 +15,17 @@ public struct SubmitFacts: Equatable, Sendable {
     public var completeThrough: LogTime?
     /// Whether the facts belong to an ended epoch and come from a recovered disk, in which case all are quarantined.
     public var isSalvage: Bool
+    /// The oldest orders that wait for this store, which the ledger decides if `completeThrough` is set.
+    ///
+    /// The agent has given back its allotments of the units that they request, and hands over none that they move or
+    /// cancel.
+    public var reviewedOrders: [ReservationID] = []
+    /// The position of the mirror in which the agent saw those orders.
+    public var reviewedThrough = Position(0)
+
+    /// The maximum number of orders that one submission has decided.
+    public static let reviewedOrdersMax = 64
+
     public init(
         location: LocationID,
         epoch: UInt32,
@@ -38,11 +49,22 @@ extension SubmitFacts: LedgerCommand {
     static var journalKind: JournalRow.Kind { .submitFacts }
     static var scope: CommandScope { .store }
     package var command: Command { .submitFacts(self) }
+    var featureVersion: FeatureVersion {
+        facts.reduce(.oldestWritten) { version, fact in
+            guard case .known(let known) = fact.content else { return version }
+            return max(version, known.command.featureVersion)
+        }
+    }
     var reach: Set<CommandReach>? { [.location(location)] }
     var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote(document: Reference(to: location)) }
 
+    static let numbered: [NumberedField<Self>] = [
+        .init(1, \.reviewedOrders, default: []), .init(2, \.reviewedThrough, default: Position(0)),
+    ]
+
     func validate(_ validation: inout Validation) {
+        _ = validation.fits(reviewedOrders, "reviewed_orders", max: Self.reviewedOrdersMax)
         validation.require(epoch > 0, "epoch", "must be what the ledger gave")
         validation.require(firstSequence > 0, "first_sequence", "must be 1 or more")
         let fits = validation.fits(facts, "facts", max: LedgerLimits.factsMax)

@@ -21,7 +21,7 @@ import Ledger
 /// location_field    the same for locations' numbers
 /// location_text     the same for locations' texts
 /// recipient, …      the text of orders' recipients: see ``RecipientTables``
-/// unpaid_order      the orders that are cancelled at a certain time unless they are paid
+/// unpaid_order      the orders that have a deadline: for their payment, or for the decision of a request
 /// old_rows, …       the rows from before feature version 9: see ``OldRows``
 /// item_search       the FTS5 index of item titles, maintained by triggers
 /// trace             the journal index: the rows that concern each level, location or identifier. It is

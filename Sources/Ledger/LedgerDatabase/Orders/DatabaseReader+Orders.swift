@@ -44,16 +44,14 @@ extension DatabaseReader {
         )
     }
 
-    /// Returns the unpaid orders that are overdue at `time`, oldest first.
+    /// Returns the unpaid orders and the requests that are overdue at `time`, oldest first.
     package func overdueOrders(
         at time: LogTime,
-        skipping offset: Int = 0,
         limit: Int
     ) throws(DatabaseError) -> [ReservationID] {
         try orders(
             "FROM unpaid_order WHERE pay_by <= ?1 ORDER BY pay_by",
             time.microseconds,
-            offset: offset,
             limit: limit
         )
     }
@@ -79,11 +77,10 @@ extension DatabaseReader {
     private func orders(
         _ clauses: String,
         _ bound: UInt64,
-        offset: Int = 0,
         limit: Int
     ) throws(DatabaseError) -> [ReservationID] {
-        let statement = try connection.prepare("SELECT reservation \(clauses) LIMIT ?2 OFFSET ?3")
-        statement.bind(values: Int64(clamping: bound), limit, offset)
+        let statement = try connection.prepare("SELECT reservation \(clauses) LIMIT ?2")
+        statement.bind(values: Int64(clamping: bound), limit)
         return try statement.all { ReservationID(unchecked: $0.text(0)) }
     }
 }

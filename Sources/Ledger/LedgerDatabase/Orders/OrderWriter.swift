@@ -12,8 +12,8 @@ struct OrderChange: Sendable {
         case use
         case close(LogTime)
         case erase
-        /// The order is cancelled at this time unless it is paid; nil once it can't become overdue.
-        case awaitPayment(until: LogTime?)
+        /// The order has this ``Reservation/dueTime``.
+        case due(at: LogTime?)
     }
 
     var kind: Kind
@@ -76,7 +76,7 @@ final class OrderWriter {
             try clear(entry.slot.take())
             entry.isErased = true
             return try save(entry, of: change.order)
-        case .awaitPayment(let time): return try awaitPayment(of: change.order, until: time)
+        case .due(let time): return try setDueTime(of: change.order, to: time)
         }
         entry.lastRow = max(entry.lastRow, change.row)
         try save(entry, of: change.order)
@@ -156,7 +156,7 @@ final class OrderWriter {
             .run()
     }
 
-    private func awaitPayment(of order: ReservationID, until time: LogTime?) throws(DatabaseError) {
+    private func setDueTime(of order: ReservationID, to time: LogTime?) throws(DatabaseError) {
         guard let time else { return try unpaidDelete.bind(values: order.text).run() }
         try unpaidReplace.bind(values: order.text, time.microseconds).run()
     }

@@ -28,9 +28,9 @@ extension SQLiteLedgerState {
         if order.recipient?.isRedacted == true {
             open.orders.append(OrderChange(kind: .use, order: order.id, row: row))
         }
-        guard order.terms?.payBy != nil else { return }
+        guard order.terms?.payBy != nil || order.routing != nil else { return }
         open.orders.append(
-            OrderChange(kind: .awaitPayment(until: order.overdueTime), order: order.id, row: row)
+            OrderChange(kind: .due(at: order.dueTime), order: order.id, row: row)
         )
     }
 
@@ -52,9 +52,4 @@ extension SQLiteLedgerState {
         let entry = OrderNumbers.Entry(order: id, sequence: row.sequence)
         open.orderNumbers[number, default: []].append(entry)
     }
-}
-
-extension Reservation {
-    /// The time from which the order is overdue unless it changes, or nil if it can't become overdue.
-    package var overdueTime: LogTime? { terms?.payBy.flatMap { isOverdue(at: $0) ? $0 : nil } }
 }

@@ -41,6 +41,11 @@ extension SQLiteLedgerState {
     @inline(__always)
     mutating func forgetSearches(outdatedBy row: borrowing JournalRow) {
         guard !searchedLevels.isEmpty else { return }
+        // An order that takes over its backing gets a line at a level without any movement there.
+        if row.reservation?.routing != nil {
+            searchedLevels = [:]
+            return
+        }
         // Rows of other kinds count too, because confirming an expired hold reserves its units again.
         for movement in row.movements where row.kind == .reserve || movement.reserved > 0 {
             searchedLevels[movement.key] = nil

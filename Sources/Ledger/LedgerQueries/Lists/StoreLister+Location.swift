@@ -80,23 +80,28 @@ extension StoreLister {
                 guard key >= start else { continue }
                 guard !page.isFull, scanned < Self.scannedMax else { return (page.rows, key) }
                 scanned += 1
-                if let found = try openReservation(key, at: location) { page.append(found) }
+                let isOrder = hold.expireTime == HoldChunk.never
+                if let found = try openReservation(key, isOrder: isOrder, at: location) {
+                    page.append(found)
+                }
             }
         }
         return (page.rows, nil)
     }
 
-    /// Returns the current state of the reservation that row `key` created, if it still holds units at `location`.
+    /// Returns the current state of the reservation that row `key` created, if it has outstanding units at `location`.
     private func openReservation(
         _ key: UInt64,
+        isOrder: Bool,
         at location: LocationID
     ) throws(DatabaseError) -> Reservation? {
         guard let created = try reader.journalRow(key)?.reservation else {
             throw DatabaseError(.corrupt, "the open hold \(key) has no reservation")
         }
-        guard created.lines.contains(where: { $0.location == location }) else { return nil }
+        // Only an order can have moved since its creation.
+        guard isOrder || created.concerns(location) else { return nil }
         let newest = try reader.newest(key) ?? created
-        let holds = newest.lines.contains { $0.location == location && $0.open > 0 }
+        let holds = newest.lines.contains { $0.location == location && $0.outstanding > 0 }
         return newest.isOpen && holds ? try reader.withRecipient(newest) : nil
     }
 

@@ -65,7 +65,7 @@ package struct OrderList: ListQuery {
                 }
                 context.scansLeft -= 1
                 guard isOrder, let row = try row(createdBy: key, context) else { continue }
-                if row.lines.contains(where: { $0.units.open > 0 }) { rows.append(row) }
+                if row.lines.contains(where: { $0.units.outstanding > 0 }) { rows.append(row) }
             }
         }
         return context.page(rows)

@@ -8,20 +8,18 @@ import Raft
 import Replica
 import SQLiteSupport
 
-/// Enforces the order policy on the leader: it cancels overdue unpaid orders, and erases expired recipients.
+/// Enforces orders' deadlines on the leader: it cancels unpaid orders, decides requests, and erases expired recipients.
 ///
 /// The sweeper only proposes. The rules check each order again, so a payment that arrives first always wins.
 final class OrderSweeper {
-    /// The unpaid orders to cancel, and the closed orders whose recipients have expired.
+    /// The orders to cancel or decide, and the closed orders whose recipients have expired.
     private typealias Due = (overdue: [ReservationID], expired: [ReservationID])
 
     private unowned let node: NodeLoop
     /// The time of the next sweep, which is in the distant future while a sweep is in flight.
     private var nextSweep = NIODeadline.distantPast
-    /// The number of oldest overdue orders that the next sweep passes over, because they wait at offline stores.
-    private var skipped = 0
 
-    /// The maximum number of orders that one sweep cancels.
+    /// The maximum number of orders that one sweep cancels or decides.
     private static let releasesMax = 256
     private static let timeout = TimeAmount.seconds(10)
 
@@ -43,12 +41,12 @@ final class OrderSweeper {
     }
 
     private func search() {
-        let (now, skipped) = (node.ledgerTime, skipped)
+        let now = node.ledgerTime
         let report = node.callback { $0.sweeper.submit($1) }
         let isQueued = node.database.queryReaders.run { reader in
             report(
                 Result { () throws(DatabaseError) in
-                    try Self.due(at: now, skipping: skipped, reader.get())
+                    try Self.due(at: now, reader.get())
                 }
             )
         }
@@ -57,10 +55,9 @@ final class OrderSweeper {
 
     private static func due(
         at now: LogTime,
-        skipping skipped: Int,
         _ reader: DatabaseReader
     ) throws(DatabaseError) -> Due {
-        let overdue = try reader.overdueOrders(at: now, skipping: skipped, limit: releasesMax)
+        let overdue = try reader.overdueOrders(at: now, limit: releasesMax)
         let days = try reader.orderPolicy().recipientDays
         guard days > 0 else { return (overdue, []) }
         // Recipients expire on the hour, because every erasure makes each node discard its log.
@@ -72,15 +69,13 @@ final class OrderSweeper {
         return (overdue, expired)
     }
 
-    /// Leaves out the orders that wait at offline stores, whose refusals would fill the journal.
-    private func releases(of overdue: [ReservationID]) -> [Command]? {
+    private func commands(for overdue: [ReservationID]) -> [Command]? {
         let read: ReadResult<[Command]> = node.reads.stamped { () throws(DatabaseError) in
-            var releases: [Command] = []
-            for id in overdue
-            where try !LedgerRules.waitsAtOfflineStore(id, &node.core.machine.state) {
-                releases.append(.release(Release(reservation: id, ifOverdue: true)))
+            try overdue.map { id throws(DatabaseError) in
+                try node.core.machine.state.reservation(id)?.wait == nil
+                    ? .release(Release(reservation: id, ifOverdue: true))
+                    : .decideOrder(DecideOrder(reservation: id, ifOverdue: true))
             }
-            return releases
         }
         return try? read.get().value
     }
@@ -92,15 +87,13 @@ final class OrderSweeper {
                 metadata: ["error": "\(error)"]
             )
         }
-        guard case .success(let (overdue, expired)) = found, var commands = releases(of: overdue)
+        guard case .success(let (overdue, expired)) = found, var commands = commands(for: overdue)
         else { return finish(hasProgressed: false) }
-        let hasMore = overdue.count == Self.releasesMax
-        skipped = hasMore ? skipped + overdue.count - commands.count : 0
         if !expired.isEmpty {
             let reason = Reference(unchecked: "EXPIRED")
             commands.append(.eraseRecipients(EraseRecipients(orders: expired, reason: reason)))
         }
-        guard !commands.isEmpty else { return finish(hasProgressed: hasMore) }
+        guard !commands.isEmpty else { return finish(hasProgressed: false) }
         var options = SubmitOptions()
         options.priority = .bulk
         var (unanswered, areAllAccepted) = (commands.count, true)

@@ -20,10 +20,11 @@ final class StoreHeartbeats {
     /// Answers an idle agent's heartbeat without a log entry; a quorum must have just confirmed the state.
     ///
     /// Returns nil if the heartbeat must go through the log: because none has been logged for a while, because it
-    /// reconnects the store or follows a stock count, or because it would be refused, which may have side effects.
+    /// reconnects the store, follows a stock count or decides orders, or because it would be refused, which may have side
+    /// effects.
     func answer(_ request: Request) -> Answer? {
         let read: ReadResult<Answer?> = node.reads.stamped { () throws(SQLiteLedgerState.Failure) in
-            guard case .submitFacts(let command) = request.command,
+            guard case .submitFacts(let command) = request.command, command.reviewedOrders.isEmpty,
                 let key = try node.core.machine.state.locationKey(command.location),
                 case .agent(let agent)? = try node.core.machine.state.storeRecord(.agent(key))
             else { return nil }

@@ -48,6 +48,7 @@ extension StoreRecordKey.Kind {
         case .editConflict: "edit"
         case .fork: "fork"
         case .agent, .closedEpoch, .allotment, .fact, .quarantined, .access, .retention, .lastCount,
+            .levelOrders,
             .orderPolicy, .settings, .lastErasure, .purchasingCounter, .purchasingName, .supplier,
             .supplierItems, .purchaseOrder, .openPurchaseOrder, .expectedDeliveries, .invoice,
             .reorderLimits, .costTotals, .levelValue, .transitValue:

@@ -100,6 +100,8 @@ extension LedgerServices {
             try find(.settings, request, for: call) { read, response in
                 response.timeZone = read.value?.timeZone ?? ""
                 response.currency = read.value?.currency ?? ""
+                response.requestMinutes = read.value?.requestMinutes ?? 0
+                response.backingDays = read.value?.backingDays ?? 0
             }
         }
         router.method { (_: ProtoGetRetentionRequest, call) throws(InvalidRequest) in

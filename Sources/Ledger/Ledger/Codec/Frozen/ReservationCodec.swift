@@ -12,6 +12,14 @@ private let redactedAddress = "*"
 /// Encodes reservations, with times stored as offsets because offsets take fewer bytes than timestamps.
 extension [UInt8] {
     mutating func append(reservation: Reservation, at time: LogTime) {
+        guard reservation.isRouted else { return append(frozen: reservation, at: time) }
+        ReservationFields(reservation).numberedFields.writeAsPrefix(to: &self)
+        var frozen = reservation
+        frozen.routing = nil
+        append(frozen: frozen, at: time)
+    }
+
+    private mutating func append(frozen reservation: Reservation, at time: LogTime) {
         let lines = reservation.lines.count * FieldBytes.reservationLine
         append(addingCapacity: FieldBytes.reservation + lines) {
             $0.append(reservation: reservation, at: time)
@@ -74,6 +82,7 @@ extension ByteCursor {
         _ bytes: RawSpan,
         at time: LogTime
     ) throws(LedgerCodecError) -> Reservation {
+        let numbered = try NumberedFields(prefixAt: &self, bytes)
         let id: ReservationID = try identifier(bytes)
         let owner = try owner(bytes)
         let flaggedState = try byte(bytes)
@@ -105,6 +114,10 @@ extension ByteCursor {
             }
             guard [0, lines.count].contains(reservation.costs.count) else { throw .outOfRange }
         }
+        guard !numbered.isEmpty else { return reservation }
+        var fields = ReservationFields()
+        try fields.load(numbered)
+        try fields.add(to: &reservation)
         return reservation
     }
 

@@ -17,6 +17,7 @@ extension StoreRecord: LedgerRecord {
         case purchasing = 17
         case cost = 32
         case settings = 33
+        case levelOrders = 34
     }
 
     public func encode(into bytes: inout [UInt8]) {
@@ -59,6 +60,9 @@ extension StoreRecord: LedgerRecord {
         case .settings(let settings):
             bytes.append(Tag.settings.rawValue)
             settings.numberedFields.write(to: &bytes)
+        case .levelOrders(let orders):
+            bytes.append(Tag.levelOrders.rawValue)
+            orders.write(field: &bytes)
         case .purchasing(let record):
             bytes.append(Tag.purchasing.rawValue)
             bytes.append(purchasing: record)
@@ -110,6 +114,7 @@ extension StoreRecord: LedgerRecord {
             var settings = LedgerSettings()
             try settings.load(NumberedFields(&cursor, bytes))
             return .settings(settings)
+        case .levelOrders: return .levelOrders(try LevelOrders(field: &cursor, bytes))
         case .purchasing: return .purchasing(try cursor.purchasingRecord(bytes))
         case .lastErasure: return .lastErasure(Position(try cursor.varint(bytes)))
         case .cost: return .cost(try cursor.costRecord(bytes))

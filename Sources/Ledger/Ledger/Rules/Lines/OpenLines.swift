@@ -63,12 +63,26 @@ extension LedgerRules {
             return .refused(.reservationNotFound(id))
         }
         switch reservation.state {
-        case .held, .confirmed: break
+        case .held, .confirmed, .requested: break
         case .expired: return .refused(.reservationExpired(id))
         case .fulfilled, .released: return .refused(.reservationClosed(id, reservation.state))
         }
         guard !lines.isEmpty else { return .taken(reservation, reservation.lines.map { $0.open }) }
         return match(lines, with: reservation, plus: extras)
+    }
+
+    /// Matches a command's lines with a reservation's open and waiting units; an empty list selects all of them.
+    static func outstandingUnits<State: LedgerRows>(
+        _ lines: [StockLine],
+        of id: ReservationID,
+        _ state: inout State,
+        _ changes: inout LedgerChanges
+    ) throws(State.Failure) -> OpenLines {
+        let all = try openLines([], of: id, &state, &changes)
+        guard case .taken(let reservation, _) = all else { return all }
+        return lines.isEmpty
+            ? .taken(reservation, reservation.lines.map { $0.outstanding })
+            : match(lines, with: reservation, plus: reservation.lines.map { $0.waiting })
     }
 
     /// Sums the requested lines and checks them against the open units; a line not in the reservation has none.
