@@ -2703,6 +2703,12 @@ extension ProtoExportCustomerResponse: MeasuredMessage {
     }
 }
 
+extension ProtoSearchOrdersResponse: MeasuredMessage {
+    package mutating func visitLines(_ visitor: inout LineVisitor) {
+        if !self.orders.isEmpty { visitor.visit(&self.orders) }
+    }
+}
+
 extension ServicePath {
     package static let listAccess = "/estoque.v1.AccessService/ListAccess"
 }
@@ -2978,6 +2984,19 @@ extension ProtoFindSaleRequest: MethodRequest {
 extension ProtoFindSaleRequest: ConsistencyRequest {}
 
 extension ProtoFindSaleResponse: StampedResponse {}
+
+extension ServicePath {
+    package static let searchOrders = "/estoque.v1.OrderService/SearchOrders"
+}
+
+extension ProtoSearchOrdersRequest: MethodRequest {
+    package typealias Response = ProtoSearchOrdersResponse
+    package static let path = ServicePath.searchOrders
+}
+
+extension ProtoSearchOrdersResponse: StampedResponse {}
+
+extension ProtoSearchOrdersResponse: PagedResponse {}
 
 extension ServicePath {
     package static let getOrderPolicy = "/estoque.v1.OrderService/GetOrderPolicy"
@@ -3332,7 +3351,6 @@ extension ProtoCommand {
         case .atomicBatch(let message): message
         case .markPaid(let message): message
         case .moveOrder(let message): message
-        case .decideOrder(let message): message
         case .reportMissing(let message): message
         case .setSupplier(let message): message
         case .createPurchaseOrder(let message): message

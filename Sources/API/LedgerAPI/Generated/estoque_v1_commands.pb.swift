@@ -1503,14 +1503,6 @@ package nonisolated struct ProtoCommand: Sendable {
     set {command = .moveOrder(newValue)}
   }
 
-  package var decideOrder: ProtoDecideOrderRequest {
-    get {
-      if case .decideOrder(let v)? = command {return v}
-      return ProtoDecideOrderRequest()
-    }
-    set {command = .decideOrder(newValue)}
-  }
-
   package var reportMissing: ProtoReportMissingRequest {
     get {
       if case .reportMissing(let v)? = command {return v}
@@ -1594,7 +1586,6 @@ package nonisolated struct ProtoCommand: Sendable {
     case atomicBatch(ProtoAtomicBatchRequest)
     case markPaid(ProtoMarkPaidRequest)
     case moveOrder(ProtoMoveOrderRequest)
-    case decideOrder(ProtoDecideOrderRequest)
     case reportMissing(ProtoReportMissingRequest)
     case setSupplier(ProtoSetSupplierRequest)
     case createPurchaseOrder(ProtoCreatePurchaseOrderRequest)
@@ -4188,7 +4179,7 @@ nonisolated extension ProtoAtomicBatchRequest: SwiftProtobuf.Message, SwiftProto
 
 nonisolated extension ProtoCommand: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".Command"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}upsert_item\0\u{3}upsert_location\0\u{1}receive\0\u{1}adjust\0\u{1}sell\0\u{1}reserve\0\u{1}extend\0\u{1}confirm\0\u{1}fulfill\0\u{1}release\0\u{3}mark_unavailable\0\u{3}write_off\0\u{3}set_stock_policy\0\u{1}return\0\u{1}count\0\u{3}create_transfer\0\u{3}ship_transfer\0\u{3}receive_transfer\0\u{3}cancel_transfer\0\u{3}set_offer\0\u{3}atomic_batch\0\u{4}\u{a}mark_paid\0\u{4}\u{5}move_order\0\u{3}decide_order\0\u{3}report_missing\0\u{4}\u{2}set_supplier\0\u{3}create_purchase_order\0\u{3}update_purchase_order\0\u{3}receive_purchase\0\u{3}book_invoice\0\u{3}set_reorder_points\0\u{4}\u{a}set_opening_cost\0\u{c}\u{16}\u{9}\u{c} \u{4}")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}upsert_item\0\u{3}upsert_location\0\u{1}receive\0\u{1}adjust\0\u{1}sell\0\u{1}reserve\0\u{1}extend\0\u{1}confirm\0\u{1}fulfill\0\u{1}release\0\u{3}mark_unavailable\0\u{3}write_off\0\u{3}set_stock_policy\0\u{1}return\0\u{1}count\0\u{3}create_transfer\0\u{3}ship_transfer\0\u{3}receive_transfer\0\u{3}cancel_transfer\0\u{3}set_offer\0\u{3}atomic_batch\0\u{4}\u{a}mark_paid\0\u{4}\u{5}move_order\0\u{4}\u{2}report_missing\0\u{4}\u{2}set_supplier\0\u{3}create_purchase_order\0\u{3}update_purchase_order\0\u{3}receive_purchase\0\u{3}book_invoice\0\u{3}set_reorder_points\0\u{4}\u{a}set_opening_cost\0\u{c}\u{16}\u{9}\u{c} \u{4}\u{c}%\u{1}")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -4495,19 +4486,6 @@ nonisolated extension ProtoCommand: SwiftProtobuf.Message, SwiftProtobuf._Messag
           self.command = .moveOrder(v)
         }
       }()
-      case 37: try {
-        var v: ProtoDecideOrderRequest?
-        var hadOneofValue = false
-        if let current = self.command {
-          hadOneofValue = true
-          if case .decideOrder(let m) = current {v = m}
-        }
-        try decoder.decodeSingularMessageField(value: &v)
-        if let v = v {
-          if hadOneofValue {try decoder.handleConflictingOneOf()}
-          self.command = .decideOrder(v)
-        }
-      }()
       case 38: try {
         var v: ProtoReportMissingRequest?
         var hadOneofValue = false
@@ -4714,10 +4692,6 @@ nonisolated extension ProtoCommand: SwiftProtobuf.Message, SwiftProtobuf._Messag
     case .moveOrder?: try {
       guard case .moveOrder(let v)? = self.command else { preconditionFailure() }
       try visitor.visitSingularMessageField(value: v, fieldNumber: 36)
-    }()
-    case .decideOrder?: try {
-      guard case .decideOrder(let v)? = self.command else { preconditionFailure() }
-      try visitor.visitSingularMessageField(value: v, fieldNumber: 37)
     }()
     case .reportMissing?: try {
       guard case .reportMissing(let v)? = self.command else { preconditionFailure() }

@@ -569,7 +569,7 @@ package nonisolated struct ProtoReservation: @unchecked Sendable {
   /// Clears the value of `routing`. Subsequent reads from it will return its default value.
   package mutating func clearRouting() {_uniqueStorage()._routing = nil}
 
-  /// Whether the order may not be filled. Set only by GetReservation.
+  /// Whether the order may not be filled. Set only by GetReservation, FindSale and SearchOrders.
   package var atRisk: Bool {
     get {_storage._atRisk}
     set {_uniqueStorage()._atRisk = newValue}

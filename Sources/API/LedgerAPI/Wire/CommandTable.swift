@@ -39,7 +39,7 @@ extension CommandMethod.Declaration {
         case .setSettings: Self(35, ProtoSetSettingsRequest.self, ServicePath.book)
         case .markPaid: Self(31, member: Member.markPaid)
         case .moveOrder: Self(36, member: Member.moveOrder)
-        case .decideOrder: Self(37, member: Member.decideOrder)
+        case .decideOrder: Self(37, ProtoDecideOrderRequest.self, ServicePath.order)
         case .reportMissing: Self(38, member: Member.reportMissing)
         case .bookPaidOrder: Self(32, ProtoBookPaidOrderRequest.self, ServicePath.order)
         case .setOrderPolicy: Self(33, ProtoSetOrderPolicyRequest.self, ServicePath.order)

@@ -33,6 +33,14 @@ extension EstoqueClient {
         try await reservation(.bookPaidOrder(command), id)
     }
 
+    /// Ends an order's wait without the stores that have not answered.
+    public func decideOrder(
+        _ command: DecideOrder,
+        id: RequestID = .mint()
+    ) async throws(EstoqueError) -> Applied<Reservation> {
+        try await reservation(.decideOrder(command), id)
+    }
+
     /// Sets when unpaid orders are released, and when the recipients of closed orders are erased.
     public func setOrderPolicy(
         _ policy: OrderPolicy,

@@ -105,14 +105,6 @@ extension CommandSender {
         try await reservation(.moveOrder(command), id)
     }
 
-    /// Ends an order's wait without the stores that have not answered.
-    public func decideOrder(
-        _ command: DecideOrder,
-        id: RequestID = .mint()
-    ) async throws(EstoqueError) -> Applied<Reservation> {
-        try await reservation(.decideOrder(command), id)
-    }
-
     /// Records that staff can't find goods of an order.
     public func reportMissing(
         _ command: ReportMissing,
