@@ -474,8 +474,8 @@ let testing: [Target] = [
     tests(
         "LedgerDatabaseTests",
         imports: [
-            "CSQLite", "Ledger", "LedgerDatabase", "LedgerQueries", "LedgerVerify", "SQLiteSupport",
-            "TestSupport", "Threads",
+            "CSQLite", "Ledger", "LedgerDatabase", "LedgerModel", "LedgerQueries", "LedgerVerify",
+            "SQLiteSupport", "TestSupport", "Threads",
         ]
     ),
     tests("LedgerTests", imports: ["Ledger", "LedgerModel", "TestSupport"]),

@@ -57,6 +57,9 @@ import Testing
         .bookInvoice: (44, "BOOK_INVOICE", .admin),
         .setReorderPoints: (45, "SET_REORDER_POINTS", .store),
         .setSettings: (47, "SET_SETTINGS", .admin),
+        .moveOrder: (48, "MOVE_ORDER", .admin),
+        .decideOrder: (49, "DECIDE_ORDER", .admin),
+        .reportMissing: (50, "REPORT_MISSING", .store),
     ]
 
     static let samples: [Command] =
@@ -64,7 +67,15 @@ import Testing
         + Samples.purchasingCommands + [
             .setAccess(SetAccess(name: Actor(unchecked: "shop"), role: .reader)),
             .setRetention(SetRetention(days: 30)),
-            .setSettings(SetSettings(timeZone: "America/Sao_Paulo", currency: "")),
+            .setSettings(
+                SetSettings(
+                    timeZone: "America/Sao_Paulo",
+                    currency: "",
+                    requestMinutes: 0,
+                    backingDays: 2
+                )
+            ),
+            .decideOrder(DecideOrder(reservation: Samples.reservation, ifOverdue: true)),
             .setOpeningCost(
                 SetOpeningCost(
                     lines: [

@@ -16,7 +16,8 @@ import Testing
             "estoque.v1.LedgerService",
             [
                 "UpsertItem", "UpsertLocation", "Receive", "Adjust", "Sell", "Reserve", "Extend",
-                "Confirm", "Fulfill", "Release", "MarkPaid", "MarkUnavailable", "WriteOff",
+                "Confirm", "Fulfill", "Release", "MarkPaid", "MoveOrder", "ReportMissing",
+                "MarkUnavailable", "WriteOff",
                 "SetStockPolicy", "SetOpeningCost",
                 "Return", "Count", "CreateTransfer", "ShipTransfer", "ReceiveTransfer",
                 "CancelTransfer", "SetOffer", "SetSupplier", "CreatePurchaseOrder",
@@ -58,8 +59,9 @@ import Testing
         (
             "estoque.v1.OrderService",
             [
-                "FindSale", "BookPaidOrder", "SetOrderPolicy", "GetOrderPolicy", "ExportCustomer",
-                "EraseCustomer", "EraseRecipients",
+                "FindSale", "SearchOrders", "BookPaidOrder", "DecideOrder", "SetOrderPolicy",
+                "GetOrderPolicy",
+                "ExportCustomer", "EraseCustomer", "EraseRecipients",
             ]
         ),
         (

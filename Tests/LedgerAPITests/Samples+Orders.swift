@@ -112,6 +112,12 @@ extension RefusalCase {
             metadata: ["reservation_id": Samples.reservation.text]
         ),
         .init(
+            refusal: .orderWaiting(Samples.reservation),
+            code: 9,
+            reason: "ORDER_WAITING",
+            metadata: ["reservation_id": Samples.reservation.text]
+        ),
+        .init(
             refusal: .exceedsPayment(remaining: Samples.euros),
             code: 9,
             reason: "EXCEEDS_PAYMENT",

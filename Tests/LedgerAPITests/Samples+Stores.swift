@@ -64,6 +64,7 @@ extension Samples {
             rights: [-3, -1_000_000_000]
         ),
         Fact(command: .adjust(Adjust(lines: lines, reason: document, document: document))),
+        Fact(command: .reportMissing(ReportMissing(reservation: reservation, lines: lines))),
         Fact(
             command: .sell(Sell(lines: lines, document: document, sale: saleID)),
             rightsEpoch: .max,

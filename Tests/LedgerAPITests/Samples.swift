@@ -73,6 +73,17 @@ enum Samples {
                 )
             ),
             .markPaid(MarkPaid(reservation: reservation, payment: document)),
+            .moveOrder(
+                MoveOrder(
+                    reservation: reservation,
+                    destination: store,
+                    lines: lines,
+                    bringsGoods: true,
+                    force: true
+                )
+            ),
+            .reportMissing(ReportMissing(reservation: reservation, lines: lines)),
+            .release(Release(reservation: reservation, waitsForStore: true)),
         ] + furtherCommands
 
     static func request(_ command: Command) -> Request {

@@ -38,7 +38,9 @@ struct CoverageTests {
         ]
         var fields: [String: Bool] = [:]
         _ = hasValue(samples, &fields)
-        let notStored = ["Ledger.Answer.measures", "Ledger.Shortage.measure"]
+        let notStored = [
+            "Ledger.Answer.measures", "Ledger.Reservation.isAtRisk", "Ledger.Shortage.measure",
+        ]
         #expect(fields.filter { !$0.value }.keys.sorted() == notStored)
     }
 

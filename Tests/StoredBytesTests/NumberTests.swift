@@ -15,6 +15,8 @@ struct NumberTests {
             try pins.check(Location.State.self, "location")
             try pins.check(Owner.Kind.self, "owner")
             try pins.check(Reservation.State.self, "reservation")
+            try pins.check(OrderRouting.Step.self, "step of an order")
+            try pins.check(OrderWait.Kind.self, "wait of an order")
             try pins.check(Placement.self, "placement")
             try pins.check(ReturnGoods.Disposition.self, "disposition")
             try pins.check(Transfer.State.self, "transfer")

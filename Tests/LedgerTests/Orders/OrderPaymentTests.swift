@@ -103,7 +103,7 @@ import Testing
         ) throws
     {
         order(.line(2))
-        scene.run(mismatch == .alreadyPaid ? .markPaid(.first) : .release(.first))
+        scene.run(mismatch == .alreadyPaid ? .markPaid(.first) : .forceRelease(.first))
         #expect(scene.report(&chain, .paidPickUp(2)) == [.unmatched])
         #expect(
             scene.mismatches == [mismatch] && scene.level().onHand == 8
@@ -131,12 +131,14 @@ import Testing
         #expect(payBy == scene.state.header.logTime.advanced(by: Milliseconds(1_800_000)))
         scene.clock = payBy.microseconds - 1
         #expect(scene.send(cancelIfOverdue).outcome == .refused(.notOverdue(.first)))
-        let order = scene.send(cancelIfOverdue).outcome.reservation
+        scene.run(cancelIfOverdue)
+        scene.review(&chain, .first)
+        let order = scene.state.reservation(.first)
         #expect(
             order?.state == .released && order?.terms?.isExpired == true
                 && scene.level().reserved == 0
         )
-        #expect(scene.state.journal.last?.reason == .unpaid)
+        #expect(scene.state.journal.last { $0.kind == .decideOrder }?.reason == .unpaid)
         try scene.expectSoundJournal()
     }
 
@@ -150,12 +152,13 @@ import Testing
         order(.line(2))
         try scene.disconnectStore()
         scene.pass(milliseconds: 3_600_000)
+        scene.run(cancelIfOverdue)
         // The logs of 0.3.0 replay as they were written.
         if version == .fourthRelease {
-            #expect(scene.send(cancelIfOverdue).outcome == .refused(.notOverdue(.first)))
-            scene.report(&chain)
+            #expect(try scene.reservation(.first).state == .confirmed)
+            scene.review(&chain, .first)
         }
-        #expect(scene.send(cancelIfOverdue).outcome.reservation?.state == .released)
+        #expect(try scene.reservation(.first).state == .released)
     }
 
     @Test(arguments: [Command.markPaid(.first), .fulfill(.first, .line(1))])

@@ -11,7 +11,7 @@ import Testing
             .confirm(.first),
             .offer(500),
             .price(700, of: .pear),
-            .release(.first, .line(1, .pear))
+            .forceRelease(.first, .line(1, .pear))
         )
         let order = try scene.reservation(.first)
         #expect(order.terms?.prices == [.euros(cents: 90), .euros(cents: 100)])

@@ -19,7 +19,7 @@ import Testing
         #expect(scene.changes.recipients == [RecipientChange(order: .first, recipient: .ana)])
         scene.run(.markPaid(.first), .fulfill(.first, .line(1)))
         #expect(scene.state.closeTime(ofOrder: .first) == nil)
-        let closed = scene.send(.release(.first)).logTime
+        let closed = scene.send(.forceRelease(.first)).logTime
         scene.run(.back(of: .reservation(.first), .back(1)))
         #expect(
             scene.state.recipient(of: .first) == .ana

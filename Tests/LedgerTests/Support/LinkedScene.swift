@@ -18,6 +18,26 @@ extension Scene {
         return send(submission).outcome.receipt?.fates ?? []
     }
 
+    /// Submits the agent's last facts, and names orders that it has seen in a mirror at `position`, by default the newest.
+    mutating func review(
+        _ chain: inout Chain,
+        _ orders: ReservationID...,
+        after facts: [Fact] = [],
+        at position: Position? = nil,
+        isComplete: Bool = true
+    ) {
+        let complete = isComplete ? state.header.logTime : nil
+        guard
+            case .submitFacts(var submission) = chain.submit(
+                facts.map { .known($0) },
+                complete: complete
+            )
+        else { preconditionFailure("a chain submits facts") }
+        submission.reviewedOrders = orders
+        submission.reviewedThrough = position ?? state.header.position
+        run(.submitFacts(submission))
+    }
+
     mutating func disconnectStore() throws {
         let agent = try storeAgent()
         run(

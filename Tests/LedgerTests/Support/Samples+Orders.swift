@@ -74,11 +74,36 @@ extension Samples {
                 ]
             } ?? []
         order.refunds = refunds()
+        guard random.once(in: 3) else { return }
+        if !order.lines.isEmpty { order.lines[0].waiting = order.lines[0].open / 2 }
+        order.routing = OrderRouting(lastStep: random.pick([.requested, .moved, .notFound]))
+        order.routing?.pickUp = maybe { $0.identifier() }
+        order.routing?.wait = maybe {
+            var wait = OrderWait(
+                kind: .move,
+                stores: $0.many { $0.identifier() },
+                since: Position($0.number())
+            )
+            wait.backing = $0.many { $0.line() }
+            return wait
+        }
     }
 
     /// Returns a command that uses the fields for orders and refunds.
     mutating func orderCommand() -> Command {
-        switch Int.random(in: 0..<8, using: &random) {
+        switch Int.random(in: 0..<11, using: &random) {
+        case 8:
+            .moveOrder(
+                MoveOrder(
+                    reservation: identifier(),
+                    destination: identifier(),
+                    lines: many { $0.line() },
+                    bringsGoods: random.once(in: 2),
+                    force: random.once(in: 2)
+                )
+            )
+        case 9: .decideOrder(DecideOrder(reservation: identifier(), ifOverdue: random.once(in: 2)))
+        case 10: .reportMissing(ReportMissing(reservation: identifier(), lines: many { $0.line() }))
         case 0:
             .confirm(
                 Confirm(
@@ -134,7 +159,8 @@ extension Samples {
     }
 
     mutating func orderRefusal() -> Refusal {
-        switch Int.random(in: 0..<9, using: &random) {
+        switch Int.random(in: 0..<10, using: &random) {
+        case 9: .orderWaiting(identifier())
         case 0: .priceChanged(identifier(), linePrices())
         case 1: .notOverdue(identifier())
         case 2: .exceedsPayment(remaining: amount())

@@ -83,7 +83,10 @@ extension Sample {
         )
         all += forms(
             Count(lines: [counted], document: document),
-            ["really": { $0.really = true }, "a version": { $0.lines[0].bookVersion = 118 }]
+            [
+                "really": { $0.really = true }, "a version": { $0.lines[0].bookVersion = 118 },
+                "missing units": { $0.keepsUnavailable = [tea] },
+            ]
         )
         all += forms(
             ReturnGoods(origin: .sale(saleID), lines: [back], reason: reason, document: document),
@@ -111,6 +114,7 @@ extension Sample {
                 "a replaced hold": { $0.replaces = otherHoldID },
                 "placement": { ($0.unplaced, $0.placement) = (itemLines, .split) },
                 "online": { $0.online = true },
+                "a request": { $0.mayRequest = true },
             ]
         )
         all += forms(Extend(reservation: holdID, ttl: Milliseconds(123)))
@@ -128,8 +132,20 @@ extension Sample {
         )
         all += forms(
             Release(reservation: holdID, lines: lines, reason: reason),
-            ["a deadline": { $0.ifOverdue = true }]
+            [
+                "a deadline": { $0.ifOverdue = true }, "a wait": { $0.waitsForStore = true },
+                "force": { $0.force = true },
+            ]
         )
+        all += forms(
+            MoveOrder(reservation: holdID, destination: south),
+            [
+                "lines": { $0.lines = lines }, "its goods": { $0.bringsGoods = true },
+                "force": { $0.force = true }, "the customer": { $0.byCustomer = true },
+            ]
+        )
+        all += forms(DecideOrder(reservation: holdID), ["a deadline": { $0.ifOverdue = true }])
+        all += forms(ReportMissing(reservation: holdID, lines: lines))
         all += forms(MarkPaid(reservation: holdID, payment: paymentID))
         all += forms(
             BookPaidOrder(source: instance, number: number, lines: [sold], payment: paymentID),
@@ -163,7 +179,10 @@ extension Sample {
                 previousHash: otherHash,
                 facts: [submitted, unread]
             ),
-            ["a time": { $0.completeThrough = time(4) }, "salvage": { $0.isSalvage = true }]
+            [
+                "a time": { $0.completeThrough = time(4) }, "salvage": { $0.isSalvage = true },
+                "orders": { ($0.reviewedOrders, $0.reviewedThrough) = ([holdID], Position(145)) },
+            ]
         )
         all += forms(GrantAllotment(location: north, epoch: 143, lines: itemLines))
         all += forms(RecallAllotment(location: north, lines: itemLines))
@@ -268,7 +287,10 @@ extension Sample {
         )
         all += forms(
             SetSettings(timeZone: "Europe/Lisbon"),
-            ["a currency": { $0.currency = "EUR" }, "a removal": { $0.timeZone = "" }]
+            [
+                "a currency": { $0.currency = "EUR" }, "a removal": { $0.timeZone = "" },
+                "waiting times": { ($0.requestMinutes, $0.backingDays) = (174, 5) },
+            ]
         )
         all += forms(SetRetention(days: 171))
         all += forms(SetOrderPolicy(unpaidMinutes: 172, recipientDays: 173))

@@ -29,6 +29,16 @@ extension Sample {
         $0.refunds = refunds
         $0.details.costs = [lot, CostedUnits()]
     }
+    static let routing = with(OrderRouting(lastStep: .waiting)) {
+        ($0.pickUp, $0.promisedBy, $0.automaticMoves) = (north, time(46), 2)
+        ($0.notFoundAt, $0.formerLocations) = ([south], [south, north])
+        $0.wait = with(OrderWait(kind: .move, stores: [north], since: Position(47))) {
+            ($0.decideBy, $0.lines, $0.destination, $0.backing) = (
+                time(48), lines, south, [lines[1]]
+            )
+            ($0.bringsGoods, $0.reason, $0.ifOverdue, $0.unpaidMinutes) = (true, reason, true, 49)
+        }
+    }
     static let reservations: Named<Reservation> = [
         ("hold", hold),
         ("order", order),
@@ -53,6 +63,14 @@ extension Sample {
             with(order) { $0.payment = OrderPayment(reference: paymentID, time: time(30)) }
         ),
         ("order with decimals, payments, refunds and costs", fullOrder),
+        ("hold with waiting units", with(hold) { $0.lines[1].waiting = 40 }),
+        (
+            "request",
+            with(order) {
+                ($0.state, $0.routing) = (.requested, OrderRouting(lastStep: .requested))
+            }
+        ),
+        ("order with prices and routing", with(pricedOrder) { $0.routing = routing }),
     ]
 
     static let sale = Sale(

@@ -30,7 +30,7 @@ extension Sample {
         .supplierNotFound(supplierID), .supplierExists(supplierID),
         .purchaseOrderNotFound(purchaseID), .purchaseOrderState(purchaseID, .cancelled),
         .exceedsOrdered(ham, allowed: 214, kilos), .invoiceExists(invoiceKey, purchaseID),
-        .measuredItem(ham), .unitFixed(ham), .orderNumberTaken(document),
+        .measuredItem(ham), .unitFixed(ham), .orderNumberTaken(document), .orderWaiting(holdID),
     ]
 
     static let refusals: Named<Outcome> = {

@@ -61,6 +61,14 @@ extension Sample {
             ("order policy", .orderPolicy(OrderPolicy(unpaidMinutes: 285, recipientDays: 286))),
             ("settings", .settings(LedgerSettings(timeZone: "Europe/Lisbon", currency: "EUR"))),
             ("settings that are empty", .settings(LedgerSettings())),
+            (
+                "settings with waiting times",
+                .settings(LedgerSettings(requestMinutes: 288, backingDays: 4))
+            ),
+            (
+                "orders of a level",
+                .levelOrders(LevelOrders(requested: 289, missing: 290, movedIn: [holdID]))
+            ),
             ("last erasure", .lastErasure(Position(287))),
         ]
     }

@@ -23,9 +23,6 @@ struct OrderReadTests {
         #expect(try shop.reader.overdueOrders(at: shop.now, limit: 9) == [])
         #expect(try shop.reader.overdueOrders(at: later, limit: 9) == [4, 5].map(OrderShop.id))
         #expect(try shop.reader.overdueOrders(at: later, limit: 1) == [OrderShop.id(4)])
-        #expect(
-            try shop.reader.overdueOrders(at: later, skipping: 1, limit: 9) == [OrderShop.id(5)]
-        )
         #expect(try shop.reader.recipientsDue(closedBy: shop.now, limit: 9) == [])
         #expect(
             try shop.reader.recipientsDue(closedBy: later, limit: 9) == [2, 3].map(OrderShop.id)
