@@ -61,6 +61,20 @@ import Testing
         try scene.expectSoundJournal()
     }
 
+    @Test mutating func `an order of which nothing was found can't be handed over`() {
+        scene.run(.confirm(.first), .notFound(.line(2)))
+        let waiting = Shortage(sku: .apple, location: .north, requested: 2, available: 0)
+        #expect(scene.send(.fulfill(.first)).outcome == .refused(.exceedsOpenQuantity([waiting])))
+    }
+
+    @Test mutating func `a write-off that doesn't match still ends the units' being missing`() {
+        scene.run(.confirm(.first))
+        reportAtTill()
+        scene.report(&chain, .told(.writeOff(.line(10))))
+        scene.run(.receive(.line(5)), .mark(.line(2)), .count(.counted(5, book: 5)))
+        #expect(scene.level().unavailable == 2)
+    }
+
     @Test mutating func `a pick-up moves when its customer agrees`() throws {
         scene.run(.confirm(.first, for: .collector), .receive(.line(5, at: .south)))
         reportAtTill()

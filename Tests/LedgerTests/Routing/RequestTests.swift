@@ -164,6 +164,13 @@ import Testing
         #expect(lines.map(\.location) == [.north, .depot] && lines.map(\.waiting) == [3, 0])
     }
 
+    @Test mutating func `a request is confirmed once its waiting units are cancelled`() throws {
+        scene.run(.receive(.line(1)))
+        request(3)
+        let order = scene.send(.release(.first, .line(2))).outcome.reservation
+        #expect(order?.state == .confirmed && order?.routing == OrderRouting(lastStep: .accepted))
+    }
+
     @Test mutating func `cancelling a request frees its backing at once`() throws {
         scene.run(.receive(.line(5, at: .depot)))
         request(3)

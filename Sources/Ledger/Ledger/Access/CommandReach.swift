@@ -16,7 +16,8 @@ extension Command {
     /// Any command that is not listed here is forbidden.
     package var isAllowedForCarts: Bool {
         switch self {
-        case .reserve, .extend, .confirm, .release: true
+        case .reserve, .extend, .confirm: true
+        case .release(let release): !release.force
         case .moveOrder(let move): move.byCustomer
         case .batch(let batch): batch.commands.allSatisfy(\.isAllowedForCarts)
         default: false

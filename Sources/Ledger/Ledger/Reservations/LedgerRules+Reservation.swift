@@ -145,6 +145,17 @@ extension LedgerRules {
             // Staff hand over only what the customer was promised, and a request has no promise of these lines.
             guard previous.state != .requested, previous.state != .held || !previous.isRouted
             else { return .refused(.reservationNotConfirmed(previous.id)) }
+            guard command.releasesRest || quantities.contains(where: { $0 > 0 }) else {
+                let waiting = previous.lines.filter { $0.waiting > 0 }.map {
+                    Shortage(
+                        sku: $0.sku,
+                        location: $0.location,
+                        requested: $0.waiting,
+                        available: 0
+                    )
+                }
+                return .refused(.exceedsOpenQuantity(waiting))
+            }
             var order = previous
             if !allowances.isEmpty,
                 let refusal = try grow(

@@ -97,16 +97,11 @@ extension LedgerRules {
             order.lines[index].waiting = part.quantity
             if part.quantity > 0 { lacking.append(part) }
         }
-        if lacking.isEmpty {
-            if order.state == .requested, order.routing?.lastStep == .requested,
-                order.requestedUnits.isEmpty
-            {
-                order.note(.accepted)
-                order.routing?.promisedBy = nil
-            }
-        } else if order.state == .confirmed {
-            // The order was already promised, and had asked this store only in place of another.
-            try moveOn(&order, from: lacking.map { $0.location }, &state, &pending)
+        guard !lacking.isEmpty else { return }
+        if order.state == .confirmed {
+            // The order was already promised, and had asked this store only in place of another. It can't move
+            // to any of these stores, because what it has just taken there is not booked yet.
+            try moveOn(&order, from: stores, &state, &pending)
         } else if var backing = order.wait?.backing, !backing.isEmpty {
             order.note(.servedFromBacking)
             if order.isPickUp { order.routing?.pickUp = lacking[0].location }

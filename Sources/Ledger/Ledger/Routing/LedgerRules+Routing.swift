@@ -47,8 +47,7 @@ extension LedgerRules {
         guard var level = try pending.levelToPlace(key, &state) else { return Supply() }
         var requests: Quantity = 0
         if level.allotted > 0, let (agent, allotment) = try state.agentAllotment(key) {
-            // A dry run that assumes recalls has already taken a connected store's allotment out of the level.
-            let units = min(allotment.open, level.allotted)
+            let units = allotment.open(in: level)
             if recalls, agent.link.isConnected {
                 level = level.returning(units)
             } else {

@@ -135,24 +135,25 @@ extension LedgerRules {
         _ pending: inout PendingLevels
     ) throws(State.Failure) {
         let slot = try pending.slot(of: key, &state)
-        let allotted = try state.agentAllotment(key)?.allotment.open ?? 0
-        let units = pending.level(slot).available + allotted
+        let level = pending.level(slot)
+        let units =
+            level.available + (try state.agentAllotment(key)?.allotment.open(in: level) ?? 0)
         guard units > 0, pending.add(units, to: .unavailable, slot) else { return }
         try state.changeLevelOrders(key) { $0.missing += units }
     }
 
-    /// Puts up to `limit` missing units back on sale, and returns their number, which is for ``forgetMissing``.
-    @discardableResult
+    /// Puts up to `limit` missing units back on sale, because they were counted or have turned up.
     static func restoreMissing<State: LedgerRows>(
         upTo limit: Quantity = .max,
         at key: LevelKey,
         _ state: inout State,
         _ pending: inout PendingLevels
-    ) throws(State.Failure) -> Quantity {
+    ) throws(State.Failure) {
         let slot = try pending.slot(of: key, &state)
-        guard limit > 0, pending.level(slot).unavailable > 0 else { return 0 }
+        guard limit > 0, pending.level(slot).unavailable > 0 else { return }
         let units = min(limit, try state.levelOrders(key).missing, pending.level(slot).unavailable)
-        return pending.add(-units, to: .unavailable, slot) ? units : 0
+        let done = pending.add(-units, to: .unavailable, slot)
+        precondition(done, "a bucket that shrinks towards 0 can't overflow")
     }
 
     /// Stops counting units as missing; unavailable units that staff restore or write off are the missing ones first.
@@ -161,7 +162,6 @@ extension LedgerRules {
         at key: LevelKey,
         _ state: inout State
     ) throws(State.Failure) {
-        guard units > 0 else { return }
         try state.changeLevelOrders(key) { $0.missing -= min(units, $0.missing) }
     }
 }

@@ -100,6 +100,10 @@ extension Reservation {
         guard isOver else { return }
         if routing?.lastStep == .waiting { note(.unchanged) }
         guard state == .requested, !locations.isEmpty else { return }
+        if routing?.lastStep == .requested {
+            note(.accepted)
+            routing?.promisedBy = nil
+        }
         state = .confirmed
         terms?.payBy = OrderPolicy(unpaidMinutes: UInt32(wait.unpaidMinutes))
             .payBy(confirmedAt: now)

@@ -148,9 +148,6 @@ extension LedgerRules {
             }
             views.append(line.view(pending.level(slot)))
         }
-        for movement in pending.movements where movement.unavailable < 0 {
-            try forgetMissing(-movement.unavailable, at: movement.key, &state)
-        }
         return .levels(views)
     }
 }

@@ -98,6 +98,9 @@ struct PendingLevels {
             if before.hasStockConflict || movement.after.hasStockConflict {
                 try LedgerRules.noteConflicts(movement, before, cause, &state)
             }
+            if movement.unavailable < 0 {
+                try LedgerRules.forgetMissing(-movement.unavailable, at: movement.key, &state)
+            }
             state.setLevel(movement.after, key: movement.key)
             changes.levels.append(movement.key)
         }

@@ -73,8 +73,7 @@ extension LedgerRules {
             for line in known {
                 let shortfall = pending.level(try pending.slot(of: line.level, &state)).shortfall
                 let sold = min(shortfall, -line.change)
-                let found = try restoreMissing(upTo: sold, at: line.level, &state, &pending)
-                try forgetMissing(found, at: line.level, &state)
+                try restoreMissing(upTo: sold, at: line.level, &state, &pending)
             }
         }
         try pending.write(to: &state, &changes)

@@ -116,6 +116,9 @@ public struct Allotment: Equatable, Sendable {
     /// The number of units that are withheld from everybody else: the open and the frozen ones.
     public var allotted: Quantity { open + frozen }
 
+    /// Returns the open units that a level counts as allotted, which a dry run that assumes recalls has taken out.
+    func open(in level: StockLevel) -> Quantity { max(0, min(open, level.allotted - frozen)) }
+
     /// Returns the allotment as of `epoch`; if that is a new epoch, all units that were open become frozen.
     public func rolled(to epoch: UInt32) -> Allotment {
         guard epoch != self.epoch else { return self }

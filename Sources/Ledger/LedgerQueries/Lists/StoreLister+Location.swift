@@ -89,7 +89,7 @@ extension StoreLister {
         return (page.rows, nil)
     }
 
-    /// Returns the current state of the reservation that row `key` created, if it has outstanding units at `location`.
+    /// Returns the current state of the reservation that row `key` created, if it has units at or waits for `location`.
     private func openReservation(
         _ key: UInt64,
         isOrder: Bool,
@@ -102,7 +102,8 @@ extension StoreLister {
         guard isOrder || created.concerns(location) else { return nil }
         let newest = try reader.newest(key) ?? created
         let holds = newest.lines.contains { $0.location == location && $0.outstanding > 0 }
-        return newest.isOpen && holds ? try reader.withRecipient(newest) : nil
+        let isAwaited = newest.wait?.stores.contains(location) == true
+        return newest.isOpen && (holds || isAwaited) ? try reader.withRecipient(newest) : nil
     }
 
     /// Returns a page of the open transfers from or to a location, found by scanning all transfers.
