@@ -23,13 +23,12 @@ extension FeedRow {
             )
         }
         isCount = row.kind == .count && !levels.isEmpty
+        isReportOfMissing = row.kind == .reportMissing && !levels.isEmpty
         if row.outcome?.isRefusal == false, row.kind == .upsertItem, let document = row.document {
             editedItem = SKU(document.text)
         }
         if let offer = row.offer, offer.location == location { self.offer = offer }
-        if let reservation = row.reservation,
-            reservation.lines.contains(where: { $0.location == location })
-        {
+        if let reservation = row.reservation, reservation.concerns(location) {
             self.reservation = reservation
         }
         if let transfer = row.transfer, [transfer.from, transfer.to].contains(location) {

@@ -19,7 +19,7 @@ extension OutboxSubmission {
                 content: known.map { .known($0) } ?? .unknown(unread)
             )
         }
-        return SubmitFacts(
+        var command = SubmitFacts(
             location: location,
             epoch: epoch,
             firstSequence: firstSequence,
@@ -27,5 +27,7 @@ extension OutboxSubmission {
             facts: facts,
             completeThrough: completeThrough
         )
+        (command.reviewedOrders, command.reviewedThrough) = (reviewedOrders, reviewedThrough)
+        return command
     }
 }

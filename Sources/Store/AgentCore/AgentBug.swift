@@ -12,6 +12,12 @@ package enum AgentBug: String, CaseIterable, Sendable {
     case sellsExchangedUnits = "sells-exchanged-units"
     /// The agent fetches an edited item from a node that hasn't caught up yet.
     case readsLaggingNode = "reads-lagging-node"
+    /// The agent hands over units that a waiting move or cancellation takes away.
+    case handsOverGivenUpOrder = "hands-over-given-up-order"
+    /// The agent has waiting orders decided while some of its facts are still unsent.
+    case reviewsBeforeReporting = "reviews-before-reporting"
+    /// The agent has a request decided without giving back its allotments of the requested items.
+    case keepsRequestedUnits = "keeps-requested-units"
 }
 
 extension AgentSettings {

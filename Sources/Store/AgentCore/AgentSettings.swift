@@ -12,8 +12,8 @@ package struct AgentSettings: Equatable, Sendable {
 
     /// The policy for a sale that exceeds the allotment while the agent is offline.
     package var policy = CutOffPolicy.block
-    /// The rules for how large an allotment the agent keeps of each item.
-    package var watermarks = AllotmentWatermarks()
+    /// The limits of each item's allotment, or nil if the agent keeps all that the ledger grants: the whole shelf.
+    package var watermarks: AllotmentWatermarks?
     /// The maximum number of fact submissions in flight.
     package var submissionsMax = 4
     package var factsPerSubmission = LedgerLimits.factsMax
@@ -38,10 +38,12 @@ package struct AgentSettings: Equatable, Sendable {
     package var backoffMax = Milliseconds(30_000)
     /// How often the allotments of all items are compared with their watermarks.
     package var reviewEvery = Milliseconds(300_000)
-    /// How long the agent waits to request an item again after an empty grant, unless a sale needs the item.
+    /// How long an agent with watermarks waits to request an item again after an empty grant, unless a sale needs the item.
     package var emptyGrantDelay = Milliseconds(15_000)
     /// How long an item's allotment isn't refilled after a recall, which is twice the time that a node waits for the
     /// units.
+    ///
+    /// A shorter delay would make each order in a rush wait for a recall of its own.
     package var refillDelay = Milliseconds(3_000)
     /// How often the agent tries to write again while the disk is full.
     package var fullDiskRetryInterval = Milliseconds(1_000)
@@ -87,13 +89,16 @@ package struct AllotmentWatermarks: Equatable, Sendable {
     /// The low watermark, below which an allotment is refilled, in hours of recent sales.
     package var lowHours: Quantity = 2
     /// The smallest high watermark, in units, which applies to items without recent sales.
-    package var highMin: Quantity = 8
+    package var highMin: Quantity
     /// The smallest low watermark, in units, which applies to items without recent sales.
-    package var lowMin: Quantity = 2
+    package var lowMin: Quantity
     /// The largest high watermark, in units.
     package var highMax: Quantity = 100_000
 
-    package init() {}
+    package init(lowMin: Quantity = 2, highMin: Quantity = 8) {
+        self.lowMin = lowMin
+        self.highMin = highMin
+    }
 
     /// Returns the watermarks of an item of which `sold` units were sold in the last `hours` hours.
     package func watermarks(sold: Quantity, hours: Quantity) -> (low: Quantity, high: Quantity) {

@@ -82,13 +82,13 @@ package struct StoreOptions: ParsableArguments {
     @Option(
         help: ArgumentHelp(
             """
-            When an item's allotment falls to LOW units, request enough to reach HIGH. These are minimums: for items \
-            that sell, the agent uses 2 and 8 hours of sales.
+            Keep small allotments instead of the whole shelf: when an item's allotment falls to LOW units, request \
+            enough to reach HIGH. These are minimums: for items that sell, the agent uses 2 and 8 hours of sales.
             """,
             valueName: "low/high"
         )
     )
-    var onShortage = "2/8"
+    var onShortage: String?
 
     @Option(
         name: .customLong("patience"),
@@ -153,7 +153,7 @@ package struct StoreOptions: ParsableArguments {
         var settings = AgentSettings()
         settings.policy = policy == .block ? .block : .overdraw
         settings.callTimeout = Milliseconds(UInt64(callTimeout.duration / Duration.milliseconds(1)))
-        (settings.watermarks.lowMin, settings.watermarks.highMin) = try marks()
+        settings.watermarks = try onShortage.map(Self.watermarks)
         let wire = try certificates.read()?.wire
         try AccessMode.check(
             access,
@@ -180,7 +180,7 @@ package struct StoreOptions: ParsableArguments {
     private static let callTimeoutMin = Duration.seconds(1)
     private static let callTimeoutMax = Duration.seconds(60)
 
-    private func marks() throws -> (low: Quantity, high: Quantity) {
+    private static func watermarks(_ onShortage: String) throws -> AllotmentWatermarks {
         let parts = onShortage.split(separator: "/", omittingEmptySubsequences: false)
         let max = AllotmentWatermarks().highMax
         guard parts.count == 2, let low = Quantity(parts[0]), let high = Quantity(parts[1]),
@@ -191,7 +191,7 @@ package struct StoreOptions: ParsableArguments {
                     + "0 ≤ LOW < HIGH ≤ \(max)"
             )
         }
-        return (low, high)
+        return AllotmentWatermarks(lowMin: low, highMin: high)
     }
 
     package init() {}

@@ -1,6 +1,8 @@
 import Ledger
 
 /// Keeps each allotment between its watermarks: requests units below the low one, and returns units above the high one.
+///
+/// By default the watermarks are so high that the allotment is the whole shelf.
 extension AgentCore {
     private static var linesMax: Int { LedgerLimits.factLinesMax }
 
@@ -12,18 +14,28 @@ extension AgentCore {
             return
         }
         if settings.has(.ignoresRecalls) { review.recalls = [:] }
+        let recalls = review.recalls.sorted { $0.key < $1.key }.map { ($0.key, $0.value) }
+        review.recalls = [:]
+        for (sku, _) in recalls {
+            review.delayRefill(of: sku, until: clock.steady + settings.refillDelay)
+        }
+        try giveBack(upTo: recalls, keepingThem: settings.has(.keepsRecalledUnits))
+    }
+
+    /// Gives back as many of the wanted units as the allotments can spare.
+    mutating func giveBack(
+        upTo wanted: [(sku: SKU, quantity: Quantity)],
+        keepingThem: Bool = false
+    ) throws(Rows.Failure) {
         var given: [StockLine] = []
-        for (sku, wanted) in review.recalls.sorted(by: { $0.key < $1.key }) {
-            let quantity = min(wanted, try spareAllotment(sku), LedgerLimits.quantityMax)
+        for (sku, units) in wanted {
+            let quantity = min(units, try spareAllotment(sku), LedgerLimits.quantityMax)
             if quantity > 0 {
                 given.append(StockLine(sku: sku, location: head.location, quantity: quantity))
             }
-            review.delayRefill(of: sku, until: clock.steady + settings.refillDelay)
         }
-        review.recalls = [:]
         for start in stride(from: 0, to: given.count, by: Self.linesMax) {
-            let lines = Array(given[start...].prefix(Self.linesMax))
-            try giveBack(lines, keepingThem: settings.has(.keepsRecalledUnits))
+            try giveBack(Array(given[start...].prefix(Self.linesMax)), keepingThem: keepingThem)
         }
     }
 
@@ -33,6 +45,7 @@ extension AgentCore {
     mutating func rebalanceAllotments() throws(Rows.Failure) {
         guard mayReview else { return }
         review.endRefillDelays(at: clock.steady)
+        for sku in review.unanswered.take() ?? [] { review.add(sku) }
         if !waiting.isEmpty { try requestGrantForWaiting() }
         guard !link.isGranting else { return }
         try refillReview()
@@ -47,8 +60,7 @@ extension AgentCore {
                 given.append(
                     StockLine(sku: sku, location: head.location, quantity: excess)
                 )
-            } else if open < low, try level(sku).available > 0,
-                !review.isRefillDelayed(sku), !review.isDry(sku, at: clock.steady),
+            } else if open < low, !review.isRefillDelayed(sku), try isWorthRequesting(sku),
                 try unsellable(sku) == nil
             {
                 requested.append(ItemLine(sku: sku, quantity: high - open))
@@ -56,6 +68,28 @@ extension AgentCore {
         }
         try giveBack(given)
         requestGrant(requested)
+    }
+
+    /// Whether the ledger is likely to grant more units of an item that the agent would keep.
+    ///
+    /// An item is reviewed when it changes, so the whole shelf needs no delay after an empty grant.
+    private mutating func isWorthRequesting(_ sku: SKU) throws(Rows.Failure) -> Bool {
+        let level = try level(sku)
+        guard level.available > 0, pending.missing(sku) == 0 else { return false }
+        guard settings.watermarks == nil else { return !review.isDry(sku, at: clock.steady) }
+        let used = pending.used(sku, in: head.epoch)
+        // The answer to a grant may arrive before the mirror shows the grant.
+        let unseen = max(0, try allotment(sku).open + used - level.allotted)
+        // The request may reach the ledger before or after the pending facts.
+        let before = min(
+            level.available,
+            storeSettings.allotmentMax(onHand: level.onHand) - level.allotted
+        )
+        let after = min(
+            try ownAvailable(sku),
+            storeSettings.allotmentMax(onHand: try ownOnHand(sku)) - (level.allotted - used)
+        )
+        return min(before, after) > unseen
     }
 
     /// Returns the largest allotment that the agent should hold of an item, whatever the demand.
@@ -95,6 +129,7 @@ extension AgentCore {
             }
         )
         counts.grants += 1
+        review.unanswered = lines.map(\.sku)
         call(.grant(lines.map(\.sku)), sending: .grantAllotment(command))
     }
 
@@ -141,6 +176,7 @@ extension AgentCore {
         _ skus: [SKU],
         _ call: UInt64
     ) throws(Rows.Failure) {
+        review.unanswered = nil
         let dryUntil = clock.steady + settings.emptyGrantDelay
         switch outcome {
         case .allotments(let epoch, let views) where epoch == head.epoch:

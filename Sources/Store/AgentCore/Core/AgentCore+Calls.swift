@@ -34,6 +34,7 @@ extension AgentCore {
         }
         try pumpMirror()
         try answerRecalls()
+        try prepareWaits()
         try rebalanceAllotments()
         try pumpUnresolved()
         try pumpFacts()

@@ -45,14 +45,31 @@ extension AgentCore {
         for line in request.countLines { staged.set(nil, AgentKey(.counted, line.sku.text)) }
     }
 
-    /// Adjusts an open count line by the difference that head office has booked, so that it isn't booked twice.
+    /// Adjusts an open count line by head office's count or report of missing goods, so that nothing is booked twice.
     ///
-    /// The mirror must still hold the level from before head office's count.
-    mutating func followCount(_ after: LevelView) throws(Rows.Failure) {
-        guard var line = try counted(after.sku) else { return }
-        let book = line.total.book + after.level.onHand - (try level(after.sku).onHand)
-        line.total.book = min(max(book, -LedgerLimits.bucketMax), LedgerLimits.bucketMax)
-        staged.set(.counted(line), AgentKey(.counted, after.sku.text))
+    /// The mirror must still hold the level from before that change.
+    mutating func followInOpenCount(_ after: LevelView) throws(Rows.Failure) {
+        let before = try level(after.sku)
+        try adjustOpenCount(
+            after.sku,
+            onHand: after.level.onHand - before.onHand,
+            unavailable: after.level.unavailable - before.unavailable
+        )
+    }
+
+    /// Changes the book quantities of an item's line in the open count, if it has one.
+    mutating func adjustOpenCount(
+        _ sku: SKU,
+        onHand: Quantity = 0,
+        unavailable: Quantity
+    ) throws(Rows.Failure) {
+        guard var line = try counted(sku) else { return }
+        let limit = LedgerLimits.bucketMax
+        line.total.book = min(max(line.total.book + onHand, -limit), limit)
+        if let book = line.damage?.book {
+            line.damage?.book = min(max(book + unavailable, 0), limit)
+        }
+        staged.set(.counted(line), AgentKey(.counted, sku.text))
     }
 
     /// Adds a part to the open count or discards lines from it, neither of which creates a fact.
@@ -93,16 +110,31 @@ extension AgentCore {
         return nil
     }
 
+    /// Returns the damaged units of an item that a count books, or nil if none were entered.
+    private mutating func damage(
+        of sku: SKU,
+        in request: TillRequest
+    ) throws(Rows.Failure) -> OpenCountLine.Damage? {
+        if request.countStep == .book { return try counted(sku)?.damage }
+        guard let entered = request.damaged.first(where: { $0.sku == sku }) else { return nil }
+        return OpenCountLine.Damage(counted: entered.quantity, book: try ownUnavailable(sku))
+    }
+
+    /// Returns the items whose missing units a count must not put back on sale, because its correction covers them.
+    mutating func itemsKeptUnavailable(by request: TillRequest) throws(Rows.Failure) -> [SKU] {
+        var items: [SKU] = []
+        for line in request.countLines where try damage(of: line.sku, in: request)?.book ?? 0 > 0 {
+            items.append(line.sku)
+        }
+        return items
+    }
+
     /// Returns the change that booking a count makes to the unavailable units of each item.
     mutating func damageFound(by request: TillRequest) throws(Rows.Failure) -> [StockLine] {
         var changes: [StockLine] = []
         for line in request.countLines {
+            guard let damage = try damage(of: line.sku, in: request) else { continue }
             let unavailable = try ownUnavailable(line.sku)
-            let entered = request.damaged.first { $0.sku == line.sku }.map {
-                OpenCountLine.Damage(counted: $0.quantity, book: unavailable)
-            }
-            guard let damage = request.countStep == .book ? try counted(line.sku)?.damage : entered
-            else { continue }
             // Some damaged units may have been written off since they were counted.
             let found = max(damage.counted - damage.book, -unavailable)
             // A line beyond the limit would invalidate the fact, and so put the other items' damaged units on sale.

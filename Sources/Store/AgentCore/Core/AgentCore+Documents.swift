@@ -5,7 +5,7 @@ import Ledger
 /// They are checked against the mirror. The ledger judges whatever the mirror doesn't know yet.
 extension AgentCore {
     mutating func plan(_ command: Fulfill, _ request: TillRequest) throws(Rows.Failure) -> Planned {
-        guard let reservation = try pickUp(command.reservation) else {
+        guard let reservation = try tillView(of: command.reservation) else {
             return .refuse(.reservationNotFound(command.reservation))
         }
         let ordered = reservation.lines.filter { $0.location == head.location }
@@ -13,10 +13,14 @@ extension AgentCore {
         var merged = MergedItems(command.lines)
         if merged.lines.isEmpty { merged = MergedItems(open.filter { $0.1 > 0 }) }
         guard !merged.lines.isEmpty else {
+            let missing = ordered.filter { $0.waiting > 0 }.map {
+                shortage($0.sku, $0.waiting, of: 0)
+            }
+            guard missing.isEmpty else { return .refuse(.exceedsOpenQuantity(missing)) }
             return .refuse(.reservationClosed(reservation.id, .fulfilled))
         }
         let limits = try ordered.map { line throws(Rows.Failure) in
-            (line.sku, line.open + (try allowance(for: line)))
+            (line.sku, try handOverMax(line, of: reservation))
         }
         let excesses = excesses(merged, over: limits)
         guard excesses.isEmpty else { return .refuse(.exceedsOpenQuantity(excesses)) }
@@ -45,7 +49,8 @@ extension AgentCore {
             }
         }
         if command.releasesRest {
-            plan.released = reservation.lines.filter { $0.open > 0 }.map(\.sku)
+            plan.released = reservation.lines.filter { $0.outstanding > 0 }.map(\.sku)
+            plan.released += reservation.wait?.lines.map(\.sku) ?? []
         }
         guard request.payment != nil else { return .accept(plan) }
         if let earlier = reservation.payment {
@@ -139,7 +144,7 @@ extension AgentCore {
         return .accept(FactPlan(command: .receiveTransfer(normalized), lines: lines))
     }
 
-    private func excesses(
+    func excesses(
         _ requested: MergedItems,
         over open: [(SKU, Quantity)]
     ) -> [Shortage] {

@@ -46,7 +46,11 @@ extension AgentCore {
 
     /// Applies the next fact to the store's stock, allotments and counters; the caller must append it.
     mutating func apply(_ plan: FactPlan, _ fact: Fact) throws(Rows.Failure) {
-        pending.add(FactEffect(fact))
+        let effect = try effect(of: fact)
+        pending.add(effect)
+        if case .missing? = effect.document {
+            for line in effect.lines { try adjustOpenCount(line.sku, unavailable: line.missing) }
+        }
         for line in plan.lines where line.allotmentUsed != 0 {
             var allotment = try allotment(line.sku)
             allotment.used += line.allotmentUsed

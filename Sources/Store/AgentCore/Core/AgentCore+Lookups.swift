@@ -24,29 +24,6 @@ extension AgentCore {
         return Sale(id: id, lines: lines, version: version)
     }
 
-    /// Returns a mirrored reservation, including the pick-ups here that the mirror doesn't show yet.
-    package mutating func pickUp(_ id: ReservationID) throws(Rows.Failure) -> Reservation? {
-        guard let order = try reservation(id) else { return nil }
-        return try withPendingChanges(order)
-    }
-
-    mutating func withPendingChanges(_ order: Reservation) throws(Rows.Failure) -> Reservation {
-        var order = order
-        let releasesRest = pending.releasesRest(of: order.id)
-        for (index, line) in order.lines.enumerated() where line.location == head.location {
-            let moved = pending.moved(.reservation(order.id), line.sku)
-            let rest = line.open - moved
-            order.lines[index].fulfilled += moved
-            // As in the ledger, a measured line grows to a larger weight, and a slightly smaller one closes it.
-            if measures[line.sku].isMeasured { order.lines[index].requested += max(0, -rest) }
-            let allowance = moved > 0 ? try allowance(for: line) : 0
-            if releasesRest || rest <= allowance {
-                order.lines[index].released += max(0, rest)
-            }
-        }
-        return order
-    }
-
     /// Returns a mirrored transfer, including the shipments and arrivals here that the mirror doesn't show yet.
     package mutating func movedTransfer(_ id: TransferID) throws(Rows.Failure) -> Transfer? {
         guard let found = try transfer(id) else { return nil }

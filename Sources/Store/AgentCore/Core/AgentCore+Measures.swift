@@ -76,6 +76,14 @@ extension AgentCore {
         return nil
     }
 
+    /// Returns the most units of an order's line that may be handed over, which never includes any that were given up.
+    mutating func handOverMax(
+        _ line: ReservationLine,
+        of order: Reservation
+    ) throws(Rows.Failure) -> Quantity {
+        withheldUnits(line.sku, of: order) > 0 ? line.open : line.open + (try allowance(for: line))
+    }
+
     /// Returns by how much the hand-over of an order's line may differ from what is open.
     mutating func allowance(for line: ReservationLine) throws(Rows.Failure) -> Quantity {
         guard measures[line.sku].isMeasured, line.open > 0 else { return 0 }

@@ -145,6 +145,7 @@ extension AgentCore {
         replaceMeasures(with: session.measures)
         staged.promote()
         try flush()
+        try loadWaits()
         self.session = nil
         needsResync = false
         pending.drop(through: session.known)
@@ -174,7 +175,9 @@ extension AgentCore {
             }
         }
         for view in row.levels {
-            if row.isCount, row.fact == nil, !isNext { try followCount(view) }
+            if row.isCount || row.isReportOfMissing, row.fact == nil, !isNext {
+                try followInOpenCount(view)
+            }
             staged.set(
                 .level(view.level.buckets),
                 AgentKey(isNext ? .nextLevel : .level, view.sku.text)
@@ -240,9 +243,10 @@ extension AgentCore {
         {
             return
         }
-        let isOpen = found.state == .held || found.state == .confirmed
-        let isHere = found.lines.contains { $0.location == head.location && $0.open > 0 }
-        staged.set(isOpen && isHere ? .reservation(found) : nil, key)
+        let isHere = found.hasUnits(at: head.location) || found.waits(for: head.location)
+        staged.set(found.isOpen && isHere ? .reservation(found) : nil, key)
+        guard !isNext else { return }
+        for sku in orderWaits.update(found, at: head.location) { review.add(sku) }
     }
 
     private mutating func eraseRecipient(of order: ReservationID) throws(Rows.Failure) {

@@ -15,7 +15,8 @@ extension AgentCore {
                 behind: link.inFlightBytes
             )
             guard let first = fitting.first else { return }
-            submit(fitting, after: link.sentThrough, first.previous)
+            let isComplete = fitting.last?.sequence == head.sequence
+            try submit(fitting, after: link.sentThrough, first.previous, isComplete: isComplete)
         }
     }
 
@@ -34,20 +35,26 @@ extension AgentCore {
         if let last = link.lastSubmission, last + settings.heartbeatInterval > clock.steady {
             return
         }
-        submit([], after: head.sequence, head.hash)
+        try submit([], after: head.sequence, head.hash, isComplete: true)
     }
 
-    private mutating func submit(_ rows: [OutboxRow], after: UInt64, _ previous: FactHash) {
+    mutating func submit(
+        _ rows: [OutboxRow],
+        after: UInt64,
+        _ previous: FactHash,
+        isComplete: Bool
+    ) throws(Rows.Failure) {
         let through = rows.last?.sequence ?? after
-        let submission = OutboxSubmission(
+        var submission = OutboxSubmission(
             request: mintRequest(),
             location: head.location,
             epoch: head.epoch,
             firstSequence: after + 1,
             previousHash: previous,
             facts: rows,
-            completeThrough: through == head.sequence ? takeCompleteThrough() : nil
+            completeThrough: isComplete ? takeCompleteThrough() : nil
         )
+        try addReviewedOrders(to: &submission)
         link.lastSubmission = clock.steady
         link.sentThrough = through
         let bytes = rows.reduce(0) { $0 + $1.fact.bytes.count }

@@ -18,12 +18,14 @@ extension AgentCore {
             return try plan(command, inExchangeFor: exchanged, request)
         case .receive(let command): return try plan(command)
         case .adjust(let command): return try plan(command)
-        case .count(let command):
+        case .count(var command):
+            command.keepsUnavailable = try itemsKeptUnavailable(by: request)
             return try plan(command, fillsBook: request.countsAgainstBook)
         case .markUnavailable(let command): return try plan(command)
         case .writeOff(let command): return try plan(command)
         case .returnGoods(let command): return try plan(command, refund: request.payment)
         case .fulfill(let command): return try plan(command, request)
+        case .reportMissing(let command): return try plan(command)
         case .shipTransfer(let command): return try plan(command)
         case .receiveTransfer(let command): return try plan(command)
         case .receivePurchase(let command): return try plan(command, isInHand: request.isInHand)
@@ -304,6 +306,7 @@ extension Command {
         case .markUnavailable(let command): command.lines.map { ($0.sku, $0.location) }
         case .writeOff(let command): command.lines.map { ($0.sku, $0.location) }
         case .fulfill(let command): command.lines.map { ($0.sku, $0.location) }
+        case .reportMissing(let command): command.lines.map { ($0.sku, $0.location) }
         case .returnGoods(let command): command.lines.map { ($0.sku, $0.location) }
         case .shipTransfer(let command): command.lines.map { ($0.sku, nil) }
         case .receiveTransfer(let command): command.lines.map { ($0.sku, nil) }

@@ -59,6 +59,7 @@ extension AgentCore {
         try acknowledge(through: agent.lastSequence)
         link.sentThrough = agent.lastSequence
         take(agent.settings)
+        orderWaits.restart()
         link.reportSoon()
         link.isUp = true
         link.isCutOff = false

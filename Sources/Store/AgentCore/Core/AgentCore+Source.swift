@@ -70,11 +70,12 @@ extension AgentCore {
         _ lines: inout [SourceEntry.Line],
         of order: Reservation
     ) throws(Rows.Failure) {
-        let ordered = try pickUp(order.id)?.lines.filter { $0.location == head.location } ?? []
+        guard let order = try tillView(of: order.id) else { return }
+        let ordered = order.lines.filter { $0.location == head.location }
         var handed: [SourceEntry.Line] = []
         for (index, line) in lines.enumerated() {
             guard let open = ordered.first(where: { $0.sku == line.sku }) else { continue }
-            let fits = line.quantity <= open.open + (try allowance(for: open))
+            let fits = line.quantity <= (try handOverMax(open, of: order))
             let units = fits ? line.quantity : open.open
             guard units > 0 else { continue }
             handed.append(SourceEntry.Line(sku: line.sku, quantity: units))

@@ -69,12 +69,18 @@ extension AgentCore {
 
     /// Returns the units that are reserved for customers and not yet collected.
     mutating func ownReserved(_ sku: SKU) throws(Rows.Failure) -> Quantity {
-        max(0, try level(sku).reserved - pending.handedOver(sku))
+        max(0, try level(sku).reserved - pending.unreserved(sku))
     }
 
     /// Returns the units that are on hand, fit for sale and not reserved, including the effect of pending facts.
     mutating func ownFree(_ sku: SKU) throws(Rows.Failure) -> Quantity {
         try ownOnHand(sku) - ownUnavailable(sku) - ownReserved(sku)
+    }
+
+    /// Returns the units that the ledger will have available once it has all facts; below zero, the allotment is too large.
+    mutating func ownAvailable(_ sku: SKU) throws(Rows.Failure) -> Quantity {
+        try level(sku).available + pending.onHand(sku) - pending.unavailable(sku)
+            + pending.unreserved(sku) + pending.used(sku, in: head.epoch)
     }
 
     /// Returns how many units may be sold without contacting the cluster.
@@ -95,11 +101,7 @@ extension AgentCore {
         let open = openAllotment(in: try staged.record(AgentKey(.allotment, sku.text)))
         guard open > 0, try unsellable(sku) == nil else { return 0 }
         if settings.has(.keepsUncoveredAllotment) { return open }
-        // The units that the ledger will have available once it has all facts. Below zero, the allotment is too large.
-        let available =
-            try level(sku).available + pending.onHand(sku) - pending.unavailable(sku)
-            + pending.handedOver(sku) + pending.used(sku, in: head.epoch)
-        let covered = open + min(0, available)
+        let covered = open + min(0, try ownAvailable(sku))
         // While connected, a grant may rest on a delivery that the mirror is about to show. Offline, no such update
         // comes.
         return max(0, link.isCutOff ? min(covered, try ownFree(sku)) : covered)
@@ -147,9 +149,15 @@ extension AgentCore {
         return Money(amount: item.price, currency: item.currency)
     }
 
-    /// Returns an item's watermarks, based on its recent sales and on limits that count whole units.
+    /// Returns an item's watermarks, which are zero while a request for it waits.
+    ///
+    /// Configured watermarks follow the item's recent sales, within limits that count whole units.
     func watermarks(_ sku: SKU) -> (low: Quantity, high: Quantity) {
-        var marks = settings.watermarks
+        if orderWaits.isRequested(sku), !settings.has(.keepsRequestedUnits) { return (0, 0) }
+        // The whole shelf, as far as one line of a fact can give it back.
+        guard var marks = settings.watermarks else {
+            return (LedgerLimits.quantityMax / 2, LedgerLimits.quantityMax)
+        }
         for limit in [\AllotmentWatermarks.lowMin, \.highMin, \.highMax] {
             marks[keyPath: limit] = measures[sku].steps(wholeUnits: marks[keyPath: limit])
         }

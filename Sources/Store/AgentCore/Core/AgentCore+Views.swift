@@ -22,20 +22,6 @@ extension AgentCore {
         )
     }
 
-    /// Returns a page of the store's open reservations, including pick-ups that the mirror doesn't show yet.
-    package mutating func pickUps(
-        after name: String? = nil,
-        limit: Int
-    ) throws(Rows.Failure) -> [Reservation] {
-        try flush()
-        let entries = try staged.records(.reservation, after: name, limit: limit)
-        var orders: [Reservation] = []
-        for case .reservation(let found) in entries.map(\.record) {
-            orders.append(try withPendingChanges(found))
-        }
-        return orders
-    }
-
     /// Returns a page of the store's open transfers, including shipments and arrivals that the mirror doesn't show yet.
     package mutating func transfers(
         after name: String? = nil,

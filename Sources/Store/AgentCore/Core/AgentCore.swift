@@ -50,6 +50,7 @@ package struct AgentCore<Rows: AgentRows, Codec: FactCodec> {
     var editCount = 0
     var demand: DemandMeter
     var review = ReviewQueue()
+    var orderWaits = OrderWaits()
     /// The store's settings as the ledger last reported them, or the defaults until the agent has registered.
     var storeSettings = StoreSettings()
     var effects: [AgentEffect] = []
@@ -199,7 +200,7 @@ package struct AgentCore<Rows: AgentRows, Codec: FactCodec> {
         try staged.flush()
     }
 
-    /// Rebuilds the in-memory state (pending changes, outbox sizes, open returns and price edits) from the rows.
+    /// Rebuilds the in-memory state (pending changes, outbox sizes, open returns, waits and price edits) from the rows.
     mutating func load() throws(Rows.Failure) {
         var after = min(head.mirror?.known ?? 0, head.acknowledged)
         while after < head.sequence {
@@ -208,7 +209,7 @@ package struct AgentCore<Rows: AgentRows, Codec: FactCodec> {
             for row in rows {
                 if row.sequence > head.mirror?.known ?? 0 {
                     let fact = codec.decode(row.fact, at: head.location)
-                    pending.add(fact.map { FactEffect($0) })
+                    pending.add(try fact.map { fact throws(Rows.Failure) in try effect(of: fact) })
                 }
                 if row.sequence > head.acknowledged { outbox.add(row.fact.bytes.count) }
             }
@@ -217,6 +218,7 @@ package struct AgentCore<Rows: AgentRows, Codec: FactCodec> {
         try loadReturns()
         try loadUnresolved()
         try loadMeasures()
+        try loadWaits()
         if try staged.record(.completeMirror) == nil { needsResync = true }
         for entry in try staged.records(.edit, after: nil, limit: .max) {
             guard case .edit(let edit) = entry.record, let number = UInt64(entry.name) else {

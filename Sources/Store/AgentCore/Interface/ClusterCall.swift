@@ -42,6 +42,10 @@ package struct OutboxSubmission: Equatable, Sendable {
     package var facts: [OutboxRow]
     /// The ledger time up to which the store has no further facts (see `SubmitFacts`).
     package var completeThrough: LogTime?
+    /// The oldest orders that wait for this store, which the ledger may now decide.
+    package var reviewedOrders: [ReservationID] = []
+    /// The position of the durable mirror that has those orders, or 0 if there are none.
+    package var reviewedThrough = Position(0)
 }
 
 /// The result of a ``ClusterCall``.

@@ -11,11 +11,13 @@ package struct FeedRow: Equatable, Sendable {
     package var levels: [LevelView] = []
     /// Whether a stock count changed the levels.
     package var isCount = false
+    /// Whether a report of missing goods changed the levels.
+    package var isReportOfMissing = false
     /// The item that was created or edited.
     package var editedItem: SKU?
     /// The location's offer after this row.
     package var offer: Offer?
-    /// The reservation after this row, if it names the location.
+    /// The reservation after this row, if it names the location or has moved away from it.
     package var reservation: Reservation?
     /// The orders whose recipients this row erases, at any location.
     package var erasedOrders: [ReservationID] = []

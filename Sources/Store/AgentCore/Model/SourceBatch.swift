@@ -56,7 +56,8 @@ extension AgentSettings {
     package static var forSource: AgentSettings {
         var settings = AgentSettings()
         settings.readsSource = true
-        (settings.watermarks.lowMin, settings.watermarks.highMax) = (0, 0)
+        settings.watermarks = AllotmentWatermarks(lowMin: 0)
+        settings.watermarks?.highMax = 0
         // Unsent facts take memory, and a backlog can just as well wait in the source.
         settings.outboxBytesMax = 8 << 20
         return settings

@@ -9,16 +9,19 @@ struct FactEffect: Equatable, Sendable {
         var onHand: Quantity = 0
         /// The change in units that are damaged or set aside.
         var unavailable: Quantity = 0
+        /// The change in those unavailable units that are off sale because goods were not found.
+        var missing: Quantity = 0
         /// The units of the allotment that were given back.
         var givenBack: Quantity = 0
         /// Units of the allotment that were used or given back; below zero if they were gained.
         var used: Quantity = 0
-        /// The units of the reservation or transfer that were handed over, shipped or received.
+        /// The units of the reservation or transfer that were handed over, not found, shipped or received.
         var ofDocument: Quantity = 0
     }
 
     enum Document: Hashable, Sendable {
         case reservation(ReservationID)
+        case missing(ReservationID)
         case shipped(TransferID)
         case arrived(TransferID)
     }
@@ -70,6 +73,9 @@ struct FactEffect: Equatable, Sendable {
             lines = command.lines.map {
                 Line(sku: $0.sku, onHand: -$0.quantity, ofDocument: $0.quantity)
             }
+        case .reportMissing(let command):
+            document = .missing(command.reservation)
+            lines = command.lines.map { Line(sku: $0.sku, ofDocument: $0.quantity) }
         case .shipTransfer(let command):
             document = .shipped(command.transfer)
             lines = command.lines.map {
@@ -121,9 +127,10 @@ struct PendingChanges: Sendable {
     private var first: UInt64
     private var onHand: [SKU: Quantity] = [:]
     private var unavailable: [SKU: Quantity] = [:]
+    private var missing: [SKU: Quantity] = [:]
     private var givenBack: [SKU: Quantity] = [:]
     private var used: [AllotmentLine: Quantity] = [:]
-    private var handedOver: [SKU: Quantity] = [:]
+    private var unreserved: [SKU: Quantity] = [:]
     private var ofDocuments: [DocumentLine: Quantity] = [:]
     private var releases: [FactEffect.Document: Quantity] = [:]
     private var deliveries: [ReceivePurchase] = []
@@ -133,13 +140,14 @@ struct PendingChanges: Sendable {
 
     func onHand(_ sku: SKU) -> Quantity { onHand[sku] ?? 0 }
     func unavailable(_ sku: SKU) -> Quantity { unavailable[sku] ?? 0 }
+    func missing(_ sku: SKU) -> Quantity { max(0, missing[sku] ?? 0) }
     func givenBack(_ sku: SKU) -> Quantity { givenBack[sku] ?? 0 }
     func used(_ sku: SKU, in epoch: UInt32) -> Quantity {
         used[AllotmentLine(epoch: epoch, sku: sku)] ?? 0
     }
 
-    /// Returns the reserved units that customers have collected in pending facts.
-    func handedOver(_ sku: SKU) -> Quantity { handedOver[sku] ?? 0 }
+    /// Returns the reserved units that pending facts have handed over or reported missing.
+    func unreserved(_ sku: SKU) -> Quantity { unreserved[sku] ?? 0 }
 
     func moved(_ document: FactEffect.Document, _ sku: SKU) -> Quantity {
         ofDocuments[DocumentLine(document: document, sku: sku)] ?? 0
@@ -176,11 +184,15 @@ struct PendingChanges: Sendable {
         for line in effect.lines {
             Self.add(sign * line.onHand, to: &onHand, line.sku)
             Self.add(sign * line.unavailable, to: &unavailable, line.sku)
+            Self.add(sign * line.missing, to: &missing, line.sku)
             Self.add(sign * line.givenBack, to: &givenBack, line.sku)
             Self.add(sign * line.used, to: &used, AllotmentLine(epoch: effect.epoch, sku: line.sku))
             guard let document = effect.document else { continue }
-            if case .reservation = document {
-                Self.add(sign * (line.ofDocument - line.used), to: &handedOver, line.sku)
+            switch document {
+            case .reservation:
+                Self.add(sign * (line.ofDocument - line.used), to: &unreserved, line.sku)
+            case .missing: Self.add(sign * line.ofDocument, to: &unreserved, line.sku)
+            case .shipped, .arrived: break
             }
             let key = DocumentLine(document: document, sku: line.sku)
             Self.add(sign * line.ofDocument, to: &ofDocuments, key)

@@ -7,6 +7,8 @@ struct ReviewQueue: Sendable {
     private var dryUntil: [SKU: Milliseconds] = [:]
     /// The recalled units of each item that are still to be given back.
     var recalls: [SKU: Quantity] = [:]
+    /// The items of the last grant request until it is answered, which are reviewed again if the call is lost.
+    var unanswered: [SKU]?
     /// The time until which each recalled item isn't refilled.
     private var refillAt: [SKU: Milliseconds] = [:]
     /// A time no later than the earliest in `refillAt`.

@@ -17,6 +17,7 @@ extension FeedRow {
             )
         }
         isCount = entry.kind == "COUNT" && !levels.isEmpty
+        isReportOfMissing = entry.kind == "REPORT_MISSING" && !levels.isEmpty
         switch entry.result {
         case .done(let outcome): take(outcome, entry, at: location)
         case .expired(let found), .cured(let found, by: _): take(found, at: location)
@@ -51,7 +52,7 @@ extension FeedRow {
     }
 
     private mutating func take(_ found: Reservation, at location: LocationID) {
-        guard found.lines.contains(where: { $0.location == location }) else { return }
+        guard found.concerns(location) else { return }
         reservation = found
     }
 }

@@ -145,7 +145,7 @@ package final class GRPCClusterConnection: ClusterConnection {
     private func submit(
         _ submission: OutboxSubmission
     ) async throws(EstoqueError) -> ClusterAnswer {
-        let facts = FactSubmission(
+        var facts = FactSubmission(
             location: submission.location,
             epoch: submission.epoch,
             firstSequence: submission.firstSequence,
@@ -153,6 +153,8 @@ package final class GRPCClusterConnection: ClusterConnection {
             facts: submission.facts.map(\.written),
             completeThrough: submission.completeThrough
         )
+        facts.reviewedOrders = submission.reviewedOrders
+        facts.reviewedThrough = submission.reviewedThrough
         let taken = try await client.submitFacts(
             facts,
             id: submission.request,
