@@ -145,6 +145,11 @@ import Testing
         #expect(order.state == .confirmed && order.routing == OrderRouting(lastStep: .unchanged))
     }
 
+    @Test mutating func `a batch's shortage names the orders at risk`() throws {
+        scene.run(.batch(.reserve(.second, .line(3, at: .south)), .adjust(.line(-3, at: .south))))
+        #expect(scene.conflict(.oversold(try scene.key(.apple, .south)))?.promises == [.second])
+    }
+
     @Test mutating func `a shortage puts the newest orders at risk, also one that has moved in`()
         throws
     {

@@ -49,6 +49,14 @@ import Testing
         #expect(try scene.outstanding() == [.line(5)])
     }
 
+    @Test mutating func `a cart that keeps its units recalls an allotment that exceeds the shelf`()
+    {
+        scene.run(.reserve(.first, .line(2)), .adjust(.line(-1)))
+        var again = Request(.reserve(.second, .line(2), replaces: .first))
+        again.movesUnchangedLines = true
+        #expect(scene.send(again).levelsToRecall.map(\.location) == [.north])
+    }
+
     @Test mutating func `a connected location beats an offline store`() throws {
         try scene.disconnectStore()
         scene.run(.receive(.line(1, at: .depot)))

@@ -13,7 +13,10 @@ extension LedgerRules {
             keep = !outcome.isRefusal
             return outcome
         }
-        if !outcome.isRefusal { changes.append(made) }
+        guard !outcome.isRefusal else { return outcome }
+        changes.append(made)
+        guard origin.featureVersion >= .fourthRelease else { return outcome }
+        for key in made.levels where try state.level(key).isOversold { try nameRisks(key, &state) }
         return outcome
     }
 

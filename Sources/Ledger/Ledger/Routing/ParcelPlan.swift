@@ -15,7 +15,7 @@ package struct ParcelPlan {
         }
     }
 
-    /// The number of lines that the search may compare, which takes about a millisecond.
+    /// The number of lines that the search may compare, which keeps it from stalling the node.
     private static let budgetMax = 200_000
 
     private let candidates: [Candidate]
@@ -26,10 +26,13 @@ package struct ParcelPlan {
         var plan = ParcelPlan(candidates: candidates)
         let all = candidates.indices.filter { plan.gain(of: $0, wanted) > 0 }
         let connected = all.filter { candidates[$0].isConnected }
-        let greedy = plan.greedy(wanted, among: connected + all.filter { !connected.contains($0) })
-        for size in 0...greedy.count {
-            for pool in connected.count < all.count ? [connected, all] : [all] {
-                let most = plan.largestUnits(in: pool, lines: wanted.count)
+        let offline = all.filter { !candidates[$0].isConnected }
+        let greedy = plan.greedy(wanted, among: connected + offline)
+        let pools = (offline.isEmpty ? [all] : [connected, all]).map {
+            (indices: $0, most: plan.largestUnits(in: $0, lines: wanted.count))
+        }
+        for size in 0...greedy.count where plan.budget > 0 {
+            for (pool, most) in pools {
                 if let found = plan.search(wanted, size, pool[...], most) { return found }
             }
         }

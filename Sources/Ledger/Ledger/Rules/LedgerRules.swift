@@ -83,7 +83,12 @@ public enum LedgerRules {
         let outcome = try staging(&state) { staged, _ throws(State.Failure) in
             var changes = LedgerChanges()
             staged.assumesRecalls = recalling
-            defer { needed = staged.levelsNeedingRecall }
+            defer {
+                needed = staged.levelsNeedingRecall
+                if needed.isEmpty, origin.featureVersion >= .fourthRelease {
+                    needed = staged.overAllottedLevels()
+                }
+            }
             try reopen(for: request, origin, &staged)
             if case .batch(let batch) = request.command {
                 return try perform(batch, origin, &staged, &changes)
@@ -242,10 +247,11 @@ public enum LedgerRules {
             reason: pending.reason,
             &state
         )
-        // The search for reservations at risk reads the journal, so it finds a new order only now.
-        guard command.kind == .bookPaidOrder || origin.featureVersion >= .fourthRelease else {
-            return
-        }
+        // The search for reservations at risk reads the journal, so it finds a new order only now, and nothing of a
+        // batch before that is committed.
+        guard case .alone = origin.role,
+            command.kind == .bookPaidOrder || origin.featureVersion >= .fourthRelease
+        else { return }
         for movement in movements where movement.after.isOversold {
             try nameRisks(movement.key, &state)
         }

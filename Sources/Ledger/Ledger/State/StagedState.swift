@@ -203,6 +203,17 @@ extension StagedState {
         levelsNeedingRecall.append(key)
     }
 
+    /// The written levels that would promise more than they have without their assumed recall.
+    ///
+    /// A hold that replaces another needs these recalls although it takes no more than before.
+    mutating func overAllottedLevels() -> [LevelKey] {
+        var keys: [LevelKey] = []
+        for (key, recall) in assumed {
+            if writes.level(key)?.availableOnline ?? .max < recall.units { keys.append(key) }
+        }
+        return keys.sorted()
+    }
+
     mutating func holdsStock(
         item: ItemKey,
         besides ignored: Set<LevelKey>
