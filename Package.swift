@@ -233,8 +233,8 @@ let store: [Target] = [
         in: "Sources/Store",
         imports: [
             "Access", "AgentCore", "Barcodes", "HTTPCommon", "HTTPSupport", "JSON", "Ledger",
-            "LedgerAPI", "NodeInterface", "Shapes", "WebAssets", .nioCore, .nioHTTP1,
-            .serviceLifecycle,
+            "LedgerAPI", "LedgerQueries", "NodeInterface", "Shapes", "WebAssets", .nioCore,
+            .nioHTTP1, .serviceLifecycle,
         ]
     ),
 ]

@@ -45,7 +45,7 @@ import Testing
     }
 
     @Test func `a receipt can be looked up for a hundred days, and is then deleted`() {
-        var settings = AgentSettings()
+        var settings = AgentSettings.withWatermarks
         settings.retainedFactsMin = 2
         var shop = Shop(settings: settings)
         shop.clock.wall = shop.core.head.lastSeenTime

@@ -64,7 +64,7 @@ struct MirrorTests {
         arguments: [5, 30]
     )
     func resyncsWhenFarBehind(entries: Int) {
-        var settings = AgentSettings()
+        var settings = AgentSettings.withWatermarks
         settings.behindEntriesMax = 20
         var shop = Shop(settings: settings)
         shop.cut()
@@ -201,7 +201,7 @@ struct MirrorTests {
 
     @Test("A new mirror download writes only the rows that differ, and drops closed reservations")
     func syncsDifferences() throws {
-        var settings = AgentSettings()
+        var settings = AgentSettings.withWatermarks
         settings.behindEntriesMax = 2
         var shop = Shop(settings: settings)
         let order = ReservationID(unchecked: "order")
@@ -330,7 +330,7 @@ struct MirrorTests {
 
     @Test("An offline agent refuses price edits beyond its limit of pending edits")
     func boundsEdits() {
-        var settings = AgentSettings()
+        var settings = AgentSettings.withWatermarks
         settings.editsMax = 1
         var shop = Shop(settings: settings)
         shop.cut()

@@ -14,7 +14,7 @@ struct OutboxTests {
 
     @Test("An agent pipelines several submissions in order, within the ledger's credit")
     func pipelines() {
-        var settings = AgentSettings()
+        var settings = AgentSettings.withWatermarks
         settings.factsPerSubmission = 2
         settings.policy = .overdraw
         var shop = Shop(settings: settings)
@@ -67,7 +67,7 @@ struct OutboxTests {
         arguments: [1, 500, 1_000]
     )
     func boundsBytes(bytesMax: Int) {
-        var settings = AgentSettings()
+        var settings = AgentSettings.withWatermarks
         (settings.inFlightBytesMax, settings.factsPerSubmission) = (bytesMax, 2)
         settings.policy = .overdraw
         var shop = Shop(settings: settings)
@@ -90,7 +90,7 @@ struct OutboxTests {
 
     @Test("When submissions arrive out of order, the agent resends from the ledger's last fact")
     func survivesOvertaking() {
-        var settings = AgentSettings()
+        var settings = AgentSettings.withWatermarks
         settings.factsPerSubmission = 1
         var shop = Shop(settings: settings)
         shop.cut()
@@ -196,9 +196,9 @@ struct OutboxTests {
         "Acknowledged facts are deleted once they are old by the ledger's time, except the most recent ones"
     )
     func forgets() {
-        var settings = AgentSettings()
+        var settings = AgentSettings.withWatermarks
         settings.retainedFactsMin = 5
-        settings.watermarks.highMin = 50
+        settings.watermarks?.highMin = 50
         var shop = Shop(settings: settings)
         let ids = (0..<20).map { _ in shop.mint() }
         let answers = ids.map { shop.sell(1, id: $0) }
@@ -229,7 +229,7 @@ struct OutboxTests {
 
     @Test("An agent freezes if a restored ledger lacks facts that the agent has already deleted")
     func findsLostLedger() {
-        var settings = AgentSettings()
+        var settings = AgentSettings.withWatermarks
         settings.retainedFactsMin = 2
         var shop = Shop(settings: settings)
         let backup = shop.cluster

@@ -113,7 +113,7 @@ struct SellingTests {
         "Offline with the overdraw policy, a sale beyond the allotment is flagged on the receipt and in the ledger"
     )
     func overdraws() {
-        var settings = AgentSettings()
+        var settings = AgentSettings.withWatermarks
         settings.policy = .overdraw
         var shop = Shop(settings: settings)
         shop.cut()
@@ -155,7 +155,7 @@ struct SellingTests {
 
     @Test("An agent with a full outbox answers sales as unavailable until the outbox drains")
     func fills() {
-        var settings = AgentSettings()
+        var settings = AgentSettings.withWatermarks
         settings.outboxRowsMax = 2
         var shop = Shop(settings: settings)
         shop.cut()

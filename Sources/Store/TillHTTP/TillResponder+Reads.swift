@@ -60,7 +60,7 @@ extension TillResponder {
             }
             endPage(of: lines.count, last: lines.last?.total.sku.text)
         case .pickUps:
-            let found = try await agent.pickUps(after: listQuery.after, limit: listQuery.limit)
+            let found = try await pickUps(listQuery)
             body.writeList("{\"pickups\":", found) { $0.writePickUp($1, measures) }
             endPage(of: found.count, last: found.last?.id.text)
         case .transfers:
@@ -125,7 +125,7 @@ extension TillResponder {
 
 /// The query parameters of the till API's lists.
 struct ListQuery {
-    /// Words of a title, a SKU prefix, or a scanned code.
+    /// Words of a title, a SKU prefix, a scanned code, or an order's number, name or contact.
     private(set) var text = ""
     /// The id after which the page starts.
     private(set) var after: String?
@@ -189,7 +189,8 @@ struct ListQuery {
         switch route {
         case .items: ["q", "limit", "group"]
         case .scan: ["code"]
-        case .pickUps, .transfers, .purchaseOrders, .openCount: ["after", "limit"]
+        case .pickUps: ["q", "after", "limit"]
+        case .transfers, .purchaseOrders, .openCount: ["after", "limit"]
         default: []
         }
     }

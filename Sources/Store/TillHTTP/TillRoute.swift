@@ -91,6 +91,8 @@ enum TillRoute {
     private static func action(_ collection: String, _ id: String, _ verb: String) -> TillRoute {
         switch (collection, verb) {
         case ("pickups", "fulfill") where ReservationID(id) != nil: .write(.pickUp, subject: id)
+        case ("pickups", "report-missing") where ReservationID(id) != nil:
+            .write(.missing, subject: id)
         case ("transfers", "ship") where TransferID(id) != nil: .write(.shipment, subject: id)
         case ("transfers", "arrive") where TransferID(id) != nil: .write(.arrival, subject: id)
         case ("purchase-orders", "receive") where PurchaseOrderID(id) != nil:

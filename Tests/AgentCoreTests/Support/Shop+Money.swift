@@ -9,7 +9,7 @@ extension Shop {
     static let depot = LocationID(unchecked: "depot")
     static let day = "261225"
 
-    static func withCheckedReturns(_ settings: AgentSettings = AgentSettings()) -> Shop {
+    static func withCheckedReturns(_ settings: AgentSettings = .withWatermarks) -> Shop {
         var shop = Shop(settings: settings, isOpen: false)
         shop.cluster.featureVersion = .newest
         shop.reconnect()

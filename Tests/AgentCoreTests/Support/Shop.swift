@@ -33,7 +33,7 @@ struct Shop {
 
     /// Creates a shop with 100 TEA and 10 CUP, whose agent has registered and downloaded its mirror if `isOpen`.
     init(
-        settings: AgentSettings = AgentSettings(),
+        settings: AgentSettings = .withWatermarks,
         onlineShare: UInt8 = 0,
         isOpen: Bool = true
     ) {
@@ -146,7 +146,8 @@ struct Shop {
     }
 
     /// Delivers the new feed rows to the agent, and returns false if there are none.
-    private mutating func feed() -> Bool {
+    @discardableResult
+    mutating func feed() -> Bool {
         let end = cluster.state.header.position
         guard let start = feedAt, start < end else { return false }
         feedAt = end
@@ -278,6 +279,15 @@ struct Shop {
             #expect(stock.usableAllotment == open, sourceLocation: sourceLocation)
         }
         #expect(LedgerAudit.check(cluster.state).isEmpty, sourceLocation: sourceLocation)
+    }
+}
+
+extension AgentSettings {
+    /// Settings with allotments of 8 units, which leave stock for grants and for orders without a recall.
+    static var withWatermarks: AgentSettings {
+        var settings = AgentSettings()
+        settings.watermarks = AllotmentWatermarks()
+        return settings
     }
 }
 

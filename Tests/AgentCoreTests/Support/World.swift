@@ -53,6 +53,8 @@ struct World {
             // Changing this value would change the run that each seed produces.
             settings.heartbeatInterval = Milliseconds(3_000)
             settings.policy = plan.policy
+            // The first shop keeps small allotments, and the others their whole shelves.
+            if index == 0 { settings.watermarks = AllotmentWatermarks() }
             settings.factsPerSubmission = 3
             settings.callTimeout = Milliseconds(4_000)
             settings.stallAfter = Milliseconds(9_000)

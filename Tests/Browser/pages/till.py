@@ -59,10 +59,10 @@ def till(shop, stock=20, seller=None, **options):
 
 
 @contextlib.contextmanager
-def till_at(shop, place, sku, seller=None, node_ports=None, node_token=None, **options):
+def till_at(shop, place, sku, seller=None, node_ports=None, node_token=None, flags=(), **options):
     """The till's page of an existing store that has this item in stock.
 
-    `node_ports` replaces the nodes' gRPC ports, and the agent presents `node_token` to them.
+    `node_ports` replaces the nodes' gRPC ports, and the agent presents `node_token` to them. `flags` are the agent's further options.
     """
     token = token_for(shop, seller, place) if seller else None
     node_ports = node_ports or [node.rpc_port for node in shop.cluster.nodes]
@@ -78,7 +78,7 @@ def till_at(shop, place, sku, seller=None, node_ports=None, node_token=None, **o
             [shop.cluster.binary, "store", "run", "--location", place, "--data", str(directory / place),
              "--node", ",".join(f"127.0.0.1:{port}" for port in node_ports),
              "--rpc-address", f"127.0.0.1:{rpc}", "--http-address", f"127.0.0.1:{http}",
-             "--access", "roles" if seller else "open"],
+             "--access", "roles" if seller else "open", *flags],
             stdout=log, stderr=log, stdin=subprocess.DEVNULL, env=environment)
     context = shop.browser.new_context(**{"locale": "en-GB", "viewport": {"width": 1280, "height": 900}, **options})
     context.add_init_script(WATCH_POLICY)
@@ -304,7 +304,7 @@ def arrivals_whose_answers_are_lost_are_booked_once_each_at_the_till(shop):
 
 @check
 def a_till_that_is_cut_off_says_so_and_what_it_may_still_sell(shop):
-    with till(shop, viewport={"width": 390, "height": 844}, color_scheme="dark") as (page, sku, place):
+    with till(shop, flags=("--on-shortage", "2/8"), viewport={"width": 390, "height": 844}, color_scheme="dark") as (page, sku, place):
         for node in shop.cluster.nodes:
             node.process.send_signal(signal.SIGSTOP)
         try:

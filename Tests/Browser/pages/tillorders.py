@@ -1,6 +1,7 @@
 """Orders at the till: paid or unpaid, and handed over whole or in part."""
 import pathlib
 import re
+import signal
 
 from playwright.sync_api import expect
 
@@ -8,7 +9,7 @@ from checks import asking
 from checks.harness import check, eventually
 from pages.accessible import assert_accessible, narrow_enough
 from pages.shop import intercept, speak
-from pages.till import Scanner, agree, till
+from pages.till import NOTICED_MS, Scanner, agree, till
 from pages.tillday import DONE, REFUSED, goods, item, quantity
 from pages.tilltransfers import ledger_level, record_writes
 
@@ -28,12 +29,12 @@ def assert_readable(shop, page, name):
                 page.screenshot(path=pathlib.Path(shop.shots) / f"till-{name}-{page.locator('html').get_attribute('lang')}-{width}.png")
 
 
-def place_order(shop, place, quantities, is_paid=False):
+def place_order(shop, place, quantities, is_paid=False, **confirmation):
     """Returns the id and the number of a new order."""
     number = asking.new_name("A")
     lines = [asking.line(sku, place, units) for sku, units in quantities.items()]
     order = asking.reserve(shop.node, "", place, 0, lines=lines).reservation_id
-    asking.ask(shop.node, "Confirm", reservation_id=order, order_reference=number)
+    asking.ask(shop.node, "Confirm", reservation_id=order, order_reference=number, **confirmation)
     if is_paid:
         mark_paid(shop, order)
     return order, number
@@ -138,3 +139,35 @@ def an_order_without_a_recorded_price_is_paid_at_the_tills_price(shop):
         expect(page.locator(DONE)).to_contain_text("Total €9.98")
         Scanner(page).read(page.locator(f"{DONE} .receipt").inner_text(), jam)
         expect(page.locator("#due")).to_have_text("€4.99")
+
+
+@check
+def an_offline_till_finds_an_order_by_name_and_reports_its_goods_as_not_found(shop):
+    with till(shop, flags=("--patience", "2s")) as (page, tea, place):
+        _, number = place_order(shop, place, {tea: 3}, is_paid=True, recipient={"name": "João Conceição", "contact": "joao@example.com"})
+        _, other = place_order(shop, place, {tea: 1})
+        expect(card_of(page, other)).to_be_visible()
+        eventually(lambda: item(page, tea)["allotted"] == 16, 30, "the till may sell all units that no order has")
+        for node in shop.cluster.nodes:
+            node.process.send_signal(signal.SIGSTOP)
+        try:
+            expect(page.locator("#standing")).to_have_attribute("data-state", "cut-off", timeout=NOTICED_MS)
+            page.get_by_label("Find an order").fill("conceicao")
+            card = page.locator(".waiting")
+            expect(card).to_have_count(1)
+            card.get_by_role("button", name=f"Not found: Order {number}").click()
+            page.get_by_label("Green tea: not found, of 3").fill("2")
+            assert_readable(shop, page, "not-found-question")
+            agree(page, "Report as not found")
+            expect(page.locator(DONE)).to_contain_text(re.compile("2 × Green tea.*off sale.*choose another store.*online again"))
+            expect(card.locator(".caution")).to_contain_text("At risk. Not found: 2 × Green tea.")
+            expect(card.get_by_role("listitem")).to_have_text("1 × Green tea")
+            assert_readable(shop, page, "not-found")
+            Scanner(page).read(tea)
+            page.keyboard.press("F2")
+            expect(page.locator(REFUSED)).to_contain_text("0 in stock (20 on the shelf − 18 damaged or missing − 2 reserved)")
+        finally:
+            shop.resume_all()
+        expect(page.locator("#standing-outbox")).to_have_text("All synced", timeout=NOTICED_MS)
+        assert ledger_level(shop, page, tea, place) == (20, 18, 0)
+        assert asking.level(shop.node, tea, place).reserved == 2

@@ -73,7 +73,7 @@ def the_till_receives_a_purchase_order_by_its_invoice_in_two_deliveries(shop):
         expect(page.locator('.told[data-kind="unknown"]')).to_be_visible()
         page.reload()
         page.get_by_role("button", name="Try again").click()
-        expect(page.locator(DONE)).to_contain_text("Green tea: 27 on the shelf now (26 in stock + 1 damaged)")
+        expect(page.locator(DONE)).to_contain_text("Green tea: 27 on the shelf now (26 in stock + 1 damaged or missing)")
         expect(page.locator(".waiting li")).to_have_text(["3 × Green tea"])
         assert_readable(shop, page, "purchase-done")
         assert len(writes) == 2 and writes[0] == writes[1], writes

@@ -12,7 +12,7 @@ def mark_one_of_twelve_and_count_eleven(page, tea):
     page.get_by_role("radio", name="Damaged").click()
     Scanner(page).read(tea)
     page.keyboard.press("F2")
-    expect(page.locator(DONE)).to_contain_text("12 on the shelf now (11 in stock + 1 damaged)")
+    expect(page.locator(DONE)).to_contain_text("12 on the shelf now (11 in stock + 1 damaged or missing)")
     page.get_by_role("radio", name="Count").click()
     Scanner(page).read(*[tea] * 11)
     expect(page.get_by_label("Good units of Green tea")).to_have_value("11")
@@ -65,7 +65,7 @@ def a_count_at_the_till_shows_and_books_damage_although_the_total_is_right(shop)
 
         asking.reserve(shop.node, tea, place, 1, ttl_ms=600_000)
         expect(page.locator(f'.item[data-sku="{tea}"] .item-stock')).to_have_text(
-            "9 in stock (12 on the shelf − 2 damaged − 1 reserved)")
+            "9 in stock (12 on the shelf − 2 damaged or missing − 1 reserved)")
         assert_fits_wide_and_narrow(shop, page, "stock-parts")
 
 

@@ -162,7 +162,7 @@ def the_till_receives_short_damaged_and_surplus_units_once_each(shop):
         expect(page.locator('.told[data-kind="unknown"]')).to_be_visible()
         page.reload()
         page.get_by_role("button", name="Try again").click()
-        expect(page.locator(DONE)).to_contain_text("Green tea: 27 on the shelf now (26 in stock + 1 damaged)")
+        expect(page.locator(DONE)).to_contain_text("Green tea: 27 on the shelf now (26 in stock + 1 damaged or missing)")
         expect(page.locator(".waiting li")).to_have_text(["2 × Green tea"])
         assert [name for name, _ in writes] == ["arrive", "receipts", "receipts", "damage"]
         assert writes[1][1]["document"] == transfer

@@ -20,7 +20,7 @@ import TillHTTP
         [
             "sales", "receipts", "returns", "counts", "damage", "write-offs", "adjustments",
             "prices", "pickups/r-1/fulfill", "transfers/t-1/ship", "transfers/t-1/arrive",
-            "purchase-orders/PO1/receive",
+            "purchase-orders/PO1/receive", "pickups/r-1/report-missing",
         ].map { ("POST", "/v1/\($0)", shops) } + [
             ("GET", "/v1/items", Set(AccessRole.allCases)),
             ("GET", "/v1/items/TEA-250", Set(AccessRole.allCases)),

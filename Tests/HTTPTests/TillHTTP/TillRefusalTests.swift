@@ -173,7 +173,7 @@ import TillHTTP
 
     @Test(arguments: [
         "/v1/items?q=a&q=b", "/v1/items?limit=0", "/v1/items?limit=201", "/v1/items?x=1",
-        "/v1/items?q=%zz", "/v1/status?x=1", "/v1/pickups?q=a", "/v1/pickups?after=a%20b",
+        "/v1/items?q=%zz", "/v1/status?x=1", "/v1/transfers?q=a", "/v1/pickups?after=a%20b",
     ])
     func `an invalid query parameter at the till gets 400`(path: String) async throws {
         try await withTill { server in

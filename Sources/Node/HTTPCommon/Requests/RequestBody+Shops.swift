@@ -1,4 +1,4 @@
-import JSON
+package import JSON
 package import Ledger
 import Shapes
 
@@ -214,7 +214,7 @@ extension BodyMembers {
     }
 
     /// Parses the location, and lines of the form `{"sku":…,"quantity":…}`.
-    fileprivate func stockLines(quantity schema: JSONValue = OpenAPI.fromOne) -> [StockLine] {
+    package func stockLines(quantity schema: JSONValue = OpenAPI.fromOne) -> [StockLine] {
         let location = location()
         return lines().map { $0.itemLine(quantity: schema) }.stockLines(at: location)
     }

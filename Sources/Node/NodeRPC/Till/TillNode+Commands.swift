@@ -120,9 +120,9 @@ extension TillNode {
         switch command {
         case .count: outcome = .counted(applied: try await levels(receipt), outdated: [])
         case .returnGoods(let goods): outcome = try await returned(goods)
-        case .fulfill(let fulfil):
-            let id = fulfil.reservation
-            outcome = .reservation(try await tillService.pickUp(id) ?? Reservation(gone: id))
+        case .fulfill(let fulfil): outcome = try await order(fulfil.reservation, ifGone: .fulfilled)
+        case .reportMissing(let report):
+            outcome = try await order(report.reservation, ifGone: .confirmed)
         case .shipTransfer(let ship): outcome = try await moved(ship.transfer)
         case .receiveTransfer(let arrival): outcome = try await moved(arrival.transfer)
         case .receivePurchase(let delivery):
@@ -151,6 +151,13 @@ extension TillNode {
                 .levels([])
             }
         }
+    }
+
+    private func order(
+        _ id: ReservationID,
+        ifGone state: Reservation.State
+    ) async throws(AgentStopped) -> Outcome {
+        .reservation(try await tillService.pickUp(id) ?? Reservation(gone: id, state))
     }
 
     private func moved(_ id: TransferID) async throws(AgentStopped) -> Outcome {
@@ -184,11 +191,11 @@ extension TillNode {
 // Placeholders for closed documents, which may leave the agent's mirror before a till retries its request.
 
 extension Reservation {
-    fileprivate init(gone id: ReservationID) {
+    fileprivate init(gone id: ReservationID, _ state: State) {
         self.init(
             id: id,
             owner: Owner(kind: .order, reference: Reference(unchecked: id.text)),
-            state: .fulfilled,
+            state: state,
             lines: [],
             expireTime: LogTime(microseconds: 0),
             maxExpireTime: LogTime(microseconds: 0),

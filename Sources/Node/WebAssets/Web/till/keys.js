@@ -8,6 +8,7 @@ import { pick } from "./slip.js";
 import { change, empty, isTransferOpen, MODES, slip } from "./state.js";
 import { closeTransfer } from "./transfer.js";
 import { part } from "./view.js";
+import { findOrders } from "./waiting.js";
 
 const beside = (list, one, step) => list.at((list.indexOf(one) + step) % list.length);
 
@@ -44,6 +45,7 @@ export function startKeys() {
   on("discount", "click", askDiscount);
   on("exchange", "click", () => { home(); inTurn(() => isReady() && startExchange()); });
   for (const id of ["document", "disposition", "reason", "method", "cash", "condition"]) on(id, "input", () => change(() => { slip[id] = part(id).value; }));
+  on("order-query", "input", () => findOrders(part("order-query").value));
   onEnter("cash", finish);
   onEnter("receipt", home);
   onEnter("document", home);

@@ -10,7 +10,7 @@ import { change, empty, filled, LINES_MAX, slip } from "./state.js";
 
 /** @typedef {{sku: string, quantity: number, requested: number, price: import("./return.js").Money | null, unit?: string, decimals?: number}} OpenLine */
 /** @typedef {{id: string, title: string, isPaid: boolean, lines: OpenLine[]}} Card An order's units that wait at this store. */
-/** @typedef {Card & {takesPayment: boolean}} Order The value of `slip.order`. */
+/** @typedef {Card & {takesPayment: boolean, isMissing?: boolean, isDelivery?: boolean}} Order The value of `slip.order`; `isMissing` marks a report. */
 
 /**
  * Returns a text such as "Unpaid: €76.80".
@@ -56,7 +56,8 @@ export function restOfOrder() {
  * @returns {string}
  */
 export function orderGuide() {
-  const { isPaid, takesPayment, lines } = slip.order;
+  const { isPaid, takesPayment, isMissing, lines } = slip.order;
+  if (isMissing) return t("tillMissingGuide");
   if (lines.some(isMeasured)) return t(isPaid ? "tillOrderGuideWeighPaid" : "tillOrderGuideWeigh");
   return t(takesPayment && lines.some((line) => !line.price) ? "tillOrderGuideNoPrice" : "tillOrderGuide");
 }

@@ -6,6 +6,7 @@ import { complain, done, failed, offer, refuse, staysUnknown } from "./answer.js
 import { areMeant } from "./ask.js";
 import { askCount, bookCount, counted } from "./count.js";
 import { lookAll } from "./items.js";
+import { reportedView } from "./missing.js";
 import { askPrice, bill, exchangePayments, payment } from "./money.js";
 import { askHandOver, handedOverLines, restOfOrder } from "./order.js";
 import { refusedField } from "./quantity.js";
@@ -39,7 +40,7 @@ export const canSend = () => isReviewing() || (isTransferOpen() && canBookTransf
 const documentNumber = () => slip.document.trim().replace(/\s+/g, "-");
 
 function path() {
-  if (slip.order) return `/v1/pickups/${segment(slip.order.id)}/fulfill`;
+  if (slip.order) return `/v1/pickups/${segment(slip.order.id)}/${slip.order.isMissing ? "report-missing" : "fulfill"}`;
   return exchanged() ? "/v1/exchanges" : MODES[slip.mode].path;
 }
 
@@ -57,17 +58,24 @@ function body(more) {
   switch (slip.mode) {
     case "sell": return saleBody(more);
     case "return": return { ...returnBody(slip), payment: payment() };
-    case "pickups": return { lines: handedOverLines(), payment: payment(), ...more };
+    case "pickups": return slip.order.isMissing ? { lines } : { lines: handedOverLines(), payment: payment(), ...more };
     case "count": return { lines: filled().map(({ sku, quantity, damaged, book }) => ({ sku, counted: quantity + damaged, damaged, book })), step: "PART" };
     case "receive": return { lines, document: documentNumber() || undefined, really: true };
     default: return { lines, reason: slip.reason };
   }
 }
 
+/** Returns the key of the heading that says that the basket was recorded. */
+function heading() {
+  if (slip.order?.isMissing) return "tillReportedMissing";
+  return exchanged() ? "tillExchanged" : slip.order && restOfOrder().length > 0 ? "tillPartHandedOver" : MODES[slip.mode].said;
+}
+
 /** @param {object} [more] */
 async function deliver(more) {
   const wasUnknown = slip.request !== null;
-  const said = exchanged() ? "tillExchanged" : slip.order && restOfOrder().length > 0 ? "tillPartHandedOver" : MODES[slip.mode].said;
+  const said = heading();
+  const { order } = slip;
   slip.request ??= uuid();
   slip.body ??= body(more);
   now.isSending = true;
@@ -82,6 +90,7 @@ async function deliver(more) {
     if (exchanged()) delete slip.parked.return;
     empty();
     if (slip.mode === "count") await askCount();
+    else if (order?.isMissing) told = () => reportedView(order, data);
     else told = () => done(said, { ...data, document, releasesRest, disposition });
     announce(t(said ?? "tillDoHandIn"));
     // The next customer buys.
@@ -116,6 +125,7 @@ async function checkAndDeliver() {
   const { isMixed, back } = bill() ?? {};
   const unpriced = isPaying() && bill() && filled().find((line) => !line.price);
   if (isReviewing()) await bookCount();
+  else if (slip.order?.isMissing) await deliver();
   else if (!/^[!-~]{0,64}$/.test(documentNumber())) refuse("tillBadDocument");
   else if (isMixed) refuse(slip.order ? "tillMixedOrder" : "tillMixed");
   else if (unpriced) await askPrice(unpriced);

@@ -1,5 +1,5 @@
 // Describes an item's stock so that the numbers on the screen add up:
-// on the shelf = in stock + damaged + reserved, and while offline, in stock = set aside + open to online orders.
+// on the shelf = in stock + damaged or missing + reserved, and while offline, in stock = set aside + open to online orders.
 import { h, say } from "../shared/dom.js";
 import { t } from "../shared/text.js";
 import { inStock, known } from "./items.js";
@@ -19,7 +19,7 @@ export const isOffline = () => agent.status?.state === "CUT_OFF";
 export const sellable = (item) => (isOffline() ? Math.min(item.allotted, inStock(item)) : inStock(item));
 
 /**
- * Lists the units that are on the shelf but not in stock, such as "1 damaged".
+ * Lists the units that are on the shelf but not in stock, such as "1 reserved".
  * @param {Stock} item
  * @returns {string[]}
  */
@@ -27,7 +27,7 @@ const withheld = (item) => Object.entries({ tillUnitsDamaged: item.unavailable, 
   .filter(([, count]) => count > 0).map(([key, count]) => quantified(key, { count }, item));
 
 /**
- * Returns a text such as "26 in stock (27 on the shelf − 1 damaged)".
+ * Returns a text such as "26 in stock (27 on the shelf − 1 reserved)".
  * @param {Stock} item
  * @returns {string}
  */

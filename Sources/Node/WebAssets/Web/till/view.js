@@ -95,6 +95,7 @@ function action() {
   if (isTransferOpen()) return slip.transfer.act === "ship" ? "tillShip" : "tillBookArrival";
   if (isReviewing()) return "tillDoCount";
   if (exchanged()) return "tillDoExchange";
+  if (slip.order?.isMissing) return "tillDoReportMissing";
   return slip.order?.takesPayment ? "tillDoPayAndHandOver" : MODES[slip.mode].go;
 }
 
@@ -126,6 +127,7 @@ export function draw() {
   part("fields").disabled = part("end").disabled = isLocked();
   part("receipt").parentNode.hidden = slip.mode !== "return";
   part("document").parentNode.hidden = slip.mode !== "receive" || isTransferOpen() || !hasLines;
+  part("order-query").parentNode.hidden = slip.mode !== "pickups" || hasLines || (waitingCount("pickups") === 0 && !part("order-query").value);
   part("reason").parentNode.hidden = slip.mode !== "damage";
   part("condition").parentNode.hidden = slip.mode !== "count" && !(isTransferOpen() && slip.transfer.act !== "ship");
   part("end").hidden = !hasLines && !isTransferOpen();

@@ -4,12 +4,14 @@ import { formatQuantity, isMeasured } from "../shared/measure.js";
 import { calendarDay, t } from "../shared/text.js";
 import { home } from "./ask.js";
 import { titleOf } from "./items.js";
+import { lineText } from "./measure.js";
+import { askMissing } from "./missing.js";
 import { seeOrders } from "./news.js";
 import { openOrder, paymentText } from "./order.js";
 import { inTurn, send } from "./send.js";
 import { isTransferOpen, slip } from "./state.js";
 import { openTransfer } from "./transfer.js";
-import { cards } from "./waiting.js";
+import { cards, foundOrders } from "./waiting.js";
 
 /** @typedef {import("./waiting.js").Card} Card */
 /** @typedef {import("./waiting.js").OrderCard} OrderCard */
@@ -48,7 +50,7 @@ function transferButtons(card) {
  * Only a paid order with nothing to weigh leaves with one click.
  * @param {OrderCard} card
  */
-function orderButtons(card) {
+function handOverButtons(card) {
   /** @type {(takesPayment: boolean, isWhole: boolean) => () => Promise<boolean>} */
   const open = (takesPayment, isWhole) => async () => { await openOrder(card, takesPayment); return isWhole && slip.order?.id === card.id; };
   if (card.isPaid && card.lines.some(isMeasured)) return cardButton(card, "tillWeigh", "button primary", open(false, false));
@@ -56,6 +58,25 @@ function orderButtons(card) {
     ? [cardButton(card, card.isDelivery ? "tillDoShip" : "tillDoHandOver", "button primary", open(false, true)),
       cardButton(card, "tillChooseUnits", "button", open(false, false))]
     : [cardButton(card, "tillTakePayment", "button primary", open(true, false)), cardButton(card, "tillSkipPayment", "button", open(false, false))];
+}
+
+/** @param {OrderCard} card */
+function orderButtons(card) {
+  if (card.lines.length === 0) return [];
+  return [card.sendTo ? [] : handOverButtons(card), cardButton(card, "tillNotFound", "button", () => askMissing(card))];
+}
+
+/**
+ * Says why an order can't simply be handed over.
+ * @param {OrderCard} card
+ */
+function orderWarnings({ isAtRisk, missing, sendTo, awaitsGoods }) {
+  const products = missing.map((line) => lineText(line, titleOf(line.sku))).join(", ");
+  return [
+    missing.length > 0 ? t("tillRiskMissing", { products }) : isAtRisk && t("tillRiskShort"),
+    sendTo && t("tillSendToStore", { store: sendTo }),
+    awaitsGoods && t("tillAwaitsGoods"),
+  ].filter(Boolean).map((text) => h("p", { class: "caution" }, text));
 }
 
 /** @param {PurchaseCard} card */
@@ -72,11 +93,12 @@ function cardView(card) {
   return h("li", { class: "waiting", "data-id": card.id, "data-act": card.act },
     h("div", { class: "waiting-head" }, card.act === "deliver" ? purchaseHead(card) : [
       h("h3", {}, t(card.about), " ", h("span", { class: "receipt" }, card.title)), " ",
-      isOrder && h("p", { class: "payment", "data-paid": card.isPaid }, paymentText(card))]),
+      isOrder && card.lines.length > 0 && h("p", { class: "payment", "data-paid": card.isPaid }, paymentText(card))]),
     recipient && [
       h("p", {}, h("strong", {}, recipient.name), ` · ${recipient.contact}`),
-      h("p", {}, t(recipient.address ? "sendTo" : "comesBy", recipient)),
+      !card.sendTo && h("p", {}, t(recipient.address ? "sendTo" : "comesBy", recipient)),
     ],
+    isOrder && orderWarnings(card),
     h("ul", {}, card.lines.map((line) => h("li", {}, h("b", {}, formatQuantity(line.quantity, line)), `${isMeasured(line) ? "" : " ×"} ${titleOf(line.sku)}`)),
       card.act === "deliver" && card.unlisted > 0 && h("li", {}, t("tillMoreProducts", { count: card.unlisted }))),
     h("div", { class: "buttons" }, isOrder ? orderButtons(card) : transferButtons(card)));
@@ -88,7 +110,7 @@ function cardView(card) {
  */
 export function drawWaiting(list) {
   if (list === "pickups") seeOrders(cards.pickups);
-  return cards[list].length === 0
-    ? h("p", { class: "slip-hint" }, t(list === "pickups" ? "tillNoPickups" : "tillNoDeliveries"))
-    : h("ul", { class: "waitings" }, cards[list].map(cardView));
+  const shown = list === "pickups" ? foundOrders() : cards[list];
+  if (shown.length > 0) return h("ul", { class: "waitings" }, shown.map(cardView));
+  return h("p", { class: "slip-hint" }, t(list !== "pickups" ? "tillNoDeliveries" : cards.pickups.length > 0 ? "tillNoOrderFound" : "tillNoPickups"));
 }

@@ -11,7 +11,10 @@ import { agent } from "./status.js";
 /** @typedef {import("./transfer.js").Draft["act"]} Act */
 /** @typedef {Record<string, any>} Row A row of one of the agent's lists. */
 /** @typedef {{sku: string, quantity: number, unit?: string, decimals?: number}} Line */
-/** @typedef {import("./order.js").Card & {act: "handOver", about: string, recipient?: Row, isDelivery: boolean}} OrderCard */
+/**
+ * @typedef {import("./order.js").Card & {act: "handOver", about: string, recipient?: Row, isDelivery: boolean, isAtRisk: boolean,
+ *   missing: Line[], sendTo?: string, awaitsGoods: boolean}} OrderCard `sendTo` is another store, at which the customer collects the goods.
+ */
 /** @typedef {{act: "ship" | "arrive", id: string, title: string, about: string, open: OpenLine[], lines: Line[]}} TransferCard */
 /** @typedef {{act: "deliver", id: string, title: string, open: OpenLine[], lines: Line[], invoices: string[], day: string, note: string, unlisted: number}} PurchaseCard */
 /** @typedef {OrderCard | TransferCard | PurchaseCard} Card */
@@ -23,16 +26,19 @@ const PREVIEW = 5;
 /** @type {{pickups: OrderCard[], deliveries: TransferCard[], receive: PurchaseCard[]}} The cards of each tab. */
 export let cards = { pickups: [], deliveries: [], receive: [] };
 let redraw = () => {};
+/** @type {{text: string, ids: Set<string> | null}} What staff search for, and the orders that match it. Null shows all. */
+const search = { text: "", ids: null };
 
 /**
  * @param {string} path
  * @param {string} member
+ * @param {string} [text] What to search for.
  * @returns {Promise<any[]>}
  */
-async function all(path, member) {
+async function all(path, member, text) {
   const found = [];
   for (let after = ""; after !== null;) {
-    const { data } = await get(`${path}?limit=${PAGE}${after ? `&after=${segment(after)}` : ""}`);
+    const { data } = await get(`${path}?limit=${PAGE}${text ? `&q=${encodeURIComponent(text)}` : ""}${after ? `&after=${segment(after)}` : ""}`);
     found.push(...data[member]);
     after = data.nextAfter;
   }
@@ -48,13 +54,38 @@ const filled = (lines) => lines.filter((line) => line.quantity > 0);
  * @returns {OrderCard}
  */
 function pickUp(found, place) {
-  const lines = filled(found.lines.filter((line) => line.location === place).map((line) => (
-    { sku: line.sku, quantity: line.requested - line.fulfilled - line.released, requested: line.requested - line.released, price: line.price ?? null, ...measureOf(line) })));
+  const here = found.lines.filter((line) => line.location === place);
+  const lines = filled(here.map((line) => ({
+    sku: line.sku, quantity: line.requested - line.fulfilled - line.released - (line.waiting ?? 0), requested: line.requested - line.released,
+    price: line.price ?? null, ...measureOf(line),
+  })));
+  const collectedAt = found.routing?.pickUp;
   return {
     act: "handOver", id: found.reservation, title: found.order ?? found.owner.reference, about: "tillOrder", lines,
-    recipient: found.recipient, isPaid: found.paid, isDelivery: found.handover === "DELIVERY",
+    recipient: found.recipient, isPaid: found.paid, isDelivery: found.handover === "DELIVERY", isAtRisk: Boolean(found.atRisk),
+    missing: filled(here.map((line) => ({ sku: line.sku, quantity: line.waiting ?? 0, ...measureOf(line) }))),
+    sendTo: collectedAt === place ? undefined : collectedAt, awaitsGoods: collectedAt === place,
   };
 }
+
+/** Asks the agent which orders match the search. An answer to an earlier text is dropped. */
+async function askMatches() {
+  const { text } = search;
+  const found = text ? await all("/v1/pickups", "pickups", text) : null;
+  if (text === search.text) search.ids = found && new Set(found.map((one) => one.reservation));
+}
+
+/**
+ * Shows only the orders with this number, name or contact, or all of them if the text is empty.
+ * @param {string} text
+ */
+export function findOrders(text) {
+  search.text = text.trim();
+  askMatches().then(redraw, () => { /* the strip above says that the agent doesn't answer */ });
+}
+
+/** @returns {OrderCard[]} */
+export const foundOrders = () => cards.pickups.filter((card) => search.ids?.has(card.id) ?? true);
 
 /**
  * Returns the lines of a transfer that can still be shipped or received.
@@ -120,9 +151,11 @@ export async function askWaiting(needsPurchases = slip.mode === "receive") {
   if (!place) return;
   try {
     const [orders, transfers, purchases] = await Promise.all([
-      all("/v1/pickups", "pickups"), all("/v1/transfers", "transfers"), needsPurchases ? allPurchaseOrders() : null]);
+      all("/v1/pickups", "pickups"), all("/v1/transfers", "transfers"), needsPurchases ? allPurchaseOrders() : null, askMatches()]);
+    /** @type {(card: Card) => Line[]} */
+    const linesOf = (card) => (card.act === "handOver" ? [...card.lines, ...card.missing] : card.lines);
     /** @type {(card: Card) => boolean} */
-    const hasLines = (card) => card.lines.length > 0;
+    const hasLines = (card) => linesOf(card).length > 0;
     cards = {
       // What nobody has confirmed is no order yet.
       pickups: orders.filter((found) => found.state === "CONFIRMED").map((found) => pickUp(found, place)).filter(hasLines),
@@ -130,7 +163,7 @@ export async function askWaiting(needsPurchases = slip.mode === "receive") {
       receive: purchases?.map(purchase) ?? cards.receive,
     };
     tellOrders(cards.pickups);
-    const unseen = Object.values(cards).flat().flatMap((card) => card.lines.map((line) => line.sku)).filter((sku) => !known.has(sku));
+    const unseen = Object.values(cards).flat().flatMap((card) => linesOf(card).map((line) => line.sku)).filter((sku) => !known.has(sku));
     await Promise.all([...new Set(unseen)].slice(0, 100).map((sku) => look(sku).catch(() => null)));
     redraw();
   } catch { /* the strip above says that the agent doesn't answer */ }
