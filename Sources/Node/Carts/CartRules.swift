@@ -59,13 +59,23 @@ package enum CartRules {
                     "must be omitted, because a cart releases a whole hold"
                 )
             }
-            release.reason = Reference(unchecked: "cart")
+            try checkUnset(release.force, field: "force")
+            try checkUnset(release.ifOverdue, field: "if_overdue")
+            // This reason also makes the cancellation of an order wait for its store.
+            release.reason = .cart
             request.command = .release(release)
             changed = release.reservation
+        case .moveOrder(var move):
+            try checkUnset(!move.lines.isEmpty, field: "lines")
+            try checkUnset(move.bringsGoods, field: "brings_goods")
+            try checkUnset(move.force, field: "force")
+            move.byCustomer = true
+            request.command = .moveOrder(move)
+            changed = move.reservation
         default:
             throw .invalid(
                 field: "command",
-                "of a cart must be Reserve, Extend, Confirm or Release"
+                "of a cart must be Reserve, Extend, Confirm, MoveOrder or Release"
             )
         }
         try checkUUID(changed.text, field: "reservation_id")
@@ -94,6 +104,11 @@ package enum CartRules {
         // Mark the hold as online, so that it can't take the safety stock kept for customers in the store.
         reserve.online = true
         return reserve
+    }
+
+    private static func checkUnset(_ isSet: Bool, field: String) throws(CartRefusal) {
+        guard isSet else { return }
+        throw .invalid(field: field, "must be omitted by a cart, because only staff may set it")
     }
 
     /// Requires a UUID, because ids that people choose can be guessed.

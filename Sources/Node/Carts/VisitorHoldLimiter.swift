@@ -64,6 +64,8 @@ final class VisitorHoldLimiter: Sendable {
         state.withLock {
             if let left = Self.timeToPay(after: result) {
                 $0.holds.ordered(request, until: .now() + left, at: .now())
+                // Confirming may have reserved the waiting units, at their store or as a backing.
+                if let order = result.reservation { $0.holds.observe(order) }
             } else if isRetaken {
                 $0.holds.refused(hold.id)
             }
@@ -76,6 +78,11 @@ final class VisitorHoldLimiter: Sendable {
         let usual = TimeAmount.minutes(Int64(OrderPolicy.visitorUnpaidMinutes))
         guard case .answered(let answer) = result, case .reservation(let order) = answer.outcome
         else { return result == .unknown ? usual : nil }
+        // A request's time for payment starts when it is decided.
+        if let wait = order.wait, let decideBy = wait.decideBy {
+            let toPay = wait.unpaidMinutes > 0 ? .minutes(Int64(wait.unpaidMinutes)) : usual
+            return decideBy.since(answer.logTime) + toPay
+        }
         return order.terms?.payBy?.since(answer.logTime) ?? usual
     }
 
@@ -132,7 +139,8 @@ final class VisitorHoldLimiter: Sendable {
             } else if hold.state == .held {
                 $0.holds.extended(hold.id, until: end)
             } else {
-                $0.holds.forget(hold.id)
+                // An order that has moved, or whose cancellation waits for its store, still counts.
+                $0.holds.observe(hold)
             }
         }
         guard case .reserve(let reserve) = command else { return }
@@ -140,7 +148,7 @@ final class VisitorHoldLimiter: Sendable {
         // that.
         let consistency = Consistency.session(minPosition: answer.position)
         node.find(.reservation(reserve.reservation), consistency: consistency, deadline: deadline) {
-            [self] result in observe(reserve.reservation, result)
+            [self] result in observe(result)
         }
     }
 
@@ -185,23 +193,15 @@ final class VisitorHoldLimiter: Sendable {
     private func recheck(_ holds: [ReservationID], _ deadline: NIODeadline) async {
         await withTaskGroup(of: Void.self) { group in
             for id in holds {
-                group.addTask { [self] in observe(id, await node.reservation(id, .stale, deadline))
+                group.addTask { [self] in observe(await node.reservation(id, .stale, deadline))
                 }
             }
         }
     }
 
-    private func observe(_ id: ReservationID, _ result: Result<Stamped<Reservation?>, ReadFailure>)
-    {
-        guard case .success(let read) = result else { return }
-        let isSettled = read.value.map { $0.isPaid || $0.lines.contains { $0.fulfilled > 0 } }
-        state.withLock {
-            if isSettled == true {
-                $0.holds.forget(id)
-            } else {
-                $0.holds.observe(id, read.value?.state)
-            }
-        }
+    private func observe(_ result: Result<Stamped<Reservation?>, ReadFailure>) {
+        guard case .success(let read) = result, let found = read.value else { return }
+        state.withLock { $0.holds.observe(found) }
     }
 
     /// Counts a refusal, and logs the client's address at most once a minute, which can reveal an untrusted proxy.
@@ -219,6 +219,35 @@ final class VisitorHoldLimiter: Sendable {
             "a visitor's hold was refused",
             metadata: ["visitor.limit": "\(limit)", "visitor.address": "\(client)"]
         )
+    }
+}
+
+extension VisitorHolds {
+    /// Updates a hold or an order from its record in the ledger.
+    fileprivate mutating func observe(_ found: Reservation) {
+        if found.isPaid || found.lines.contains(where: { $0.fulfilled > 0 }) {
+            forget(found.id)
+        } else {
+            observe(found.id, found.state, waiting: found.unbackedUnits)
+        }
+    }
+}
+
+extension Reservation {
+    /// The waiting units of each item for which no backing is reserved either.
+    fileprivate var unbackedUnits: [SKU: Quantity] {
+        var units: [SKU: Quantity] = [:]
+        for line in lines where line.waiting > 0 { units[line.sku, default: 0] += line.waiting }
+        for line in wait?.backing ?? [] { units[line.sku]? -= line.quantity }
+        return units.filter { $0.value > 0 }
+    }
+}
+
+extension SubmitResult {
+    fileprivate var reservation: Reservation? {
+        guard case .answered(let answer) = self, case .reservation(let found) = answer.outcome
+        else { return nil }
+        return found
     }
 }
 
@@ -240,7 +269,7 @@ extension VisitorHolds.HoldRequest {
     fileprivate init(_ hold: Reservation, _ client: String, _ directory: MeasureDirectory) {
         var units: [SKU: Quantity] = [:]
         for line in hold.lines { units[line.sku, default: 0] += line.requested }
-        self.init(id: hold.id, client: client, units: units)
+        self.init(id: hold.id, client: client, units: units, waiting: hold.unbackedUnits)
         for sku in units.keys { measures[sku] = directory[sku] }
     }
 }
@@ -284,10 +313,10 @@ extension CartRefusal {
 }
 
 extension ItemView {
-    /// The units that could be promised to carts, across all locations.
+    /// The units that carts could reserve or request, across all locations.
     fileprivate var promisable: Quantity {
         levels.reduce(0) {
-            $0.plus($1.place.sellsOnline ? $1.reachable.capacity(backorders: true) : 0)
+            $0.plus($1.place.sellsOnline ? $1.shelf.capacity(backorders: true) : 0)
         }
     }
 }

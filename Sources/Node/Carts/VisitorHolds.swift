@@ -5,19 +5,24 @@ import NIOCore
 ///
 /// A hold is counted before it is submitted, so that concurrent requests can't exceed a limit together, and is
 /// uncounted if the ledger refuses it. A hold that ended through another node stays counted until it expires, or until
-/// a recheck notices: see ``candidatesToRecheck(of:from:at:)`` and ``observe(_:_:)``. An order is counted
-/// until it is due, or until a recheck finds that it was paid, handed over or cancelled.
+/// a recheck notices: see ``candidatesToRecheck(of:from:at:)`` and ``observe(_:_:waiting:)``. An order is counted
+/// until it is due, or until a recheck finds that it was paid, handed over or cancelled. A request counts as an order.
 struct VisitorHolds: Sendable {
     /// A hold that a visitor requests.
     struct HoldRequest: Equatable, Sendable {
         var id: ReservationID
         var client: String
         var units: [SKU: Quantity]
+        /// The part of `units` that is reserved nowhere, and that the node's available stock therefore still includes.
+        var waiting: [SKU: Quantity] = [:]
         /// The hold that this one replaces, if any.
         var replaces: ReservationID?
         var measures = Measures()
         /// Whether the hold has been confirmed, and awaits its payment.
         var isOrder = false
+
+        /// The units that the ledger has taken out of the available stock.
+        var reserved: [SKU: Quantity] { units.merging(waiting, uniquingKeysWith: -) }
     }
 
     /// The reason why a visitor may not take a hold.
@@ -58,6 +63,7 @@ struct VisitorHolds: Sendable {
     private struct Orders {
         var count = 0
         var units: [SKU: Quantity] = [:]
+        var reserved: [SKU: Quantity] = [:]
     }
 
     private let limits: VisitorLimits
@@ -152,8 +158,9 @@ struct VisitorHolds: Sendable {
         }
         if let max = limits.holdsPerClientMax, own.count >= max { return .client(open: own.count) }
         for (sku, units) in request.units.sorted(by: { $0.key < $1.key }) {
+            let reserved = own.reserved[sku, default: 0] + units - request.waiting[sku, default: 0]
             guard let ordered = own.units[sku], let promisable = promisable[sku],
-                let most = share(of: promisable + ordered + units, request.measures[sku])
+                let most = share(of: promisable + reserved, request.measures[sku])
             else { continue }
             if ordered + units > most { return .item(sku, left: max(0, most - ordered)) }
         }
@@ -179,7 +186,7 @@ struct VisitorHolds: Sendable {
         guard let entry = entries.removeValue(forKey: id) else { return }
         if !entry.isLeaving { uncount(entry.request) }
         if entry.isSeen {
-            for (sku, units) in entry.request.units { change(sku) { $0.seenUnits -= units } }
+            for (sku, units) in entry.request.reserved { change(sku) { $0.seenUnits -= units } }
         }
         remove(id, from: entry.end)
         if let replaced = entry.replaced { forgetHold(replaced) }
@@ -194,16 +201,26 @@ struct VisitorHolds: Sendable {
     ///
     /// A nil state is ignored, because that read may predate the hold. This misses nothing, since the ledger remembers
     /// an ended hold for longer than the hold could have lasted.
-    mutating func observe(_ id: ReservationID, _ state: Reservation.State?) {
+    mutating func observe(
+        _ id: ReservationID,
+        _ state: Reservation.State?,
+        waiting: [SKU: Quantity] = [:]
+    ) {
         guard let entry = entries[id] else { return }
+        var request = entry.request
+        request.waiting = waiting.filter { request.units[$0.key] != nil }
         switch state {
         // A read may predate the confirmation.
         case .held where entry.request.isOrder, .expired where entry.request.isOrder: break
-        case .confirmed where entry.request.isOrder: break
+        case .confirmed where entry.request.isOrder, .requested where entry.request.isOrder:
+            countOrder(entry.request, times: -1)
+            countOrder(request, times: 1)
+            entries[id]?.request = request
         case .held where entry.isSeen: break
         case .held:
             entries[id]?.isSeen = true
-            for (sku, units) in entry.request.units { change(sku) { $0.seenUnits += units } }
+            entries[id]?.request = request
+            for (sku, units) in request.reserved { change(sku) { $0.seenUnits += units } }
         case nil: break
         default: forget(id)
         }
@@ -238,7 +255,8 @@ struct VisitorHolds: Sendable {
             let ordered = orders[request.client]?.units[sku] ?? 0
             let held = (items[sku]?.units ?? 0) + ordered
             guard let promisable = promisable[sku] else { continue }
-            let whole = promisable + (items[sku]?.seenUnits ?? 0) + ordered
+            let reserved = orders[request.client]?.reserved[sku] ?? 0
+            let whole = promisable + (items[sku]?.seenUnits ?? 0) + reserved
             guard let most = share(of: whole, request.measures[sku]), held + units > most else {
                 continue
             }
@@ -311,6 +329,10 @@ struct VisitorHolds: Sendable {
         for (sku, units) in order.units {
             let sum = own.units[sku, default: 0] + units * Quantity(times)
             own.units[sku] = sum == 0 ? nil : sum
+        }
+        for (sku, units) in order.reserved {
+            let sum = own.reserved[sku, default: 0] + units * Quantity(times)
+            own.reserved[sku] = sum == 0 ? nil : sum
         }
         if own.count > 0 { orders[order.client] = own }
     }

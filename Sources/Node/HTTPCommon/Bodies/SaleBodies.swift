@@ -3,6 +3,7 @@ package import Ledger
 import LedgerAPI
 import NIOCore
 package import NodeInterface
+import Shapes
 
 /// Writes reservations and sales, with their prices, payments and refunds, as JSON objects without a final newline.
 extension ByteBuffer {
@@ -25,6 +26,7 @@ extension ByteBuffer {
             body.writeNumber("fulfilled", line.fulfilled)
             body.writeNumber("released", line.released)
             body.writeNumber("returned", line.returned)
+            if line.waiting != 0 { body.writeNumber("waiting", line.waiting) }
             if index < prices.count { body.writeLinePrice(prices[index]) }
             if measures[line.sku].isMeasured {
                 let kept = line.requested - line.released
@@ -47,6 +49,8 @@ extension ByteBuffer {
         writeTerms(of: reservation)
         writePayments(of: reservation)
         writeRefunds(reservation.refunds)
+        if reservation.isAtRisk { writeStaticString(",\"atRisk\":true") }
+        if let routing = reservation.routing { write(",\"routing\":", routing, .http(measures)) }
         writeVersion(reservation.version)
     }
 

@@ -28,8 +28,12 @@ extension OpenAPI {
                     ),
                 ],
                 "ttlMs": ttl,
+                "mayRequest": typed(
+                    "boolean",
+                    "Accepts units of an offline store as `waiting` units, which are no promise. The default is false."
+                ),
             ],
-            optional: ["reservation", "replaces", "ttlMs"]
+            optional: ["reservation", "replaces", "ttlMs", "mayRequest"]
         ),
         "HoldChange": closed(
             [
@@ -42,8 +46,9 @@ extension OpenAPI {
                     ]),
                     "description": "The unit prices that the customer has seen.",
                 ],
+                "location": ref("Identifier"),
             ],
-            optional: ["ttlMs", "order", "recipient", "expectedPrices"]
+            optional: ["ttlMs", "order", "recipient", "expectedPrices", "location"]
         ),
         "HoldAnswer": answer,
         "SessionRequest": closed([

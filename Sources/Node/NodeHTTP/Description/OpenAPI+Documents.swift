@@ -19,10 +19,15 @@ extension OpenAPI {
                 "owner": closed([
                     "kind": oneOf(["CUSTOMER", "STORE", "ORDER"]), "reference": ref("Identifier"),
                 ]),
-                "state": oneOf(["HELD", "CONFIRMED", "FULFILLED", "RELEASED", "EXPIRED"]),
+                "state": oneOf([
+                    "HELD", "REQUESTED", "CONFIRMED", "FULFILLED", "RELEASED", "EXPIRED",
+                ]),
                 "lines": [
                     "type": "array",
-                    "items": pricedLine(["requested", "fulfilled", "released", "returned"]),
+                    "items": pricedLine(
+                        ["requested", "fulfilled", "released", "returned"],
+                        more: waiting
+                    ),
                 ],
                 "expireTime": ref("Time"),
                 "maxExpireTime": ref("Time"),
@@ -47,13 +52,19 @@ extension OpenAPI {
                     "description": "What stores' tills have taken for the order, after discounts.",
                 ],
                 "refunds": list(of: "Refund"),
+                "atRisk": typed(
+                    "boolean",
+                    "Whether the order may not be filled. Only a lookup of the order says so."
+                ),
+                "routing": ref("OrderRouting"),
                 "version": ref("Version"),
             ],
             optional: [
                 "handover", "recipient", "agreedTotal", "currentTotal", "amountDue", "payBy",
-                "expired", "payment", "tillPayments", "refunds",
+                "expired", "payment", "tillPayments", "refunds", "atRisk", "routing",
             ]
         ),
+        "OrderRouting": OrderRouting.shape.schema,
         "Transfer": Transfer.shape.schema,
         "Sale": closed(
             [
@@ -81,20 +92,27 @@ extension OpenAPI {
 
     /// Returns the schema of a line with these quantities, and with its unit price if that was recorded.
     ///
-    /// A measured line with a price also has its total.
-    private static func pricedLine(_ names: [String]) -> JSONValue {
+    /// A measured line with a price also has its total. The properties in `more` are optional.
+    private static func pricedLine(_ names: [String], more: JSONValue = [:]) -> JSONValue {
         let quantities = locationFields.adding(
             names.map { .init(name: $0, value: ref("Quantity")) }
         )
         return closed(
-            quantities + ["price": ref("Price"), "total": ref("Price")],
-            optional: ["price", "total"]
+            quantities + more + ["price": ref("Price"), "total": ref("Price")],
+            optional: more.members.map(\.name) + ["price", "total"]
         )
     }
 
     private static func totals(_ description: String) -> JSONValue {
         list(of: "Price") + ["description": .text(description)]
     }
+
+    private static let waiting: JSONValue = [
+        "waiting": typed(
+            "integer",
+            "The units that are not reserved: a store has yet to promise them, or they were not found."
+        )
+    ]
 
     private static let locationFields: JSONValue = [
         "sku": ref("SKU"), "location": ref("Identifier"),

@@ -3,7 +3,7 @@ import HTTPCommon
 import HTTPSupport
 import Ledger
 
-/// An operation that a cart can perform on a hold.
+/// An operation that a cart can perform on its hold or order.
 enum HoldAction: String, Sendable {
     /// `POST /v1/holds`
     case take
@@ -11,6 +11,8 @@ enum HoldAction: String, Sendable {
     case extend
     /// `POST /v1/holds/{reservation}:confirm`
     case confirm
+    /// `POST /v1/holds/{reservation}:move`
+    case move
     /// `POST /v1/holds/{reservation}:release`
     case release
 

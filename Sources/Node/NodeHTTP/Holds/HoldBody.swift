@@ -14,6 +14,9 @@ struct HoldBody {
     /// The lines, not yet validated; for one without a location, the ledger chooses one.
     var lines: [ProtoStockLine] = []
     var ttlMs: UInt64?
+    var mayRequest = false
+    /// The location to which an order moves.
+    var location: LocationID?
     var order: String?
     var recipient: Recipient?
     var expectedPrices: [LinePrice] = []
@@ -41,7 +44,9 @@ struct HoldBody {
         if action == .take || action == .extend, let time = body.integer(ifAny: "ttlMs") {
             ttlMs = UInt64(exactly: time) ?? body.fail("ttlMs", "must be a whole number above 0")
         }
+        if action == .move { location = body.identifier("location") as LocationID }
         guard action == .take else { return }
+        mayRequest = body.flag("mayRequest")
         reservation = body.text(ifAny: "reservation")
         replaces = body.text(ifAny: "replaces")
         body.require("lines", isGiven: body.isSet("lines"))

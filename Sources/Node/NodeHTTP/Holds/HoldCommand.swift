@@ -40,6 +40,11 @@ enum HoldCommand {
             if let recipient = body.recipient { message.recipient = ProtoRecipient(recipient) }
             message.expectedPrices = body.expectedPrices.map(ProtoLinePrice.init)
             command.command = .confirm(withRequestFields(message, body))
+        case .move:
+            var message = ProtoMoveOrderRequest()
+            message.reservationID = reservation?.text ?? ""
+            message.destinationLocationID = body.location?.text ?? ""
+            command.command = .moveOrder(withRequestFields(message, body))
         case .release:
             var message = ProtoReleaseRequest()
             message.reservationID = reservation?.text ?? ""
@@ -85,6 +90,7 @@ enum HoldCommand {
         message.owner.reference = body.owner.reference.text
         message.ttlMs = ttl
         message.placement = .split
+        message.mayRequest = body.mayRequest
         message.lines = body.lines
         return withRequestFields(message, body)
     }

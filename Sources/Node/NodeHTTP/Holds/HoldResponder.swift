@@ -10,7 +10,7 @@ import NodeInterface
 import NodeRoutes
 import Synchronization
 
-/// Handles the requests with which carts take, extend, confirm and release holds.
+/// Handles the requests with which carts take and change holds, and move or cancel their orders.
 ///
 /// Shoppers have no accounts. A hold belongs to the ``CartToken`` of the cart that took it, and appears not to exist to
 /// anyone without that secret. Cross-origin requests are rejected.

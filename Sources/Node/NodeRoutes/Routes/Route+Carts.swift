@@ -37,16 +37,19 @@ extension Route {
         group: .carts,
         id: "changeHold",
         label: "hold",
-        summary: "Extends, confirms or releases a hold",
+        summary: "Changes a cart's hold or order",
         description: """
-            End the path with `:extend`, `:confirm` or `:release`. `:extend` takes `ttlMs`. `:confirm` takes \
+            End the path with `:extend`, `:confirm`, `:move` or `:release`. `:extend` takes `ttlMs`. `:confirm` takes \
             `order` or `recipient`, and reserves an expired hold's stock again if it is still available. It records \
-            the current prices with the order, and fails with PRICE_CHANGED if one differs from `expectedPrices`.
+            the current prices with the order, and fails with PRICE_CHANGED if one differs from `expectedPrices`. \
+            A hold with `waiting` units may become a request, whose state is REQUESTED. `:move` takes a request or an \
+            order at risk to `location`. `:release` ends a hold, or cancels what an order has not handed over. A \
+            change that waits for a store is shown in `routing.wait`.
             """,
         example: "/v1/holds/2c80e766-d348-43e6-847c-fe45112c746e:extend",
         body: "HoldChange",
         content: .json("HoldAnswer"),
-        problems: Reason.of(.extend, .confirm, .release) + [.notFound, .tooManyHolds]
+        problems: Reason.of(.extend, .confirm, .moveOrder, .release) + [.notFound, .tooManyHolds]
     )
 
     package static let cluster = Route(
