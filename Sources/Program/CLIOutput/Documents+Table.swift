@@ -88,8 +88,16 @@ extension JournalEntry {
         case .refused(let problem): Table.Cell("\(kind): \(problem.reason)", .bad)
         case .expired, .cured: Table.Cell(kind, .warning)
         case .done where fact?.fate.isConflict == true: Table.Cell(kind, .warning)
-        case .done, .unknown: Table.Cell(kind)
+        case .done, .unknown: Table.Cell(step.map { "\(kind): \($0.word)" } ?? kind)
         }
+    }
+
+    /// The step of an order that this row made, if its kind alone doesn't say what happened.
+    private var step: OrderRouting.Step? {
+        guard let routing = order?.routing else { return nil }
+        let kinds: [JournalRow.Kind] = [.confirm, .moveOrder, .decideOrder, .reportMissing]
+        let makesStep = kinds.contains { $0.word == kind } || routing.wait?.since == position
+        return makesStep ? routing.lastStep : nil
     }
 
     /// The text of the WHY column: the row's reason, document, order number, receipt, store fact and request id.

@@ -32,14 +32,15 @@ extension Reservation {
             "lines": .array(lines),
             "version": .number(version),
         ]
-        return json + orderJSON
+        return json + orderJSON + routingJSON(measures)
     }
 }
 
 extension ReservationLine {
     fileprivate func json(_ measure: Measure) -> JSONValue {
         let names: JSONValue = ["sku": .string(sku.text), "location": .string(location.text)]
-        return names
+        let json =
+            names
             + measure.json([
                 "requested": requested,
                 "open": open,
@@ -47,6 +48,7 @@ extension ReservationLine {
                 "released": released,
                 "returned": returned,
             ])
+        return waiting == 0 ? json : json + ["waiting": measure.json(waiting)]
     }
 }
 

@@ -21,7 +21,7 @@ extension Table {
 
     /// Returns a table of reservations.
     ///
-    /// The payment columns appear only if a reservation has been paid.
+    /// The payment columns appear only if a reservation has been paid, and NOTE only if one waits or is at risk.
     package static func reservations(_ reservations: [Reservation]) -> Table {
         var columns: [Column<Reservation>] = [
             .left("RESERVATION") { Cell($0.id.text) },
@@ -34,6 +34,15 @@ extension Table {
         if reservations.contains(where: { $0.payment != nil }) {
             columns.append(.left("PAID") { Cell($0.payment?.time.text ?? "") })
             columns.append(.left("PAYMENT") { Cell($0.payment?.reference.text ?? "") })
+        }
+        if reservations.contains(where: { $0.isKnownAtRisk || $0.wait != nil }) {
+            columns.append(
+                .left("NOTE") { order in
+                    if order.isKnownAtRisk { return Cell("at risk", .bad) }
+                    return order.wait.map { Cell("\($0.kind.word.lowercased()) waits", .warning) }
+                        ?? ""
+                }
+            )
         }
         return Table(of: reservations, columns: columns)
     }
@@ -69,7 +78,7 @@ extension Table {
 extension Reservation.State {
     fileprivate var tone: Table.Tone {
         switch self {
-        case .held: .warning
+        case .held, .requested: .warning
         case .confirmed, .fulfilled: .good
         case .released: .plain
         case .expired: .bad

@@ -77,9 +77,10 @@ extension OrderPolicy {
 
 /// Table output for orders and sales.
 extension Table {
-    /// Returns the tables that show a reservation, with its prices, payments and recipient if it has any.
+    /// Returns the tables that show a reservation, with its routing, prices, payments and recipient if it has any.
     package static func details(_ order: Reservation, _ measures: Measures) -> [Table] {
         var tables: [Table] = [.reservations([order]), .lines(of: order, measures)]
+        tables += routing(of: order, measures)
         if order.terms != nil { tables.append(.totals(order)) }
         let paid = order.tillPayments.map { (what: "PAID", receipt: $0.receipt, amount: $0.amount) }
         tables += money(paid, order.refunds)
@@ -161,6 +162,16 @@ extension Table {
                 )
             },
         ]
+        if lines.contains(where: { $0.waiting > 0 }) {
+            columns.append(
+                .right("WAITING") {
+                    measures[lines[$0].sku].cell(
+                        lines[$0].waiting,
+                        lines[$0].waiting > 0 ? .warning : .plain
+                    )
+                }
+            )
+        }
         if order.terms != nil || order.orderReference != nil {
             columns.append(
                 .right("PRICE") {

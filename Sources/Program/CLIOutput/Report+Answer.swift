@@ -28,6 +28,7 @@ extension Report {
         if case .done = answer.outcome, notes.isEmpty {
             notes = ["Done at position \(answer.position.rawValue)."]
         }
+        if case .reservation(let order) = answer.outcome { notes += order.advice }
         if case .counted(_, let outdated) = answer.outcome, !outdated.isEmpty {
             notes.append(
                 """

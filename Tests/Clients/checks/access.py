@@ -87,6 +87,8 @@ METHODS = {
     "Fulfill": (SHOP, lambda p: tried("Fulfill", reservation_id=p.hold)),
     "Release": (CARTS, lambda p: tried("Release", reservation_id=p.hold)),
     "MarkPaid": (SHOP, lambda p: tried("MarkPaid", reservation_id=p.hold, payment_reference="pi_1")),
+    "MoveOrder": (MANAGERS, lambda p: tried("MoveOrder", reservation_id=p.hold, destination_location_id=p.neighbour)),
+    "ReportMissing": (SHOP, lambda p: tried("ReportMissing", reservation_id=p.hold, lines=lines(p))),
     "MarkUnavailable": (SHOP, lambda p: tried("MarkUnavailable", lines=lines(p), reason="torn")),
     "WriteOff": (SHOP, lambda p: tried("WriteOff", lines=lines(p), reason="torn")),
     "SetStockPolicy": (SHOP, lambda p: tried("SetStockPolicy", sku=p.sku, location_id=p.location, safety_stock=1)),
@@ -177,6 +179,9 @@ METHODS = {
     "ListAccess": (OPERATIONS, lambda p: access_pb2.ListAccessRequest()),
     "ListStoreAccess": (AGENTS, lambda p: access_pb2.ListStoreAccessRequest(location_id=p.location)),
     "FindSale": (BOOKS, lambda p: orders_pb2.FindSaleRequest(number="none")),
+    "SearchOrders": (BOOKS, lambda p: orders_pb2.SearchOrdersRequest(text="nobody")),
+    "DecideOrder": (MANAGERS, lambda p: orders_pb2.DecideOrderRequest(
+        request_id=new_id(), actor="checks", reservation_id=p.hold, validate_only=True)),
     "BookPaidOrder": (SHOP, lambda p: orders_pb2.BookPaidOrderRequest(
         request_id=new_id(), actor="checks", source="market", number=new_id(), payment_reference="pi_1", validate_only=True,
         lines=[{"sku": p.sku, "location_id": p.location, "quantity": 1, "price": {"amount": 250, "currency": "EUR"}}])),
@@ -218,6 +223,9 @@ WRITES = {
     "/v1/adjustments": (SHOP, lambda p: shelf(p, reason="found")),
     "/v1/prices": (SHOP, lambda p: {"location": p.location, "sku": p.sku, "price": None}),
     "/v1/reservations/{hold}/mark-paid": (SHOP, lambda p: {"payment": "pi_1"}),
+    "/v1/reservations/{hold}/move": (MANAGERS, lambda p: {"destination": p.neighbour}),
+    "/v1/reservations/{hold}/decide": (MANAGERS, lambda p: {}),
+    "/v1/reservations/{hold}/report-missing": (SHOP, lambda p: {"lines": [{"sku": p.sku, "location": p.location, "quantity": 1}]}),
     "/v1/pickups/{hold}/fulfill": (SHOP, lambda p: {}),
     "/v1/transfers": (SHOP, lambda p: {
         "transfer": new_id(), "from": p.location, "to": p.neighbour, "lines": [{"sku": p.sku, "quantity": 1}]}),
@@ -246,6 +254,7 @@ WRITES = {
     "/v1/conflicts/5-100000001-0-0/resolve": (MANAGERS, lambda p: {"decision": "DISMISS", "reason": "seen"}),
     "/v1/access:grant": (ADMIN, lambda p: {"name": "x", "role": "reader"}),
     "/v1/access:revoke": (ADMIN, lambda p: {"name": "x"}),
+    "/v1/orders:search": (BOOKS, lambda p: {"text": "nobody"}),
     "/v1/customers:export": (OPERATIONS, lambda p: {"contact": "nobody@example.com"}),
     "/v1/customers:erase": (MANAGERS, lambda p: {"contact": "nobody@example.com"}),
 }
@@ -382,7 +391,7 @@ def every_method_and_route_is_for_those_roles_alone(cluster):
                     if role is None:
                         expected = "UNAUTHENTICATED"
                     elif role in allowed:
-                        expected = "STORE_SCOPE" if role == "store" and place is theirs else None
+                        expected = "STORE_SCOPE" if role == "store" and place is theirs and allowed is SHOP else None
                     if (reason if reason in ("UNAUTHENTICATED", "ROLE", "STORE_SCOPE") else None) != expected:
                         wrong.append((route, role, "own" if place is mine else "other", answer, expected))
         wrong += [(path, code) for path in PUBLIC if (code := send(path)[0]) != 200]

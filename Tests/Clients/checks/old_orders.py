@@ -87,13 +87,13 @@ def unpaid_orders_wait_for_their_offline_store_and_delay_no_others(cluster):
 
         eventually(lambda: level(node, other, depot).reserved == 0, 60, "the order at the depot is cancelled")
         assert level(node, sku, store).reserved == 300
-        assert run(own, "history", "--reservation", waiting[0], *at(node))["entries"][0]["kind"] == "CONFIRM"
+        last = run(own, "order", "get", waiting[-1], "--consistency", "linearizable", *at(node))
+        assert (last["reservation"]["state"], last["reservation"]["routing"]["wait"]["kind"]) == ("CONFIRMED", "CANCELLATION"), last
 
-        def is_cancelled_after_a_heartbeat():
-            tell(node, "SubmitFacts", complete_through_us=int(time.time()) * 10**6, **Outbox(store).write())
-            return level(node, sku, store).reserved == 0
-
-        eventually(is_cancelled_after_a_heartbeat, 60, "the store's orders are cancelled once it is connected")
+        for start in range(0, len(waiting), 64):
+            tell(node, "SubmitFacts", complete_through_us=int(time.time()) * 10**6, reviewed_orders=waiting[start:start + 64],
+                 reviewed_through=last["position"], **Outbox(store).write())
+        assert level(node, sku, store).reserved == 0
 
 
 def age(node, restart, sku, location):

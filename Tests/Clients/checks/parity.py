@@ -32,6 +32,8 @@ TWINS = {
     "/v1/transfers/{outgoing}/ship": "ShipTransfer", "/v1/transfers/{incoming}/arrive": "ReceiveTransfer",
     "/v1/reservations/{hold}/mark-paid": "MarkPaid", "/v1/items:upsert": "UpsertItem", "/v1/locations:upsert": "UpsertLocation",
     "/v1/orders/none": "FindSale", "/v1/sales:find?number=none": "FindSale", "/v1/orders": "BookPaidOrder",
+    "/v1/reservations/{hold}/move": "MoveOrder", "/v1/reservations/{hold}/decide": "DecideOrder",
+    "/v1/reservations/{hold}/report-missing": "ReportMissing", "/v1/orders:search": "SearchOrders",
     "/v1/order-policy": "GetOrderPolicy", "/v1/order-policy:set": "SetOrderPolicy",
     "/v1/settings": "GetSettings", "/v1/settings:set": "SetSettings",
     "/v1/customers:export": "ExportCustomer", "/v1/customers:erase": "EraseCustomer",

@@ -15,6 +15,7 @@ from checks.connector import Connector, chain, fetch
 from checks.returns import cash, post, waiting
 from checks.harness import check, eventually
 from checks.store_agent import StoreAgent
+from checks.stores import tell
 from checks.volumes import days_ago
 
 
@@ -147,6 +148,49 @@ def webhooks_report_each_thing_that_one_command_does_to_an_order(cluster):
             assert post(till, f"/v1/pickups/{hold}/fulfill", body).status == 200
             assert [event["type"].removeprefix("order.") for event in shop.events(6)] == [
                 "confirmed", "paid", "confirmed", "paid", "fulfilled", "cancelled"], shop.accepted
+
+
+@check
+def webhooks_report_each_step_of_requests_moves_and_cancellations_that_wait(cluster):
+    with (chain(cluster, "hooks-routing") as ledger, Receiver(ledger, "shop") as shop,
+          Receiver(ledger, "south", 'events = ["order.moved"]\nlocations = ["south"]') as south, connected(ledger, shop, south)):
+        # A store that never answers holds all its stock as allotments.
+        tell(ledger.node, "RegisterStore", location_id="south", instance="till")
+        ledger.run("stock", "receive", "lamp@south=7", "tea@south=9")
+        tell(ledger.node, "GrantAllotment", location_id="south", epoch=1, lines=[{"sku": sku, "quantity": 9} for sku in ("lamp", "tea")])
+
+        def place(name, *units):
+            ledger.run("reservation", "reserve", *units, "--id", name, "--owner", "customer:c", "--may-request")
+            ledger.run("reservation", "confirm", name, "--order", name)
+
+        place("served", "lamp@south=1")
+        ledger.run("order", "decide", "served")
+        ledger.run("order", "not-found", "served", "lamp@north=1")
+        place("declined", "tea@south=5")
+        ledger.run("order", "decide", "declined")
+        place("shortened", "tea@south=1", "cup@depot=1")
+        ledger.run("reservation", "release", "shortened", "tea@south=1")
+        place("moved", "tea@south=1")
+        ledger.run("order", "move", "moved", "--to", "north")
+        ledger.run("order", "move", "moved", "--to", "south", "--with-goods")
+        ledger.run("reservation", "release", "moved")
+        ledger.run("order", "decide", "moved")
+        ledger.run("stock", "sell", "cup@depot=2")
+
+        eventually(lambda: any(event["data"].get("cause") == "SELL" for event in shop.accepted), 40, "the last event")
+        steps, stock = {}, []
+        for event in shop.events(1):
+            data = event["data"]
+            if "order" in data:
+                steps.setdefault(data["order"]["id"], []).append(event["type"].removeprefix("order."))
+            elif data.get("sku") == "lamp" and data["location"] == "north":
+                stock.append((data["cause"], data["reserved"], data["available"]))
+        assert steps == {
+            "served": ["requested", "confirmed", "at_risk"], "declined": ["requested", "declined"],
+            "shortened": ["requested", "cancelled", "confirmed"],
+            "moved": ["requested", "moved", "confirmed", "moved", "updated", "cancelled"]}, steps
+        assert stock == [("CONFIRM", 1, 499), ("REPORT_MISSING", 0, 0)], stock
+        assert [event["data"]["order"]["lines"][0]["location"] for event in south.events(2)] == ["north", "south"]
 
 
 @check

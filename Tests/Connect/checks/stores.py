@@ -156,6 +156,28 @@ def an_order_from_elsewhere_is_written_back_without_its_recipient_and_erased(sit
 
 
 @check
+def written_orders_follow_moves_cancellations_and_missing_goods(site):
+    database = open_database(site, "SQLite")
+    site.start(store(database) + write_back("SQLite"))
+    await_levels(site, database.levels())
+    site.estoque("location", "upsert", "depot", "--name", "Depot")
+    site.estoque("stock", "receive", "TEA@depot=5")
+    for number in ("moved", "cancelled", "missing", "arriving"):
+        site.estoque("reservation", "reserve", f"TEA@{'depot' if number == 'arriving' else 'lisbon'}=2", "--owner", "customer:c", "--id", number)
+        site.estoque("reservation", "confirm", number, "--order", number)
+
+    def written():
+        return dict(database.run("SELECT order_no, qty FROM web_orders"))
+    eventually(lambda: written() == {"moved": 2, "cancelled": 2, "missing": 2}, written)
+    site.estoque("order", "move", "arriving", "--to", "lisbon")
+    site.estoque("order", "move", "moved", "--to", "depot")
+    site.estoque("reservation", "release", "cancelled", "--wait-for-store")
+    site.estoque("order", "not-found", "missing", "TEA@lisbon=1")
+    eventually(lambda: written() == {"moved": 0, "cancelled": 0, "missing": 1, "arriving": 2}, written)
+    eventually(lambda: level(site, "TEA")["reserved"] == 3, "the connector has answered the move and the cancellation")
+
+
+@check
 def a_restored_database_is_noticed_and_counted_again(site):
     database = open_database(site, "SQLite")
     site.start(store(database))

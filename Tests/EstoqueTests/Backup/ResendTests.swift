@@ -24,6 +24,36 @@ struct ResendTests {
         #expect(try CommandMethod.sell.request(json: json) == leftOut.request)
     }
 
+    @Test func `changes of orders are resent with all their options`() throws {
+        let (order, porto) = (ReservationID(unchecked: "o"), LocationID(unchecked: "porto"))
+        let lines = [StockLine(sku: SKU(unchecked: "tea"), location: porto, quantity: 1)]
+        let owner = Owner(kind: .customer, reference: Reference(unchecked: "c"))
+        let ttl = Milliseconds(60_000)
+        let commands: [Command] = [
+            .reserve(
+                Reserve(reservation: order, owner: owner, lines: lines, ttl: ttl, mayRequest: true)
+            ),
+            .release(Release(reservation: order, waitsForStore: true)),
+            .release(Release(reservation: order, force: true)),
+            .moveOrder(
+                MoveOrder(reservation: order, destination: porto, bringsGoods: true, force: true)
+            ),
+            .decideOrder(DecideOrder(reservation: order)),
+            .reportMissing(ReportMissing(reservation: order, lines: lines)),
+        ]
+        for command in commands {
+            let request = Request(
+                id: .mint(),
+                actor: Ledger.Actor(unchecked: "ana"),
+                command: command
+            )
+            let (kind, json) = try request.described()
+            let line = #"{"position":1,"kind":"\#(kind)","request":\#(json)}"#
+            let leftOut = try LeftOutRequest(line: Data(line.utf8))
+            #expect(leftOut.request == request && !leftOut.isFromAgent)
+        }
+    }
+
     @Test func `a corrupted line of left-out.jsonl is refused, or is still a valid request`() {
         var random = SplitMix(seed: 7)
         var refused = 0

@@ -235,7 +235,7 @@ import Testing
             """
         _ = try await runImport(holds, as: ReservationRows.self, into: cluster)
         cluster.apply(.release(Release(reservation: ReservationID(unchecked: "h-2"))))
-        var rows = [ExportRows.reservations]
+        var rows = [ExportRows.reservations + ["unit"] + ExportRows.laterOfReservations]
         for (id, left) in [("h-1", 3_600_000), ("h-2", 0), ("h-3", 0)] as [(String, UInt64)] {
             let found = try await cluster.reservation(
                 ReservationID(unchecked: id),
@@ -262,6 +262,32 @@ import Testing
         let further = (hold.maxExpireTime.microseconds - hold.expireTime.microseconds) / 1_000
         let lasts = LedgerLimits.lifetimeMax.rawValue - further
         #expect(lasts > 3_000_000 && lasts <= 3_600_000, "an hour, less what the test took")
+    }
+
+    @Test func `a request is not imported, and a hold's waiting units wait again`() async throws {
+        let cluster = FakeCluster().stocked()
+        let stock = "sku,location,receive,document\na,s1,9,d\nb,s1,9,d\n"
+        _ = try await runImport(stock, as: StockRows.self, into: cluster)
+        let (store, shelf) = (
+            LocationID(unchecked: "s1"), ItemLine(sku: SKU(unchecked: "b"), quantity: 9)
+        )
+        cluster.apply(
+            .registerStore(RegisterStore(location: store, instance: Reference(unchecked: "till")))
+        )
+        cluster.apply(.grantAllotment(GrantAllotment(location: store, epoch: 1, lines: [shelf])))
+        let text = """
+            reservation,owner,sku,location,requested,state,waiting
+            r-1,customer:ana,a,s1,1,REQUESTED,1
+            h-1,customer:ana,a,s1,1,HELD,0
+            h-1,customer:ana,b,s1,2,HELD,2
+            h-2,customer:ana,a,s1,1,HELD,2
+            """
+        let (_, tried) = try await dryRun(text, as: ReservationRows.self, at: cluster)
+        let report = try await runImport(text, as: ReservationRows.self, into: cluster)
+        #expect(report.summaries == ["2 -", "3 ok", "5 INVALID_NUMBER"])
+        #expect(tried.summaries == report.summaries)
+        let hold = try await cluster.reservation(ReservationID(unchecked: "h-1"), from: Position(0))
+        #expect(hold?.lines.map(\.waiting) == [0, 2])
     }
 
     @Test func `a hold with an invalid expiry or state is refused, and an expired one is skipped`()

@@ -243,7 +243,7 @@ import Testing
         #expect(counts.tally.imported == expected.count)
         for (sku, steps) in expected { #expect(cluster.onHand(sku, "s1") == steps) }
 
-        var holds = [ExportRows.reservations + ["unit"]]
+        var holds = [ExportRows.reservations + ["unit"] + ExportRows.laterOfReservations]
         for (sku, steps) in expected {
             let id = ReservationID(unchecked: sku)
             let line = StockLine(sku: SKU(unchecked: sku), location: location, quantity: steps)

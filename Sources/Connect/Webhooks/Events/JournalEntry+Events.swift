@@ -18,9 +18,14 @@ extension JournalEntry {
     }
 
     /// Returns the row's events, given the current state of ``editedItem`` and the minimums of ``loweredLevels``.
-    func events(items: [SKU: Item], minimums: [LevelIdentifiers: Quantity] = [:]) -> [WebhookEvent]
-    {
-        orderEvents + [priceEvent(items)].compactMap(\.self)
+    ///
+    /// `before` is the ``routedOrder`` as it was before this row.
+    func events(
+        items: [SKU: Item],
+        minimums: [LevelIdentifiers: Quantity],
+        before: Reservation?
+    ) -> [WebhookEvent] {
+        orderEvents(since: before) + [priceEvent(items)].compactMap(\.self)
             + movements.enumerated().compactMap { stockEvent($1, index: $0) }
             + movements.enumerated().compactMap { lowEvent($1, index: $0, minimums[$1.level]) }
     }
@@ -76,16 +81,20 @@ extension JournalEntry {
         )
     }
 
-    private var orderEvents: [WebhookEvent] {
-        guard case .done(.reservation(let order)) = result else { return [] }
+    private func orderEvents(since before: Reservation?) -> [WebhookEvent] {
+        guard let order else { return [] }
+        // The location that loses an order must learn that, and a pick-up's store waits for the goods.
+        var locations = Set(order.lines.map(\.location))
+        locations.formUnion(before?.lines.map(\.location) ?? order.routing?.formerLocations ?? [])
+        if let store = order.routing?.pickUp { locations.insert(store) }
         var anonymous = order
         anonymous.recipient = nil
-        return orderEventTypes(order).map { type in
+        return orderEventTypes(since: before).map { type in
             var event = event(
                 type,
                 suffix: type.rawValue,
                 about: order.id.text,
-                at: Set(order.lines.map(\.location)),
+                at: locations,
                 ["order": anonymous.json(measures)]
             )
             if order.recipient?.isRedacted == false {
@@ -96,23 +105,6 @@ extension JournalEntry {
                 )
             }
             return event
-        }
-    }
-
-    private func orderEventTypes(_ reservation: Reservation) -> [EventType] {
-        switch kind {
-        case "CONFIRM": return [.orderConfirmed]
-        case "BOOK_PAID_ORDER": return [.orderConfirmed, .orderPaid]
-        case "MARK_PAID": return [.orderPaid]
-        case "FULFILL":
-            // One hand-over can also take the payment, and cancel the units that stay on the shelf.
-            let cancelsRest = movements.contains { $0.change.reserved < $0.change.onHand }
-            return (fact?.payment == nil ? [] : [.orderPaid]) + [.orderFulfilled]
-                + (cancelsRest ? [.orderCancelled] : [])
-        case "RETURN": return [.orderReturned]
-        // An emptied cart is released too, but it never was an order.
-        case "RELEASE" where reservation.wasConfirmed: return [.orderCancelled]
-        default: return []
         }
     }
 
@@ -168,10 +160,4 @@ extension JournalEntry.Movement {
 
 extension JournalEntry.Buckets {
     fileprivate var sellable: Quantity { onHand - reserved - unavailable }
-}
-
-extension Reservation {
-    fileprivate var wasConfirmed: Bool {
-        state == .confirmed || orderReference != nil || terms != nil
-    }
 }

@@ -1,3 +1,4 @@
+import CLIOutput
 import Ledger
 import LedgerAPI
 import LedgerClient
@@ -100,11 +101,14 @@ struct JournalReader: Sendable {
             let (entries, position) = try await changes(after: cursor.position, at: node)
             let items = try await editedItems(in: entries, at: position)
             let minimums = try await minimums(for: entries, through: position)
+            var events: [WebhookEvent] = []
+            for entry in entries {
+                let before = try await orderBefore(entry)
+                events += entry.events(items: items, minimums: minimums, before: before)
+            }
             cursor.position = max(cursor.position, position)
             return Batch(
-                events: entries.flatMap { $0.events(items: items, minimums: minimums) }.filter(
-                    filter.accepts
-                ),
+                events: events.filter(filter.accepts),
                 cursor: cursor,
                 hasMore: !entries.isEmpty && position < present.position
             )
@@ -129,6 +133,30 @@ struct JournalReader: Sendable {
             return false
         }
         return message.withLock { $0 }
+    }
+
+    /// Returns a row's routed order as it was before that row, unless the journal no longer has that state.
+    private func orderBefore(_ entry: JournalEntry) async throws(EstoqueError) -> Reservation? {
+        guard let order = entry.routedOrder, filter.types.contains(where: { $0.group == "order" })
+        else { return nil }
+        // Rows can share a time, so the newest ones up to this row's may include later ones.
+        var query = HistoryQuestion(
+            .reservation(order.id),
+            until: LogTime(microseconds: entry.logTime.microseconds + 1),
+            pageSize: 2,
+            minPosition: entry.position
+        )
+        do {
+            repeat {
+                let page = try await client.history(query).value
+                let earlier = page.rows.first { $0.sequence < entry.sequence && $0.order != nil }
+                if let earlier { return earlier.order }
+                query.pageToken = page.nextPageToken
+            } while query.pageToken != nil
+        } catch {
+            guard error.reason == .notKept || error.reason == .volumeMissing else { throw error }
+        }
+        return nil
     }
 
     /// Returns the minimums of the levels that the entries lowered.

@@ -6,7 +6,12 @@ import Ledger
 enum EventType: String, CaseIterable, Sendable {
     case stockChanged = "stock.changed"
     case stockLow = "stock.low"
+    case orderRequested = "order.requested"
     case orderConfirmed = "order.confirmed"
+    case orderDeclined = "order.declined"
+    case orderMoved = "order.moved"
+    case orderAtRisk = "order.at_risk"
+    case orderUpdated = "order.updated"
     case orderPaid = "order.paid"
     case orderFulfilled = "order.fulfilled"
     case orderCancelled = "order.cancelled"

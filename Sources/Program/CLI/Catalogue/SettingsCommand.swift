@@ -8,7 +8,8 @@ import LedgerClient
 struct SettingsCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "settings",
-        abstract: "Show or set the time zone and the currency of the whole chain.",
+        abstract:
+            "Show or set the time zone, the currency and the times for requests of the whole chain.",
         subcommands: [SettingsGet.self, SettingsSet.self]
     )
 }
@@ -26,13 +27,22 @@ struct SettingsGet: AsyncParsableCommand {
         try await read.run { client, consistency in
             try await client.settings(consistency)
         } report: { settings in
+            let minutes =
+                settings.requestMinutes > 0
+                ? settings.requestMinutes : LedgerSettings.defaultRequestMinutes
+            let days =
+                settings.backingDays > 0 ? settings.backingDays : LedgerSettings.defaultBackingDays
             let table = Table(
                 of: [settings],
                 .left("TIME ZONE") { Table.Cell($0.timeZone.isEmpty ? "-" : $0.timeZone) },
-                .left("CURRENCY") { Table.Cell($0.currency.isEmpty ? "-" : $0.currency) }
+                .left("CURRENCY") { Table.Cell($0.currency.isEmpty ? "-" : $0.currency) },
+                .right("REQUEST MINUTES") { _ in "\(minutes)" },
+                .right("BACKING DAYS") { _ in "\(days)" }
             )
             let json: JSONValue = [
                 "timeZone": .string(settings.timeZone), "currency": .string(settings.currency),
+                "requestMinutes": .integer(Int64(settings.requestMinutes)),
+                "backingDays": .integer(Int64(settings.backingDays)),
             ]
             return (["settings": json], [table])
         }
@@ -44,7 +54,7 @@ struct SettingsSet: AsyncParsableCommand {
         commandName: "set",
         abstract: "Change the given settings, and keep the others.",
         discussion: """
-            An empty value ('') removes a setting.
+            An empty value ('') removes the time zone or the currency, and 0 restores a number's default.
 
             Example: estoque settings set --time-zone America/Sao_Paulo --currency BRL
             """
@@ -66,17 +76,40 @@ struct SettingsSet: AsyncParsableCommand {
     )
     var currency: String?
 
+    @Option(
+        help: ArgumentHelp(
+            "How long a request waits for its offline store; at first \(LedgerSettings.defaultRequestMinutes).",
+            valueName: "minutes"
+        )
+    )
+    var requestMinutes: Int32?
+
+    @Option(
+        help: ArgumentHelp(
+            "How long goods from a request's backing take to reach the customer; at first \(LedgerSettings.defaultBackingDays).",
+            valueName: "days"
+        )
+    )
+    var backingDays: Int32?
+
     @OptionGroup var write: WriteOptions
 
+    private var change: SetSettings {
+        SetSettings(
+            timeZone: timeZone,
+            currency: currency?.uppercased(),
+            requestMinutes: requestMinutes,
+            backingDays: backingDays
+        )
+    }
+
     func validate() throws {
-        guard timeZone != nil || currency != nil else {
-            throw ValidationError("nothing to change: give --time-zone or --currency")
+        guard change != SetSettings() else {
+            throw ValidationError(
+                "nothing to change: give --time-zone, --currency, --request-minutes or --backing-days"
+            )
         }
     }
 
-    func run() async throws {
-        try await write.run(
-            SetSettings(timeZone: timeZone, currency: currency?.uppercased()).command
-        )
-    }
+    func run() async throws { try await write.run(change.command) }
 }

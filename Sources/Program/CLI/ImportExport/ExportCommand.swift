@@ -92,10 +92,11 @@ struct ExportOptions: ParsableArguments {
     func run<Row>(
         _ header: [String],
         hasQuantities: Bool = false,
+        later: [String] = [],
         _ next: @escaping (EstoqueClient, PageRequest) async throws -> ReadResult<Page<Row>>,
         records: (Row, Measures) -> [[String]]
     ) async throws {
-        try await write(header, hasQuantities: hasQuantities) { client, write in
+        try await write(header, hasQuantities: hasQuantities, later: later) { client, write in
             try await read(client, next) { page, measures in
                 for row in page { try write(records(row, measures)) }
             }
@@ -104,10 +105,12 @@ struct ExportOptions: ParsableArguments {
 
     /// Creates the export file, writes the header and the records that `body` supplies, and prints a summary.
     ///
-    /// With `hasQuantities`, each record ends with a unit. The file has that column only if the ledger has measured items.
+    /// With `hasQuantities`, each record has a unit between the columns of `header` and those of `later`. The file has that
+    /// column only if the ledger has measured items.
     func write(
         _ header: [String],
         hasQuantities: Bool = false,
+        later: [String] = [],
         _ body: (EstoqueClient, (_ records: [[String]]) throws -> Void) async throws -> Void
     ) async throws {
         try await ImportJob.reportingFailures(as: output) {
@@ -117,11 +120,11 @@ struct ExportOptions: ParsableArguments {
             var rows = 0
             try await withClient { client in
                 let hasUnits = hasQuantities ? try await hasMeasuredItems(at: client) : false
-                let columns = header + (hasUnits ? ["unit"] : [])
+                let columns = header + (hasUnits ? ["unit"] : []) + later
                 try writer.write(columns)
                 try await body(client) { records in
                     for var record in records {
-                        if hasQuantities, !hasUnits { record.removeLast() }
+                        if hasQuantities, !hasUnits { record.remove(at: header.count) }
                         try writer.write(record)
                     }
                     rows += 1
@@ -270,7 +273,11 @@ struct ExportReservations: AsyncParsableCommand {
     @OptionGroup var options: ExportOptions
 
     func run() async throws {
-        try await options.run(ExportRows.reservations, hasQuantities: true) { client, page in
+        try await options.run(
+            ExportRows.reservations,
+            hasQuantities: true,
+            later: ExportRows.laterOfReservations
+        ) { client, page in
             try await client.reservations(page)
         } records: {
             ExportRows.fields($0, $1)

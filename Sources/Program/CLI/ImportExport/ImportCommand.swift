@@ -130,7 +130,8 @@ struct ImportReservations: AsyncParsableCommand {
             Required columns: reservation (its id), owner (customer:REF, store:REF or order:REF), sku, location, \
             quantity. Optional columns: ttl, such as 30m (default: 1d), or expires, a time. Consecutive lines with \
             the same reservation id become one hold. Lines whose state isn't HELD, and holds that have expired, are \
-            skipped, so you can import an export.
+            skipped, so you can import an export. A hold with units in the column waiting is made as with 'estoque \
+            reservation reserve --may-request'.
 
             Example: estoque import reservations holds.csv --rejects refused.csv
             """

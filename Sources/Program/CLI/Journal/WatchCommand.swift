@@ -51,7 +51,10 @@ struct WatchCommand: AsyncParsableCommand {
     )
     var limit: Int?
 
-    @Flag(help: "Show only changes to orders that have a recipient or were paid elsewhere.")
+    @Flag(
+        help:
+            "Show only changes to orders that have a recipient, were paid elsewhere, or were requested or moved."
+    )
     var orders = false
 
     @OptionGroup var connection: ConnectionOptions
@@ -103,10 +106,14 @@ struct WatchFilter: Sendable {
     func part(of entry: JournalEntry) -> JournalEntry? {
         if isOfOrders {
             // Match an order by its lines, because a confirmation has no stock movements.
-            guard let order = entry.order, order.recipient != nil || order.isBookedElsewhere else {
-                return nil
+            guard let order = entry.order,
+                order.recipient != nil || order.isBookedElsewhere || order.routing != nil
+            else { return nil }
+            let former = order.routing?.formerLocations ?? []
+            let isWanted = order.lines.contains { line in
+                ([line.location] + former).contains { wants(line.sku, at: $0) }
             }
-            return order.lines.contains { wants($0.sku, at: $0.location) } ? entry : nil
+            return isWanted ? entry : nil
         }
         guard !skus.isEmpty || !locations.isEmpty else { return entry }
         if entry.movements.isEmpty { return isEdit(entry) ? entry : nil }
@@ -155,7 +162,8 @@ struct WatchPrinter: Sendable {
         guard output == .table else { return entry.json.rendered }
         let head = ["\(entry.position.rawValue)", entry.logTime.text, entry.whatCell.text]
         guard !entry.movements.isEmpty else {
-            return Self.line(head + [entry.document?.text ?? "", "", "", ""])
+            let document = entry.document ?? entry.order?.orderReference
+            return Self.line(head + [document?.text ?? "", "", "", ""])
         }
         return entry.movements.map { movement in
             let stock = "\(movement.sku)@\(movement.location)"

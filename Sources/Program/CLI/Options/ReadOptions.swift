@@ -89,15 +89,19 @@ struct ReadOptions: ParsableArguments {
     /// Runs a read whose result has quantities.
     func run<Value>(
         _ body: (EstoqueClient, ReadConsistency) async throws -> ReadResult<Value>,
-        report: (Value, Measures) -> (json: JSONValue, tables: [Table])
+        report: (Value, Measures) -> (json: JSONValue, tables: [Table]),
+        notes: (Value) -> [String] = { _ in [] }
     ) async throws {
         let consistency = try readConsistency()
         let result = try await connection.withClient { client in
             try await body(client, consistency)
         }
         let (json, tables) = report(result.value, result.measures)
-        Report(json: json + result.stampJSON, tables: tables, notes: [result.stampText])
-            .print(as: connection.output)
+        Report(
+            json: json + result.stampJSON,
+            tables: tables,
+            notes: notes(result.value) + [result.stampText]
+        ).print(as: connection.output)
     }
 }
 

@@ -10,10 +10,14 @@ import ProcessSupport
 struct OrderCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "order",
-        abstract: "Find orders by their number, book paid orders, and set how long orders wait.",
+        abstract: "Find, move and decide orders, book paid ones, and set how long orders wait.",
         discussion:
             "An order is a confirmed reservation, so 'estoque reservation' pays, fulfils and releases it.",
-        subcommands: [OrderGet.self, OrderBook.self, OrderPolicyCommand.self]
+        subcommands: [
+            OrderGet.self, OrderFind.self, OrderMove.self, OrderDecide.self, OrderNotFound.self,
+            OrderBook.self,
+            OrderPolicyCommand.self,
+        ]
     )
 }
 
@@ -36,6 +40,8 @@ struct OrderGet: AsyncParsableCommand {
             return try await orderBehindSale(client, consistency)
         } report: {
             $0.report($1)
+        } notes: {
+            if case .order(let order) = $0 { order.advice } else { [] }
         }
     }
 
@@ -50,6 +56,35 @@ struct OrderGet: AsyncParsableCommand {
             guard error.reason == .saleNotFound else { throw error }
             throw CommandFailure(
                 "\(number) is a sale, not an order; to see it, run: estoque sale get \(number)"
+            )
+        }
+    }
+}
+
+struct OrderFind: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "find",
+        abstract: "List the orders with a recipient's name or contact, or with a number.",
+        discussion: """
+            A number may be in any spelling, such as w-1042 or 1042. Orders with that number come first, then open \
+            orders, and then closed ones. The list includes every acknowledged write.
+
+            Example: estoque order find 'Ada Lovelace'
+            """
+    )
+
+    @Argument(help: "A name, an e-mail address, a telephone number or an order's number.")
+    var text: String
+
+    @OptionGroup var page: PageOptions
+
+    func run() async throws {
+        try await page.run { client, request in
+            try await client.searchOrders(text, pageSize: page.pageSize, pageToken: request.token)
+        } report: { orders, measures in
+            (
+                ["orders": .array(orders.map { $0.json(measures) })],
+                [.reservations(orders), .recipients(of: orders)]
             )
         }
     }

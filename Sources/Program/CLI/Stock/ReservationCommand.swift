@@ -27,8 +27,8 @@ struct ReservationReserve: AsyncParsableCommand {
         abstract:
             "Put a hold on all of the lines, or on none if stock is short (INSUFFICIENT_STOCK).",
         discussion: """
-            With --place, the ledger chooses the location. It tries the active locations that sell online, in order \
-            of priority.
+            With --place, the ledger chooses among the active locations that sell online: as few as possible, \
+            connected ones first, and then by priority.
 
             Example: estoque reservation reserve TEA-250@store-7=2 --owner customer:c-17 --ttl 10m
             """
@@ -54,6 +54,14 @@ struct ReservationReserve: AsyncParsableCommand {
             "Reserve only stock that is for sale online, even at named locations. Safety stock is excluded."
     )
     var online = false
+
+    @Flag(
+        help: """
+            Accept units at an offline store as waiting units, which are no promise. Confirming the hold requests \
+            them. The limits of --online apply.
+            """
+    )
+    var mayRequest = false
 
     @Option(
         help: ArgumentHelp(
@@ -104,7 +112,8 @@ struct ReservationReserve: AsyncParsableCommand {
                     replaces: replaces,
                     unplaced: try place.resolved(measures),
                     placement: split ? .split : .whole,
-                    online: online
+                    online: online,
+                    mayRequest: mayRequest
                 )
             )
         }
@@ -126,6 +135,8 @@ struct ReservationGet: AsyncParsableCommand {
             try await client.reservation(target.id, consistency)
         } report: { reservation, measures in
             (["reservation": reservation.json(measures)], Table.details(reservation, measures))
+        } notes: {
+            $0.advice
         }
     }
 }
@@ -180,7 +191,8 @@ struct ReservationMarkPaid: AsyncParsableCommand {
         commandName: "mark-paid",
         abstract: "Record that an order has been paid.",
         discussion: """
-            The reservation must be confirmed or fulfilled. It can be marked once (ALREADY_PAID).
+            The reservation must be confirmed or fulfilled, or a request with a backing. It can be marked once \
+            (ALREADY_PAID).
 
             Example: estoque reservation mark-paid cart-17 --payment pi_3MtwBw
             """
@@ -234,24 +246,51 @@ struct ReservationFulfill: AsyncParsableCommand {
 struct ReservationRelease: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "release",
-        abstract: "Release reserved stock: all open units, or the given lines.",
-        discussion: "Example: estoque reservation release cart-17 --reason abandoned"
+        abstract: "Release a hold or cancel an order: all that is left of it, or the given lines.",
+        discussion: """
+            The cancellation of an order at an offline store waits for that store, because a till may be handing the \
+            goods over.
+
+            Example: estoque reservation release cart-17 --reason abandoned
+            """
     )
 
     @OptionGroup var target: ReservationTarget
 
-    @Argument(help: "SKU@LOCATION=QUANTITY (default: all open units).", transform: Arguments.line)
+    @Argument(
+        help: "SKU@LOCATION=QUANTITY (default: all open and waiting units).",
+        transform: Arguments.line
+    )
     var lines: [TypedLine<StockLine>] = []
 
     @Option(help: "A reason code, such as abandoned.")
     var reason: Reference?
 
+    @Flag(help: "Wait for no store. If a till hands the goods over all the same, a conflict opens.")
+    var force = false
+
+    @Flag(
+        help: "Wait also for a store that counts as connected, which may have just lost its link."
+    )
+    var waitForStore = false
+
     @OptionGroup var write: WriteOptions
+
+    func validate() throws {
+        guard !force || !waitForStore else {
+            throw ValidationError("give either --force or --wait-for-store")
+        }
+    }
 
     func run() async throws {
         try await write.run(naming: lines.skus) { measures, _ in
-            Release(reservation: target.id, lines: try lines.resolved(measures), reason: reason)
-                .command
+            Release(
+                reservation: target.id,
+                lines: try lines.resolved(measures),
+                reason: reason,
+                waitsForStore: waitForStore,
+                force: force
+            ).command
         }
     }
 }

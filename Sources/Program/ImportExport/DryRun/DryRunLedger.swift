@@ -44,9 +44,19 @@ struct DryRunLedger {
             if case .offer(let offer) = try dryRun(.setOffer(edit)) {
                 effects.note(offer, over: present)
             }
+        case .reserve(var hold):
+            // The copy has no agents, so assume that each store is connected and gives its allotment back.
+            for line in hold.lines {
+                guard let key = useLevel(line.level) else { continue }
+                var level = rows.level(key)
+                level.allotted = 0
+                rows.setLevel(level, key: key)
+            }
+            (hold.online, hold.mayRequest) = (hold.online || hold.mayRequest, false)
+            try dryRun(hold.command)
         default:
             let before = Set(Self.levels(of: command)).map { ($0, onHand($0)) }
-            if case .reservation = try dryRun(command) { return }
+            try dryRun(command)
             for (name, units) in before {
                 effects.move(name, from: units, to: onHand(name), measures[name.sku])
             }
@@ -66,15 +76,18 @@ struct DryRunLedger {
         return LevelKey(location: location, item: item)
     }
 
-    /// Returns a level's stock on hand.
-    ///
-    /// On first use, the level is moved from `unnamedLevels` into `rows`.
     private mutating func onHand(_ name: LevelIdentifiers) -> Quantity {
-        guard let key = key(name) else { return 0 }
+        guard let key = useLevel(name) else { return 0 }
+        return rows.level(key).onHand
+    }
+
+    /// Returns a level's key; on first use, the level is moved from `unnamedLevels` into `rows`.
+    private mutating func useLevel(_ name: LevelIdentifiers) -> LevelKey? {
+        guard let key = key(name) else { return nil }
         if let level = unnamedLevels[name.sku]?.removeValue(forKey: name.location) {
             rows.setLevel(level, key: key)
         }
-        return rows.level(key).onHand
+        return key
     }
 
     private static func levels(of command: Command) -> [LevelIdentifiers] {

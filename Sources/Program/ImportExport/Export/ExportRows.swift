@@ -5,8 +5,8 @@ package import LedgerClient
 
 /// The columns and rows of export files.
 ///
-/// Exports of items, locations, offers and stock can be imported again. A row with quantities ends with their unit, which
-/// a file leaves out unless its header has that column.
+/// Exports of items, locations, offers and stock can be imported again. A row with quantities has their unit after these
+/// columns, which a file leaves out unless its header has that column.
 package enum ExportRows {
     package static let items = header(Item.briefFields)
     package static let locations = header(Location.briefFields)
@@ -24,6 +24,8 @@ package enum ExportRows {
         "reservation", "owner", "state", "expires", "order", "sku", "location", "requested",
         "fulfilled", "released", "returned",
     ]
+    /// The columns of reservations that follow the unit, so that the older ones keep their positions.
+    package static let laterOfReservations = ["waiting"]
     /// The columns of the journal's export.
     ///
     /// `paid` and `discount` belong to a whole entry, and appear on only one of its rows so that they can be added up.
@@ -42,7 +44,7 @@ package enum ExportRows {
         "unavailable", "incoming", "safety_stock", "backorder_limit", "available", "requested",
         "fulfilled", "released", "returned", "sequence", "position", "on_hand", "on_hand_after",
         "reserved_after", "batch_index", "quantity_bound", "paid", "discount", "decimals",
-        "tolerance",
+        "tolerance", "waiting",
     ]
 
     /// Returns the later fields that an export of items needs, given the names of those that some item uses.
@@ -103,7 +105,7 @@ package enum ExportRows {
                 reservation.orderReference?.text ?? "",
                 line.sku.text, line.location.text,
             ]
-            return head + quantities.map(measure.text) + [measure.unit]
+            return head + quantities.map(measure.text) + [measure.unit, measure.text(line.waiting)]
         }
     }
 

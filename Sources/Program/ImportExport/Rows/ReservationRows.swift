@@ -5,10 +5,10 @@ import LedgerAPI
 import ProcessSupport
 package import Tabular
 
-/// Maps the rows of a file of holds, `reservation,owner,sku,location,quantity[,ttl|,expires][,state]`.
+/// Maps the rows of a file of holds, `reservation,owner,sku,location,quantity[,ttl|,expires][,state][,waiting]`.
 ///
 /// Consecutive rows of the same reservation become one hold. An export of reservations can be imported, because rows
-/// whose state isn't HELD are skipped.
+/// whose state isn't HELD are skipped. A hold with waiting units may request, so that they wait again if their store is offline.
 package struct ReservationRows: RowMapping {
     package static let kind = "reservations"
     package static let columns: [TableColumn] = [
@@ -16,7 +16,7 @@ package struct ReservationRows: RowMapping {
         TableColumn(name: "owner", alsoCalled: ["dono", "para"]),
         TableColumn.sku, TableColumn.location,
         TableColumn(name: "quantity", alsoCalled: ["requested"] + ColumnName.quantities),
-        .optional("ttl"), .optional("expires"), .optional("state"), .unit,
+        .optional("ttl"), .optional("expires"), .optional("state"), .optional("waiting"), .unit,
     ]
     private static let ttlDefault = LedgerLimits.ttlMax
 
@@ -29,6 +29,7 @@ package struct ReservationRows: RowMapping {
     private let ttl: Int?
     private let expires: Int?
     private let state: Int?
+    private let waiting: Int?
     private let unit: Int?
     /// The current time, read once, so that all rows of a reservation get the same time to live.
     private let now = LogTime.now
@@ -43,6 +44,7 @@ package struct ReservationRows: RowMapping {
         ttl = header.index(of: "ttl")
         expires = header.index(of: "expires")
         state = header.index(of: "state")
+        waiting = header.index(of: "waiting")
         unit = header.index(of: "unit")
     }
 
@@ -64,6 +66,7 @@ package struct ReservationRows: RowMapping {
             hold.ttl == further.ttl, hold.lines.count < LedgerLimits.linesMax
         else { return false }
         hold.lines += further.lines
+        hold.mayRequest = hold.mayRequest || further.mayRequest
         command = .reserve(hold)
         return true
     }
@@ -73,7 +76,7 @@ package struct ReservationRows: RowMapping {
         guard stateText.isEmpty || Reservation.State(word: stateText.uppercased()) != nil else {
             throw Rejection(
                 .invalidWord,
-                "state '\(Printable.shortened(stateText))' must be HELD, CONFIRMED, FULFILLED, RELEASED or EXPIRED"
+                "state '\(Printable.shortened(stateText))' must be HELD, REQUESTED, CONFIRMED, FULFILLED, RELEASED or EXPIRED"
             )
         }
         let ttl = try ttl(of: row)
@@ -92,6 +95,11 @@ package struct ReservationRows: RowMapping {
             location: try format.locationNames.location(row.trimmed(location)),
             quantity: try format.quantity(row, quantity, isSigned: false, measure: measure)
         )
+        var mayRequest = false
+        if let waiting, !row.trimmed(waiting).isEmpty {
+            let range = 0...line.quantity
+            mayRequest = try format.number(row, waiting, "waiting", in: range, measure: measure) > 0
+        }
         return .reserve(
             Reserve(
                 reservation: try FieldText.identifier(
@@ -101,10 +109,12 @@ package struct ReservationRows: RowMapping {
                 ),
                 owner: owner,
                 lines: [line],
-                ttl: ttl
+                ttl: ttl,
+                mayRequest: mayRequest
             )
         )
     }
+
     /// Returns the hold's time to live, from the row's `ttl` or `expires` column, or else the default.
     private func ttl(of row: TableRow) throws(Rejection) -> Milliseconds {
         if let text = ttl.map(row.trimmed), !text.isEmpty {
