@@ -60,6 +60,15 @@ import Testing
             .upsertItem(UpsertItem(sku: Play.sku, title: "T", fields: .title)),
             .upsertLocation(UpsertLocation(id: Play.store, name: "T", fields: .name)),
             .batch(Batch(commands: [.sell(1)])),
+            .reserve(
+                Reserve(
+                    reservation: ReservationID(unchecked: "r"),
+                    owner: Owner(kind: .customer, reference: Reference(unchecked: "c")),
+                    lines: [.line(1)],
+                    ttl: Milliseconds(1_000),
+                    mayRequest: true
+                )
+            ),
         ] as [Command]
     )
     func `a command with an option that the model does not know makes a history undecided`(

@@ -13,22 +13,26 @@ import Testing
         #expect(Set(CommandGenerator.factKinds) == Set(facts))
     }
 
-    @Test func `the model predicts every answer, and every command, refusal and conflict occurs`() {
+    @Test
+    func `the model predicts every answer, and every command, refusal, conflict and step occurs`() {
         var coverage = Coverage()
         coverage.expectWholeLedger()
-        for seed in 1...12 as ClosedRange<UInt64> { coverage.add(check(seed)) }
+        for seed in 1...24 as ClosedRange<UInt64> { coverage.add(check(seed)) }
         #expect(coverage.missing == [])
     }
 
-    /// Each of these seeds once found a bug, which has a test of its own too.
-    ///
-    /// They are a purchase that counted as a correction, a price that changed after a till had charged it, and a shipment
-    /// that was blamed for its destination's shortage.
-    @Test(arguments: [4, 5, 54] as [UInt64])
-    func `the model agrees on seeds that have found bugs`(seed: UInt64) { check(seed) }
-
     /// Uses another seed in each run, and reports it with a failure.
     @Test func `the model agrees on a random seed`() { check(.random(in: 1_000...1_000_000_000)) }
+
+    @Test(arguments: LedgerBug.allCases)
+    func `the model finds each wrong rule within thirty seeds`(bug: LedgerBug) {
+        let isFound = (1...30 as ClosedRange<UInt64>).contains { seed in
+            var trial = LedgerTrial(seed: seed)
+            trial.bug = bug
+            return (try? trial.run(requests: 400)) == nil
+        }
+        #expect(isFound)
+    }
 
     @discardableResult
     private func check(_ seed: UInt64) -> Coverage {

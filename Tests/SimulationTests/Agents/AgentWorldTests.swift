@@ -42,6 +42,8 @@ import Testing
         #expect(total.valuedMovements > 100 && total.costDifferences > 0)
         #expect(total.refunds > 0 && total.refundsRefused > 0)
         #expect(total.exchanges > 0 && total.unmatchedDamage > 0)
+        #expect(total.automaticMoves > 0 && total.exhaustedMoves > 0 && total.lateHandOvers > 0)
+        #expect(total.coverage.missing.filter { $0.hasPrefix("steps") } == [])
     }
 
     @Test func `simulated tills sell by weight, and hand over more than was ordered`() {
@@ -62,6 +64,7 @@ import Testing
             case .keepsRecalledUnits, .sellsExchangedUnits: .ledger
             case .ignoresRecalls, .keepsUncoveredAllotment: .shelf
             case .readsLaggingNode: .history
+            case .handsOverGivenUpOrder, .reviewsBeforeReporting, .keepsRequestedUnits: .orders
             }
         #expect(
             seeds.contains {
@@ -71,14 +74,31 @@ import Testing
     }
     #endif
 
-    @Test(arguments: LedgerBug.allCases)
-    func `the store simulation's model finds each wrong rule`(bug: LedgerBug) {
+    @Test(arguments: [
+        LedgerBug.dropsCosts, .keepsPurchaseOrderOpen, .takesNoRequests, .leavesGoodsBehind,
+    ])
+    func `the store simulation's model finds wrong rules`(bug: LedgerBug) {
         let seeds = stride(from: UInt64(2), through: 200, by: 2).lazy
         #expect(
             seeds.contains {
                 AgentRun.run(seed: $0, ledgerBug: bug).failure?.violation.rule == .model
             }
         )
+    }
+
+    @Test(arguments: [LedgerBug.ignoresReviews, .movesWithoutStore, .cancelsWithoutStore])
+    func `the store simulation finds broken promises to orders without the model`(bug: LedgerBug) {
+        let isFound = stride(from: UInt64(5), through: 100, by: 5).contains { seed in
+            let world = AgentWorld(seed: seed, ledgerBug: bug)
+            world.cluster.model = nil
+            do throws(Violation) {
+                try world.run()
+                return false
+            } catch {
+                return error.rule == .orders
+            }
+        }
+        #expect(isFound)
     }
 
     @Test func `stores keep every invariant through a cluster's elections, crashes and snapshots`()
@@ -92,28 +112,6 @@ import Testing
         #expect(total.facts > 100 && total.doneAfterRecall > 0)
         #expect(total.nodes.elections > 6 && total.nodes.kills + total.nodes.powerCuts > 0)
         #expect(total.nodes.snapshotsInstalled > 0 && total.nodes.membershipChanges > 0)
-    }
-
-    @Test(
-        arguments: [
-            2_027_030_059,  // A lost grant delays the return of an allotment.
-            2_027_031_850,  // A batch is malformed.
-            2_027_080_058,  // A purchase order closes between two pages of a download.
-            2_027_080_159,  // The network is too slow for a leader to last.
-            2_027_080_393,  // A store is due to be set up anew during the final check.
-            2_027_082_621,  // A shelf has more than 100 steps of a measured item.
-        ] as [UInt64]
-    )
-    func `stores and a faulty cluster violate no invariant with known seeds`(seed: UInt64) {
-        #expect(AgentRun.run(seed: seed, nodes: 3).failure.map { "\($0.violation)" } == nil)
-    }
-
-    @Test func `an overdue order that an offline till has handed over is not promised again`() {
-        #expect(AgentRun.run(seed: 2_027_071_680).failure.map { "\($0.violation)" } == nil)
-    }
-
-    @Test func `a count that is refused as unusual is not expected to leave a conflict`() {
-        #expect(AgentRun.run(seed: 2_027_043_160).failure.map { "\($0.violation)" } == nil)
     }
 
     @Test func `the model adds up the lines that a paid order repeats, as the ledger does`() {

@@ -92,7 +92,7 @@ struct ConservationCheck {
             let place = LevelID(sku: line.sku, location: line.location)
             balances[place, default: Balance()].onHand -= line.fulfilled
             switch reservation.state {
-            case .confirmed: balances[place, default: Balance()].confirmed += line.open
+            case .requested, .confirmed: balances[place, default: Balance()].confirmed += line.open
             case .held: balances[place, default: Balance()].held += line.open
             case .fulfilled, .released, .expired: break
             }

@@ -12,6 +12,7 @@ extension Command {
         case .sell(let command): command.sale == nil
         case .reserve(let command):
             command.unplaced.isEmpty && command.placement == .whole && !command.online
+                && !command.mayRequest
         case .confirm(let command): command.recipient == nil && command.expectedPrices.isEmpty
         case .fulfill(let command): !command.releasesRest
         case .release(let command): !command.ifOverdue
@@ -23,7 +24,8 @@ extension Command {
             .bookPaidOrder, .setOpeningCost, .setOrderPolicy, .setSettings, .eraseRecipients,
             .setSupplier,
             .createPurchaseOrder,
-            .updatePurchaseOrder, .receivePurchase, .bookInvoice, .setReorderPoints:
+            .updatePurchaseOrder, .receivePurchase, .bookInvoice, .setReorderPoints, .moveOrder,
+            .decideOrder, .reportMissing:
             false
         }
     }

@@ -75,7 +75,7 @@ extension ModelState {
         switch held.reservation.state {
         case .held: return nil
         case .expired: return .reservationExpired(id)
-        case .confirmed, .fulfilled, .released:
+        case .requested, .confirmed, .fulfilled, .released:
             return .reservationClosed(id, held.reservation.state)
         }
     }
@@ -97,7 +97,7 @@ extension ModelState {
             guard retake(confirmed, places) else {
                 return .failure(ModelRefusal(.reservationExpired(id)))
             }
-        case .confirmed, .fulfilled, .released:
+        case .requested, .confirmed, .fulfilled, .released:
             return .failure(ModelRefusal(.reservationClosed(id, confirmed.reservation.state)))
         }
         confirmed.reservation.state = .confirmed
@@ -141,7 +141,7 @@ extension ModelState {
             return .failure(ModelRefusal(.reservationNotFound(id)))
         }
         switch settled.reservation.state {
-        case .held, .confirmed: break
+        case .held, .requested, .confirmed: break
         case .expired: return .failure(ModelRefusal(.reservationExpired(id)))
         case .fulfilled, .released:
             return .failure(ModelRefusal(.reservationClosed(id, settled.reservation.state)))

@@ -1,9 +1,9 @@
 package import Ledger
 
-/// Counts how often each command, fact, refusal, conflict and fault occurred, to show what a run has not tested.
+/// Counts how often each command, fact, refusal, conflict, step of an order and fault occurred, to show what a run has not tested.
 package struct Coverage: Hashable, Sendable {
     package enum Topic: String, CaseIterable, Sendable {
-        case accepted, refused, facts, refusals, conflicts, faults
+        case accepted, refused, facts, refusals, conflicts, steps, faults
     }
 
     private var counts: [Topic: [String: Int]] = [:]
@@ -15,7 +15,7 @@ package struct Coverage: Hashable, Sendable {
         for event in events { counts[topic, default: [:]]["\(event)", default: 0] += 0 }
     }
 
-    /// Expects every command to be accepted and refused, and every fact, refusal and conflict to occur.
+    /// Expects every command to be accepted and refused, and every fact, refusal, conflict and step to occur.
     package mutating func expectWholeLedger(except others: [Refusal.Reason] = []) {
         // These need 100,000 holds of one owner, a hold that is extended for a week, and a log of release 0.3.0.
         let exceptions = [.holdQuotaExceeded, .maxTTLReached, .measuredItem] + others
@@ -29,6 +29,11 @@ package struct Coverage: Hashable, Sendable {
         expect(CommandGenerator.factKinds, of: .facts)
         expect(Refusal.Reason.allCases.filter { !exceptions.contains($0) }, of: .refusals)
         expect(Conflict.Kind.allCases, of: .conflicts)
+        expectSteps()
+    }
+
+    package mutating func expectSteps() {
+        expect((0...UInt8.max).compactMap(OrderRouting.Step.init(rawValue:)), of: .steps)
     }
 
     package mutating func count(_ event: some Sendable, of topic: Topic, times: Int = 1) {
@@ -47,8 +52,9 @@ package struct Coverage: Hashable, Sendable {
         }
     }
 
-    /// Counts the conflicts that the model's last entry has opened.
-    package mutating func countConflicts(of model: NaiveLedger) {
+    /// Counts the conflicts that the model's last entry has opened, and the steps that orders took in it.
+    package mutating func countLastEntry(of model: NaiveLedger) {
+        for step in model.steps { count(step, of: .steps) }
         for conflict in model.conflicts.values where conflict.openedAt == model.position {
             count(conflict.kind, of: .conflicts)
         }

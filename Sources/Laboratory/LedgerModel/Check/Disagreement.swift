@@ -60,7 +60,7 @@ extension Reservation {
             version: version
         )
         (plain.recipient, plain.terms, plain.payment) = (recipient, terms, payment)
-        (plain.tillPayments, plain.refunds) = (tillPayments, refunds)
+        (plain.tillPayments, plain.refunds, plain.routing) = (tillPayments, refunds, routing)
         return plain
     }
 }

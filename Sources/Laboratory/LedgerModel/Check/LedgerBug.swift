@@ -13,6 +13,42 @@ package enum LedgerBug: CaseIterable, Sendable {
     case forgetsRefunds
     /// Keeps the rest of a purchase order incoming after its last delivery.
     case keepsPurchaseOrderOpen
+    /// Refuses an order that no single location has, instead of sending the fewest parcels.
+    case sendsOneParcel
+    /// Refuses an order for an offline store's units, instead of making a request.
+    case takesNoRequests
+    /// Leaves an order waiting although its store has answered.
+    case ignoresReviews
+    /// Takes a store's answer for a wait that began after the store looked.
+    case decidesUnseenWaits
+    /// Gives up on a store before a request's deadline.
+    case decidesEarly
+    /// Keeps the default deadlines for requests.
+    case ignoresRequestSettings
+    /// Moves an order without waiting for the store that may be handing it over.
+    case movesWithoutStore
+    /// Moves a whole order when only some units should move.
+    case movesAllUnits
+    /// Takes the destination's own stock although the order's goods have travelled.
+    case leavesGoodsBehind
+    /// Lets a customer move an order that is not at risk.
+    case letsCustomersMove
+    /// Cancels an order without waiting for the store that may be handing it over.
+    case cancelsWithoutStore
+    /// Leaves all but one unit of each line reserved when staff can't find them.
+    case missesOneUnit
+    /// Keeps missing units off sale after a count.
+    case keepsMissingUnits
+    /// Confirms a visitor's pick-up by the rules for staff, and so also at a warehouse or at several stores.
+    case picksUpAnywhere
+
+    /// Returns an entry as the wrong rule reads it.
+    package func misreading(_ entry: LedgerEntry) -> LedgerEntry {
+        guard case .request(let request, let digest) = entry.content else { return entry }
+        var read = entry
+        read.content = .request(misreading(request), digest: digest)
+        return read
+    }
 
     /// Returns a request as the wrong rule reads it.
     package func misreading(_ request: Request) -> Request {
@@ -30,6 +66,46 @@ package enum LedgerBug: CaseIterable, Sendable {
         case (.keepsPurchaseOrderOpen, .receivePurchase(var delivery)):
             delivery.closes = false
             request.command = .receivePurchase(delivery)
+        case (.sendsOneParcel, .reserve(var hold)):
+            hold.placement = .whole
+            request.command = .reserve(hold)
+        case (.takesNoRequests, .reserve(var hold)) where hold.mayRequest:
+            (hold.mayRequest, hold.online) = (false, true)
+            request.command = .reserve(hold)
+        case (.ignoresReviews, .submitFacts(var submission)):
+            submission.reviewedOrders = []
+            request.command = .submitFacts(submission)
+        case (.decidesUnseenWaits, .submitFacts(var submission)):
+            submission.reviewedThrough = Position(.max)
+            request.command = .submitFacts(submission)
+        case (.decidesEarly, .decideOrder(let decision)):
+            request.command = .decideOrder(DecideOrder(reservation: decision.reservation))
+        case (.ignoresRequestSettings, .setSettings(var edit)) where edit.requestMinutes == 1:
+            edit.requestMinutes = 0
+            request.command = .setSettings(edit)
+        case (.movesWithoutStore, .moveOrder(var move)) where !move.byCustomer:
+            move.force = true
+            request.command = .moveOrder(move)
+        case (.movesAllUnits, .moveOrder(var move)) where move.lines.count == 1:
+            move.lines = []
+            request.command = .moveOrder(move)
+        case (.leavesGoodsBehind, .moveOrder(var move)) where !move.byCustomer:
+            move.bringsGoods = false
+            request.command = .moveOrder(move)
+        case (.letsCustomersMove, .moveOrder(var move)):
+            move.byCustomer = false
+            request.command = .moveOrder(move)
+        case (.cancelsWithoutStore, .release(var release)) where !release.force:
+            (release.force, release.waitsForStore) = (true, false)
+            request.command = .release(release)
+        case (.missesOneUnit, .reportMissing(var report)):
+            for index in report.lines.indices { report.lines[index].quantity = 1 }
+            request.command = .reportMissing(report)
+        case (.keepsMissingUnits, .count(var count)):
+            count.keepsUnavailable = count.lines.map(\.sku)
+            request.command = .count(count)
+        case (.picksUpAnywhere, .confirm(let order)) where order.recipient?.isDelivery == false:
+            request.actor = Actor(unchecked: "staff")
         default: break
         }
         return request

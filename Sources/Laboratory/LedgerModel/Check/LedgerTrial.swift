@@ -8,6 +8,8 @@ package struct LedgerTrial {
     /// The entries that were applied, at the positions from 1 on.
     package private(set) var entries: [LedgerEntry] = []
     package private(set) var coverage = Coverage()
+    /// The wrong rule that the model must find, if a test has switched one on.
+    package var bug: LedgerBug?
     private var model = NaiveLedger()
     private var generator: CommandGenerator
     private var chance: Chance
@@ -110,7 +112,8 @@ package struct LedgerTrial {
         }
         let position = Position(state.header.position.rawValue + 1)
         var changes = LedgerChanges()
-        let answer = LedgerRules.apply(entry, at: position, to: &state, changes: &changes).answer
+        let read = bug?.misreading(entry) ?? entry
+        let answer = LedgerRules.apply(read, at: position, to: &state, changes: &changes).answer
         let prediction = model.apply(entry, at: position)
         if case .request(let request, _) = entry.content, let answer {
             try prediction?.check(answer, to: request)
@@ -121,6 +124,6 @@ package struct LedgerTrial {
         } catch {
             throw Disagreement(description: "after \(entry.content): \(error)")
         }
-        coverage.countConflicts(of: model)
+        coverage.countLastEntry(of: model)
     }
 }

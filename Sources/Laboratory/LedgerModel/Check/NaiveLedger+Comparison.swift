@@ -26,12 +26,19 @@ extension NaiveLedger {
 
     package var stock: Stock { Stock(levels: booked) }
 
-    /// Compares every level's stock and value, and the open conflicts.
+    /// Compares every level's stock, requests and value, and the open conflicts.
     package func checkStock(of state: InMemoryLedgerState) throws(Disagreement) {
         var state = state
         for pair in pairs {
             let key = key(pair)
             try Disagreement.check("\(pair)", state.level(key), booked[pair] ?? StockLevel())
+            let orders = state.levelOrders(key)
+            try Disagreement.check("the requests for \(pair)", orders.requested, asked(at: pair))
+            try Disagreement.check(
+                "the missing units of \(pair)",
+                orders.missing,
+                missing[pair] ?? 0
+            )
             var value = StockValue()
             value.units = valuation.levels[pair]?.costed.units ?? 0
             value.amount = valuation.levels[pair]?.costed.amount ?? 0
@@ -87,6 +94,14 @@ extension NaiveLedger {
     }
 
     private func checkDocuments(of state: InMemoryLedgerState) throws(Disagreement) {
+        var state = state
+        for order in reservations.values where order.state == .confirmed || order.hasBacking {
+            try Disagreement.check(
+                "the risk of \(order.id)",
+                state.isAtRisk(order),
+                isAtRisk(order)
+            )
+        }
         for name in lastChanges.keys.sorted(by: { "\($0)" < "\($1)" }) {
             switch name {
             case .reservation(let id):

@@ -86,7 +86,9 @@ extension CommandGenerator {
     mutating func settings() -> SetSettings {
         SetSettings(
             timeZone: chance.pick([nil, "", "America/Sao_Paulo"]),
-            currency: chance.pick(["", "EUR", "EUR", "euros"])
+            currency: chance.pick(["", "EUR", "EUR", "euros"]),
+            requestMinutes: rarely(10) ? -1 : chance.pick([nil, 0, 1, 1]),
+            backingDays: rarely(10) ? 61 : chance.pick([nil, 0, 5])
         )
     }
 

@@ -6,7 +6,7 @@ extension CommandGenerator {
     package static let factKinds: [JournalRow.Kind] = [
         .sell, .sell, .sell, .fulfill, .fulfill, .returnGoods, .returnGoods, .receive, .adjust,
         .count, .markUnavailable, .writeOff, .shipTransfer, .receiveTransfer, .receivePurchase,
-        .returnAllotment,
+        .returnAllotment, .reportMissing,
     ]
 
     /// Returns what a store's staff might ask of its agent, or nil if the draw was malformed or has an unknown item.
@@ -56,6 +56,7 @@ extension CommandGenerator {
             var handOver = handOver()
             handOver.lines = parts(of: handOver.reservation).filter { $0.location == store }
             return .fulfill(handOver)
+        case .reportMissing: return .reportMissing(missingGoods(at: store))
         case .returnGoods:
             var goods = goodsToReturn()
             for index in goods.lines.indices { goods.lines[index].location = store }

@@ -2,7 +2,7 @@ import Ledger
 
 /// Generates holds, orders and returns.
 extension CommandGenerator {
-    private static let owners = [
+    static let owners = [
         Owner(kind: .customer, reference: Reference(unchecked: "customer-1")),
         Owner(kind: .customer, reference: Reference(unchecked: "customer-2")),
         Owner(kind: .order, reference: Reference(unchecked: "order-desk")),
@@ -10,6 +10,7 @@ extension CommandGenerator {
 
     mutating func hold() -> Reserve {
         if skus.count * places.count > 64, rarely(4) { return longHold() }
+        if rarely(2), let request = holdOfAllottedUnits() { return request }
         let replaced = sometimes(8) { $0.reservation(in: .held) }
         let owner = replaced.flatMap { ledger.reservations[$0]?.owner }
         let isPlaced = rarely(3)
@@ -20,8 +21,9 @@ extension CommandGenerator {
             ttl: lifetime(),
             replaces: replaced,
             unplaced: isPlaced ? items() : [],
-            placement: chance.pick([.whole, .split]),
-            online: rarely(4)
+            placement: chance.pick([.whole, .split, .split]),
+            online: rarely(4),
+            mayRequest: rarely(4)
         )
     }
 
@@ -54,30 +56,39 @@ extension CommandGenerator {
         )
     }
 
-    /// Returns some of a reservation's open units.
+    /// Returns some of a reservation's outstanding units.
     mutating func parts(of id: ReservationID) -> [StockLine] {
-        guard let open = ledger.reservations[id]?.openLines, !rarely(12) else { return lines() }
-        return open.prefix(chance.pick([1, 3])).map {
-            StockLine(sku: $0.sku, location: $0.location, quantity: part(of: $0.quantity))
+        guard let all = ledger.reservations[id]?.outstandingLines, !rarely(12) else {
+            return lines()
+        }
+        return chance.shuffled(all).prefix(chance.pick([1, 3])).map {
+            $0.pair.line(part(of: $0.quantity))
         }
     }
 
     mutating func release() -> Release {
-        let id = reservation(in: chance.pick([.held, .confirmed]))
-        guard !rarely(3) else { return Release(reservation: id, ifOverdue: true) }
-        return Release(reservation: id, lines: rarely(2) ? [] : parts(of: id), reason: reason())
+        let id = rarely(3) ? reservation(in: .held) : order()
+        guard !rarely(4) else { return Release(reservation: id, ifOverdue: true) }
+        return Release(
+            reservation: id,
+            lines: rarely(2) ? [] : parts(of: id),
+            reason: rarely(3) ? .cart : reason(),
+            waitsForStore: rarely(4),
+            force: rarely(8)
+        )
     }
 
     mutating func confirmation() -> Confirm {
-        let id = reservation(in: rarely(6) ? .expired : .held)
+        let requests = unfinished { $0.state == .held && !$0.waitingLines.isEmpty }
+        let id = recent(requests, or: [reservation(in: rarely(6) ? .expired : .held)])
         let seen = (ledger.reservations[id]?.lines ?? []).prefix(chance.pick([0, 0, 3])).map {
             let price = rarely(4) ? money() : ledger.price($0.pair)
             return LinePrice(sku: $0.sku, location: $0.location, price: price)
         }
         return Confirm(
             reservation: id,
-            order: sometimes(2) { $0.orderNumber() },
-            recipient: sometimes(2) { $0.recipient() },
+            order: sometimes(3) { $0.orderNumber() },
+            recipient: rarely(4) ? nil : recipient(),
             expectedPrices: seen
         )
     }
@@ -90,12 +101,12 @@ extension CommandGenerator {
         Recipient(
             name: "A customer",
             contact: "customer@example.com",
-            address: chance.pick(["", "An address"])
+            address: rarely(3) ? "" : "An address"
         )
     }
 
     mutating func handOver() -> Fulfill {
-        let id = reservation(in: rarely(5) ? .held : .confirmed)
+        let id = rarely(5) ? reservation(in: .held) : order()
         return Fulfill(
             reservation: id,
             lines: rarely(3) ? [] : parts(of: id),

@@ -41,7 +41,9 @@ extension CommandGenerator {
             )
         }
         guard checksVersions, rarely(30), var line = counted.first else {
-            return Count(lines: counted, really: rarely(3))
+            var count = Count(lines: counted, really: rarely(3))
+            if rarely(5) { count.keepsUnavailable = [sku()] }
+            return count
         }
         (line.counted, line.book) = (LedgerLimits.bucketMax, -LedgerLimits.bucketMax)
         return Count(lines: [line], really: true)

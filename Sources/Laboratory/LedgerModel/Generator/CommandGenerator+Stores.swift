@@ -43,7 +43,7 @@ extension CommandGenerator {
 
     mutating func grant() -> GrantAllotment {
         let store = store()
-        return GrantAllotment(location: store, epoch: epoch(of: store), lines: items())
+        return GrantAllotment(location: store, epoch: epoch(of: store), lines: allotmentLines())
     }
 
     mutating func revocation() -> RevokeAllotment {
@@ -81,6 +81,7 @@ extension CommandGenerator {
             )
             (submission.isSalvage, submission.completeThrough) = (true, nil)
         }
+        if !submission.isSalvage { addReview(to: &submission) }
         if rarely(30) { submission.firstSequence += 1 }
         if rarely(40) { submission.previousHash = hash() }
         submissions[id] = submission
@@ -107,7 +108,7 @@ extension CommandGenerator {
             firstSequence: sequence + 1,
             previousHash: previous,
             facts: facts,
-            completeThrough: rarely(3) ? nil : ledger.time
+            completeThrough: rarely(2) ? nil : ledger.time
         )
     }
 

@@ -17,6 +17,15 @@ package struct CommandGenerator: Sendable {
         (.registerStore, 2), (.disconnectStore, 1), (.grantAllotment, 4), (.recallAllotment, 1),
         (.revokeAllotment, 1), (.submitFacts, 16), (.replayFact, 2), (.resolveConflict, 4),
         (.setAccess, 1), (.setRetention, 1), (.setSettings, 1), (.setOrderPolicy, 1), (.batch, 6),
+        (.moveOrder, 4), (.decideOrder, 1), (.reportMissing, 2),
+    ]
+
+    /// The further weights in every other generator, because an order's rarer steps need many commands in a row.
+    private static let weightsForOrders: [(kind: JournalRow.Kind, weight: Int)] = [
+        (.registerStore, 6), (.grantAllotment, 40), (.disconnectStore, 20), (.submitFacts, 30),
+        (.reserve, 70),
+        (.confirm, 70), (.release, 20), (.fulfill, 10), (.moveOrder, 30), (.decideOrder, 20),
+        (.reportMissing, 15),
     ]
 
     var chance: Chance
@@ -36,8 +45,10 @@ package struct CommandGenerator: Sendable {
         leavingOut: Set<JournalRow.Kind> = [],
         chance: Chance
     ) {
+        var chance = chance
+        let weights = Self.weights + (chance.once(in: 2) ? Self.weightsForOrders : [])
         (self.skus, self.places, self.chance) = (skus, places, chance)
-        kinds = Self.weights.filter { !leavingOut.contains($0.kind) }
+        kinds = weights.filter { !leavingOut.contains($0.kind) }
             .flatMap { repeatElement($0.kind, count: $0.weight) }
     }
 
@@ -86,8 +97,11 @@ package struct CommandGenerator: Sendable {
         case .release: .release(release())
         case .confirm: .confirm(confirmation())
         case .fulfill: .fulfill(handOver())
-        case .markPaid:
-            .markPaid(MarkPaid(reservation: reservation(in: .confirmed), payment: name("pay")))
+        case .markPaid: .markPaid(MarkPaid(reservation: order(), payment: name("pay")))
+        case .moveOrder: .moveOrder(move())
+        case .decideOrder:
+            .decideOrder(DecideOrder(reservation: order { $0.wait != nil }, ifOverdue: rarely(2)))
+        case .reportMissing: .reportMissing(missingGoods())
         case .bookPaidOrder: .bookPaidOrder(paidOrder())
         case .eraseRecipients: .eraseRecipients(erasure())
         case .createTransfer: .createTransfer(newTransfer())

@@ -39,6 +39,7 @@ extension Command {
                 FactLine(sku: $0.sku, units: $0.ok + $0.rejected, damaged: $0.rejected)
             }
         case .returnAllotment(let command): command.lines.map { FactLine(sku: $0.sku) }
+        case .reportMissing(let command): command.lines.map { FactLine(sku: $0.sku) }
         default: []
         }
     }
@@ -65,6 +66,7 @@ extension Command {
         case .returnGoods(let command): .returnGoods(keeping(\.lines, of: command))
         case .receiveTransfer(let command): .receiveTransfer(keeping(\.lines, of: command))
         case .receivePurchase(let command): .receivePurchase(keeping(\.lines, of: command))
+        case .reportMissing(let command): .reportMissing(keeping(\.lines, of: command))
         default: self
         }
     }

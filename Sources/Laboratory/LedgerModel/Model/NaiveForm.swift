@@ -37,7 +37,14 @@ enum NaiveForm {
                 && accepts(command.ttl)
         case .extend(let command): accepts(command.ttl)
         case .fulfill(let command): command.lines.map(\.quantity).allSatisfy(quantities.contains)
-        case .release(let command): command.lines.map(\.quantity).allSatisfy(quantities.contains)
+        case .release(let command):
+            command.lines.map(\.quantity).allSatisfy(quantities.contains)
+                && !(command.force && command.waitsForStore)
+        case .moveOrder(let command):
+            command.lines.map(\.quantity).allSatisfy(quantities.contains)
+                && !(command.byCustomer
+                    && (command.force || command.bringsGoods || !command.lines.isEmpty))
+        case .reportMissing(let command): accepts(command.lines.map(\.quantity))
         case .returnGoods(let command): accepts(command.lines.map(\.quantity))
         case .bookPaidOrder(let command):
             !command.lines.isEmpty
@@ -73,9 +80,12 @@ enum NaiveForm {
             (command.role == .store && !command.isManager) != command.locations.isEmpty
         case .setRetention(let command): command.days == 0 || (8...36_500).contains(command.days)
         case .setOrderPolicy(let command): command.unpaidMinutes <= 365 * 24 * 60
-        case .setSettings(let command): [0, 3].contains(command.currency?.count ?? 0)
+        case .setSettings(let command):
+            [0, 3].contains(command.currency?.count ?? 0)
+                && (0...60 * 1_440).contains(command.requestMinutes ?? 0)
+                && (0...60).contains(command.backingDays ?? 0)
         case .confirm, .markPaid, .cancelTransfer, .disconnectStore, .revokeAllotment, .replayFact,
-            .resolveConflict:
+            .resolveConflict, .decideOrder:
             true
         // The one belongs inside a fact, and the other is checked above.
         case .returnAllotment, .batch: false
@@ -122,7 +132,7 @@ extension JournalRow.Kind {
         [
             .batch, .registerStore, .disconnectStore, .submitFacts, .replayFact, .grantAllotment,
             .recallAllotment, .revokeAllotment, .resolveConflict, .setAccess, .setRetention,
-            .setSettings, .setOrderPolicy, .eraseRecipients, .bookPaidOrder,
+            .setSettings, .setOrderPolicy, .eraseRecipients, .bookPaidOrder, .decideOrder,
         ].contains(self)
     }
 }

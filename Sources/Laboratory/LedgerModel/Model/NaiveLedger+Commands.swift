@@ -5,7 +5,7 @@ extension NaiveLedger {
     /// Executes a new request, or returns nil if it has to wait for a recall.
     mutating func decide(_ request: Request) -> Outcome? {
         guard NaiveForm.accepts(request) else { return .refused(.anyMalformed) }
-        actor = request.actor
+        (actor, canRecall) = (request.actor, !request.skipsRecall)
         if case .bookPaidOrder(let order) = request.command, !request.skipsRecall,
             needsRecall(order)
         {
@@ -39,7 +39,18 @@ extension NaiveLedger {
         }
     }
 
+    /// Executes a request, and then names the orders at risk at each level that it has changed.
     private mutating func execute(_ request: Request) -> Outcome {
+        for id in request.command.namedReservations { expireIfDue(id) }
+        let before = booked
+        let outcome = attempt(request)
+        // A store's facts name the risks that they cause themselves.
+        guard ![.submitFacts, .replayFact].contains(request.command.kind) else { return outcome }
+        for (pair, level) in booked where level != before[pair] { nameRisks(at: pair) }
+        return outcome
+    }
+
+    private mutating func attempt(_ request: Request) -> Outcome {
         guard case .batch(let batch) = request.command else {
             return attempt(request.command, saleID: request.id.text)
         }
@@ -88,6 +99,9 @@ extension NaiveLedger {
         case .confirm(let order): try confirm(order)
         case .fulfill(let handOver): try fulfill(handOver)
         case .markPaid(let payment): try markPaid(payment)
+        case .moveOrder(let move): try self.move(move)
+        case .decideOrder(let decision): try decide(decision)
+        case .reportMissing(let report): try self.report(report)
         case .bookPaidOrder(let order): try book(order)
         case .eraseRecipients(let erasure): erase(erasure)
         case .createTransfer(let plan): try create(plan)
@@ -128,6 +142,9 @@ extension Command {
         case .fulfill(let command): [command.reservation]
         case .release(let command): [command.reservation]
         case .markPaid(let command): [command.reservation]
+        case .moveOrder(let command): [command.reservation]
+        case .decideOrder(let command): [command.reservation]
+        case .reportMissing(let command): [command.reservation]
         case .returnGoods(let goods):
             if case .reservation(let id) = goods.origin { [id] } else { [] }
         default: []

@@ -43,17 +43,21 @@ extension NaiveLedger {
     }
 
     /// Returns customers' reservations since the horizon that have open units of a level, newest first.
-    func promises(at pair: Pair, in state: Reservation.State) -> [Reservation] {
+    func promises(at pair: Pair, in states: Reservation.State...) -> [Reservation] {
         openReservations.reversed().compactMap { reservations[$0] }.filter {
-            $0.state == state && $0.owner.kind != .store && $0.openLines.quantity(at: pair) > 0
+            states.contains($0.state) && $0.owner.kind != .store
+                && $0.openLines.quantity(at: pair) > 0
                 && $0.maxExpireTime.earlier(by: Self.week) >= retention.horizon
         }
     }
 
     mutating func nameRisks(at pair: Pair) {
-        guard level(pair).reserved > 0 else { return }
-        let risks = promises(at: pair, in: .held) + promises(at: pair, in: .confirmed)
-        conflicts[.oversold(key(pair))]?.promises = risks.prefix(16).map(\.id)
+        let id = StoreRecordKey.oversold(key(pair))
+        guard conflicts[id] != nil, level(pair).reserved > 0 else { return }
+        let holds = promises(at: pair, in: .held).map(\.id)
+        let moved = movedIn[pair, default: []].filter { reserved(by: $0, at: pair) > 0 }
+        let orders = promises(at: pair, in: .requested, .confirmed).map(\.id)
+        conflicts[id]?.promises = Array((holds + moved + orders).distinct.prefix(16))
     }
 
     // MARK: - Counts that may have overtaken a store's facts

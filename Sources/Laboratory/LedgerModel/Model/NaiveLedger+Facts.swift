@@ -30,6 +30,9 @@ extension NaiveLedger {
         if isArchived || locations[id]?.state == .closed { fate.insert(.closedPlace) }
         let refusal = run(fact, lines: known, as: mark, fate: &fate)
         for index in known { useAllotment(forLine: index, of: fact, at: id, fate: &fate) }
+        if fact.command.kind == .sell, refusal == nil {
+            for index in known { findMissing(-lines[index].units, at: Pair(lines[index].sku, id)) }
+        }
         let changed = finishChange(cause: mark)
         for index in known where refusal?.reason != .returnExists {
             compareWithCounts(line: index, of: fact.command, as: mark, knownToFollow: earliest)
@@ -41,6 +44,12 @@ extension NaiveLedger {
         let named = moved.map { Pair($0.sku, id) }
         let others = changed.filter { $0.location == id && !named.contains($0) }
         return fate.union(settleShortages(at: named + others, cause: mark))
+    }
+
+    /// Stops counting sold units as missing, as far as the sale would otherwise cause a shortage.
+    private mutating func findMissing(_ sold: Quantity, at pair: Pair) {
+        guard let units = missing[pair], units > 0 else { return }
+        addUnavailable(-min(sold, units, level(pair).overpromised), at: pair)
     }
 
     /// Executes some lines of a fact's command, or books them as an adjustment if it is refused.

@@ -10,11 +10,11 @@ extension NaiveLedger {
         var levels = shelves
         for id in openReservations {
             guard let reservation = reservations[id] else { continue }
-            for line in reservation.lines {
+            for line in reservation.linesWithBacking {
                 if reservation.owner.kind == .store {
-                    levels[line.pair, default: StockLevel()].allotted += line.open
+                    levels[line.pair, default: StockLevel()].allotted += line.quantity
                 } else {
-                    levels[line.pair, default: StockLevel()].reserved += line.open
+                    levels[line.pair, default: StockLevel()].reserved += line.quantity
                 }
             }
         }
@@ -82,7 +82,9 @@ extension NaiveLedger {
 
     func unavailable(_ pair: Pair) -> Quantity { shelves[pair]?.unavailable ?? 0 }
 
+    /// Changes the unavailable units, of which the missing ones are the first to go.
     mutating func addUnavailable(_ units: Quantity, at pair: Pair) {
+        if units < 0 { missing[pair] = max(0, missing[pair, default: 0] + units) }
         shelves[pair, default: StockLevel()].unavailable += units
     }
 

@@ -39,18 +39,27 @@ extension NaiveLedger {
         order.terms = terms(
             of: order,
             at: prices,
-            payBy: order.owner.kind == .store ? nil : deadline
+            payBy: order.owner.kind == .store ? nil : deadline(after: unpaidMinutes)
         )
         address(&order, to: command.recipient)
+        if order.isCollected, isVisitor || !order.waitingLines.isEmpty {
+            let kinds = order.senders.map { locations[$0]?.kind }
+            try require(kinds == [.store], else: .anyMalformed)
+        }
+        try request(waitingUnitsOf: &order)
         return change(order)
     }
 
-    /// The time by which an order that is confirmed now must be paid.
-    private var deadline: LogTime? {
-        let isVisitor = actor.text.prefix { $0 != "/" } == "anonymous"
-        let minutes = orderPolicy.unpaidMinutes == 0 && isVisitor ? 3 * 24 * 60 : nil
-        let limit = UInt64(minutes ?? Int(orderPolicy.unpaidMinutes))
-        return limit == 0 ? nil : time.advanced(by: Milliseconds(limit * 60_000))
+    private var isVisitor: Bool { actor.text.prefix { $0 != "/" } == "anonymous" }
+
+    /// The time for paying an order of the current actor, or 0 if there is no limit.
+    var unpaidMinutes: UInt32 {
+        orderPolicy.unpaidMinutes == 0 && isVisitor ? 3 * 24 * 60 : orderPolicy.unpaidMinutes
+    }
+
+    /// Returns the time by which an order that is confirmed now must be paid.
+    func deadline(after minutes: UInt32) -> LogTime? {
+        minutes == 0 ? nil : time.advanced(by: Milliseconds(UInt64(minutes) * 60_000))
     }
 
     private func terms(of order: Reservation, at prices: [Money?], payBy: LogTime?) -> OrderTerms {
@@ -82,7 +91,8 @@ extension NaiveLedger {
         let id = command.reservation
         var order = try require(reservations[id], else: .reservationNotFound(id))
         if let payment = order.payment { throw Refused(.alreadyPaid(id, payment.reference)) }
-        try require(order.state != .held, else: .reservationNotConfirmed(id))
+        let isPromised = order.state != .held && (order.state != .requested || order.hasBacking)
+        try require(isPromised, else: .reservationNotConfirmed(id))
         try require(order.state != .expired, else: .reservationExpired(id))
         try require(order.state != .released, else: .reservationClosed(id, .released))
         order.payment = OrderPayment(reference: command.payment, time: time)
@@ -111,6 +121,15 @@ extension NaiveLedger {
             atMost: { open.quantity(at: $0) + tolerated($0) },
             else: Refusal.exceedsOpenQuantity
         )
+        let isPromised = order.state == .confirmed || order.waitingLines.isEmpty
+        try require(isPromised, else: .reservationNotConfirmed(order.id))
+        if sums.isEmpty, !command.releasesRest {
+            try require(
+                self.sums(order.waitingLines),
+                atMost: { _ in 0 },
+                else: Refusal.exceedsOpenQuantity
+            )
+        }
         if !weighed.isEmpty { booking?.mismatch = (.exceedsOpenQuantity, nil) }
         let extra = sums.map { (pair: $0.pair, units: $0.units - open.quantity(at: $0.pair)) }
         try requireStock(extra.filter { $0.units > 0 }, allowingBackorders: true)
@@ -125,11 +144,11 @@ extension NaiveLedger {
         for (pair, _) in sums where order[pair].open <= tolerated(pair) {
             order[pair].released += order[pair].open
         }
-        for line in order.openLines
-        where command.releasesRest && booking?.mark.location ?? line.location == line.location {
-            order[line.pair].released += line.quantity
+        let store = booking?.mark.location
+        if command.releasesRest {
+            order.strike(order.outstandingLines.filter { store ?? $0.location == $0.location })
         }
-        return change(settled(order))
+        return finish(order)
     }
 
     /// Records the money that a till took for the lines that it handed over.
@@ -176,7 +195,8 @@ extension NaiveLedger {
 
     /// Marks a closed order as paid if tills took the money for everything that was handed over.
     func settled(_ order: Reservation) -> Reservation {
-        guard order.openLines.isEmpty, order.payment == nil, let last = order.tillPayments.last,
+        guard order.outstandingLines.isEmpty, order.payment == nil,
+            let last = order.tillPayments.last,
             order.terms?.total.allSatisfy({ unpaidAtTills(of: order, $0.currency) <= 0 }) == true
         else { return order }
         var paid = order
@@ -202,9 +222,7 @@ extension NaiveLedger {
         order.payment = OrderPayment(reference: command.payment, time: time)
         address(&order, to: command.recipient)
         soldCosts[.reservation(id)] = nil
-        let outcome = change(order)
-        for pair in finishChange() { nameRisks(at: pair) }
-        return outcome
+        return change(order)
     }
 
     /// Whether the order lacks units that a connected store can return.

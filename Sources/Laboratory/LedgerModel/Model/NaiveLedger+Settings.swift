@@ -7,6 +7,8 @@ extension NaiveLedger {
     mutating func set(_ edit: SetSettings) -> Outcome {
         settings.timeZone = edit.timeZone ?? settings.timeZone
         settings.currency = edit.currency ?? settings.currency
+        settings.requestMinutes = edit.requestMinutes ?? settings.requestMinutes
+        settings.backingDays = edit.backingDays ?? settings.backingDays
         return .done
     }
 

@@ -47,6 +47,8 @@ extension NaiveLedger {
             )
             correct(by: difference.quantity, at: pair)
             allotments[pair]?.frozen = 0
+            let found = missing.removeValue(forKey: pair) ?? 0
+            if !count.keepsUnavailable.contains(pair.sku) { addUnavailable(-found, at: pair) }
         }
         try require(!applied.isEmpty, else: .countOutdated(views(outdated)))
         return .counted(applied: views(applied), outdated: views(outdated))

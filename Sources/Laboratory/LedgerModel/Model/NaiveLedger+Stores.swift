@@ -123,7 +123,11 @@ extension NaiveLedger {
         for line in lines {
             let level = level(line.pair)
             let share = level.onHand * Quantity(100 - agent.settings.onlineShare) / 100
-            let units = min(line.quantity, level.free, share - level.allotted)
+            let units = min(
+                line.quantity,
+                level.free - asked(at: line.pair),
+                share - level.allotted
+            )
             guard units > 0 else { continue }
             allotments[line.pair] = allotment(line.pair)
             allotments[line.pair]?.granted += units

@@ -104,6 +104,7 @@ extension NaiveLedger {
         else { return }
         noteComplete(through: through, at: id)
         setConnected(true, at: id)
+        decide(reviewedIn: command)
     }
 
     mutating func replay(_ command: ReplayFact) throws(Refused) -> Outcome {

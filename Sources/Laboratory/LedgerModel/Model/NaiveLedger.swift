@@ -29,6 +29,8 @@ package struct NaiveLedger: Sendable {
     private(set) var time = LogTime(microseconds: 0)
     var answers: [RequestID: (command: Command, answer: Answer)] = [:]
     var actor = Actor.anonymous
+    /// Whether the current request can wait for connected stores to return their allotments.
+    var canRecall = true
 
     // The catalogue and the settings.
     var items = Table<SKU, Item>()
@@ -44,12 +46,18 @@ package struct NaiveLedger: Sendable {
     var shelves: [Pair: StockLevel] = [:]
     /// Each level that has ever changed, as of the last finished change.
     var booked: [Pair: StockLevel] = [:]
+    /// The part of each level's unavailable units that is off sale because staff couldn't find goods.
+    var missing: [Pair: Quantity] = [:]
     var valuation = Valuation()
 
     // Documents.
     var reservations = Table<ReservationID, Reservation>()
-    /// The reservations that are held or confirmed, oldest first.
+    /// The reservations that have not ended, oldest first.
     var openReservations: [ReservationID] = []
+    /// The orders that got units of a level after their creation, newest first.
+    var movedIn: [Pair: [ReservationID]] = [:]
+    /// The steps that orders took in the last entry.
+    var steps: [OrderRouting.Step] = []
     var recipients: [ReservationID: Recipient] = [:]
     var sales = Table<SaleID, Sale>()
     var transfers = Table<TransferID, Transfer>()
@@ -80,7 +88,7 @@ package struct NaiveLedger: Sendable {
     /// Applies an entry, and returns the answer if it is a request.
     package mutating func apply(_ entry: LedgerEntry, at position: Position) -> Prediction? {
         let previous = time
-        self.position = position
+        (self.position, steps) = (position, [])
         time = max(LogTime(microseconds: previous.microseconds + 1), entry.stamp)
         moveHorizon(after: previous)
         expireDueHolds(isTick: entry.content == .tick, after: previous)

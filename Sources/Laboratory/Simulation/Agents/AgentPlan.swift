@@ -18,6 +18,9 @@ struct AgentPlan: Sendable {
 
         /// The name under which the fault is counted, apart from those of nodes.
         var name: String { "store.\(self)" }
+
+        /// Whether each store still has one agent, which knows its allotments and all that its tills did.
+        var keepsAgents: Bool { [.cutOff, .kill, .clockJump, .secondAgent].contains(self) }
     }
 
     var stores: Int
@@ -73,10 +76,19 @@ struct AgentPlan: Sendable {
         // Runs that span weeks use rarer heartbeats and reviews, to keep the number of events down.
         settings.heartbeatInterval = Milliseconds(max(3_000, scale / 1_000_000 * 2))
         settings.reviewEvery = Milliseconds(max(60_000, scale / 1_000_000 * 10))
-        settings.watermarks.highMin = chance.pick([2, 8])
-        settings.watermarks.lowMin = chance.pick([1, 2])
+        settings.watermarks = AllotmentWatermarks(
+            lowMin: chance.pick([1, 2]),
+            highMin: chance.pick([2, 8])
+        )
         settings.answersMax = chance.pick([20, 20_000])
         settings.retainedFactsMin = chance.pick([16, LedgerLimits.factsKept])
+    }
+
+    /// Leaves out all that could excuse a broken promise, and has enough stores for a delivery's automatic moves.
+    mutating func keepPromises() {
+        (settings.policy, corrects) = (.block, false)
+        faults = [.cutOff] + faults.filter(\.keepsAgents)
+        stores += 2
     }
 
     /// Scales the plan up to `count` stores, with six requests per store in six minutes and one fault per four stores.
@@ -112,7 +124,6 @@ struct AgentPlan: Sendable {
 
     /// Whether the plan excludes every policy, correction and fault that could legitimately oversell.
     var keepsPromises: Bool {
-        settings.policy == .block && !corrects
-            && faults.allSatisfy { [.cutOff, .kill, .clockJump, .secondAgent].contains($0) }
+        settings.policy == .block && !corrects && faults.allSatisfy(\.keepsAgents)
     }
 }

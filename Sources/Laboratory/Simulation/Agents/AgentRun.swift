@@ -61,6 +61,7 @@ package struct AgentRun: Sendable {
         }
         if stores == nil {
             world.statistics.coverage.expect(CommandGenerator.factKinds, of: .facts)
+            world.statistics.coverage.expectSteps()
         }
         world.statistics.coverage.add(world.cluster.coverage)
         if let cluster = world.nodes?.world {

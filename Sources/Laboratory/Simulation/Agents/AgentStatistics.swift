@@ -41,6 +41,12 @@ package struct AgentStatistics: Equatable, Sendable {
     package var paidElsewhere = 0
     /// The number of orders that were cancelled because they were not paid in time.
     package var unpaid = 0
+    /// The number of times that a delivery moved by itself because its goods were not found.
+    package var automaticMoves = 0
+    /// The number of times that a delivery stayed because it had used up its automatic moves.
+    package var exhaustedMoves = 0
+    /// The number of hand-overs of units that the order no longer had at that store.
+    package var lateHandOvers = 0
     package var refunds = 0
     /// The number of refunds that tills refused because they exceeded the payment.
     package var refundsRefused = 0
@@ -96,6 +102,9 @@ package struct AgentStatistics: Equatable, Sendable {
         paidAtTills += other.paidAtTills
         paidElsewhere += other.paidElsewhere
         unpaid += other.unpaid
+        automaticMoves += other.automaticMoves
+        exhaustedMoves += other.exhaustedMoves
+        lateHandOvers += other.lateHandOvers
         refunds += other.refunds
         refundsRefused += other.refundsRefused
         exchanges += other.exchanges
@@ -140,6 +149,7 @@ package struct AgentStatistics: Equatable, Sendable {
             "recalls    \(recalls) sent, \(doneAfterRecall) requests done after one, \(recallTimeouts) timed out",
             "counts     \(lateCounts) overtook a store's sales and opened a conflict",
             "orders     \(paidAtTills) paid at tills, \(paidElsewhere) paid elsewhere, \(unpaid) cancelled unpaid",
+            "moves      \(automaticMoves) automatic, \(exhaustedMoves) stopped at the limit, \(lateHandOvers) late hand-overs",
             "refunds    \(refunds) booked, \(refundsRefused) refused as too large",
             "returns    \(exchanges) exchanges, \(unmatchedDamage) unmatched facts with damaged goods",
             "purchases  \(purchases) orders, \(deliveries) deliveries as facts, \(lateDeliveries) with a conflict",

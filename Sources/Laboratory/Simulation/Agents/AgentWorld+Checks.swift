@@ -14,6 +14,7 @@ extension AgentWorld {
             )
         }
         if keepsPromises { try checkPromises(after: position) }
+        try checkOrders()
         guard chance.once(in: 8), let agent = agents.isEmpty ? nil : chance.pick(agents) else {
             return
         }
@@ -33,9 +34,15 @@ extension AgentWorld {
                 )
             }
         }
+        var state = cluster.state
         for kind in [StoreRecordKey.Kind.oversold, .negativeOnHand] {
-            if let open = cluster.state.storeRecords(kind).first {
-                throw Violation(.ledger, "the same units were promised twice: \(open.record)")
+            for case (let key, .conflict(let conflict)) in state.storeRecords(kind) {
+                // A report of missing goods may cross a grant, whose units the agent then has to give back.
+                let level = LevelKey(rawValue: key.place)
+                let isMissing = kind == .oversold && state.levelOrders(level).missing > 0
+                let allotted = state.level(level).allotted
+                guard !isMissing || conflict.quantity > allotted else { continue }
+                throw Violation(.ledger, "the same units were promised twice: \(conflict)")
             }
         }
     }
@@ -107,6 +114,7 @@ extension AgentWorld {
             try cluster.model?.checkEverything(of: cluster.state)
         }
         try judgeOrders()
+        try judgeRouting()
         countPurchases()
         if plan.weighs { try judgeWeights() }
         let taken = try takenFacts()
@@ -206,6 +214,7 @@ extension AgentWorld {
 
     /// Checks that a fact's damaged units became unavailable, whether or not the fact matched its document.
     private func judge(damaged: [SKU: Quantity], in row: JournalRow) throws(Violation) {
+        guard row.kind != .reportMissing else { return }
         var marked: [SKU: Quantity] = [:]
         for movement in row.movements where movement.unavailable > 0 {
             guard let sku = cluster.state.item(movement.key.item)?.sku else { continue }
@@ -286,6 +295,7 @@ extension Command {
         case .shipTransfer(let command): command.lines.map(\.sku)
         case .receiveTransfer(let command): command.lines.map(\.sku)
         case .receivePurchase(let command): command.lines.map(\.sku)
+        case .reportMissing(let command): command.lines.map(\.sku)
         default: []
         }
     }

@@ -146,7 +146,7 @@ extension AgentWorld {
         keepsPromises = false
         note("THE LEDGER IS RESTORED to \(backup.state.header.position)")
         cluster = backup
-        (recalling, lateCounts) = ([], [])
+        (recalling, lateCounts, orderTracker) = ([], [], OrderTracker())
         cluster.identity = Reference(unchecked: "cluster-\(statistics.clusterRestores)")
         cluster.setTime(now)
         for agent in agents {

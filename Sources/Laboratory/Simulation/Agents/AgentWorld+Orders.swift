@@ -8,10 +8,14 @@ extension AgentWorld {
     /// The unit price at which tills sell when they report a payment.
     static let price = Money(amount: 100, currency: "EUR")
 
-    func confirm(_ id: ReservationID) {
-        cluster.send(
-            .confirm(Confirm(reservation: id, recipient: chance.once(in: 2) ? Self.recipient : nil))
+    func confirm(_ id: ReservationID) throws(Violation) {
+        let delivery = Recipient(
+            name: "A customer",
+            contact: "customer@example.com",
+            address: "An address"
         )
+        let recipient = chance.pick([nil, Self.recipient, delivery, delivery])
+        try submit(.confirm(Confirm(reservation: id, recipient: recipient)))
         if chance.once(in: 3) {
             cluster.send(
                 .markPaid(MarkPaid(reservation: id, payment: Reference(unchecked: "card")))
@@ -22,10 +26,12 @@ extension AgentWorld {
 
     /// Lets head office act on an order, or book one that a marketplace has sold.
     func administerOrders(_ line: StockLine) throws(Violation) {
+        decideOverdueRequests()
         switch chance.below(4) {
         case 0:
             let minutes = UInt32(chance.pick([0, 1, 60]))
             cluster.send(.setOrderPolicy(SetOrderPolicy(unpaidMinutes: minutes, recipientDays: 0)))
+            cluster.send(.setSettings(SetSettings(requestMinutes: chance.pick([0, 1, 1, 60]))))
         case 1 where !orders.isEmpty:
             cluster.send(.eraseRecipients(EraseRecipients(orders: [chance.pick(orders)])))
         // Such an order may oversell, which only some plans allow.

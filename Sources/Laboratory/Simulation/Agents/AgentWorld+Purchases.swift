@@ -12,7 +12,6 @@ extension AgentWorld {
     /// The buyer doesn't know of the deliveries that a disconnected store has yet to report, so their facts may find the
     /// order closed or already received.
     func buy(_ line: StockLine) {
-        guard cluster.usesStoreLinks else { return }
         guard let order = recentPurchase(at: line.location), order.isOpen, !chance.once(in: 4)
         else {
             let terms = SetSupplier(

@@ -88,7 +88,7 @@ extension AgentWorld {
         }
         if !isFirst { statistics.doneAfterRecall += 1 }
         if case .reservation(let hold) = answer.outcome, hold.state == .held, !waiting.mustSucceed {
-            checkOut(hold.id)
+            try checkOut(hold.id)
         }
     }
 

@@ -14,7 +14,9 @@ extension AgentWorld {
         let agent = chance.pick(open)
         lastRequest += 1
         if plan.exchanges, chance.once(in: 6) { return try raceExchange(at: agent) }
-        let request = generatedRequest(at: agent) ?? addingPayment(to: request(at: agent))
+        let request =
+            generatedRequest(at: agent) ?? orderRequest(at: agent)
+            ?? addingPayment(to: request(at: agent))
         try submit(request, at: agent)
         // An impatient till sends its request twice.
         if chance.once(in: 20) { try submit(request, at: agent) }
@@ -164,33 +166,52 @@ extension AgentWorld {
     func orderOnline() throws(Violation) {
         guard !isHealing else { return }
         schedule(.online, after: chance.span(about: plan.onlineEvery))
+        if chance.once(in: 3) { try changeOrder() }
+        try submit(.reserve(cart()))
+    }
+
+    private func cart() -> Reserve {
         let sku = SimulatedCluster.sku(chance.below(plan.items))
         let location = Self.store(chance.below(plan.stores))
-        lastOrder += 1
-        let id = ReservationID(unchecked: "order-\(lastOrder)")
-        let line = StockLine(
+        var line = StockLine(
             sku: sku,
             location: location,
             quantity: Quantity(chance.number(in: 1...3))
         )
-        try submit(
-            .reserve(
-                Reserve(
-                    reservation: id,
-                    owner: Owner(kind: .customer, reference: Reference(unchecked: "online")),
-                    lines: [line],
-                    ttl: Milliseconds(UInt64(chance.number(in: 1_000...3_600_000))),
-                    online: true
-                )
-            )
+        let level = cluster.key(sku, at: location).map(cluster.state.level) ?? StockLevel()
+        let shelf = level.available + level.allotted
+        if shelf <= 0, chance.once(in: 4) {
+            deliver(StockLine(sku: sku, location: location, quantity: 8 * line.quantity))
+        } else if cluster.agent(at: location)?.link.isConnected == false, chance.once(in: 4) {
+            // An order for most of a shelf is the one that an offline store's own sales leave short.
+            line.quantity = max(1, shelf - line.quantity)
+        }
+        lastOrder += 1
+        var hold = Reserve(
+            reservation: ReservationID(unchecked: "order-\(lastOrder)"),
+            owner: Owner(kind: .customer, reference: Reference(unchecked: "online")),
+            lines: [line],
+            ttl: Milliseconds(UInt64(chance.number(in: 1_000...3_600_000))),
+            placement: .split,
+            online: true,
+            mayRequest: !chance.once(in: 4)
         )
+        guard chance.once(in: 3) else { return hold }
+        let other = ItemLine(sku: SimulatedCluster.sku(chance.below(plan.items)), quantity: 2)
+        hold.unplaced = [other]
+        if chance.once(in: 2) {
+            (hold.lines, hold.unplaced) = (
+                [], [ItemLine(sku: sku, quantity: line.quantity), other]
+            )
+        }
+        return hold
     }
 
     /// Lets the customer confirm, release or abandon a hold, at random.
-    func checkOut(_ id: ReservationID) {
-        if chance.once(in: 2) {
-            confirm(id)
-        } else if chance.once(in: 3) {
+    func checkOut(_ id: ReservationID) throws(Violation) {
+        if !chance.once(in: 3) {
+            try confirm(id)
+        } else if chance.once(in: 2) {
             cluster.send(.release(Release(reservation: id, lines: [], reason: nil)))
         }
     }

@@ -21,6 +21,8 @@ final class AgentWorld {
         case connect(agent: Int, life: UInt64)
         case till
         case online
+        /// A customer comes for an order, whatever has been decided about it.
+        case collect(ReservationID, at: LocationID)
         case admin
         case headOffice
         case headOfficeRetries
@@ -55,6 +57,9 @@ final class AgentWorld {
     var lastRequest = 0
     var lastOrder = 0
     var orders: [ReservationID] = []
+    /// The orders that head office has changed without waiting for their stores.
+    var overruled: Set<ReservationID> = []
+    var orderTracker = OrderTracker()
     var requestsLeft: Int
     /// The requests that wait for a recall, oldest first.
     var recalling: [RecallingRequest] = []
@@ -86,6 +91,9 @@ final class AgentWorld {
         // The seed decides these without a draw, so that the other runs stay as they are.
         plan.weighs = seed.isMultiple(of: 3)
         plan.exchanges = seed % 4 == 1
+        // Most agents keep the whole shelf. Half of the exchanges meet watermarks, with which they wait for grants.
+        if ![1, 6].contains(seed % 8) { plan.settings.watermarks = nil }
+        if seed.isMultiple(of: 5) { plan.keepPromises() }
         if let stores { plan.becomeChain(of: stores) }
         if nodes != nil { plan.shortenForNodes() }
         self.nodes = nodes.map { SimulatedNodes(seed: seed, nodes: $0, trace: trace) }
@@ -168,6 +176,7 @@ final class AgentWorld {
         case .connect(let agent, let life): try connect(agents[agent], life)
         case .till: try comeToTill()
         case .online: try orderOnline()
+        case .collect(let order, let store): try collect(order, at: store)
         case .admin: try administer()
         case .headOffice: try sendGeneratedCommand()
         case .headOfficeRetries: sendForHeadOffice(isRetry: true)
@@ -224,10 +233,13 @@ final class AgentWorld {
     private func checkIdle() throws(Violation) -> Bool {
         let busy = agents.filter { !$0.isGone && !isIdle($0) }
         checkedAt = cluster.state.header.position
-        if busy.isEmpty, recalling.isEmpty, cluster.unsent?.isEmpty != false {
+        let isLate = now >= healedAt.advanced(by: 60 * plan.settleEvery)
+        if busy.isEmpty, let order = unansweredOrder {
+            if isLate { throw Violation(.orders, "an order waits for an idle store: \(order)") }
+        } else if busy.isEmpty, recalling.isEmpty, cluster.unsent?.isEmpty != false {
             guard !hasReservedShelves else { return true }
             try reserveShelves()
-        } else if busy.isEmpty, now >= healedAt.advanced(by: 60 * plan.settleEvery) {
+        } else if busy.isEmpty, isLate {
             throw Violation(
                 .shelf,
                 "shown online, but never returned by the store: \(recalling.map(\.levels))"

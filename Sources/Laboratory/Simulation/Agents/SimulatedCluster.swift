@@ -12,8 +12,6 @@ struct SimulatedCluster {
     private(set) var state = InMemoryLedgerState()
     /// The cluster's id, which changes with every restore.
     var identity = Reference(unchecked: "cluster-0")
-    /// Whether entries are applied as in a cluster whose nodes all support recalls on demand.
-    var usesStoreLinks = true
     /// The number of rows in a page, which is small by default so that a mirror's download takes several pages.
     var pageRows = 2
     /// The model that predicts each answer, if the run has one.
@@ -124,13 +122,13 @@ struct SimulatedCluster {
             let first = skus.prefix(pageRows)
             let items = first.compactMap { state.itemKey($0).flatMap { state.item($0) } }
             return .items(items, ofFirst: first.count)
-        case .find(let id): return usesStoreLinks ? .found(state.document(withID: id)) : .declined
+        case .find(let id): return .found(state.document(withID: id))
         }
     }
 
     mutating func apply(_ request: Request) -> Answer {
         var entry = LedgerEntry.request(request, stamp: LogTime(microseconds: time))
-        entry.featureVersion = usesStoreLinks ? .newest : .first
+        entry.featureVersion = .newest
         guard let answer = apply(entry) else { preconditionFailure("a request has an answer") }
         return answer
     }
@@ -143,10 +141,7 @@ struct SimulatedCluster {
             state.header.position = position
             return nil
         }
-        var read = entry
-        if let bug, case .request(let request, let digest) = entry.content {
-            read.content = .request(bug.misreading(request), digest: digest)
-        }
+        let read = bug?.misreading(entry) ?? entry
         var changes = LedgerChanges()
         let answer = LedgerRules.apply(read, at: position, to: &state, changes: &changes).answer
         let prediction = model?.apply(entry, at: position)
@@ -163,7 +158,7 @@ struct SimulatedCluster {
     ) {
         guard let model, disagreement == nil else { return }
         coverage.count(answer, to: request.command)
-        coverage.countConflicts(of: model)
+        coverage.countLastEntry(of: model)
         do {
             try prediction?.check(answer, to: request)
         } catch {

@@ -32,7 +32,7 @@ struct ModelFollower {
         if case .request(let decoded, _) = entry.content { request = requests[decoded.id] }
         if let request { entry = .request(request, stamp: entry.stamp) }
         let prediction = ledger.apply(entry, at: Position(logged.index.rawValue))
-        coverage.countConflicts(of: ledger)
+        coverage.countLastEntry(of: ledger)
         if case .answer(let answer) = prediction, answer.replayed { return }
         if let request, let prediction { predictions.append((request, prediction)) }
     }

@@ -20,6 +20,7 @@ package struct Violation: Error, Hashable, Sendable, CustomStringConvertible {
         case ledger = "the ledger's own invariants"
         case model = "answers, stock, money and value are those of the model"
         case shelf = "when all is quiet and connected, online stock equals the shelf"
+        case orders = "orders keep their promises through requests, moves and missing goods"
         case recovery = "durable writes survive a restart"
         case damage = "a damaged log is refused with a remedy"
         case answers = "an acknowledged answer is never lost or changed"
