@@ -41,6 +41,14 @@ extension Property {
         return property
     }
 
+    /// The property without a column in a file.
+    package var onlyInJSON: Self {
+        var property = self
+        property.format.suffixes = []
+        property.format.cells = { _, _ in [] }
+        return property
+    }
+
     /// The properties `unit` and `decimals` of a list, which are empty and 0 for pieces.
     ///
     /// The command line leaves them out for pieces.

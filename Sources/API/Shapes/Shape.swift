@@ -42,6 +42,9 @@ package struct Shape<Record>: Sendable {
     /// The schema of a list's row, which has plain types in place of references.
     package var listSchema: JSONValue { schema(\.listSchema) }
 
+    /// The names of the properties that the JSON may lack.
+    package var optionalNames: [String] { properties.filter(\.format.isOptional).map(\.name) }
+
     package var headings: [String] { properties.flatMap(\.headings) }
 
     /// Returns the record's cells under ``headings``.
@@ -63,7 +66,7 @@ package struct Shape<Record>: Sendable {
         let described = properties.filter(\.isDescribed)
         return OpenAPI.closed(
             .object(described.map { .init(name: $0.name, value: schema($0.format)) }),
-            optional: described.filter(\.format.isOptional).map(\.name)
+            optional: optionalNames
         )
     }
 

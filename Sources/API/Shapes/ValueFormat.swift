@@ -116,6 +116,12 @@ package struct ValueFormat<Value>: Sendable {
         )
     }
 
+    /// Returns the format of a list that is left out of the JSON if it is empty.
+    package static func unlessEmpty<Element>(_ format: ValueFormat<Element>) -> Self
+    where Value == [Element] {
+        ValueFormat<[Element]?>.ifAny(.list(of: format)).of { $0.isEmpty ? nil : $0 }
+    }
+
     /// Returns the format of a nested record; with `name`, its schema is a reference.
     package static func object(_ shape: Shape<Value>, named name: String? = nil) -> Self {
         Self(name.map(OpenAPI.ref) ?? shape.schema, json: { shape.json($0, $1) })

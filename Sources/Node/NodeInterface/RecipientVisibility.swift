@@ -14,7 +14,10 @@ extension Reservation {
 
     fileprivate func hidesRecipient(from grant: AccessGrant?) -> Bool {
         guard let grant, recipient?.isRedacted == false else { return false }
-        return !(grant.allows(.books) && lines.contains { grant.reaches($0.location) })
+        let isOwn =
+            lines.contains { grant.reaches($0.location) }
+            || routing?.pickUp.map(grant.reaches) == true
+        return !(grant.allows(.books) && isOwn)
     }
 }
 

@@ -102,6 +102,8 @@ def office_explains_each_conflict_and_its_buttons_resolve_it(shop):
             card.get_by_role("link", name="See the orders").click()
             page.get_by_role("link", name="M-9").click()
             remedy(page.get_by_role("main"), "Cancel order", "Cancel order", {"Units: Green tea": 2})
+            expect(page.locator(".notice", has_text="The cancellation waits for Porto")).to_be_visible()
+            remedy(page.get_by_role("main"), "Don’t wait for the store", "Decide now")
             expect(open_screen(page, "Conflicts").locator(".conflict h2")).to_have_text(["Store frozen"])
 
 

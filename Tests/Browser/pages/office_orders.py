@@ -23,7 +23,7 @@ def unpaid_order(chain, number, line):
 
 
 def open_order(page, number):
-    open_screen(page, "Orders").get_by_label("Find an order by its number").fill(number)
+    open_screen(page, "Orders").get_by_label("Find an order").fill(number)
     expect(page.locator("tbody th a")).to_have_text([number])
     page.get_by_role("link", name=number).click()
     expect(page.get_by_role("heading", level=1)).to_have_text(f"Order {number}")
@@ -100,7 +100,7 @@ def office_records_a_payment_and_hands_over_on_a_phone(shop):
                 expect(page.locator("#toast")).to_contain_text(answer)
             expect(cell(page, "cart-A-17", "Customer")).to_have_text("Details erased")
             for text in ("A-18", RUI["name"]):
-                page.get_by_label("Find an order by its number").fill(text)
-                expect(page.get_by_text("No order has this number")).to_be_visible()
-                page.get_by_label("Find an order by its number").fill("")
+                page.get_by_label("Find an order").fill(text)
+                expect(page.get_by_text("No order matches")).to_be_visible()
+                page.get_by_label("Find an order").fill("")
                 expect(row(page, "cart-A-17")).to_be_visible()

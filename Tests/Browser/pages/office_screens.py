@@ -94,7 +94,8 @@ def office_screens_fit_three_widths_without_axe_violations_or_jumps(shop):
         if shop.shots:
             file = re.sub(r"\W+", "-", f"screen-{width}-{name}").strip("-")
             page.screenshot(path=pathlib.Path(shop.shots) / f"{file}.png", full_page=True)
-        found = [*page.evaluate(CUT_OFF), *page.evaluate(AXE), *page.locator('.region > .notice[data-tone="bad"]').all_inner_texts()]
+        failures = page.locator('.region > .notice[data-tone="bad"]:not(.risk)').all_inner_texts()
+        found = [*page.evaluate(CUT_OFF), *page.evaluate(AXE), *failures]
         shift = page.evaluate(NEW_SHIFT)
         if shift >= 0.1:
             found.append(f"layout shift {shift:.2f}")

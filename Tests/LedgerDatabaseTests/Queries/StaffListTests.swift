@@ -161,9 +161,13 @@ struct StaffListTests {
             .sorted { $0.rows.first.sequence < $1.rows.first.sequence }
         #expect(orders.contains { $0.order.isOpen } && orders.contains { !$0.order.isOpen })
         for view in ledger.views {
-            let expected = orders.filter { $0.order.lines.contains { view.covers($0.location) } }
-            let open = expected.filter { $0.order.state == .confirmed }
-                .filter { $0.order.lines.contains { view.covers($0.location) && $0.open > 0 } }
+            func belongs(_ order: Reservation, by test: (ReservationLine) -> Bool) -> Bool {
+                order.lines.contains { view.covers($0.location) && test($0) }
+                    || order.routing?.pickUp.map(view.covers) == true
+            }
+            let expected = orders.filter { belongs($0.order) { _ in true } }
+            let open = expected.filter { [.confirmed, .requested].contains($0.order.state) }
+                .filter { belongs($0.order) { $0.outstanding > 0 } }
             let closed = Array(expected.filter { !$0.order.isOpen }.reversed())
             for (selection, expected) in [(OrderList.Selection.open, open), (.closed, closed)] {
                 let rows = try ledger.all(OrderList(selection), view)
@@ -179,7 +183,7 @@ struct StaffListTests {
                 }
             }
             for (order, _) in orders
-            where !order.lines.contains(where: { view.covers($0.location) }) {
+            where !belongs(order, by: { _ in true }) {
                 #expect(
                     try ledger.all(OrderList(.numbered(Reference(unchecked: order.id.text))), view)
                         .isEmpty

@@ -66,6 +66,9 @@ struct ListedLedger {
         reader = try twin.file.openReader()
         journal = twin.memory.journal
         twin.memory.visit(&contents)
+        for (index, order) in contents.reservations.enumerated() {
+            contents.reservations[index].isAtRisk = twin.memory.isAtRisk(order)
+        }
         let places = history.base.locations
         let tight = ListLimits(scanned: 2, decoded: 3)
         views = [

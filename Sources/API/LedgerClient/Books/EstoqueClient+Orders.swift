@@ -25,6 +25,27 @@ extension EstoqueClient {
         }
     }
 
+    /// Lists the orders with a number in any spelling, or with a recipient's name or contact, by a linearizable read.
+    ///
+    /// Orders with that number come first, then open orders, and then closed ones. A store finds only its own orders.
+    public func searchOrders(
+        _ text: String,
+        pageSize: Int = 100,
+        pageToken: String? = nil,
+        timeout: Duration? = nil
+    ) async throws(EstoqueError) -> ReadResult<Page<Reservation>> {
+        var query = ProtoSearchOrdersRequest()
+        query.text = text
+        query.pageSize = UInt32(clamping: pageSize)
+        query.pageToken = pageToken ?? ""
+        let answer = try await ask(query, timeout: timeout)
+        let page = Page(
+            rows: try readable(answer.orders.mapAll(Reservation.init)),
+            nextPageToken: answer.nextPageToken.isEmpty ? nil : answer.nextPageToken
+        )
+        return ReadResult(page, of: answer)
+    }
+
     /// Books an order that was paid elsewhere, even if the stock is missing.
     public func bookPaidOrder(
         _ command: BookPaidOrder,

@@ -13,6 +13,14 @@ package struct ConflictList: ListQuery {
         /// The item's current price at the location.
         package var price: Money?
         package var measure = Measure.piece
+        /// The open orders among the conflict's promises, newest first.
+        package var orders: [NamedOrder] = []
+    }
+
+    package struct NamedOrder: Equatable, Sendable {
+        package var id: ReservationID
+        package var number: Reference?
+        package var isAtRisk: Bool
     }
 
     package init() {}
@@ -59,6 +67,16 @@ package struct ConflictList: ListQuery {
         )
         guard let sku = conflict.sku, let (itemKey, item) = try context.reader.item(sku) else {
             return row
+        }
+        for id in conflict.promises {
+            context.decodesLeft -= 1
+            guard let order = try context.reader.readableReservation(id), order.isPromised,
+                order.reservedUnits.contains(where: {
+                    $0.sku == sku && $0.location == conflict.location
+                })
+            else { continue }
+            let isAtRisk = try context.reader.isAtRisk(order)
+            row.orders.append(NamedOrder(id: id, number: order.orderReference, isAtRisk: isAtRisk))
         }
         let offer = try context.reader.offer(LevelKey(location: key.location, item: itemKey))
         (row.title, row.measure) = (item.title, item.measure)

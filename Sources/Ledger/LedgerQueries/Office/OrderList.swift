@@ -2,15 +2,27 @@ package import Ledger
 import LedgerDatabase
 import SQLiteSupport
 
-/// Lists the orders that have a line at one of the list's locations, with their recipients; carts are not orders.
+/// Lists the orders that have a line or are collected at one of the list's locations, with their recipients.
+///
+/// Requests are orders, and carts are not.
 package struct OrderList: ListQuery {
     package enum Selection: Sendable {
         /// The orders with units that are still to be handed over at the list's locations, oldest first.
         case open
+        /// The open orders that pass a filter, oldest first.
+        case only(Filter)
         /// The orders that have ended and are not archived yet, newest first.
         case closed
-        /// The order with this reservation id, or else the orders with this number, in one page.
+        /// The order with this reservation id, or else the orders with this number in any spelling, in one page.
         case numbered(Reference)
+    }
+
+    package enum Filter: String, CaseIterable, Sendable {
+        case atRisk = "at_risk"
+        /// Requests, and orders whose move or cancellation waits for a store.
+        case waiting
+        /// Confirmed pick-ups with goods that must still be sent to the customer's store.
+        case toSend = "to_send"
     }
 
     package struct Row: Equatable, Sendable {
@@ -34,20 +46,21 @@ package struct OrderList: ListQuery {
 
     package func page(in context: ListContext) throws -> ListPage<Row> {
         switch selection {
-        case .open: return try open(context)
+        case .open: return try open(nil, context)
+        case .only(let filter): return try open(filter, context)
         case .closed: return try closed(context)
         case .numbered(let number):
-            let orders = try context.reader.orders(named: number)
+            let orders = try context.reader.orders(spelt: number)
                 .sorted { $0.takenAt > $1.takenAt }.prefix(context.request.size)
             return context.page(
                 try orders.compactMap {
-                    try row($0, try context.times(of: .reservation($0.id)), context)
+                    try Row($0, try context.times(of: .reservation($0.id)), context)
                 }
             )
         }
     }
 
-    private func open(_ context: ListContext) throws -> ListPage<Row> {
+    private func open(_ filter: Filter?, _ context: ListContext) throws -> ListPage<Row> {
         let first = try context.cursor()?[0] ?? 0
         let statement = try context.reader.prepare(
             "SELECT chunk, entries FROM hold WHERE chunk >= ?1 ORDER BY chunk"
@@ -64,8 +77,15 @@ package struct OrderList: ListQuery {
                     return context.page(rows, next: [key])
                 }
                 context.scansLeft -= 1
-                guard isOrder, let row = try row(createdBy: key, context) else { continue }
-                if row.lines.contains(where: { $0.units.outstanding > 0 }) { rows.append(row) }
+                guard isOrder, let (order, times) = try order(createdBy: key, context),
+                    order.isCollected(in: context)
+                        || order.lines.contains(where: {
+                            $0.outstanding > 0 && context.covers($0.location)
+                        }),
+                    try filter?.matches(order, context.reader) ?? true,
+                    let row = try Row(order, times, context)
+                else { continue }
+                rows.append(row)
             }
         }
         return context.page(rows)
@@ -86,14 +106,19 @@ package struct OrderList: ListQuery {
             let key = statement.unsigned(0)
             guard !context.isFull(rows) else { return context.page(rows, next: [key]) }
             context.scansLeft -= 1
-            if statement.integer(1) != 0, let row = try row(createdBy: key, context) {
+            if statement.integer(1) != 0, let (order, times) = try order(createdBy: key, context),
+                let row = try Row(order, times, context)
+            {
                 rows.append(row)
             }
         }
         return context.page(rows)
     }
 
-    private func row(createdBy key: UInt64, _ context: ListContext) throws -> Row? {
+    private func order(
+        createdBy key: UInt64,
+        _ context: ListContext
+    ) throws -> (Reservation, DocumentTimes)? {
         guard let (newest, times) = try context.document(createdBy: key),
             case .reservation(let order) = newest.document
         else { return nil }
@@ -102,21 +127,39 @@ package struct OrderList: ListQuery {
         guard order.isOrder,
             try !context.reader.rows.volumes.isReopened(order, after: newest.carrier ?? key)
         else { return nil }
-        return try row(order, times, context)
+        return (order, times)
     }
+}
 
-    private func row(
-        _ order: Reservation,
-        _ times: DocumentTimes,
-        _ context: ListContext
-    ) throws -> Row? {
+extension OrderList.Row {
+    /// Creates an order's row, or returns nil if the order doesn't belong to the list's locations.
+    init?(_ order: Reservation, _ times: DocumentTimes, _ context: ListContext) throws {
         let prices = order.terms?.prices ?? []
-        var lines: [Line] = []
+        var lines: [OrderList.Line] = []
         for (index, line) in order.lines.enumerated() where context.covers(line.location) {
             let price = index < prices.count ? prices[index] : nil
-            lines.append(Line(units: line, item: try context.label(of: line.sku), price: price))
+            lines.append(.init(units: line, item: try context.label(of: line.sku), price: price))
         }
-        guard !lines.isEmpty else { return nil }
-        return Row(order: try context.reader.withRecipient(order), times: times, lines: lines)
+        guard !lines.isEmpty || order.isCollected(in: context) else { return nil }
+        self.init(order: try context.reader.forStaff(order), times: times, lines: lines)
+    }
+}
+
+extension OrderList.Filter {
+    fileprivate func matches(_ order: Reservation, _ reader: DatabaseReader) throws -> Bool {
+        switch self {
+        case .atRisk: return try reader.isAtRisk(order)
+        case .waiting: return order.wait != nil
+        case .toSend:
+            guard order.state == .confirmed, let store = order.routing?.pickUp else { return false }
+            return order.lines.contains { $0.open > 0 && $0.location != store }
+        }
+    }
+}
+
+extension Reservation {
+    /// Whether the customer will come to one of the list's locations for goods that are still elsewhere.
+    fileprivate func isCollected(in context: ListContext) -> Bool {
+        routing?.pickUp.map(context.covers) ?? false
     }
 }

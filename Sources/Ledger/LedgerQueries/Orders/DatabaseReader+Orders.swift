@@ -38,6 +38,29 @@ extension DatabaseReader {
         return try search.result() ?? []
     }
 
+    /// Returns the orders that a number names exactly, or else all that it may name in another spelling.
+    func orders(spelt number: Reference) throws -> [Reservation] {
+        var search = VolumeSearch<[Reservation]>()
+        try search.attempt { try orders(named: number).ifAny }
+        try search.attempt { try orders(respelling: number).ifAny }
+        return try search.result() ?? []
+    }
+
+    /// Returns the orders whose numbers are other spellings of this one.
+    func orders(respelling number: Reference) throws -> [Reservation] {
+        try OrderNumber.alternatives(to: number).flatMap { try orders(numbered: $0) }
+    }
+
+    /// Returns a reservation's current state, or nil if it is unknown, or is closed and its volume is missing.
+    func readableReservation(_ id: ReservationID) throws(DatabaseError) -> Reservation? {
+        do throws(DatabaseError) {
+            if case .reservation(let found)? = try newestDocument(.reservation(id)) { return found }
+        } catch {
+            guard error.code == .volumeMissing || error.code == .notKept else { throw error }
+        }
+        return try openOrders { $0.id == id }.first
+    }
+
     /// Returns the newest journal row between `floor` and `end` that gave an order this number.
     func row(
         numbering number: Reference,
@@ -100,9 +123,9 @@ extension DatabaseReader {
 }
 
 extension Reservation {
-    /// Whether the reservation became more than a cart's hold: it was confirmed, or goods were handed over.
+    /// Whether the reservation became more than a cart's hold: it was ordered, or goods were handed over.
     var isOrder: Bool {
-        state == .confirmed || orderReference != nil || terms != nil
+        state == .confirmed || state == .requested || orderReference != nil || terms != nil
             || lines.contains { $0.fulfilled > 0 }
     }
 }
@@ -121,7 +144,7 @@ extension LedgerQueryError {
 extension Reference {
     /// Checks the number of a sale or order that a client sent in `field`.
     init(number text: String, field: String) throws(LedgerQueryError) {
-        guard let number = Reference(text) else {
+        guard let number = Reference(OrderNumber.trimmed(text)) else {
             throw .malformed(field: field, reason: Self.rule.words)
         }
         self = number

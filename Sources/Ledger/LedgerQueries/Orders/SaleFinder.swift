@@ -26,7 +26,8 @@ package struct SaleFinder {
     /// Returns what a sale id, reservation id, order number or receipt number names, and the position of the read.
     ///
     /// Clients choose most of these numbers, so one text may be several of them. They are tried in that order, but the
-    /// database is searched before the volumes. An order or receipt number that names several is refused.
+    /// database is searched before the volumes. Other spellings of an order's number come last. A number that names
+    /// several orders or receipts is refused.
     package func find(_ text: String) throws(LedgerQueryError) -> (FoundSale?, Position) {
         let number = try Reference(number: text, field: "number")
         return try reader.runQuery {
@@ -38,6 +39,7 @@ package struct SaleFinder {
                 try search.attempt { try named(number, after: 0) }
                 try search.attempt { try only(reader.orders(named: number)).map { .order($0) } }
             }
+            try search.attempt { try only(reader.orders(respelling: number)).map { .order($0) } }
             return (try search.result().map(completed), try reader.header().ledger.position)
         }
     }
@@ -46,8 +48,8 @@ package struct SaleFinder {
     package func findOrder(_ text: String) throws(LedgerQueryError) -> (Reservation?, Position) {
         let number = try Reference(number: text, field: "number")
         return try reader.runQuery {
-            let order = try only(reader.orders(named: number))
-            return (try order.map(reader.withRecipient), try reader.header().ledger.position)
+            let order = try only(reader.orders(spelt: number))
+            return (try order.map(reader.forStaff), try reader.header().ledger.position)
         }
     }
 
@@ -99,7 +101,7 @@ package struct SaleFinder {
     /// Adds what a document's newest row doesn't contain.
     private func completed(_ found: FoundSale) throws -> FoundSale {
         switch found {
-        case .order(let order): return .order(try reader.withRecipient(order))
+        case .order(let order): return .order(try reader.forStaff(order))
         case .sale(var sale):
             // Below feature version 9, the row of a return has the sale without its receipt.
             guard sale.receipt == nil, sale.version > 1 else { return found }

@@ -19,7 +19,8 @@ enum Spelling {
         return plain.utf8.count == 1 ? plain.utf8.first : nil
     }
 
-    private static func folded(_ word: String) -> String {
+    /// Returns the word in lower case without accents.
+    static func folded(_ word: String) -> String {
         var bytes: [UInt8] = []
         let composed = word.lowercased().precomposedStringWithCanonicalMapping
         Array(composed.utf8).withUnsafeBytes { fold($0, into: &bytes) }

@@ -68,7 +68,7 @@ struct DocsPage {
     }
 
     private mutating func article(_ route: Route) {
-        let writes = route.isWrite && route.id != "exportCustomer"
+        let writes = route.isWrite && !["exportCustomer", "searchOrders"].contains(route.id)
         // The page's form can send a POST only with a JSON body.
         let example = route.method == .POST && route.body == nil ? "" : route.example
         html += """

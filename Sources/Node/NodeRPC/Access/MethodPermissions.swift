@@ -30,6 +30,7 @@ enum MethodPermissions {
             ServicePath.listTable: .goods,
             ServicePath.watchChanges: .books,
             ServicePath.findSale: .books,
+            ServicePath.searchOrders: .books,
             ServicePath.getOrderPolicy: .books,
             ServicePath.getSettings: .books,
             // The handler also requires a role that may send the erasure's command.

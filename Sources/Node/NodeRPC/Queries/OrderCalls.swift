@@ -12,6 +12,13 @@ extension LedgerServices {
         router.method { (request: ProtoFindSaleRequest, call) throws(InvalidRequest) in
             try findSale(request, queries, for: call)
         }
+        router.method { (request: ProtoSearchOrdersRequest, call) throws(InvalidRequest) in
+            let page = (request.pageSize, request.pageToken)
+            list(OrderSearch(request.text), page, for: call) {
+                (rows, response: inout ProtoSearchOrdersResponse) in
+                response.orders = rows.map { .withRecipient($0.order) }
+            }
+        }
         router.method { (request: ProtoGetOrderPolicyRequest, call) throws(InvalidRequest) in
             try find(.orderPolicy, request, for: call) { read, response in
                 response.unpaidMinutes = read.value?.unpaidMinutes ?? 0
@@ -39,7 +46,7 @@ extension LedgerServices {
         _ queries: any LedgerQueryService,
         for call: GRPCServerCall
     ) throws(InvalidRequest) {
-        let number: Reference = try identifier(request.number, "number")
+        let number: Reference = try identifier(OrderNumber.trimmed(request.number), "number")
         let viewer = viewer(of: call)
         let finish: QueryCompletion<FoundSale?> = reply(to: call) {
             (read, response: inout ProtoFindSaleResponse) throws(Problem) in

@@ -56,7 +56,6 @@ extension LedgerServices {
         }
     }
 
-    /// Responds with a page of a list within the caller's locations, which includes every acknowledged write.
     private func list<Query: ListQuery, Request: PurchasingRequest>(
         _ query: Query,
         _ request: Request,
@@ -64,35 +63,7 @@ extension LedgerServices {
         for call: GRPCServerCall,
         _ fill: @escaping @Sendable ([Query.Row], inout Request.Response) -> Void
     ) where Request.Response: PagedResponse {
-        let page = PageRequest(
-            scope: viewer(of: call)?.scope,
-            location: location,
-            size: sizeOrDefault(request.page.size),
-            token: request.page.token.isEmpty ? nil : request.page.token
-        )
-        let finish: QueryCompletion<ListPage<Query.Row>> = reply(to: call) {
-            (read, response: inout Request.Response) in
-            fill(read.value.rows, &response)
-            response.nextPageToken = read.value.nextPageToken ?? ""
-        }
-        guard let lists = node as? any ListService else {
-            return finish(.failure(.read(.notReady)))
-        }
-        let deadline = deadline(of: call)
-        Task {
-            switch await node.items([], .linearizable, deadline) {
-            case .failure(let failure): finish(.failure(.read(failure)))
-            case .success(let now):
-                finish(
-                    await lists.page(
-                        of: query,
-                        page,
-                        minPosition: now.stamp.position,
-                        deadline: deadline
-                    )
-                )
-            }
-        }
+        list(query, (request.page.size, request.page.token), at: location, for: call, fill)
     }
 }
 

@@ -4,6 +4,7 @@ import JSON
 import Ledger
 import LedgerAPI
 import LedgerQueries
+import NIOHTTP1
 import NodeRoutes
 import Shapes
 
@@ -123,15 +124,35 @@ extension StaffHandler {
                     "Which documents to list. The default is `open`.",
                     ["open", "closed"]
                 ),
+                choice(
+                    "filter",
+                    "Only open orders that are at risk, that wait for a store, or whose goods must be sent to the store at which they are collected.",
+                    OrderList.Filter.allCases.map(\.rawValue)
+                ),
                 RouteParameter(
                     "number",
-                    "An order's number, or its reservation's id.",
+                    "An order's number in any spelling, or its reservation's id.",
                     OpenAPI.ref("Identifier")
                 ),
                 "location",
             ],
             as: .orders
         ) { query throws(HTTPProblem) in try query.orderList() },
+        Route(
+            path: "/v1/orders:search",
+            method: .POST,
+            id: "searchOrders",
+            summary: "Orders with a number, a name or a contact",
+            description:
+                "Orders with that number come first, then open orders, and then closed ones. The text is in the body, so that no log records it.",
+            parameters: ["location", "page_size", "page_token"] + RouteParameter.consistency,
+            body: RequestBody.orderSearch.name,
+            content: .json(ListTable.orders.pageSchemaName),
+            problems: [.locationNotFound, .crossOrigin, .unsupportedMediaType, .bodyTooLarge]
+        ).served { call throws(HTTPProblem) in
+            let search = try RequestBody.orderSearch.parse(try await call.body())
+            return try await call.list(search, as: .orders)
+        },
         list(
             "/v1/transfers",
             id: "listTransfers",
@@ -236,6 +257,8 @@ extension OpenAPI {
     private static let attention = closed([
         "conflicts": part(ListTable.conflicts.schemaName),
         "silentStores": part(ListTable.locations.schemaName),
+        "ordersAtRisk": part(ListTable.orders.schemaName),
+        "pickUpsToSend": part(ListTable.orders.schemaName),
         "orders": part(ListTable.orders.schemaName),
         "overdueTransfers": part(ListTable.transfers.schemaName),
         "atMinimum": part(ListTable.levels.schemaName),

@@ -6,7 +6,9 @@ import Shapes
 extension ListTable<OrderList.Row> {
     static let orders = Self("orders", of: "ListedOrder", shape, lines: { $0.lines }, line)
 
-    private static let states: [Reservation.State] = [.confirmed, .fulfilled, .released, .expired]
+    private static let states: [Reservation.State] = [
+        .requested, .confirmed, .fulfilled, .released, .expired,
+    ]
 
     private static let shape = Shape<Row> {
         Property("reservation", .identifier) { $0.order.id }
@@ -40,6 +42,11 @@ extension ListTable<OrderList.Row> {
         Property("otherLines", .integer) { $0.order.lines.count - $0.lines.count }
             .about("The number of lines that are left out because they are at other locations.")
         Property("version", .integer) { $0.order.version }
+        Property("atRisk", .ifAny(.flag)) { $0.order.isAtRisk ? true : Bool?.none }
+            .about("Whether the order may not be filled.").onlyInJSON
+        Property("routing", .ifAny(.object(OrderRouting.shape, named: "OrderRouting"))) {
+            $0.order.routing
+        }.onlyInJSON
     }
 
     private static let line = Shape<OrderList.Line>(measure: \.item.measure) {
@@ -54,9 +61,12 @@ extension ListTable<OrderList.Row> {
         Property("price", .price) { $0.price }
         Property("tolerance", .integer) { $0.item.tolerance }
         Property.measureColumns
+        Property("waiting", .ifAny(.quantity)) {
+            $0.units.waiting > 0 ? $0.units.waiting : Quantity?.none
+        }.about("The units that a store has yet to promise, or that were not found.")
     }
 
-    /// Returns a column of personal data, which a caller may see because a listed order has a line in its scope.
+    /// Returns a column of personal data, which a caller may see because a listed order is in its scope.
     private static func recipient(
         _ name: String,
         _ text: @escaping @Sendable (Recipient) -> String

@@ -43,5 +43,13 @@ extension ListTable<ConflictList.Row> {
         Property("price", .price) { $0.price }
         Property("damaged", .quantity) { $0.conflict.damaged }
         Property.measureColumns
+        Property("orders", .list(of: .object(order))) { $0.orders }
+            .about("The open orders among the promises, newest first.").onlyInJSON
+    }
+
+    private static let order = Shape<ConflictList.NamedOrder> {
+        Property("reservation", .identifier) { $0.id }
+        Property("order", .optional(.text)) { $0.number?.text }
+        Property("atRisk", .flag) { $0.isAtRisk }
     }
 }

@@ -9,7 +9,7 @@ struct ListTable<Row>: Sendable {
     /// The name of a row's schema.
     let schemaName: String
     let headings: [String]
-    let json: @Sendable (Row) -> JSONValue
+    let json: @Sendable (Row, Presentation) -> JSONValue
     /// Returns the records that stand for a row in a CSV file.
     let records: @Sendable (Row) -> [[String]]
     private let schema: JSONValue
@@ -18,7 +18,7 @@ struct ListTable<Row>: Sendable {
         (self.name, self.schemaName) = (name, schemaName)
         schema = shape.listSchema
         headings = shape.headings
-        json = { shape.json($0, .http) }
+        json = { shape.json($0, $1) }
         records = { [shape.cells($0, .http)] }
     }
 
@@ -32,9 +32,14 @@ struct ListTable<Row>: Sendable {
     ) {
         (self.name, self.schemaName) = (name, schemaName)
         let list: JSONValue = ["lines": ["type": "array", "items": line.listSchema]]
-        schema = OpenAPI.closed((shape.listSchema["properties"] ?? [:]) + list)
+        schema = OpenAPI.closed(
+            (shape.listSchema["properties"] ?? [:]) + list,
+            optional: shape.optionalNames
+        )
         headings = shape.headings + line.headings
-        json = { shape.json($0, .http) + ["lines": .array(lines($0).map { line.json($0, .http) })] }
+        json = { row, style in
+            shape.json(row, style) + ["lines": .array(lines(row).map { line.json($0, style) })]
+        }
         records = { row in
             let cells = shape.cells(row, .http)
             return lines(row).map { cells + line.cells($0, .http) }

@@ -56,8 +56,14 @@ extension ReadQuery {
     }
 
     func orderList() throws(HTTPProblem) -> OrderList {
-        try checkAlone("number", without: ["state", "page_token"])
-        if let number: Reference = try identifier("number") { return OrderList(.numbered(number)) }
+        try checkAlone("number", without: ["state", "filter", "page_token"])
+        try checkAlone("filter", without: ["state"])
+        if let text = others["number"] {
+            return OrderList(
+                .numbered(try Parameter.identifier(OrderNumber.trimmed(text), "number"))
+            )
+        }
+        if let filter: OrderList.Filter = try choice("filter") { return OrderList(.only(filter)) }
         return OrderList(try choice("state", of: ["open", "closed"]) == "closed" ? .closed : .open)
     }
 

@@ -7,6 +7,7 @@ import LedgerQueries
 import NIOCore
 import NodeInterface
 import NodeRoutes
+import Shapes
 
 /// Answers the routes of lists, always within the caller's locations.
 extension StaffCall {
@@ -29,12 +30,12 @@ extension StaffCall {
             minPosition: try await minPosition()
         )
         guard wantsCSV else {
-            let json: JSONValue = [
-                table.name: .array(first.value.rows.map(table.json)),
+            let body: JSONValue = [
+                table.name: json(first.value.rows, as: table),
                 "nextPageToken": .text(first.value.nextPageToken),
                 "time": .string(first.value.time.rfc3339),
             ]
-            return .json(json, stamp: first.stamp)
+            return .json(body, stamp: first.stamp)
         }
         return csv(named: table.name + ".csv", headings: table.headings) { send in
             var current = first.value
@@ -61,18 +62,25 @@ extension StaffCall {
             return [
                 "count": .integer(Int64(read.value.rows.count)),
                 "more": .bool(read.value.nextPageToken != nil),
-                "first": .array(read.value.rows.prefix(Self.attentionRows.shown).map(table.json)),
+                "first": json(read.value.rows.prefix(Self.attentionRows.shown), as: table),
             ]
         }
         let parts: JSONValue = [
             "conflicts": try await part(ConflictList(), .conflicts),
             "silentStores": try await part(LocationList(isSilentOnly: true), .locations),
+            "ordersAtRisk": try await part(OrderList(.only(.atRisk)), .orders),
+            "pickUpsToSend": try await part(OrderList(.only(.toSend)), .orders),
             "orders": try await part(OrderList(.open), .orders),
             "overdueTransfers": try await part(TransferList(.overdue), .transfers),
             "atMinimum": try await part(LevelList(filter: .atMinimum), .levels),
             "soldOut": try await part(LevelList(filter: .soldOut), .levels),
         ]
         return .json(parts + ["time": .text(oldest?.time.rfc3339)], stamp: oldest?.stamp)
+    }
+
+    private func json<Row>(_ rows: some Sequence<Row>, as table: ListTable<Row>) -> JSONValue {
+        let style = Presentation.http(measures)
+        return .array(rows.map { table.json($0, style) })
     }
 
     func page<Query: ListQuery>(

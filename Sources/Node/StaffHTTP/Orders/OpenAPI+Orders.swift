@@ -33,6 +33,7 @@ extension OpenAPI {
             ],
             optional: ["address"]
         ),
+        "OrderSearchRequest": RequestBody.orderSearch.schema,
         "CustomerRequest": RequestBody.customer.schema,
         "Erasure": closed([
             "erasedOrders": list(of: "Identifier"),

@@ -9,6 +9,45 @@ extension RequestBody<Command> {
         .markPaid(MarkPaid(reservation: body.subject(), payment: body.identifier("payment")))
     }
 
+    static let cancelOrder = Self("CancelOrderRequest") { body in
+        .release(
+            Release(
+                reservation: body.subject(),
+                lines: body.someLines(to: "cancel"),
+                reason: body.reason(),
+                waitsForStore: body.flag(
+                    "waitsForStore",
+                    "Also waits for a connected store's agent, which takes a moment."
+                ),
+                force: body.force()
+            )
+        )
+    }
+
+    static let moveOrder = Self("MoveOrderRequest") { body in
+        .moveOrder(
+            MoveOrder(
+                reservation: body.subject(),
+                destination: body.identifier("destination"),
+                lines: body.someLines(to: "move"),
+                bringsGoods: body.flag(
+                    "bringsGoods",
+                    "The goods have arrived at the destination, so their stock moves with the order."
+                ),
+                force: body.force()
+            )
+        )
+    }
+
+    static let decideOrder = Self("DecideOrderRequest") { body in
+        .decideOrder(DecideOrder(reservation: body.subject()))
+    }
+
+    static let reportMissing = Self("ReportMissingRequest") { body in
+        let lines = body.objects("lines", BodyMembers.nonEmptyList).map { $0.orderUnits() }
+        return .reportMissing(ReportMissing(reservation: body.subject(), lines: lines))
+    }
+
     static let paidOrder = Self("PaidOrderRequest") { body in
         let about =
             "Where the order was placed, such as a marketplace's name. It must not contain a colon."
@@ -66,5 +105,49 @@ extension RequestBody<CustomerKey> {
             "or contact is required, and not both"
         )
         return order.map { .order($0) } ?? .contact(contact ?? "")
+    }
+}
+
+extension RequestBody<OrderSearch> {
+    static let orderSearch = Self("OrderSearchRequest") { body in
+        let about =
+            "An order's number, the beginnings of words of a name, or part of a contact. Case, accents and a phone number's punctuation are ignored."
+        let text = body.text("text", OpenAPI.typed("string", about))
+        // The query checks this too, but HTTP reports a query's `text` as the parameter `q`.
+        body.check(
+            !text.allSatisfy(\.isWhitespace) && text.utf8.count <= LedgerLimits.titleBytesMax,
+            "text",
+            "must be 1 to \(LedgerLimits.titleBytesMax) bytes, and not blank"
+        )
+        return OrderSearch(text)
+    }
+}
+
+extension BodyMembers {
+    fileprivate func orderUnits() -> StockLine {
+        StockLine(
+            sku: identifier("sku"),
+            location: identifier("location"),
+            quantity: integer("quantity", OpenAPI.fromOne)
+        )
+    }
+
+    /// Returns the units that a change concerns, or an empty list for the whole order.
+    fileprivate func someLines(to verb: String) -> [StockLine] {
+        let lines = objects(ifAny: "lines", Self.nonEmptyList)?.map { $0.orderUnits() }
+        // The command reads an empty list as "everything", which a client with an empty selection doesn't mean.
+        check(
+            lines?.isEmpty != true,
+            "lines",
+            "must not be empty; omit it to \(verb) the whole order"
+        )
+        return lines ?? []
+    }
+
+    fileprivate func force() -> Bool {
+        flag(
+            "force",
+            "Waits for no store. If a till hands the goods over all the same, a conflict opens."
+        )
     }
 }

@@ -18,12 +18,12 @@ extension StaffHandler {
             label: "order",
             summary: "An order with its prices, payment and recipient",
             description:
-                "A store sees the recipient only if the order has a line at one of its locations.",
+                "The number may be in any spelling, such as `1042` for `W1042`. A store sees the recipient only of its own orders.",
             example: "/v1/orders/W1042",
             content: .json("Reservation"),
             problems: [.reservationNotFound]
         ).served { call throws(HTTPProblem) in
-            .json(try await call.order(numbered: try call.path("number")))
+            .json(try await call.order(numbered: try call.pathText("number")))
         },
         Route(
             path: "/v1/sales:find",

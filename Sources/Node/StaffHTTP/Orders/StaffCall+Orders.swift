@@ -14,8 +14,12 @@ import NodeRoutes
 ///
 /// Every read is linearizable, because staff hand over goods or money on the strength of it.
 extension StaffCall {
-    func order(numbered number: Reference) async throws(HTTPProblem) -> ByteBuffer {
-        guard case .order(let order)? = try await find(number) else {
+    func order(numbered text: String) async throws(HTTPProblem) -> ByteBuffer {
+        guard let number = Reference(OrderNumber.trimmed(text)) else { throw .notFound }
+        let found = try await find(number)
+        var order = found?.order
+        if case .sale? = found { order = try await orderBehindSale(number) }
+        guard let order else {
             throw HTTPProblem(.reservationNotFound, detail: "no order has this number")
         }
         var body = ByteBuffer()
@@ -26,7 +30,7 @@ extension StaffCall {
     func saleOrOrder(numbered text: String?) async throws(HTTPProblem) -> ByteBuffer {
         guard let text else { throw .invalid("number", "is required") }
         var body = ByteBuffer()
-        switch try await find(try Parameter.identifier(text, "number")) {
+        switch try await find(try Parameter.identifier(OrderNumber.trimmed(text), "number")) {
         case .sale(let sale)?:
             body.writeStaticString("{\"sale\":")
             body.writeSale(sale, measures: measures)
@@ -45,6 +49,17 @@ extension StaffCall {
             .linearizable,
             .now() + limits.readTimeout
         )
+        return try read.mapError(HTTPProblem.init(linearizable:)).get().value?.shown(to: grant)
+    }
+
+    /// Returns the order whose number is also a sale's id or receipt number.
+    private func orderBehindSale(_ number: Reference) async throws(HTTPProblem) -> Reservation? {
+        let (queries, deadline) = (try queries, NIODeadline.now() + limits.readTimeout)
+        let read = await withCheckedContinuation { continuation in
+            queries.findOrder(number.text, consistency: .linearizable, deadline: deadline) {
+                continuation.resume(returning: $0)
+            }
+        }
         return try read.mapError(HTTPProblem.init(linearizable:)).get().value?.shown(to: grant)
     }
 

@@ -13,13 +13,15 @@ extension StaffHandler {
         path: "/v1/settings",
         id: "getSettings",
         label: "settings",
-        summary: "The time zone and the currency of the whole chain",
+        summary: "The settings of the whole chain",
         parameters: RouteParameter.consistency,
         content: .json("Settings")
     ).served { call throws(HTTPProblem) in
         let settings = try await call.find(.settings, call.query.consistency()) ?? LedgerSettings()
         let body: JSONValue = [
             "timeZone": .string(settings.timeZone), "currency": .string(settings.currency),
+            "requestMinutes": .integer(Int64(settings.requestMinutes)),
+            "backingDays": .integer(Int64(settings.backingDays)),
         ]
         return .json(ByteBuffer(string: body.rendered))
     }
@@ -28,7 +30,7 @@ extension StaffHandler {
         .setSettings,
         path: "/v1/settings:set",
         id: "setSettings",
-        summary: "Sets the time zone or the currency of the whole chain",
+        summary: "Changes settings of the whole chain",
         description: "For admins. An omitted member keeps its value, and an empty one is removed.",
         body: .settings
     )
@@ -38,9 +40,24 @@ extension RequestBody<Command> {
     static let settings = Self("Settings") { body in
         let zone = "The IANA time zone of new locations, and of those that have none."
         let currency = "The currency of prices and costs that are imported or typed without one."
+        func period(_ name: String, _ about: String, default usual: Int32) -> Int32? {
+            let schema = OpenAPI.count("\(about) 0 means \(usual).")
+            // The command's own validation states the range.
+            return body.integer(ifAny: name, schema).map { Int32(clamping: $0) }
+        }
         return SetSettings(
             timeZone: body.text(ifAny: "timeZone", OpenAPI.typed("string", zone)),
-            currency: body.text(ifAny: "currency", OpenAPI.typed("string", currency))
+            currency: body.text(ifAny: "currency", OpenAPI.typed("string", currency)),
+            requestMinutes: period(
+                "requestMinutes",
+                "The minutes after which a request is decided without its store.",
+                default: LedgerSettings.defaultRequestMinutes
+            ),
+            backingDays: period(
+                "backingDays",
+                "The days that goods from a request's backing take to reach the customer.",
+                default: LedgerSettings.defaultBackingDays
+            )
         ).command
     }
 }

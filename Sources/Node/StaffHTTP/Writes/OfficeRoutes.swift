@@ -32,9 +32,51 @@ extension StaffHandler {
             need: .books,
             id: "cancelOrder",
             summary: "Cancels an order, or some of its units",
-            description: "Without `lines`, everything that is still open is cancelled.",
+            description: """
+                Without `lines`, everything that is still open is cancelled. At an offline store, the cancellation \
+                waits for that store, as `routing.wait` shows.
+                """,
             example: "/v1/reservations/2c80e766-d348-43e6-847c-fe45112c746e/cancel",
             body: .cancelOrder
+        ),
+        command(
+            .moveOrder,
+            path: "/v1/reservations/{reservation}/move",
+            need: .books,
+            id: "moveOrder",
+            summary: "Moves an order, or some of its units, to another location",
+            description: """
+                For admins and managers. The order keeps its number, prices and payment. If a store with an agent has \
+                the units, the move waits for that store, as `routing.wait` shows.
+                """,
+            example: "/v1/reservations/2c80e766-d348-43e6-847c-fe45112c746e/move",
+            body: .moveOrder
+        ),
+        command(
+            .decideOrder,
+            path: "/v1/reservations/{reservation}/decide",
+            need: .books,
+            id: "decideOrder",
+            summary: "Ends an order's wait without the store",
+            description: """
+                For admins and managers. A request is served from its backing or declined. A move or a cancellation \
+                takes effect, and a conflict opens if a till hands the goods over all the same.
+                """,
+            example: "/v1/reservations/2c80e766-d348-43e6-847c-fe45112c746e/decide",
+            body: .decideOrder
+        ),
+        command(
+            .reportMissing,
+            path: "/v1/reservations/{reservation}/report-missing",
+            need: .books,
+            id: "reportMissing",
+            summary: "Records that goods of an order were not found",
+            description: """
+                The item's units there that are promised to nobody go off sale until they are counted. A delivery \
+                moves on by itself, and any other order is at risk.
+                """,
+            example: "/v1/reservations/2c80e766-d348-43e6-847c-fe45112c746e/report-missing",
+            body: .reportMissing
         ),
         command(
             .resolveConflict,

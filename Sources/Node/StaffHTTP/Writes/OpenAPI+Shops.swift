@@ -10,7 +10,8 @@ extension OpenAPI {
         RequestBody<Command>.schemas([
             .sale, .receipt, .damage, .adjustment, .returnGoods, .count, .price, .stockPolicy,
             .cancelTransfer, .cancelOrder, .resolution, .batch, .pickUp, .markPaid, .paidOrder,
-            .transfer, .shipment, .arrival, .item, .location,
+            .transfer, .shipment, .arrival, .item, .location, .moveOrder, .decideOrder,
+            .reportMissing,
         ]) + answers
 
     private static let answers: JSONValue = [

@@ -24,25 +24,6 @@ extension RequestBody<Command> {
         .cancelTransfer(CancelTransfer(transfer: body.subject(), reason: body.reason()))
     }
 
-    static let cancelOrder = Self("CancelOrderRequest") { body in
-        let lines = body.objects(ifAny: "lines", BodyMembers.nonEmptyList)?.map { line in
-            StockLine(
-                sku: line.identifier("sku"),
-                location: line.identifier("location"),
-                quantity: line.integer("quantity", OpenAPI.fromOne)
-            )
-        }
-        // The command reads an empty list as "everything", which a client with an empty selection doesn't mean.
-        body.check(
-            lines?.isEmpty != true,
-            "lines",
-            "must not be empty; omit it to cancel the whole order"
-        )
-        return .release(
-            Release(reservation: body.subject(), lines: lines ?? [], reason: body.reason())
-        )
-    }
-
     static let resolution = Self("ResolutionRequest") { body in
         let blank = StoreRecordKey(kind: .oversold, place: 0, sequence: 0, line: 0)
         let conflict = body.subject { StoreRecordKey($0) } ?? blank

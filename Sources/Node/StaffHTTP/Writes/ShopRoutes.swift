@@ -107,7 +107,7 @@ extension StaffHandler {
             id: "markPaid",
             summary: "Records that an order has been paid",
             description:
-                "The reservation must be confirmed or fulfilled. `payment` is the payment's id in your system.",
+                "The order must be confirmed, fulfilled, or a request with a backing. `payment` is the payment's id in your system.",
             example: "/v1/reservations/2c80e766-d348-43e6-847c-fe45112c746e/mark-paid",
             body: .markPaid
         ),

@@ -91,6 +91,7 @@ import Testing
             )
             for (target, status, word) in [
                 ("/v1/orders/s1-261225-2", 404, "RESERVATION_NOT_FOUND"),
+                ("/v1/orders/%20W7%20", 200, #""order":"W7""#),
                 ("/v1/sales:find?number=W8", 404, "SALE_NOT_FOUND"),
                 ("/v1/sales:find", 400, "number is required"),
                 ("/v1/orders/W7?consistency=stale", 400, "is not a parameter"),

@@ -83,8 +83,33 @@ struct WriteSample: Sendable {
             ),
             WriteSample(
                 path: "/v1/settings:set",
-                body: #"{"timeZone":"America/Sao_Paulo"}"#,
-                command: .setSettings(SetSettings(timeZone: "America/Sao_Paulo")),
+                body: #"{"timeZone":"America/Sao_Paulo","requestMinutes":90,"backingDays":2}"#,
+                command: .setSettings(
+                    SetSettings(timeZone: "America/Sao_Paulo", requestMinutes: 90, backingDays: 2)
+                ),
+                outcome: .done
+            ),
+            WriteSample(
+                path: "/v1/reservations/r-1/move",
+                body: """
+                    {"destination":"s2","lines":[{"sku":"tea","location":"s1","quantity":2}],\
+                    "bringsGoods":true,"force":true}
+                    """,
+                command: .moveOrder(
+                    MoveOrder(
+                        reservation: "r-1",
+                        destination: "s2",
+                        lines: lines,
+                        bringsGoods: true,
+                        force: true
+                    )
+                ),
+                outcome: .done
+            ),
+            WriteSample(
+                path: "/v1/reservations/r-1/decide",
+                body: "{}",
+                command: .decideOrder(DecideOrder(reservation: "r-1")),
                 outcome: .done
             ),
             WriteSample(
@@ -226,6 +251,18 @@ struct WriteSample: Sendable {
                 path: "/v1/reservations/r%2F1/cancel",
                 body: #"{"reason":"late","lines":[{"sku":"tea","location":"s1","quantity":2}]}"#,
                 command: .release(Release(reservation: "r/1", lines: lines, reason: "late")),
+                outcome: .reservation(reservation)
+            ),
+            WriteSample(
+                path: "/v1/reservations/r%2F1/cancel",
+                body: #"{"waitsForStore":true}"#,
+                command: .release(Release(reservation: "r/1", waitsForStore: true)),
+                outcome: .reservation(reservation)
+            ),
+            WriteSample(
+                path: "/v1/reservations/r%2F1/report-missing",
+                body: #"{"lines":[{"sku":"tea","location":"s1","quantity":2}]}"#,
+                command: .reportMissing(ReportMissing(reservation: "r/1", lines: lines)),
                 outcome: .reservation(reservation)
             ),
             WriteSample(

@@ -109,6 +109,11 @@ import Testing
         ("/v1/sales", "{\"lines\":[{\"sku\":\"tea\",\"quantity\":1}]}", "location is required"),
         ("/v1/sales", "{\"location\":\"s1\",\"lines\":[]}", "lines must be 1 to"),
         ("/v1/reservations/r-1/cancel", #"{"lines":[]}"#, "lines must not be empty"),
+        ("/v1/reservations/r-1/cancel", #"{"force":true,"waitsForStore":true}"#, "force must not"),
+        ("/v1/reservations/r-1/move", "{}", "destination is required"),
+        ("/v1/reservations/r-1/move", #"{"destination":"s2","lines":[]}"#, "omit it to move"),
+        ("/v1/reservations/r-1/report-missing", "{}", "lines is required"),
+        ("/v1/settings:set", #"{"backingDays":-1}"#, "must be 1 to 60"),
         ("/v1/stock-policies", #"{"location":"s1","sku":"tea"}"#, "safetyStock must be given"),
         (
             "/v1/prices", #"{"location":"s1","sku":"tea","price":null,"expectedVersion":-1}"#,

@@ -3,10 +3,12 @@ import { unitPrice } from "../shared/amounts.js";
 import { segment } from "../shared/api.js";
 import { h } from "../shared/dom.js";
 import { formatQuantity, isMeasured } from "../shared/measure.js";
-import { locationName, may, myLocations, readRows, url } from "./data.js";
+import { locationName, may, myLocations, read, readRows, url } from "./data.js";
 import { dialog, field, input, locationFilter, toolbar } from "./forms.js";
 import { signed, unusualQuantities } from "./lines.js";
-import { button, card, emptyState, exportLink, link, notice, when } from "./parts.js";
+import { numberOf } from "./orders-actions.js";
+import { mayRoute, move } from "./orders-move.js";
+import { badge, button, card, emptyState, exportLink, failureText, link, notice, toast, when } from "./parts.js";
 import { labelIn, quantityField } from "./quantities.js";
 import { write } from "./write.js";
 import { reasonLabel } from "../shared/reasons.js";
@@ -132,6 +134,19 @@ function explain(conflict) {
   }
 }
 
+/**
+ * Lists the orders that a shortage may hit. Moving any of them frees its units.
+ * @param {API.ListedConflict} conflict
+ */
+function namedOrders({ orders, sku, location }) {
+  /** @param {string} id */
+  const moveOrder = (id) => read("/v1/orders", { number: id }).then(
+    (page) => move(page.orders[0], (line) => line.sku === sku && line.location === location), (failure) => toast(failureText(failure)));
+  return orders.length > 0 && h("ul", { class: "named-orders" }, orders.map((order) => h("li", { "data-key": order.reservation },
+    link(`/office/orders/${segment(order.reservation)}`, t("orderHeading", { number: numberOf(order) })), order.atRisk && badge("bad", t("orderAtRisk")),
+    mayRoute() && button(t("orderMove"), () => moveOrder(order.reservation), { "aria-label": t("orderMoveTitle", { number: numberOf(order) }) }))));
+}
+
 /** @param {API.ListedConflict} conflict */
 function conflictCard(conflict) {
   const { title, text, decisions = [], steps = [], closesItself } = explain(conflict);
@@ -141,6 +156,7 @@ function conflictCard(conflict) {
     h("p", {}, t(isMeasured(conflict) && hasText(`${sentence}Measured`) ? `${sentence}Measured` : sentence, wording(conflict)),
       conflict.damaged > 0 && ` ${t("conflictDamaged", { units: formatQuantity(conflict.damaged, conflict) })}`,
       remark && h("span", { class: "muted" }, ` ${t(remark)}`)),
+    namedOrders(conflict),
     h("div", { class: "actions" }, may("conflicts") && decisions, steps));
   node.classList.add("conflict");
   node.dataset.key = conflict.conflict;

@@ -1,5 +1,5 @@
 // What every screen of the back office reads: the caller, the locations, and the signal that the ledger has changed.
-import { get, including, list } from "../shared/api.js";
+import { get, including, list, post } from "../shared/api.js";
 import { knownZone, todayIn } from "../shared/text.js";
 
 /**
@@ -73,6 +73,15 @@ export function url(path, parameters = {}) {
  * @returns {Promise<any>}
  */
 export const read = async (path, parameters) => (await get(url(path, parameters), READ_TIMEOUT)).data;
+
+/**
+ * Returns a page of a list's search, whose text travels in the body because it may be personal data.
+ * @param {string} path
+ * @param {string} text
+ * @param {Parameters} parameters
+ * @returns {Promise<any>}
+ */
+export const readMatches = async (path, text, parameters) => (await post(url(`${path}:search`, parameters), { text }, READ_TIMEOUT)).data;
 
 /**
  * Returns a report, or only its `progress` while the node is still adding up its history.

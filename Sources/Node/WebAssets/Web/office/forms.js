@@ -91,7 +91,7 @@ export const locationFilter = (view) => myLocations().length > 1
 
 /**
  * Returns a search field that is bound to the parameter `q` of the URL's query.
- * @param {View} view
+ * @param {Pick<View, "query" | "setQuery">} view
  * @param {string} label
  * @param {string} [placeholder]
  * @param {(control: HTMLInputElement) => void} [onEnter] Runs when the screen shows the results that Enter asked for.

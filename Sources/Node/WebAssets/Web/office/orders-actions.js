@@ -12,12 +12,18 @@ import { money, t } from "../shared/text.js";
 
 /** @typedef {API.ListedOrder["lines"][number]} Line */
 
-/** @param {API.ListedOrder} order */
+/** @param {Pick<API.ListedOrder, "order" | "reservation">} order */
 export const numberOf = (order) => order.order ?? order.reservation;
 /** @param {API.ListedOrder} order */
 export const isDelivery = (order) => order.handover === "DELIVERY";
 /** @param {Line} line */
 export const returnable = (line) => line.fulfilled - line.returned;
+/** @param {Line} line */
+export const outstanding = (line) => line.open + (line.waiting ?? 0);
+/** @param {Line[]} lines */
+export const locationsOf = (lines) => [...new Set(lines.map((line) => line.location))].sort((one, other) => locationName(one).localeCompare(locationName(other)));
+/** @param {Line & { quantity: number }} line */
+export const stockLine = ({ sku, location, quantity }) => ({ sku, location, quantity });
 /** @param {{ amount: number, currency: string }[]} prices One for each currency. */
 export const amounts = (prices) => prices.map((price) => money(price)).join(" + ") || "–";
 
@@ -28,10 +34,24 @@ export const amounts = (prices) => prices.map((price) => money(price)).join(" + 
 const allowance = (line) => allowanceOf(line.requested - line.released, line);
 
 /**
+ * Returns a table for choosing among the units that the customer is still to get.
+ * @param {API.ListedOrder} order
  * @param {Line[]} lines
- * @param {(line: Line) => number} [excess]
  */
-const openUnits = (lines, excess) => unitsTable({ lines, limitLabel: t("orderOpen"), limit: (line) => line.open, excess, columns: { quantity: t("orderUnits") } });
+export function outstandingUnits(order, lines) {
+  const isSplit = locationsOf(order.lines).length > 1;
+  return unitsTable({
+    lines: lines.map((line) => (isSplit ? { ...line, title: `${titleOf(line)} (${locationName(line.location)})` } : line)),
+    limitLabel: t("orderOpen"), limit: outstanding, columns: { quantity: t("orderUnits") },
+  });
+}
+
+/**
+ * Returns the `lines` of a move or a cancellation. They are left out for the whole order, because only such a change can replace one that waits.
+ * @param {API.ListedOrder} order
+ * @param {(Line & { quantity: number })[]} entered
+ */
+export const changedLines = (order, entered) => (sum(entered, (line) => line.quantity) === sum(order.lines, outstanding) ? undefined : entered.map(stockLine));
 
 /**
  * @param {API.ListedOrder} order
@@ -39,7 +59,7 @@ const openUnits = (lines, excess) => unitsTable({ lines, limitLabel: t("orderOpe
  * @param {Line[]} lines The order's lines at that location.
  */
 export function fulfil(order, location, lines) {
-  const units = openUnits(lines, allowance);
+  const units = unitsTable({ lines, limitLabel: t("orderOpen"), limit: (line) => line.open, excess: allowance, columns: { quantity: t("orderUnits") } });
   const ranges = lines.filter((line) => line.open > 0 && allowance(line) > 0).map((line) => h("p", { class: "muted small" }, t("orderTolerance", {
     title: titleOf(line), least: formatQuantity(Math.max(1, line.open - allowance(line)), line), most: formatQuantity(line.open + allowance(line), line) })));
   const step = isDelivery(order) ? "orderShip" : "orderHandOver";
@@ -55,15 +75,14 @@ export function fulfil(order, location, lines) {
 
 /** @param {API.ListedOrder} order */
 export function cancel(order) {
-  const isSplit = order.lines.some((line) => line.location !== order.lines[0].location);
-  const units = openUnits(order.lines.map((line) => (isSplit ? { ...line, title: `${line.title || line.sku} (${locationName(line.location)})` } : line)));
+  const units = outstandingUnits(order, order.lines);
   dialog({
     title: t("orderCancelTitle", { number: numberOf(order) }), lead: t("orderCancelText"), isWide: true, isDangerous: true,
     submit: t("orderCancel"), dismiss: t("orderKeep"),
     body: [order.paid && notice("warn", t("orderCancelPaid")), units.node],
     action: async () => {
-      await write(`/v1/reservations/${segment(order.reservation)}/cancel`, { lines: units.entered().map(({ sku, location, quantity }) => ({ sku, location, quantity })) });
-      return t("orderCancelDone");
+      const { reservation } = await write(`/v1/reservations/${segment(order.reservation)}/cancel`, { lines: changedLines(order, units.entered()), waitsForStore: true });
+      return t(reservation.routing?.wait?.kind === "CANCELLATION" ? "orderCancelWaits" : "orderCancelDone");
     },
   });
 }

@@ -6,30 +6,33 @@ import { formatQuantity } from "../shared/measure.js";
 import { locationName, may, read, readRows, url } from "./data.js";
 import { filter, locationFilter, searchFilter, toolbar } from "./forms.js";
 import { sum, titleOf } from "./lines.js";
-import { amounts, cancel, erase, fulfil, isDelivery, markPaid, numberOf, returnable, takeReturn } from "./orders-actions.js";
+import { amounts, cancel, erase, fulfil, isDelivery, locationsOf, markPaid, numberOf, returnable, takeReturn } from "./orders-actions.js";
+import { mayMove, move, reportMissing } from "./orders-move.js";
+import { isOpen, isPromised, readyLines, routingBadge, routingNotices } from "./orders-routing.js";
 import { badge, button, card, emptyState, exportLink, facts, link, notice, productCell, table, when } from "./parts.js";
 import { quantityColumn } from "./quantities.js";
 import { go } from "./view.js";
-import { t } from "../shared/text.js";
+import { named, t } from "../shared/text.js";
 
 /** @typedef {API.ListedOrder["lines"][number]} Line */
 
 /** @typedef {import("./view.js").View} View */
 
 const PICKING_ORDERS_MAX = 500;
+const FILTERS = ["at_risk", "waiting", "to_send"];
 
 /** @param {Line} line */
 const open = (line) => line.open;
 /** @param {API.ListedOrder} order */
 const orderLink = (order) => link(`/office/orders/${segment(order.reservation)}`, numberOf(order));
-/** @param {Line[]} lines */
-const locationsOf = (lines) => [...new Set(lines.map((line) => line.location))].sort((one, other) => locationName(one).localeCompare(locationName(other)));
 /** @param {API.ListedOrder} order */
 const customer = (order) => order.recipientName || h("span", { class: "muted" }, t(order.handover ? "orderErasedCustomer" : "orderNoCustomer"));
 
 /** @param {API.ListedOrder} order */
 function status(order) {
-  if (order.state === "CONFIRMED") return badge("info", t(isDelivery(order) ? "orderToShip" : "orderToHandOver"));
+  if (order.atRisk) return [badge("bad", t("orderAtRisk")), " ", routingBadge(order)];
+  if (isOpen(order)) return routingBadge(order) ?? badge("info", t(isDelivery(order) ? "orderToShip" : "orderToHandOver"));
+  if (order.routing?.lastStep === "DECLINED") return badge("plain", t("orderWasDeclined"));
   if (order.state === "EXPIRED") return badge("plain", t("orderWasNotPaid"));
   if (order.state === "RELEASED") return badge("plain", t("orderWasCancelled"));
   if (order.lines.some((line) => line.returned > 0)) return badge("warn", t("orderHasReturns"));
@@ -37,11 +40,22 @@ function status(order) {
 }
 
 /** @param {API.ListedOrder} order */
-function payment({ paid, amountDue, state }) {
+function payment(order) {
+  const { paid, amountDue, state } = order;
   if (paid) return badge("good", t("orderIsPaid"));
-  const isDue = amountDue.length > 0 && (state === "CONFIRMED" || state === "FULFILLED");
+  const isDue = amountDue.length > 0 && (isPromised(order) || state === "FULFILLED");
   return isDue ? badge("warn", t("orderAmountDue", { amount: amounts(amountDue) })) : badge("plain", t("orderIsUnpaid"));
 }
+
+/** @returns {import("./parts.js").Column[]} */
+const listColumns = () => [
+  { label: t("orderColumn"), cell: (order) => h("div", { class: "named" }, orderLink(order), h("span", { class: "muted small" }, when(order.createdAt))) },
+  { label: t("orderCustomer"), cell: customer },
+  { label: t("officeLocation"), cell: (order) => locationsOf(order.lines).map(locationName).join(", ") || "–" },
+  { label: t("officeStatus"), cell: status },
+  { label: t("orderPayment"), cell: payment },
+  { label: t("orderSum"), kind: "number", cell: (order) => amounts(order.total) },
+];
 
 /** Whether the caller may change the order, which takes access to the locations of all its lines. */
 const mayChange = (/** @type {API.ListedOrder} */ order) => may("stock") && order.otherLines === 0;
@@ -54,8 +68,12 @@ const mayChange = (/** @type {API.ListedOrder} */ order) => may("stock") && orde
 function goods(order, location) {
   const lines = order.lines.filter((line) => line.location === location);
   const title = t("orderGoodsAt", { store: locationName(location) });
+  const ready = readyLines(order).filter((line) => line.location === location && line.open > 0);
+  // Goods that the customer expects at another store are sent there, unless the customer comes for them.
+  const kind = (order.routing?.pickUp ?? location) === location ? "primary" : "";
   const actions = [
-    mayChange(order) && sum(lines, open) > 0 && button(t(isDelivery(order) ? "orderShip" : "orderHandOver"), () => fulfil(order, location, lines), { kind: "primary" }),
+    mayChange(order) && ready.length > 0 && button(t(isDelivery(order) ? "orderShip" : "orderHandOver"), () => fulfil(order, location, ready), { kind }),
+    may("stock") && ready.length > 0 && button(t("orderNotFound"), () => reportMissing(order, location, ready)),
     may("stock") && sum(lines, returnable) > 0 && button(t("orderReturn"), () => takeReturn(order, location, lines)),
   ];
   const node = card({ title, actions }, table({
@@ -63,8 +81,9 @@ function goods(order, location) {
     columns: [
       { label: t("officeProduct"), cell: (line) => productCell(line) },
       { label: t("orderUnitPrice"), kind: "number", cell: (line) => unitPrice(line.price, line) || "–" },
-      quantityColumn("orderOrdered", "requested"), quantityColumn("orderOpen", "open"), quantityColumn("orderFulfilled", "fulfilled"),
-      quantityColumn("orderReleased", "released"), quantityColumn("orderReturned", "returned"),
+      quantityColumn("orderOrdered", "requested"), quantityColumn("orderOpen", "open"),
+      lines.some((line) => line.waiting) && { label: t("orderUnreserved"), kind: "number", cell: (line) => formatQuantity(line.waiting ?? 0, line) },
+      quantityColumn("orderFulfilled", "fulfilled"), quantityColumn("orderReleased", "released"), quantityColumn("orderReturned", "returned"),
     ],
   }));
   node.dataset.key = location;
@@ -73,19 +92,24 @@ function goods(order, location) {
 
 /** @param {API.ListedOrder} order */
 function details(order) {
-  const isOpen = order.state === "CONFIRMED";
+  const { routing } = order;
   const actions = [
-    mayChange(order) && !order.paid && (isOpen || order.state === "FULFILLED") && button(t("orderMarkPaid"), () => markPaid(order)),
-    mayChange(order) && isOpen && button(t("orderCancel"), () => cancel(order)),
+    mayChange(order) && !order.paid && (isPromised(order) || order.state === "FULFILLED") && button(t("orderMarkPaid"), () => markPaid(order)),
+    mayMove(order) && isOpen(order) && button(t("orderMove"), () => move(order), { kind: order.atRisk ? "primary" : "" }),
+    mayChange(order) && isOpen(order) && button(t("orderCancel"), () => cancel(order)),
   ];
   return [
+    routingNotices(order),
     h("div", { class: "columns" },
       card({ title: t("orderSummary"), actions }, facts([
         [t("officeStatus"), status(order)],
         [t("orderPayment"), payment(order)],
         [t("orderPlacedAt"), when(order.createdAt)],
         [t("orderSum"), amounts(order.total)],
-        isOpen && !order.paid && order.payBy && [t("orderPayBy"), when(order.payBy)],
+        isOpen(order) && !order.paid && order.payBy && [t("orderPayBy"), when(order.payBy)],
+        isOpen(order) && routing?.promisedBy && [t("orderPromisedBy"), when(routing.promisedBy)],
+        routing && !routing.wait && [t("orderLastStep"), named(`orderStep_${routing.lastStep}`)],
+        routing?.notFoundAt && [t("orderNotFoundAt"), routing.notFoundAt.map(locationName).join(", ")],
         order.refunded.length > 0 && [t("orderRefunded"), amounts(order.refunded)],
       ])),
       card({ title: t("orderCustomer"), actions: may("erase") && order.recipientName && button(t("orderErase"), () => erase(order)) }, facts([
@@ -107,8 +131,10 @@ function showOrder(view, id) {
   /** @param {string} name */
   const title = (name) => view.title(t("orderHeading", { number: name }), { back: ["/office/orders", t("officeScreen_orders")] });
   title(id);
-  view.add(view.live(async () => (await read("/v1/orders", { number: id })).orders[0] ?? null, (order) => {
-    if (!order) return card(null, emptyState(t("ordersNoMatch"), t("orderMissingHint")));
+  view.add(view.live(async () => (await read("/v1/orders", { number: id })).orders, (/** @type {API.ListedOrder[]} */ orders) => {
+    const [order] = orders;
+    if (!order) return card(null, emptyState(t("orderUnknown"), t("orderMissingHint")));
+    if (orders.length > 1) return card(t("orderSeveral"), table({ label: t("orderSeveral"), rows: orders, key: (one) => one.reservation, columns: listColumns() }));
     if (!view.heading.textContent.endsWith(` ${numberOf(order)}`)) title(numberOf(order));
     return details(order);
   }));
@@ -142,7 +168,7 @@ function showPicking(view) {
   view.title(t("pickingList"), { lead: t("pickingHint"), back: ["/office/orders", t("officeScreen_orders")], actions: button(t("pickingPrint"), () => print()) });
   view.add(toolbar(locationFilter(view)), view.query.sku && notice("info", t("pickingOneProduct"), link(url("/office/orders", { ...view.query, sku: "" }), t("pickingAllProducts"), "button")));
   view.add(view.live(() => readRows("/v1/orders", "orders", { location: view.query.location }, PICKING_ORDERS_MAX), ({ rows, hasMore }) => {
-    const lines = rows.flatMap((order) => order.lines.filter(open).map((/** @type {any} */ line) => ({ ...line, order })))
+    const lines = rows.flatMap((order) => readyLines(order).filter(open).map((line) => ({ ...line, order })))
       .filter(({ sku }) => !view.query.sku || sku === view.query.sku);
     if (!lines.length && !hasMore) return card(null, emptyState(t("pickingNone"), t("pickingNoneHint")));
     return [hasMore && notice("warn", t("pickingPartial", { count: rows.length })), locationsOf(lines).map((location) => pickingCard(lines, location)),
@@ -156,23 +182,23 @@ function showList(view) {
     button(t("pickingList"), () => go(url("/office/orders", { list: "picking", location: view.query.location })), { kind: "primary" }),
     may("erase") && button(t("orderErase"), () => erase()),
   ] });
+  // The text may be a customer's name, so it stays out of the page's address, which browsers and servers record.
+  const search = { query: { q: "" }, setQuery: (/** @type {Record<string, string>} */ { q }) => {
+    search.query.q = q;
+    return view.reload();
+  } };
+  const choices = ["open", ...FILTERS, "closed"].map((name) => [name === "open" ? "" : name, t(`orders_${name}`)]);
   view.add(card(null,
-    toolbar(searchFilter(view, t("ordersSearch")), filter(view, "state", t("ordersShow"), [["", t("orders_open")], ["closed", t("orders_closed")]]), locationFilter(view)),
+    toolbar(searchFilter(search, t("ordersSearch"), t("ordersSearchHint")), filter(view, "state", t("ordersShow"), choices), locationFilter(view)),
     view.list({
-      path: "/v1/orders", member: "orders", label: t("officeScreen_orders"), key: (order) => order.reservation,
-      parameters: () => (view.query.q ? { number: view.query.q } : { state: view.query.state, location: view.query.location }),
-      // The API refuses a text that can't be an order's number, such as a customer's name.
-      isNoMatch: (failure) => Boolean(view.query.q) && failure.status === 400,
-      columns: [
-        { label: t("orderColumn"), cell: (order) => h("div", { class: "named" }, orderLink(order), h("span", { class: "muted small" }, when(order.createdAt))) },
-        { label: t("orderCustomer"), cell: customer },
-        { label: t("officeLocation"), cell: (order) => locationsOf(order.lines).map(locationName).join(", ") },
-        { label: t("officeStatus"), cell: status },
-        { label: t("orderPayment"), cell: payment },
-        { label: t("orderSum"), kind: "number", cell: (order) => amounts(order.total) },
-      ],
-      empty: () => (view.query.q ? emptyState(t("ordersNoMatch"), t("ordersNoMatchHint"))
-        : emptyState(t("ordersNone"), t("ordersNoneHint"), !view.query.state && link("/office/orders?state=closed", t("ordersNoneNext"), "button"))),
+      path: "/v1/orders", member: "orders", label: t("officeScreen_orders"), key: (order) => order.reservation, columns: listColumns(),
+      parameters: () => ({ [FILTERS.includes(view.query.state) ? "filter" : "state"]: view.query.state, location: view.query.location }),
+      search: () => search.query.q,
+      empty: () => {
+        if (search.query.q) return emptyState(t("ordersNoMatch"), t("ordersNoMatchHint"));
+        if (FILTERS.includes(view.query.state)) return emptyState(t("ordersNone"));
+        return emptyState(t("ordersNone"), t("ordersNoneHint"), !view.query.state && link("/office/orders?state=closed", t("ordersNoneNext"), "button"));
+      },
     })));
 }
 

@@ -13,17 +13,25 @@ const CONFLICT_TITLES = new Map([
   ["OVERSOLD", "conflictOversold"], ["NEGATIVE_ON_HAND", "conflictNegative"], ["UNKNOWN_ITEM", "conflictUnknown"], ["EDIT", "conflictEdit"], ["FORK", "conflictFork"]]);
 
 /**
+ * @param {API.ListedOrder} order
+ * @param {string} note
+ */
+const orderRow = (order, note) => [`/office/orders/${segment(order.reservation)}`, [order.order ?? order.reservation, order.recipientName].filter(Boolean).join(" · "), note];
+
+/**
  * The sections of `/v1/attention`, the most urgent first. `row` returns a link's target, its text and a note.
  * @type {{ name: Exclude<keyof API.Attention, "time" | "position">, tone: import("./parts.js").Tone, href: string, row: (row: any) => string[] }[]}
  */
 const TASKS = [
+  { name: "ordersAtRisk", tone: "bad", href: "/office/orders?state=at_risk", row: (order) => orderRow(order, ago(order.createdAt)) },
   { name: "conflicts", tone: "bad", href: "/office/conflicts", row: (conflict) => [
     url("/office/conflicts", { location: conflict.location }),
     [named(CONFLICT_TITLES.get(conflict.kind), "conflictOther"), conflict.title || conflict.sku].filter(Boolean).join(": "), locationName(conflict.location)] },
   { name: "silentStores", tone: "warn", href: "/office/stores", row: (store) => [
     "/office/stores", locationName(store.location), store.lastSeen ? t("todayLastSeen", { time: ago(store.lastSeen) }) : t("officeNeverReported")] },
-  { name: "orders", tone: "info", href: "/office/orders", row: (order) => [
-    `/office/orders/${segment(order.reservation)}`, [order.order ?? order.reservation, order.recipientName].filter(Boolean).join(" · "), ago(order.createdAt)] },
+  { name: "pickUpsToSend", tone: "warn", href: "/office/orders?state=to_send", row: (order) => orderRow(order, t("orderToSend", { store: locationName(order.routing.pickUp) })) },
+  { name: "orders", tone: "info", href: "/office/orders", row: (order) => orderRow(
+    order, [order.state === "REQUESTED" && t("orderRequested"), ago(order.createdAt)].filter(Boolean).join(" · ")) },
   { name: "overdueTransfers", tone: "warn", href: "/office/transfers?filter=overdue", row: (transfer) => [
     `/office/transfers/${segment(transfer.transfer)}`, `${locationName(transfer.from)} → ${locationName(transfer.to)}`, ago(transfer.changedAt)] },
   { name: "atMinimum", tone: "warn", href: "/office/reorder", row: (level) => [

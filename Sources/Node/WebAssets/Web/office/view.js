@@ -1,7 +1,7 @@
 // One visit to a screen: its heading, its URL's query, and the regions that follow the ledger.
 import { Failure } from "../shared/api.js";
 import { h } from "../shared/dom.js";
-import { read, reloaders, url } from "./data.js";
+import { read, readMatches, reloaders, url } from "./data.js";
 import { button, exportLink, failureText, link, notice, table } from "./parts.js";
 import { t } from "../shared/text.js";
 
@@ -212,25 +212,28 @@ export class View {
    * @param {boolean} [list.exports]
    * @param {number} [list.pageSize]
    * @param {boolean} [list.isLive] A list with input fields must not be redrawn while the user types.
-   * @param {(failure: Failure) => boolean} [list.isNoMatch] Whether a failed read means that the list is empty.
+   * @param {() => string} [list.search] While this text isn't empty, the list shows its matches, whatever the parameters.
    */
-  list({ path, parameters = () => ({}), member, label, columns, key, group, empty, above, exports = true, pageSize = PAGE_SIZE, isLive = true, isNoMatch }) {
+  list({ path, parameters = () => ({}), member, label, columns, key, group, empty, above, exports = true, pageSize = PAGE_SIZE, isLive = true, search = () => "" }) {
     /** @type {string[]} The tokens that led to the current page. */
     let tokens = [];
-    let address = "";
+    let selection = "";
     const load = async () => {
-      if (address !== url(path, parameters())) tokens = [];
-      address = url(path, parameters());
-      const asked = address;
-      let page = await read(asked, { page_size: pageSize, page_token: tokens.at(-1) }).catch((failure) => {
-        if (isNoMatch?.(failure)) return { [member]: [] };
-        throw failure;
-      });
+      const [address, text] = [url(path, parameters()), search()];
+      const asked = JSON.stringify([address, text]);
+      if (selection !== asked) tokens = [];
+      selection = asked;
+      /** @param {string} [token] */
+      const readPage = (token) => {
+        const paging = { page_size: pageSize, page_token: token };
+        return text ? readMatches(path, text, paging) : read(address, paging);
+      };
+      let page = await readPage(tokens.at(-1));
       // The server bounds the work for one page, so a rare filter can yield an empty page that isn't the last.
-      while (!page[member].length && page.nextPageToken && asked === address && !this.isClosed) {
-        page = await read(asked, { page_size: pageSize, page_token: page.nextPageToken });
+      while (!page[member].length && page.nextPageToken && asked === selection && !this.isClosed) {
+        page = await readPage(page.nextPageToken);
       }
-      return { page, depth: tokens.length };
+      return { page, depth: tokens.length, address, text };
     };
     /** @param {string[]} next */
     const turnTo = async (next) => {
@@ -238,10 +241,10 @@ export class View {
       await this.reload();
       if (region.getBoundingClientRect().top < 0) region.scrollIntoView();
     };
-    const region = this.live(load, ({ page, depth }) => {
+    const region = this.live(load, ({ page, depth, address, text }) => {
       if (!page[member].length && !depth) return [above?.(page), empty()];
       return [above?.(page), table({ label, columns: Array.isArray(columns) ? columns : columns(page), rows: page[member], key, group }),
-        h("div", { class: "pager" }, exports && exportLink(address),
+        h("div", { class: "pager" }, exports && !text && exportLink(address),
           (depth > 0 || Boolean(page.nextPageToken)) && h("div", { class: "actions" },
             button(t("officePrevious"), () => turnTo(tokens.slice(0, depth - 1)), { disabled: !depth }),
             button(t("officeNext"), () => turnTo([...tokens.slice(0, depth), page.nextPageToken]), { disabled: !page.nextPageToken })))];
