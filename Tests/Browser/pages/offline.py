@@ -15,7 +15,8 @@ from checks.cluster import reserve_ports
 from checks.harness import check, eventually
 from pages.accessible import assert_accessible, narrow_enough
 from pages.carts import hold, reservation
-from pages.shop import intercept, ready, stock_of
+from pages.prices import fill_in, to_cart
+from pages.shop import ready, stock_of
 from pages.window import PHONE, searchable
 
 #: A store is marked offline after 15 s of silence.
@@ -28,8 +29,8 @@ TIME = r"\d\d:\d\d"
 class Agent:
     """The agent process of one store."""
 
-    def __init__(self, shop, place, rpc_port, http_port, closed_port):
-        self.shop, self.place = shop, place
+    def __init__(self, shop, place, flags, rpc_port, http_port, closed_port):
+        self.shop, self.place, self.flags = shop, place, flags
         self.rpc_port, self.http_port, self.closed_port = rpc_port, http_port, closed_port
         self.directory = pathlib.Path(shop.cluster.nodes[0].directory)
         self.process = None
@@ -42,7 +43,7 @@ class Agent:
         with open(log, "wb") as output:
             self.process = subprocess.Popen(
                 [self.shop.cluster.binary, "store", "run", "--location", self.place,
-                 "--data", str(self.directory / self.place), "--access", "open",
+                 "--data", str(self.directory / self.place), "--access", "open", *self.flags,
                  "--node", ",".join(f"127.0.0.1:{port}" for port in ports),
                  "--rpc-address", f"127.0.0.1:{self.rpc_port}", "--http-address", f"127.0.0.1:{self.http_port}"],
                 stdout=output, stderr=output, stdin=subprocess.DEVNULL, env=environment)
@@ -55,18 +56,28 @@ class Agent:
     def wait_for_allotment(self, sku, units):
         eventually(lambda: asking.level(self.shop.node, sku, self.place).allotted == units, 120, f"{units} are allotted")
 
-    def sell(self, sku, quantity):
-        body = json.dumps({"lines": [{"sku": sku, "quantity": quantity}], "inHand": True}).encode()
-        headers = {"Content-Type": "application/json", "Idempotency-Key": asking.new_name("sale")}
-        request = urllib.request.Request(f"http://127.0.0.1:{self.http_port}/v1/sales", body, headers)
+    def post(self, path, **body):
+        headers = {"Content-Type": "application/json", "Idempotency-Key": asking.new_name("key")}
+        request = urllib.request.Request(f"http://127.0.0.1:{self.http_port}/v1/{path}", json.dumps(body).encode(), headers)
         urllib.request.urlopen(request, timeout=15).close()
+
+    def sell(self, sku, quantity):
+        self.post("sales", lines=[{"sku": sku, "quantity": quantity}], inHand=True)
+
+    def report_missing(self, order, sku, quantity):
+        def is_listed():
+            with urllib.request.urlopen(f"http://127.0.0.1:{self.http_port}/v1/pickups", timeout=15) as reply:
+                return any(one["reservation"] == order and one["state"] == "CONFIRMED" for one in json.load(reply)["pickups"])
+
+        eventually(is_listed, 30, "the till has the order")
+        self.post(f"pickups/{order}/report-missing", lines=[{"sku": sku, "quantity": quantity}])
 
 
 @contextlib.contextmanager
-def agent_at(shop, place, sku, allotted):
+def agent_at(shop, place, sku, allotted, *flags):
     """A connected agent that holds this allotment of the item."""
     sockets = reserve_ports(3)
-    agent = Agent(shop, place, *(one.getsockname()[1] for one in sockets))
+    agent = Agent(shop, place, flags, *(one.getsockname()[1] for one in sockets))
     try:
         agent.start()
         agent.wait_for_allotment(sku, allotted)
@@ -88,21 +99,15 @@ def wait_for_metric(visitor, sample):
     eventually(lambda: sample in visitor.page.request.get(f"{visitor.staff}/metrics").text().splitlines(), 20, sample)
 
 
-def fill_in_checkout(page):
-    page.get_by_role("button", name="Check out").click()
-    page.get_by_label("Name", exact=True).fill("Ana Lima")
-    page.get_by_label("E-mail or phone").fill("ana@example.com")
-
-
 @check
 def the_verdict_names_a_silent_store_and_open_conflicts(shop):
     # This runs before every other check with an agent, because their stores stay silent afterwards.
     sku, place = shop.item("Ruled notebook", Porto=10)
-    with agent_at(shop, place, sku, 8) as agent, shop.visitor() as visitor:
+    with agent_at(shop, place, sku, 10) as agent, shop.visitor() as visitor:
         page = visitor.go("/ops")
         verdict, journal = page.locator("#verdict"), page.locator("#journal tbody tr")
         expect(verdict).to_have_attribute("data-kind", "good")
-        expect(journal.filter(has_text=f"{sku} @ {place} allotted +8")).to_have_count(1)
+        expect(journal.filter(has_text=f"{sku} @ {place} allotted +10")).to_have_count(1)
 
         agent.kill()
         agent.start(is_cut_off=True)
@@ -147,12 +152,12 @@ def an_offline_store_shows_its_last_known_shelf_until_it_is_back(shop):
 
         agent.kill()
         for line in lines:
-            expect(line).to_have_text(re.compile(f"^7 in store at {TIME}; can’t be reserved right now$"), timeout=OFFLINE_MS)
+            expect(line).to_have_text(re.compile(f"^7 in store at {TIME}; available on request$"), timeout=OFFLINE_MS)
         entry = page.request.get(f"{visitor.base}/v1/availability?sku={sku}&location={place}").json()["items"][0]
         known = datetime.datetime.fromisoformat(entry["knownThrough"].replace("Z", "+00:00"))
         expect(lines[0]).to_contain_text(f"at {known + datetime.timedelta(hours=9):%H:%M};")
-        expect(button).to_have_text("Can’t be reserved right now")
-        expect(button).to_be_disabled()
+        expect(button).to_be_enabled()
+        expect(page.locator(".order")).to_contain_text("The store is offline, so we can’t promise this yet.")
         expect(page.locator("main")).not_to_contain_text("Out of stock")
         assert_accessible(page, "an offline store's product")
         narrow_enough(catalogue, "an offline store's card")
@@ -161,7 +166,7 @@ def an_offline_store_shows_its_last_known_shelf_until_it_is_back(shop):
 
         later.page.clock.set_fixed_time(known + datetime.timedelta(days=2))
         expect(stock_of(ready(later.go(f"/item/{sku}")), place)).to_have_text(
-            re.compile(rf"^7 na loja em \d+ de \w+\.? às {TIME}; não é possível reservar agora$"))
+            re.compile(rf"^7 na loja em \d+ de \w+\.? às {TIME}; disponível sob solicitação$"))
         screenshot(shop, later.page, "offline-product-phone")
 
         agent.start()
@@ -175,62 +180,38 @@ def an_offline_store_shows_its_last_known_shelf_until_it_is_back(shop):
 @check
 def an_offline_store_leaves_its_guaranteed_units_and_other_stores_reservable(shop):
     sku, porto, braga = shop.item("Cork stool", Porto=20, Braga=3)
-    with (agent_at(shop, porto, sku, 8) as first, agent_at(shop, braga, sku, 3) as second,
+    with (agent_at(shop, porto, sku, 8, "--on-shortage", "2/8") as first, agent_at(shop, braga, sku, 3) as second,
           shop.visitor() as visitor, shop.visitor() as browser):
         searchable(browser)
         page, catalogue = ready(visitor.go(f"/item/{sku}")), browser.go(f"/?q={sku}")
         totals = [stock_of(page), catalogue.locator(".card .stock")]
         page.locator(".place", has_text="Porto").click()
 
-        # The page still shows 20 in stock, so the refusal is the customer's first news.
         first.kill()
-        hold(page, 14)
-        expect(page.locator(".problem-title")).to_have_text("We can’t reach the store right now.")
-        expect(page.locator(".problem li")).to_have_text(
-            "Cork stool: 8 are in a store that is offline. Only 12 can be reserved; you asked for 14.")
-        expect(stock_of(page, porto)).to_have_text(re.compile(f"^20 in store at {TIME}; 12 can be reserved right now$"))
+        expect(stock_of(page, porto)).to_have_text(re.compile(f"^20 in store at {TIME}; 12 can be reserved right now$"), timeout=OFFLINE_MS)
         for total in totals:
             expect(total).to_have_text(re.compile(f"^23 in store at {TIME}; 15 can be reserved right now$"))
-        screenshot(shop, ready(page), "offline-refused")
+        hold(page, 21)
+        expect(page.locator(".problem li")).to_have_text("Cork stool: you asked for 21, but only 20 are left.")
 
         second.kill()
         for total in totals:
             expect(total).to_contain_text("; 12 can be reserved right now", timeout=OFFLINE_MS)
-        page.get_by_role("button", name="Add 12 instead").click()
+        hold(page, 12)
         expect(page.locator(".held-note")).to_contain_text("12 items are reserved for you.")
-        expect(browser.go("/ops").locator("#journal")).to_contain_text(
-            "14 requested, 12 available, 8 in an offline store")
 
 
 @check
-def a_pick_up_at_an_offline_store_is_confirmed_only_after_a_warning(shop):
-    sku, place = shop.item("Enamel mug", Porto=20)
-    warning = re.compile(rf"Porto is offline\. Its last update was at {TIME}\.")
-    with agent_at(shop, place, sku, 8) as agent, shop.visitor(viewport=PHONE) as visitor, shop.visitor() as other:
-        for page in (visitor.go(f"/item/{sku}"), other.go(f"/item/{sku}")):
-            hold(page)
-            page.get_by_role("link", name="View cart").click()
-        page, cart = visitor.page, other.page
-        fill_in_checkout(page)
-        # The polls of this page fail from here on, so only the check before confirming can notice the outage.
-        polls = re.compile(r"/v1/availability\?(?!.*linearizable)")
-        intercept(page, polls, lambda route: route.abort())
-
-        agent.kill()
-        expect(cart.locator(".offline-notice:visible")).to_contain_text(warning, timeout=OFFLINE_MS)
-        screenshot(shop, cart, "offline-cart")
+def a_hold_that_turns_into_a_request_at_checkout_is_placed_only_after_a_notice(shop):
+    sku, _, porto = shop.item("Enamel mug", Braga=5, Porto=0)
+    with shop.visitor(viewport=PHONE) as visitor:
+        page = to_cart(visitor, sku)
+        asking.ask(shop.node, "Receive", lines=[asking.line(sku, porto, 20)])
+        with agent_at(shop, porto, sku, 20):
+            fill_in(page)
+            page.get_by_label("Pick-up store").select_option(label="Porto")
         page.get_by_role("button", name="Place order", exact=True).click()
-        expect(page.locator(".checkout .offline-notice")).to_contain_text(warning)
-        assert_accessible(page, "checkout at an offline store")
-        screenshot(shop, page, "offline-checkout")
+        expect(page.locator(".checkout .request-notice")).to_contain_text("Porto is offline", timeout=OFFLINE_MS)
         assert not reservation(shop, page).order_reference
-
-        page.unroute(polls)
-        page.get_by_role("button", name="Place order anyway").click()
-        expect(page.get_by_role("heading", name="Order confirmed")).to_be_visible()
-        expect(page.locator(".offline-notice")).to_contain_text(warning)
-        screenshot(shop, page, "offline-order")
-
-        agent.start()
-        for one in (page, cart):
-            expect(one.locator(".offline-notice p")).to_have_count(0, timeout=OFFLINE_MS)
+        page.get_by_role("button", name="Place order as a request").click()
+        expect(page.get_by_role("heading", level=1)).to_have_text("Request sent, items promised")

@@ -69,7 +69,7 @@ def a_price_change_is_shown_before_the_order_is_placed(shop):
         expect(page.locator(".order-total strong")).to_have_text("€76.80")
         set_price(shop, sku, place, 4340)
         page.get_by_role("button", name="Place order", exact=True).click()
-        notice, again = page.locator(".price-notice"), page.get_by_role("button", name="Place order at the new price")
+        notice, again = page.locator(".price-notice:not(:empty)"), page.get_by_role("button", name="Place order at the new price")
         expect(notice).to_contain_text("Tea kettle: the price has changed from €38.40 to €43.40.")
         expect(notice).to_be_in_viewport()
         expect(page.locator(".order-total strong")).to_have_text("€86.80")

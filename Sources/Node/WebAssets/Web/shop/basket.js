@@ -5,9 +5,9 @@ import { cart, TTL } from "./cart.js";
 import { checkout } from "./checkout.js";
 import { showFreshness } from "./freshness.js";
 import { lineList, sum, titleOf, toleranceNote } from "./lines.js";
-import { OfflineNotice } from "./offline.js";
 import { problem } from "./problem.js";
 import { Quote } from "./quote.js";
+import { RequestNotice } from "./requests.js";
 import { stepper } from "./stepper.js";
 
 /** Shows the cart in `root`; returns what ends it. */
@@ -22,8 +22,8 @@ export function basket(root, navigate) {
   const quote = new Quote();
   const form = checkout((work) => run(work)(), quote, drawGoods);
   // The checkout form has its own notice, about the store that is selected there.
-  const offline = new OfflineNotice(() => (cart.phase === "held" && form.node.hidden ? cart.lines : []));
-  root.replaceChildren(h("div", { class: "narrow" }, heading, offline.node, content, quote.node, form.node, result));
+  const request = new RequestNotice();
+  root.replaceChildren(h("div", { class: "narrow" }, heading, request.node, content, quote.node, form.node, result));
   const { ordered } = cart;
   let shown = "";
   let isGone = false;
@@ -48,17 +48,18 @@ export function basket(root, navigate) {
   };
   const button = (kind, key, work) => h("button", { type: "button", class: `button ${kind}`, onclick: work }, t(key));
 
-  function controls({ held: line }) {
+  function controls(line) {
     const title = titleOf(line.sku);
     return [
-      stepper(line.quantity, line, (quantity) => { if (quantity !== line.quantity) run(() => cart.change(line, quantity))(); }, `${t("quantity")}: ${title}`).node,
-      h("button", { type: "button", class: "button quiet", "aria-label": t("removeItem", { title }), onclick: run(() => cart.change(line, 0)) }, t("remove")),
+      stepper(line.quantity, line, (quantity) => { if (quantity !== line.quantity) run(() => form.change(line, quantity))(); }, `${t("quantity")}: ${title}`).node,
+      h("button", { type: "button", class: "button quiet", "aria-label": t("removeItem", { title }), onclick: run(() => cart.remove(line.sku)) }, t("remove")),
     ];
   }
 
   /** Shows the lines at the prices of the stores that the order would come from. */
   function drawGoods() {
-    const lines = form.orderLines().map((line) => ({ ...line, price: quote.priceOf(line) }));
+    const lines = form.orderLines().map((line) => ({ ...line, price: quote.priceOf(line), note: line.waiting > 0 && t("onRequest") }));
+    request.show(cart.phase === "held" && form.node.hidden ? lines : []);
     goods.replaceChildren(...[lineList(lines, controls), sum(lines), toleranceNote(lines)].filter(Boolean));
   }
 
@@ -69,7 +70,7 @@ export function basket(root, navigate) {
       h("a", { class: "button primary", href: "/" }, t("browse"))),
     held: () => [
       h("section", { class: "panel timer", "aria-label": t("timeLeftLabel") },
-        h("p", { class: "timer-text" }, t("timeLeft"), " ", left), bar, button("", "extend", run(() => cart.extend(), () => t("extended", { time: clock(cart.left) })))),
+        h("p", { class: "timer-text" }, t(cart.isRequest ? "timeLeftRequest" : "timeLeft"), " ", left), bar, button("", "extend", run(() => cart.extend(), () => t("extended", { time: clock(cart.left) })))),
       goods,
       h("div", { class: "actions" }, button("quiet", "release", run(() => cart.release(), () => t("released"))), button("primary check-out", "checkOut", form.open)),
     ],
@@ -96,7 +97,6 @@ export function basket(root, navigate) {
     if (cart.phase === "expired" && wasHeld) { result.replaceChildren(); announce(t("expiredAnnounce")); }
     if (cart.phase !== "held" && wasHeld) content.querySelector("h2[tabindex]")?.focus();
     wasHeld = cart.phase === "held";
-    offline.refresh();
     tick();
   }
 
@@ -115,5 +115,5 @@ export function basket(root, navigate) {
 
   cart.addEventListener("change", draw);
   draw();
-  return { title: t("cartTitle"), heading, end() { isGone = true; clearTimeout(ticking); offline.end(); form.end(); cart.removeEventListener("change", draw); } };
+  return { title: t("cartTitle"), heading, end() { isGone = true; clearTimeout(ticking); form.end(); cart.removeEventListener("change", draw); } };
 }

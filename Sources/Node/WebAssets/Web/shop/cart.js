@@ -2,6 +2,7 @@
 //
 // The browser keeps identities only. The secret is random and makes the cart the reader's: there are no accounts.
 import { Failure, command, get, moment, segment, since, uuid } from "../shared/api.js";
+import { quantitiesOf } from "./lines.js";
 import { isMeasured } from "../shared/measure.js";
 
 const KEY = "estoque.cart";
@@ -9,6 +10,8 @@ const KEY = "estoque.cart";
 export const TTL = 10 * 60 * 1000;
 const ORDERS_KEPT = 20;
 const RETRY = 2000;
+/** The refusals of a hold at one location that other locations may not share. */
+const LOCAL_REFUSALS = ["INSUFFICIENT_STOCK", "LOCATION_CLOSED", "LOCATION_NOT_FOUND"];
 
 function secret() {
   const bytes = crypto.getRandomValues(new Uint8Array(24));
@@ -16,8 +19,11 @@ function secret() {
 }
 
 class Cart extends EventTarget {
-  /** `secret`, the ids of the hold that stands and of the one that may have been taken, and those of orders. */
-  #kept = { secret: secret(), hold: null, pending: null, orders: [] };
+  /**
+   * `secret`, the ids of the hold that stands and of the one that may have been taken, the `store` that the customer
+   * chose, and the orders, each with the secret that can change it.
+   */
+  #kept = { secret: secret(), hold: null, pending: null, store: null, orders: [] };
   #timer = null;
   /** Grows with whatever tells of the cart: an answer to a question from before is of no use. */
   #turn = 0;
@@ -31,6 +37,8 @@ class Cart extends EventTarget {
   /** empty, loading, held, expired, or unknown while nobody can say. */
   phase = "loading";
   isBusy = false;
+  /** The position in the log of the last change from this page, or 0. */
+  position = 0;
   #endsIn = 0;
   #toldAt = null;
 
@@ -50,7 +58,7 @@ class Cart extends EventTarget {
   #restore() {
     try {
       const kept = JSON.parse(localStorage.getItem(KEY));
-      if (kept?.secret) this.#kept = { secret: kept.secret, hold: kept.hold ?? null, pending: kept.pending ?? null, orders: kept.orders ?? [] };
+      if (kept?.secret) this.#kept = { hold: null, pending: null, store: null, orders: [], ...kept };
     } catch { /* a cart of its own, as long as the page lasts */ }
   }
 
@@ -62,7 +70,7 @@ class Cart extends EventTarget {
   /** Milliseconds until the hold ends. */
   get left() { return this.#toldAt ? this.#endsIn - since(this.#toldAt) : 0; }
 
-  /** Open lines: what is really held, by SKU and place. */
+  /** Open lines: what is held, by SKU and place. Their `waiting` units are at an offline store, and are not reserved. */
   get lines() {
     return (this.hold?.lines ?? [])
       .map((line) => ({ ...line, quantity: this.phase === "held" ? line.requested - line.fulfilled - line.released : line.requested }))
@@ -72,6 +80,18 @@ class Cart extends EventTarget {
   get #isKnown() { return !["loading", "unknown"].includes(this.phase); }
 
   get orders() { return this.#kept.orders; }
+
+  /** The location that the customer chose for the whole cart, or null if the ledger chooses. */
+  get store() { return this.#kept.store; }
+
+  /** Whether placing the order would send a request to an offline store. */
+  get isRequest() { return this.phase === "held" && this.lines.some((line) => line.waiting); }
+
+  /** Returns the secret that can change an order, or undefined if the order was placed in another browser. */
+  secretOf(id) {
+    const order = this.orders.find((one) => one.id === id);
+    return order && (order.secret ?? this.#kept.secret);
+  }
 
   #sum(quantityOf) { return this.phase === "held" ? this.lines.reduce((sum, line) => sum + quantityOf(line), 0) : 0; }
 
@@ -100,7 +120,7 @@ class Cart extends EventTarget {
     if (hold.order) {
       this.ordered = hold;
       const others = this.orders.filter(({ id }) => id !== hold.reservation);
-      this.#keep({ orders: [{ id: hold.reservation, number: hold.order }, ...others].slice(0, ORDERS_KEPT) });
+      this.#keep({ orders: [{ id: hold.reservation, number: hold.order, secret: this.#kept.secret }, ...others].slice(0, ORDERS_KEPT) });
     }
     const phases = { HELD: "held", EXPIRED: "expired" };
     this.#become(phases[hold.state] ?? "empty");
@@ -140,7 +160,7 @@ class Cart extends EventTarget {
 
   /** An empty cart. */
   forget() {
-    this.#keep({ hold: null, pending: null });
+    this.#keep({ hold: null, pending: null, store: null });
     this.hold = null;
     this.#become("empty");
   }
@@ -164,30 +184,57 @@ class Cart extends EventTarget {
     // The answer to a later attempt may be that of the first.
     const at = moment();
     const { data } = await command(path, { cart: this.#kept.secret, ...body });
+    this.position = data.position;
     this.#take(data.hold, Date.parse(data.time), at);
   }
 
-  async #hold(lines) {
+  async #hold(lines, mayRequest = true) {
     // One id until a hold is known to have it: where an answer was lost, the ledger takes no second hold beside the first.
     const reservation = this.#kept.pending ?? uuid();
     // Kept before it is sent, so that a page that is closed meanwhile finds it again.
     this.#keep({ pending: reservation });
     try {
       await this.#send("/v1/holds", {
-        reservation, lines, ttlMs: TTL, ...(this.phase === "held" ? { replaces: this.#kept.hold } : {}),
+        reservation, lines, ttlMs: TTL, ...(mayRequest && { mayRequest }), ...(this.phase === "held" ? { replaces: this.#kept.hold } : {}),
       });
       this.#keep({ hold: reservation, pending: null });
     } catch (failure) {
+      // A cluster refuses `mayRequest` until all its nodes have been upgraded.
+      if (failure.reason === "MALFORMED" && mayRequest) return this.#hold(lines, false);
+      // With requests, a shortage counts an offline store's units as available, so the outage isn't its cause.
+      if (failure.reason === "INSUFFICIENT_STOCK" && mayRequest) for (const line of failure.problem.lines ?? []) delete line.unreachable;
       if (failure.reason !== "RESERVATION_EXISTS") throw failure;
       await this.#find();
-      await this.#hold(lines);
+      await this.#hold(lines, mayRequest);
     }
   }
 
-  /** Holds exactly these lines, in place of what is held; all or none. */
-  #replace(lines) { return this.#do(() => this.#hold(lines)); }
+  /** Holds these quantities in place of what is held, all or none: at `store`, or where the ledger finds the fewest parcels. */
+  async #holdAt(quantities, store) {
+    await this.#hold([...quantities].map(([sku, quantity]) => ({ sku, quantity, ...(store && { location: store }) })));
+    this.#keep({ store });
+  }
 
-  #wanted() { return this.lines.map(({ sku, location, quantity }) => ({ sku, location, quantity })); }
+  /** Holds these quantities at the chosen store, or elsewhere if there is none or it lacks some of them. */
+  async #route(quantities) {
+    try {
+      await this.#holdAt(quantities, this.store);
+    } catch (failure) {
+      if (!this.store || !LOCAL_REFUSALS.includes(failure.reason)) throw failure;
+      await this.#holdAt(quantities, null);
+    }
+  }
+
+  /** Holds everything at `location`. If that lacks other items than `sku`, the ledger chooses where those come from. */
+  async #addAt(quantities, sku, location) {
+    try {
+      await this.#holdAt(quantities, location);
+    } catch (failure) {
+      if (failure.reason !== "INSUFFICIENT_STOCK" || failure.problem.lines.every((line) => line.sku === sku)) throw failure;
+      await this.#hold([...quantities].map(([one, quantity]) => ({ sku: one, quantity, ...(one === sku && { location }) })));
+      this.#keep({ store: null });
+    }
+  }
 
   /** Adds units of an item; without a place, the ledger chooses. What `isRepeated` may have been found done since. */
   async add(sku, quantity, location, isRepeated) {
@@ -197,28 +244,39 @@ class Cart extends EventTarget {
     const held = this.#sum((line) => line.quantity);
     if (held === this.#aim) return;
     this.#aim = held + quantity;
-    const lines = this.phase === "held" ? this.#wanted() : [];
-    const same = lines.find((line) => line.sku === sku && line.location === location);
-    if (same) same.quantity += quantity;
-    else lines.push(location ? { sku, quantity, location } : { sku, quantity });
-    return this.#replace(lines);
+    if (this.phase !== "held") this.#keep({ store: null });
+    const quantities = quantitiesOf([...(this.phase === "held" ? this.lines : []), { sku, quantity }]);
+    return this.#do(() => (location ? this.#addAt(quantities, sku, location) : this.#route(quantities)));
   }
+
+  #replace(lines) { return lines.length ? this.#do(() => this.#route(quantitiesOf(lines))) : this.release(); }
 
   /** Changes how many units a line has; none takes it out. */
   change(line, quantity) {
-    const lines = this.#wanted()
+    return this.#replace(this.lines
       .map((other) => (other.sku === line.sku && other.location === line.location ? { ...other, quantity } : other))
-      .filter((other) => other.quantity > 0);
-    return lines.length ? this.#replace(lines) : this.release();
+      .filter((other) => other.quantity > 0));
   }
 
-  /** Holds everything at one place. */
-  async moveTo(location) {
-    if (this.lines.some((line) => line.location !== location)) await this.#replace(this.#wanted().map((line) => ({ ...line, location })));
+  /** Takes an item out, wherever its units are held. */
+  remove(sku) { return this.#replace(this.lines.filter((line) => line.sku !== sku)); }
+
+  /** Holds everything at one store, for a pick-up. */
+  async moveTo(store) {
+    if (this.lines.some((line) => line.location !== store)) await this.#do(() => this.#holdAt(quantitiesOf(this.lines), store));
+  }
+
+  /** Lets the ledger choose all places again, for a delivery. If it finds no new route, the hold stays as it is. */
+  async reroute() {
+    try {
+      await this.#do(() => this.#holdAt(quantitiesOf(this.lines), null));
+    } catch (failure) {
+      if (!["INSUFFICIENT_STOCK", "TOO_MANY_HOLDS"].includes(failure.reason)) throw failure;
+    }
   }
 
   /** Takes the lines of a hold that has ended again. */
-  again() { return this.#replace(this.#wanted()); }
+  again() { return this.#replace(this.lines); }
 
   extend() { return this.#do(() => this.#send(`/v1/holds/${this.#kept.hold}:extend`, { ttlMs: TTL })); }
   release() { return this.#do(() => this.#send(`/v1/holds/${this.#kept.hold}:release`, {})); }

@@ -8,24 +8,60 @@ import { picture } from "../shared/picture.js";
 import { money, t, total } from "../shared/text.js";
 import { optionsText } from "./variants.js";
 
+/** @typedef {{ sku: string, location: string, unit?: string, decimals?: number }} Place The item and the location of a line. */
+/** @typedef {Place & { quantity: number, waiting?: number, price?: API.Price, note?: string | false }} Line */
+
 /** Items and places by their ids; asked for once. */
 const items = new Map();
 const places = new Map();
 
-export async function learn(lines) {
+/**
+ * Loads the items and places of the lines, and further places by their ids.
+ *
+ * @param {Place[]} lines
+ * @param {string[]} [locations]
+ */
+export async function learn(lines, locations = []) {
+  /** @type {(known: Map<string, object>, path: string, ids: string[]) => Promise<void>[]} */
   const ask = (known, path, ids) => [...new Set(ids)].filter((id) => !known.has(id)).map(async (id) => {
     try { known.set(id, (await get(`${path}/${segment(id)}`)).data); } catch { /* the id has to do */ }
   });
-  await Promise.all([...ask(items, "/v1/items", lines.map((line) => line.sku)), ...ask(places, "/v1/locations", lines.map((line) => line.location))]);
+  await Promise.all([
+    ...ask(items, "/v1/items", lines.map((line) => line.sku)),
+    ...ask(places, "/v1/locations", [...lines.map((line) => line.location), ...locations]),
+  ]);
 }
 
+/** @param {string} sku */
 export const itemOf = (sku) => items.get(sku) ?? { sku };
+/** @param {string} sku */
 export const titleOf = (sku) => itemOf(sku).title || sku;
-/** The percentage by which the quantity that is handed over may differ from the line's. */
+/**
+ * The percentage by which the quantity that is handed over may differ from the line's.
+ *
+ * @param {Place} line
+ */
 export const toleranceOf = (line) => (isMeasured(line) && itemOf(line.sku).tolerance) || 0;
+/** @param {{ location: string }[]} lines */
 export const placesOf = (lines) => [...new Set(lines.map((line) => places.get(line.location)?.name || line.location))].join(" + ");
 
-/** Returns a store's address and opening hours, or null if it has neither. */
+/**
+ * Returns the units of each SKU over all places, in the order of the lines.
+ *
+ * @param {{ sku: string, quantity: number }[]} lines
+ * @returns {Map<string, number>}
+ */
+export function quantitiesOf(lines) {
+  const quantities = new Map();
+  for (const { sku, quantity } of lines) quantities.set(sku, (quantities.get(sku) ?? 0) + quantity);
+  return quantities;
+}
+
+/**
+ * Returns a store's address and opening hours, or null if it has neither.
+ *
+ * @param {string} id
+ */
 export function storeCard(id) {
   const store = places.get(id);
   if (!store?.address && !store?.openingHours) return null;
@@ -33,7 +69,12 @@ export function storeCard(id) {
     store.address && h("p", { class: "store-address" }, store.address), openingHours(store));
 }
 
-/** Lists lines at their own `price`. `controls(line)` gives what stands before and behind it, where it can be changed. */
+/**
+ * Lists lines at their own `price`, and with their `note`.
+ *
+ * @param {Line[]} lines
+ * @param {(line: Line) => Node[]} [controls] Returns what stands before and behind the price.
+ */
 export function lineList(lines, controls = (line) => [h("span", { class: "number line-amount" }, isMeasured(line) ? amount(line.quantity, line) : `× ${line.quantity}`)]) {
   return h("ul", { class: "lines" }, lines.map((line) => {
     const item = itemOf(line.sku);
@@ -41,17 +82,23 @@ export function lineList(lines, controls = (line) => [h("span", { class: "number
     const each = line.price && (isMeasured(line) ? unitPrice(line.price, line) : line.quantity > 1 && t("each", { price: money(line.price) }));
     return h("li", { class: "line" }, picture(item),
       h("div", { class: "line-text" }, h("a", { href: `/item/${segment(line.sku)}`, class: "line-title" }, titleOf(line.sku)),
-        h("p", { class: "muted small" }, [optionsText(item), t("fromPlace", { place: placesOf([line]) }), each].filter(Boolean).join(" · "))),
+        h("p", { class: "muted small" }, [optionsText(item), t("fromPlace", { place: placesOf([line]) }), each].filter(Boolean).join(" · ")),
+        line.note && h("p", { class: "small line-note" }, line.note)),
       h("div", { class: "line-amounts" }, before, h("p", { class: "number line-price" }, money(linePrice(line.price, line.quantity, line))), behind));
   }));
 }
 
-/** Returns a note that the total may still change with the weight, or null if no line has a tolerance. */
+/**
+ * Returns a note that the total may still change with the weight, or null if no line has a tolerance.
+ *
+ * @param {Place[]} lines
+ */
 export function toleranceNote(lines) {
   const percent = Math.max(0, ...lines.map(toleranceOf));
   return percent > 0 ? h("p", { class: "muted small tolerance-note" }, t("toleranceNote", { percent })) : null;
 }
 
+/** @param {Line[]} lines */
 export function sum(lines, label = t("total"), className = "total") {
   const text = total(lines.map((line) => [linePrice(line.price, line.quantity, line), 1]));
   return text ? h("p", { class: className }, h("span", {}, label), h("strong", { class: "number" }, text)) : null;

@@ -119,7 +119,7 @@ function drawCart() {
   cartLink.dataset.phase = cart.phase;
   if (isHeld) { say(cartCount, String(cart.count)); say(cartClock, clock(cart.left)); }
   else if (cart.phase === "expired") { say(cartCount, ""); say(cartClock, "!"); }
-  cartLink.setAttribute("aria-label", isHeld ? `${t("cart")}: ${t("held", { count: cart.count })}`
+  cartLink.setAttribute("aria-label", isHeld ? `${t("cart")}: ${t(cart.isRequest ? "inCart" : "held", { count: cart.count })}`
     : cart.phase === "expired" ? `${t("cart")}: ${t("expiredTitle")}` : t("cart"));
 }
 cart.addEventListener("change", drawCart);

@@ -86,7 +86,7 @@ function comingDay(text) {
   return /^\d{4}-\d\d-\d\d$/.test(text) && noon >= new Date().setHours(0, 0, 0, 0) ? calendarDay(noon) : null;
 }
 
-/** Where there is some, and where and when there will be. `isOffline`: the chosen shelf is in a store that is offline. */
+/** Where there is some, and where and when there will be. `isOffline`: the chosen shelf was empty when its store went offline. */
 export function prospects(item, locations, isOffline, select) {
   const dated = locations.filter((place) => comingDay(place.expected)).sort((one, other) => one.expected.localeCompare(other.expected));
   const coming = [...new Set([...dated, ...locations.filter((place) => place.incoming)])].slice(0, NAMED)

@@ -158,7 +158,9 @@ function orderForm(item, price, onPlace) {
 
   function draw(isLive = false) {
     const { kind, key } = shelf(chosen());
-    const isOffline = kind === "offline";
+    // The last known units of an offline store can be requested, so only an empty shelf there can't be ordered from.
+    const isOffline = key === "offlineEmpty";
+    const isRequest = ["offline", "partly"].includes(kind) && quantity.value > reservable(chosen());
     stock.show(chosen(), isLive);
     const text = priceText(known.item, known.locations, place);
     if (isLive && text !== price.textContent) glow(price);
@@ -173,7 +175,7 @@ function orderForm(item, price, onPlace) {
     say(button, t(isHolding ? "holding" : isOffline ? "cannotReserve" : kind !== "out" ? "hold" : place ? "outOfStockHere" : key));
     const next = isOffline || key === "outOfStock"
       ? prospects(known.item, known.locations, isOffline, (id) => { where.select(id); button.focus(); })
-      : h("p", { class: "muted small" }, kind !== "out" && t("holdNote"));
+      : h("p", { class: "muted small" }, kind !== "out" && t(isRequest ? "requestNote" : "holdNote"));
     if (next.textContent !== note.textContent) { note.replaceWith(next); note = next; }
   }
 
@@ -185,7 +187,9 @@ function orderForm(item, price, onPlace) {
     try {
       await cart.add(item.sku, added, place || undefined, isRepeated);
       taken += added;
-      result.replaceChildren(h("p", { class: "held-note" }, h("span", {}, t(isMeasured(item) ? "heldAmount" : "held", { count: amount(added, item) })), " ",
+      const isRequest = cart.lines.some((line) => line.sku === item.sku && line.waiting);
+      const text = t(isRequest ? "heldAsRequest" : isMeasured(item) ? "heldAmount" : "held", { count: amount(added, item) });
+      result.replaceChildren(h("p", { class: "held-note" }, h("span", {}, text), " ",
         h("a", { href: "/cart" }, t("toCart"))));
     } catch (failure) {
       result.replaceChildren(problem(failure, {

@@ -148,7 +148,7 @@ export function knownAt({ knownThrough }) {
   return t(date.toDateString() === new Date().toDateString() ? "atTime" : "onDayAtTime", { day: shortDay(date), time: time(date) });
 }
 
-/** The words and the kind for an offline store's shelf. The kind is "offline" if none of it can be reserved. */
+/** The words and the kind for an offline store's shelf. The kind is "offline" if none of it can be promised. */
 function offlineShelf(entry) {
   const count = reservable(entry);
   const units = t(entry.availableCapped ? "orMore" : "exactCount", { count: amount(entry.available, entry) });

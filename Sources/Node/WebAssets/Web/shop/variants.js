@@ -24,7 +24,7 @@ export const productTitle = (item) => item.productTitle || item.title || item.sk
 export const optionsText = (item) => (item.options ?? []).map(({ name, value }) => `${name}: ${value}`).join(" · ");
 
 /**
- * Returns whether an availability lets a customer order now, or may once an offline store is back.
+ * Returns whether an availability lets a customer order now, if only as a request to an offline store.
  * @param {API.Availability} entry
  */
 export const isOnOffer = (entry) => ["IN_STOCK", "LOW_STOCK", "BACKORDER"].includes(entry?.status);
