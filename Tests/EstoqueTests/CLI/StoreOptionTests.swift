@@ -18,8 +18,7 @@ import Testing
         #expect("\(configuration.http)" == "127.0.0.1:8090")
         #expect("\(configuration.rpc)" == "127.0.0.1:7070")
         #expect(configuration.settings.policy == .block)
-        #expect(configuration.settings.watermarks.lowMin == 2)
-        #expect(configuration.settings.watermarks.highMin == 8)
+        #expect(configuration.settings.watermarks == nil)
         #expect(!configuration.takesOver)
     }
 
@@ -30,8 +29,8 @@ import Testing
         let configuration = try StoreOptions.parse(Self.needed + more).resolve()
         #expect(configuration.nodes.map { "\($0)" } == ["a:1", "b:2"])
         #expect(configuration.settings.policy == .overdraw)
-        #expect(configuration.settings.watermarks.lowMin == 0)
-        #expect(configuration.settings.watermarks.highMin == 3)
+        #expect(configuration.settings.watermarks?.lowMin == 0)
+        #expect(configuration.settings.watermarks?.highMin == 3)
     }
 
     @Test(arguments: [
