@@ -6,7 +6,6 @@ With three nodes and a store agent on loopback, it times at a follower:
 """
 import contextlib
 import json
-import math
 import subprocess
 import sys
 import tempfile
@@ -15,13 +14,12 @@ import uuid
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from command import figure, header, row
+from command import figure, header, percentile, row
 from local_cluster import ESTOQUE, NO_VISITOR_LIMITS, Cluster, free_ports
 from local_store import STORE, ask
 
 # Each sample uses an item of its own, so that none has to wait for a new allotment.
 SAMPLES = 500
-# Few enough that the agent's default allotment covers the whole shelf.
 UNITS = 5
 HELD = [f"held-{number}" for number in range(SAMPLES)]
 SOLD = [f"sold-{number}" for number in range(SAMPLES)]
@@ -70,8 +68,7 @@ def post(address: str, path: str, body: dict[str, object], key: str | None = Non
 
 
 def percentiles(seconds: list[float]) -> list[str]:
-    ordered = sorted(seconds)
-    return [figure(ordered[math.ceil(len(ordered) * percent / 100) - 1] * 1_000) for percent in (50, 99)]
+    return [figure(percentile(seconds, percent) * 1_000) for percent in (50, 99)]
 
 
 def time_holds(setup: Setup) -> list[float]:

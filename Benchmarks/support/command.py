@@ -1,6 +1,7 @@
 """What the commands share: options, loads, and Markdown tables in the form that the README uses."""
 import argparse
 import json
+import math
 import pathlib
 import re
 import statistics
@@ -35,6 +36,10 @@ def header(*titles: str) -> None:
 def figure(value: float) -> str:
     """Rounds to three significant digits, or to two below 100."""
     return f"{float(f'{value:.3g}'):,.0f}" if value >= 99.5 else f"{value:.2g}"
+
+
+def percentile(values: Sequence[float], percent: int) -> float:
+    return sorted(values)[math.ceil(len(values) * percent / 100) - 1]
 
 
 def spread(ratios: Sequence[float]) -> str:

@@ -33,6 +33,7 @@ NOT_RUN = {
     ("README.md", "./cluster/demo"): "builds the project",
     ("Benchmarks/README.md", ""): "needs release builds, and takes minutes",
     ("Benchmarks/reordering.md", ""): "needs a data set",
+    ("Benchmarks/parcels.md", ""): "needs a data set",
     ("Benchmarks/shelf-accuracy.md", ""): "needs a data set",
     ("cluster/containers/README.md", "kubectl"): "needs Kubernetes",
     ("cluster/examples/README.md", "apt-get"): "installs packages; examples.py runs the Go client",

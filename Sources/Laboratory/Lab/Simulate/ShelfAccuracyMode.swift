@@ -2,89 +2,118 @@ import CLIOutput
 import JSON
 import Simulation
 
-/// Simulates every shelf policy with and without outages, and prints how often online stock was wrong.
+/// Simulates the shelf policies with and without outages, and prints the lost orders and the wrong lookups.
 struct ShelfAccuracyMode {
+    private struct Row {
+        let outages: String
+        let policy: ShelfPolicy
+        let result: ShelfAccuracy
+
+        var names: [Table.Cell] { [Table.Cell(outages), Table.Cell(policy.rawValue)] }
+
+        func wait(_ percent: Int) -> Int {
+            StudyFigures.percentile(percent, of: result.decisionWaits)
+        }
+    }
+
+    /// The alternatives to the defaults are played with one kind of outage only, to limit the run time.
+    private static let runs: [(name: String, outages: Outages, policies: [ShelfPolicy])] = [
+        ("none", .never, [.defaults, .periodicSync]),
+        ("1 h a day", .hourEach, ShelfPolicy.allCases),
+        ("a day", .oneStore(days: 1), [.defaults, .periodicSync]),
+    ]
+
     private let file: RetailFile
 
     init(_ file: RetailFile) { self.file = file }
 
     func run(as format: OutputFormat) throws {
         let study = ShelfAccuracyStudy(try RetailDemand.read(file))
-        var results: [JSONValue] = []
-        var table = Table(
-            ("POLICY", .left),
-            ("OUTAGES", .left),
-            ("WRONG", .right),
-            ("NOT THERE", .right),
-            ("NOT SHOWN", .right),
-            ("NUMBER DIFFERED", .right),
-            ("ORDERS LOST", .right),
-            ("UNFILLED", .right),
-            ("TILL REFUSED", .right)
-        )
-        for withOutages in [false, true] {
-            for policy in ShelfPolicy.allCases {
-                let result = study.play(policy, withOutages: withOutages)
-                results.append(Self.json(policy, withOutages: withOutages, result))
-                table.add(
-                    Table.Cell(policy.rawValue),
-                    Table.Cell(withOutages ? "1 h a day" : "none"),
-                    Self.percent(result.wrongLookups, of: result.lookups),
-                    Self.percent(result.shownNotThere, of: result.lookups),
-                    Self.percent(result.thereNotShown, of: result.lookups),
-                    Self.percent(result.numberDiffered, of: result.lookups),
-                    Self.percent(result.lostOrders, of: result.possibleOrders),
-                    Self.percent(result.unfilledOrders, of: result.acceptedOrders),
-                    Self.percent(result.refusedTillSales, of: result.possibleTillSales)
-                )
+        var rows: [Row] = []
+        for (name, outages, policies) in Self.runs {
+            for policy in policies {
+                let result = study.play(policy, outages: outages)
+                rows.append(Row(outages: name, policy: policy, result: result))
             }
         }
         let stock = study.openingStock
-        let median = stock[stock.count / 2]
-        let setting = Self.members([
-            ("stores", ShelfAccuracyStudy.storeCount), ("days", study.dayCount),
-            ("shelves", stock.count), ("medianShelfUnits", median),
+        let median = StudyFigures.percentile(50, of: stock)
+        let setting = StudyFigures.members([
+            "stores": ShelfAccuracyStudy.storeCount, "days": study.dayCount,
+            "shelves": stock.count, "medianShelfUnits": median,
         ])
+        let results = JSONValue.Member(name: "results", value: .array(rows.map(Self.json)))
         let note =
             "\(ShelfAccuracyStudy.storeCount) stores, \(study.dayCount) trading days, "
             + "\(median) units on the median shelf. Use --output json for the counts."
         Report(
-            json: .object(setting + [JSONValue.Member(name: "results", value: .array(results))]),
-            tables: [table],
+            json: .object(setting + [results]),
+            tables: [Self.losses(rows), Self.requests(rows), Self.lookups(rows)],
             notes: [note]
         ).print(as: format)
     }
 
-    /// Rounds to three decimal places, and adds the count so that a rare event doesn't read as none.
-    private static func percent(_ count: Int, of total: Int) -> Table.Cell {
-        let thousandths = (count * 100_000 + total / 2) / max(total, 1)
-        let decimals = String(1_000 + thousandths % 1_000).dropFirst()
-        return Table.Cell("\(thousandths / 1_000).\(decimals) % (\(count))")
+    private static func losses(_ rows: [Row]) -> Table {
+        table(["ORDERS LOST", "UNFILLED", "TILL REFUSED"], rows) { row in
+            [
+                StudyFigures.percent(row.result.lostOrders, of: row.result.possibleOrders),
+                StudyFigures.percent(row.result.unfilledOrders, of: row.result.promisedOrders),
+                StudyFigures.percent(row.result.refusedTillSales, of: row.result.possibleTillSales),
+            ]
+        }
     }
 
-    private static func json(
-        _ policy: ShelfPolicy,
-        withOutages: Bool,
-        _ result: ShelfAccuracy
-    ) -> JSONValue {
+    private static func requests(_ rows: [Row]) -> Table {
+        let titles = ["REQUESTS", "FROM A BACKING", "DECLINED", "MEDIAN WAIT", "P99 WAIT"]
+        return table(titles, rows.filter { $0.result.requests > 0 }) { row in
+            [
+                StudyFigures.percent(row.result.requests, of: row.result.possibleOrders),
+                StudyFigures.percent(row.result.servedFromBacking, of: row.result.requests),
+                StudyFigures.percent(row.result.declinedRequests, of: row.result.requests),
+            ] + [50, 99].map { Table.Cell("\((row.wait($0) + 30_000) / 60_000) min") }
+        }
+    }
+
+    private static func lookups(_ rows: [Row]) -> Table {
+        table(["WRONG LOOKUPS", "NOT THERE", "NOT SHOWN", "NUMBER DIFFERED"], rows) { row in
+            let result = row.result
+            return [
+                result.wrongLookups, result.shownNotThere, result.thereNotShown,
+                result.numberDiffered,
+            ].map { StudyFigures.percent($0, of: result.lookups) }
+        }
+    }
+
+    private static func table(
+        _ titles: [String],
+        _ rows: [Row],
+        cells: (Row) -> [Table.Cell]
+    ) -> Table {
+        var table = Table(
+            columns: [("OUTAGES", .left), ("POLICY", .left)] + titles.map { ($0, .right) }
+        )
+        for row in rows { table.add(row: row.names + cells(row)) }
+        return table
+    }
+
+    private static func json(_ row: Row) -> JSONValue {
+        let result = row.result
         let names = [
-            JSONValue.Member(name: "policy", value: .string(policy.rawValue)),
-            JSONValue.Member(name: "outages", value: .bool(withOutages)),
+            JSONValue.Member(name: "policy", value: .string(row.policy.rawValue)),
+            JSONValue.Member(name: "outages", value: .string(row.outages)),
         ]
-        let counts = members([
-            ("lookups", result.lookups), ("shownNotThere", result.shownNotThere),
-            ("thereNotShown", result.thereNotShown),
-            ("wrongMarkedOffline", result.wrongMarkedOffline),
-            ("numberDiffered", result.numberDiffered), ("possibleOrders", result.possibleOrders),
-            ("lostOrders", result.lostOrders), ("acceptedOrders", result.acceptedOrders),
-            ("unfilledOrders", result.unfilledOrders),
-            ("possibleTillSales", result.possibleTillSales),
-            ("refusedTillSales", result.refusedTillSales),
+        let counts = StudyFigures.members([
+            "lookups": result.lookups, "shownNotThere": result.shownNotThere,
+            "thereNotShown": result.thereNotShown, "wrongMarkedOffline": result.wrongMarkedOffline,
+            "numberDiffered": result.numberDiffered, "possibleOrders": result.possibleOrders,
+            "lostOrders": result.lostOrders, "promisedOrders": result.promisedOrders,
+            "unfilledOrders": result.unfilledOrders, "requests": result.requests,
+            "servedFromBacking": result.servedFromBacking,
+            "declinedRequests": result.declinedRequests,
+            "waitP50Milliseconds": row.wait(50), "waitP99Milliseconds": row.wait(99),
+            "possibleTillSales": result.possibleTillSales,
+            "refusedTillSales": result.refusedTillSales,
         ])
         return .object(names + counts)
-    }
-
-    private static func members(_ counts: [(String, Int)]) -> [JSONValue.Member] {
-        counts.map { JSONValue.Member(name: $0.0, value: .integer(Int64($0.1))) }
     }
 }

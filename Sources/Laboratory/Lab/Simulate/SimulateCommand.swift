@@ -26,8 +26,11 @@ struct SimulateCommand: ParsableCommand {
             It reports the lost sales, oversold units and cancelled orders.
 
             With --shelf-accuracy, the same file is replayed over ten stores with little stock, with and without \
-            outages. It reports how often online stock was wrong and how many orders were lost: with recalls, with \
-            hidden allotments, and with a sync every 15 minutes.
+            outages. It reports how often online stock was wrong and how many orders were lost: with default settings, \
+            with small allotments, without requests, and with a sync every 15 minutes.
+
+            With --parcels, the file's baskets are routed over ten locations with little stock. It reports their \
+            parcels beside the fewest possible, and the time that routing takes in chains of up to 1000 locations.
 
             With --reordering, the same file is replayed on one shelf for each item, which is refilled by suggested \
             or by fixed minimums and maximums. It reports the share of demand that was served, and the stock's value.
@@ -48,15 +51,14 @@ struct SimulateCommand: ParsableCommand {
     @OptionGroup var study: StudyOptions
 
     func validate() throws {
-        let studies = [study.disconnections, study.shelfAccuracy, study.reordering].map {
-            $0 != nil
-        }
+        let studies = [study.disconnections, study.shelfAccuracy, study.parcels, study.reordering]
+            .map { $0 != nil }
         let modeCount = ([scripts.isSelected, seeds.isSelected] + studies).filter { $0 }.count
         guard modeCount == 1 else {
             throw ValidationError(
                 modeCount > 1
-                    ? "Give only one of --script, --seed, --disconnections, --shelf-accuracy and --reordering."
-                    : "Give --seed N, --script FILE…, --disconnections FILE, --shelf-accuracy FILE or --reordering FILE."
+                    ? "Give only one of --script, --seed, --disconnections, --shelf-accuracy, --parcels and --reordering."
+                    : "Give --seed N, --script FILE…, --disconnections FILE, --shelf-accuracy FILE, --parcels FILE or --reordering FILE."
             )
         }
         if !scripts.isSelected, scripts.golden != nil || scripts.update {
@@ -64,7 +66,7 @@ struct SimulateCommand: ParsableCommand {
         }
         if study.output != .table, !studies.contains(true) {
             throw ValidationError(
-                "--output requires --disconnections, --shelf-accuracy or --reordering."
+                "--output requires --disconnections, --shelf-accuracy, --parcels or --reordering."
             )
         }
         try scripts.validateTogether()
@@ -78,6 +80,8 @@ struct SimulateCommand: ParsableCommand {
             try DisconnectionMode(study.file(at: file)).run(as: study.output)
         } else if let file = study.shelfAccuracy {
             try ShelfAccuracyMode(study.file(at: file)).run(as: study.output)
+        } else if let file = study.parcels {
+            try ParcelsMode(study.file(at: file)).run(as: study.output)
         } else if let file = study.reordering {
             try ReorderingMode(study.file(at: file)).run(as: study.output)
         } else if seeds.agents {

@@ -27,6 +27,16 @@ struct StudyOptions: ParsableArguments {
     @Option(
         name: .long,
         help: ArgumentHelp(
+            "Route the baskets in this Online Retail file, and compare their parcels with an exhaustive search.",
+            valueName: "file"
+        ),
+        completion: .file(extensions: ["csv", "xz", "gz"])
+    )
+    var parcels: String?
+
+    @Option(
+        name: .long,
+        help: ArgumentHelp(
             "Replay this Online Retail file with suggested and with fixed minimums and maximums.",
             valueName: "file"
         ),

@@ -19,23 +19,32 @@ struct StoreDay: Sendable {
     }
 
     private static let lookupsPerLine = 10
-    private static let outageLength = Span.seconds(3_600)
+    private static let hour = Span.seconds(3_600)
     /// The time before the store opens, in which its agent starts and requests its allotments.
     private static let warmUp = Span.seconds(600)
-    /// The time after the store closes, in which the last orders reach it.
-    private static let coolDown = Span.seconds(1_200)
 
+    /// The store's index in its chain.
+    let number: Int
     /// The units on each shelf in the morning.
-    let stock: [SKU: Quantity]
+    var stock: [SKU: Quantity]
     /// The day's visits, sorted by time.
     let visits: [Visit]
-    let end: WorldTime
+    /// The trading hours.
+    let hours: Range<WorldTime>
+    /// An hour that starts at a random time, and ends by closing time.
+    let randomHour: Range<WorldTime>
     let seed: UInt64
     /// The interval during which all messages between the store and the cluster are lost.
     var outage: Range<WorldTime>?
 
     /// Builds a store's day from its demand, where `hours` spans the day's first and last invoice at any store.
-    init(_ demands: [Demand], stock: [SKU: Quantity], hours: ClosedRange<Int64>, seed: UInt64) {
+    init(
+        _ number: Int,
+        _ demands: [Demand],
+        stock: [SKU: Quantity],
+        hours: ClosedRange<Int64>,
+        seed: UInt64
+    ) {
         var chance = Chance(seed: seed)
         let opening = WorldTime(nanoseconds: Self.warmUp)
         let minute = Span.seconds(60)
@@ -55,10 +64,11 @@ struct StoreDay: Sendable {
                 visits.append(Visit(time: time, sku: demand.sku, kind: .lookup))
             }
         }
-        let latestStart = length - min(length, Self.outageLength)
+        let latestStart = length - min(length, Self.hour)
         let start = opening.advanced(by: chance.span(in: 0...latestStart))
-        outage = start..<start.advanced(by: Self.outageLength)
-        end = opening.advanced(by: latestStart + Self.outageLength + Self.coolDown)
+        randomHour = start..<start.advanced(by: Self.hour)
+        self.number = number
+        self.hours = opening..<opening.advanced(by: length)
         self.stock = shelves
         self.visits = visits.sorted { $0.time < $1.time }
         self.seed = chance.bits()

@@ -22,35 +22,36 @@ struct SyncedStore {
         nextSync = WorldTime(nanoseconds: chance.span(in: 0...Self.interval))
     }
 
-    mutating func play() -> Shelves {
+    mutating func play(until end: WorldTime) -> Shelves {
         for visit in day.visits {
             sync(through: visit.time)
+            let shelf = Shelves.Name(store: day.number, sku: visit.sku)
             let shown = min(online[visit.sku, default: 0], Availability.shownMax)
             switch visit.kind {
-            case .lookup: shelves.judgeLookup(of: visit.sku, shown: shown)
+            case .lookup: shelves.judgeLookup(of: shelf, shown: shown)
             case .order(let wanted):
-                shelves.judgeLookup(of: visit.sku, shown: shown)
-                guard let order = shelves.order(visit.sku, wanted: wanted, offered: shown) else {
+                shelves.judgeLookup(of: shelf, shown: shown)
+                guard let order = shelves.order(shelf, wanted: wanted, offered: shown) else {
                     continue
                 }
                 shelves.accept(order)
-                online[order.sku, default: 0] -= order.quantity
+                online[visit.sku, default: 0] -= order.units.quantity
                 unsentOrders.append(order)
             case .basket(let wanted):
-                guard let basket = shelves.basket(visit.sku, wanted: wanted) else { continue }
+                guard let basket = shelves.basket(shelf, wanted: wanted) else { continue }
                 shelves.finish(basket, isSold: true)
             }
         }
-        sync(through: day.end)
+        sync(through: end)
         return shelves
     }
 
     private mutating func sync(through time: WorldTime) {
         while nextSync <= time {
             if day.isLinkUp(at: nextSync) {
-                for order in unsentOrders { _ = shelves.pick(order) }
+                for order in unsentOrders { _ = shelves.pick(order.units) }
                 unsentOrders = []
-                online = shelves.units
+                online = shelves.units[day.number]
             }
             nextSync = nextSync.advanced(by: Self.interval)
         }

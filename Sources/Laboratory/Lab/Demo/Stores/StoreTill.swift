@@ -17,7 +17,7 @@ struct StoreTill: Sendable {
 
     /// How long the till retries a sale before it records the sale as unanswered.
     private static let timeout = Duration.seconds(30)
-    /// The quantity that a customer buys for a party, which is usually more than the agent's allotment.
+    /// The quantity that a customer buys for a party, which soon exhausts an offline agent's allotment.
     private static let party: Quantity = 80
 
     /// Serves customers until the shop closes.
