@@ -8,7 +8,7 @@ extension ClusterTests {
     /// Tests of a real store agent with a real cluster.
     @Suite struct StoreAgentTests {
         private static let sku = SKU(unchecked: "TEA-250")
-        private static let stock: Int64 = 1_000
+        private static let stock: Int64 = 12
 
         /// Runs `body` with a cluster that has one stocked store, whose agent is connected and has an allotment.
         private static func run(
@@ -91,11 +91,11 @@ extension ClusterTests {
                     try await Self.onHand(cluster, cluster.nodes[0]) == Self.stock - 3
                 }
 
-                // While offline, the agent sells within its allotment and refuses more.
+                // While offline, the agent sells its whole shelf and refuses more.
                 for node in cluster.nodes { cluster.kill(node) }
                 try await agent.wait("the agent notices") { $0.state == "CUT_OFF" }
                 let open = try #require(await agent.stock(sku)).allotted
-                try #require(open > 2)
+                try #require(open == Self.stock - 3)
                 var reported: [String: Data] = [:]
                 for number in 1..<open {
                     let answer = try await agent.sell(1, of: sku, key: "cut-\(number)")

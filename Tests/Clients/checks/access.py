@@ -180,8 +180,7 @@ METHODS = {
     "ListStoreAccess": (AGENTS, lambda p: access_pb2.ListStoreAccessRequest(location_id=p.location)),
     "FindSale": (BOOKS, lambda p: orders_pb2.FindSaleRequest(number="none")),
     "SearchOrders": (BOOKS, lambda p: orders_pb2.SearchOrdersRequest(text="nobody")),
-    "DecideOrder": (MANAGERS, lambda p: orders_pb2.DecideOrderRequest(
-        request_id=new_id(), actor="checks", reservation_id=p.hold, validate_only=True)),
+    "DecideOrder": (MANAGERS, lambda p: tried("DecideOrder", reservation_id=p.hold)),
     "BookPaidOrder": (SHOP, lambda p: orders_pb2.BookPaidOrderRequest(
         request_id=new_id(), actor="checks", source="market", number=new_id(), payment_reference="pi_1", validate_only=True,
         lines=[{"sku": p.sku, "location_id": p.location, "quantity": 1, "price": {"amount": 250, "currency": "EUR"}}])),

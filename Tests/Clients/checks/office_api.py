@@ -159,6 +159,9 @@ def a_store_neither_sees_nor_changes_another_store_in_the_back_office(cluster):
                         assert denial(store.send(target(path, query, **more, location=far.location))) == "STORE_SCOPE", path
             for route, (allowed, body) in WRITES.items():
                 write = {"path": route.format(**vars(far)), "body": body(far)}
+                if allowed is BOOKS:
+                    assert store.post(write["path"], {"text": far.hold})["orders"] == [], route
+                    continue
                 assert store.post(write["path"], write["body"])["reason"] == ("STORE_SCOPE" if allowed is SHOP else "ROLE"), route
                 # A write at the store's own location doesn't carry another one in.
                 own = {"path": "/v1/receipts", "body": WRITES["/v1/receipts"][1](shop.mine)}
