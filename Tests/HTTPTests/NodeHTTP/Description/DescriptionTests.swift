@@ -202,6 +202,20 @@ import Testing
         check.check(try parse(String(buffer: body)), by: "Location")
     }
 
+    /// Returns an order that has every property of routing.
+    private static func routed() -> Reservation {
+        var order = CartOrderTests.request()
+        order.isAtRisk = true
+        order.routing?.pickUp = "l"
+        order.routing?.promisedBy = CartOrderTests.request().expireTime
+        order.routing?.notFoundAt = ["k"]
+        order.routing?.automaticMoves = 1
+        order.routing?.wait?.destination = "m"
+        order.routing?.wait?.lines = [StockLine(sku: "a", location: "l", quantity: 2)]
+        order.routing?.wait?.bringsGoods = true
+        return order
+    }
+
     /// Checks the carts' requests and responses against their schemas.
     private func checkCarts(
         _ node: FakeNode,
@@ -212,7 +226,7 @@ import Testing
         check.check(try parse(change), by: "HoldChange")
         check.check(try parse(HoldTests.body(",\"order\":\"o-1\"")), by: "HoldChange")
         let take = HoldTests.body(
-            ",\"ttlMs\":1,\"reservation\":\"\(HoldTests.reservation)\",\"replaces\":\"\(HoldTests.request)\""
+            ",\"mayRequest\":true,\"ttlMs\":1,\"reservation\":\"\(HoldTests.reservation)\",\"replaces\":\"\(HoldTests.request)\""
                 + ",\"lines\":[{\"sku\":\"a\",\"quantity\":1,\"location\":\"l\"}]"
         )
         check.check(try parse(take), by: "HoldRequest")
@@ -239,6 +253,11 @@ import Testing
         }
         let confirmed = try await post(extend.replacing("extend", with: "confirm"), order)
         check.check(try parse(confirmed.body), by: "HoldAnswer")
+        let move = HoldTests.body(#","location":"m""#)
+        check.check(try parse(move), by: "HoldChange")
+        node.with { $0.submitResult = .answered(HoldTests.answer(.reservation(Self.routed()))) }
+        let moved = try await post(extend.replacing("extend", with: "move"), move)
+        check.check(try parse(moved.body), by: "HoldAnswer")
         for one in HoldRefusalTests.refusals {
             node.with { $0.submitResult = .answered(HoldTests.answer(.refused(one.refusal))) }
             check.check(try parse(try await post("/v1/holds", take).body), by: "Problem")
