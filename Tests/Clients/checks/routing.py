@@ -83,7 +83,8 @@ def requests_to_an_offline_store_are_accepted_served_from_a_backing_or_declined(
         text = shop.text("order", "get", declined["orderReference"], "--consistency", "linearizable")
         assert "Nothing is promised yet" in text and "estoque order decide" in text and "CONFIRMED" not in text, text
         assert "RESERVATION_NOT_CONFIRMED" in shop("reservation", "mark-paid", declined["id"], "--payment", "p", code=1)
-        exported = {row["reservation"]: row for row in csv.DictReader(io.StringIO(shop.text("export", "reservations", "-").lstrip("\ufeff")))}
+        export = shop.text("export", "reservations", "-").lstrip("\ufeff")
+        exported = {row["reservation"]: row for row in csv.DictReader(io.StringIO(export))}
         assert (exported[declined["id"]]["state"], exported[declined["id"]]["waiting"]) == ("REQUESTED", "1")
         assert [till.sell(sku, 2).status for sku in (backed, lost)] == [200, 200]
 
@@ -92,8 +93,8 @@ def requests_to_an_offline_store_are_accepted_served_from_a_backing_or_declined(
         assert summary(shop.settled(served)) == ("CONFIRMED", "SERVED_FROM_BACKING", [depot])
         assert summary(shop.settled(declined)) == ("RELEASED", "DECLINED", [store])
         assert shop.reserved(kept, store, depot) == [1, 0]
-        kinds = [entry["kind"] for entry in shop.rows("history", "--document", accepted["orderReference"], "--oldest-first")["entries"]]
-        assert kinds == ["RESERVE", "CONFIRM", "DECIDE_ORDER"], kinds
+        entries = shop.rows("history", "--document", accepted["orderReference"], "--oldest-first")["entries"]
+        assert [entry["kind"] for entry in entries] == ["RESERVE", "CONFIRM", "DECIDE_ORDER"], entries
         watched = shop.text("watch", "--orders", "--sku", lost, "--after", "0", "--limit", "2")
         assert "CONFIRM: REQUESTED" in watched and "DECIDE_ORDER: DECLINED" in watched, watched
 
@@ -101,8 +102,8 @@ def requests_to_an_offline_store_are_accepted_served_from_a_backing_or_declined(
         assert f"--to {store} --with-goods" in shop.text("order", "get", served["id"])
         brought = shop("order", "move", served["orderReference"], "--to", store, "--with-goods")["reservation"]
         assert summary(brought) == ("CONFIRMED", "MOVED", [store]) and "pickUp" not in brought["routing"], brought
-        values = {row["location"]: (row["onHand"], row["value"]) for row in shop.rows("cost", "value", "--by", "level", "--item", backed)["rows"]}
-        assert values == {store: (1, 150), depot: (1, 150)}, values
+        values = shop.rows("cost", "value", "--by", "level", "--item", backed)["rows"]
+        assert {row["location"]: (row["onHand"], row["value"]) for row in values} == {store: (1, 150), depot: (1, 150)}, values
         eventually(lambda: served["id"] in waiting(till), 30, "the till has the order")
         assert post(till, f"/v1/pickups/{served['id']}/fulfill", {}).status == 200
         wait_until_synced(till)
@@ -119,7 +120,8 @@ def a_request_is_decided_at_its_deadline_or_by_staff_if_its_store_stays_away(clu
         tell(shop.node, "RegisterStore", location_id=store, instance="till")
         tell(shop.node, "GrantAllotment", location_id=store, epoch=1, lines=[{"sku": sku, "quantity": 2} for sku in (backed, lost)])
         shop("settings", "set", "--request-minutes", "2880", "--backing-days", "5")
-        assert shop("settings", "get", "--consistency", "linearizable")["settings"].items() >= {"requestMinutes": 2880, "backingDays": 5}.items()
+        settings = shop("settings", "get", "--consistency", "linearizable")["settings"]
+        assert (settings["requestMinutes"], settings["backingDays"]) == (2880, 5), settings
         patient = shop.place(f"{backed}@{store}=1")
         shop("settings", "set", "--request-minutes", "60")
         served, declined = shop.place(f"{backed}@{store}=1"), shop.place(f"{lost}@{store}=1")
@@ -128,7 +130,8 @@ def a_request_is_decided_at_its_deadline_or_by_staff_if_its_store_stays_away(clu
         assert summary(shop.settled(served)) == ("CONFIRMED", "SERVED_FROM_BACKING", [depot])
         assert summary(shop.settled(declined)) == ("RELEASED", "DECLINED", [store])
         assert shop.rows("history", "--reservation", declined["id"])["entries"][0]["reason"] == "DEADLINE"
-        assert summary(shop("order", "decide", patient["orderReference"])["reservation"]) == ("CONFIRMED", "SERVED_FROM_BACKING", [depot])
+        decided = shop("order", "decide", patient["orderReference"])["reservation"]
+        assert summary(decided) == ("CONFIRMED", "SERVED_FROM_BACKING", [depot])
         assert "nothing to decide" in shop("order", "decide", patient["id"], code=1)
         shop.verify()
 

@@ -162,8 +162,8 @@ def written_orders_follow_moves_cancellations_and_missing_goods(site):
     await_levels(site, database.levels())
     site.estoque("location", "upsert", "depot", "--name", "Depot")
     site.estoque("stock", "receive", "TEA@depot=5")
-    for number in ("moved", "cancelled", "missing", "arriving"):
-        site.estoque("reservation", "reserve", f"TEA@{'depot' if number == 'arriving' else 'lisbon'}=2", "--owner", "customer:c", "--id", number)
+    for number, location in {"moved": "lisbon", "cancelled": "lisbon", "missing": "lisbon", "arriving": "depot"}.items():
+        site.estoque("reservation", "reserve", f"TEA@{location}=2", "--owner", "customer:c", "--id", number)
         site.estoque("reservation", "confirm", number, "--order", number)
 
     def written():
