@@ -1,6 +1,7 @@
 import Foundation
 import Ledger
 import LedgerAPI
+import LedgerClient
 import TestSupport
 import Testing
 
