@@ -59,7 +59,7 @@ import Testing
     @Test(arguments: Samples.facts)
     func `a fact of every kind decodes to what was encoded`(fact: Fact) throws {
         let written = FactPayload.encode(fact, occurredAt: time)
-        #expect(written.version == 1)
+        #expect(written.version == (fact.command.kind == .reportMissing ? 5 : 1))
         let content = FactPayload.decode(
             kind: written.kind,
             version: written.version,
@@ -76,7 +76,7 @@ import Testing
 
     @Test func `the sample facts cover every physical command, with its journal kind number`() {
         let kinds = Samples.facts.map { FactPayload.encode($0).kind }
-        #expect(kinds == [3, 4, 5, 9, 12, 13, 15, 16, 18, 19, 30, 43])
+        #expect(kinds.sorted() == [3, 4, 5, 9, 12, 13, 15, 16, 18, 19, 30, 43, 50])
     }
 
     @Test func `a payload with the wrong kind or version decodes as unknown, keeping its bytes`()

@@ -256,7 +256,7 @@ extension Scene {
     func `random commands keep the value invariant, and damaged rows never crash their reader`(
         seed: UInt64
     ) throws {
-        let scene = try RandomHistory(seed: seed, steps: 500).scene
+        let scene = try RandomHistory(seed: seed, steps: 1_000).scene
         try scene.expectSoundJournal()
         let valued = scene.state.journal.filter { $0.values.contains { $0.flow.amount != 0 } }
         #expect(valued.count > 10)

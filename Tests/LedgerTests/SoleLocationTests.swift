@@ -11,7 +11,7 @@ import Testing
 
     private func locations(_ row: JournalRow, _ scene: Scene) -> Set<LocationID?> {
         var found = row.movements.map { scene.state.location($0.key.location)?.id }
-        found += row.reservation?.lines.map(\.location) ?? []
+        found += row.reservation?.lines.filter { $0.waiting < $0.requested }.map(\.location) ?? []
         if case .levels(let views)? = row.outcome { found += views.map(\.location) }
         if case .fact(let trace, actor: _, outcome: _) = row.cause {
             found.append(trace.mark.location)

@@ -57,6 +57,8 @@ RULES_WITH_AGENT = [
     numbers("position version sequence acknowledged lastFact lastSequence facts factCount grants redials copies silentMs ageMs behindMs "
             "openedAt allotted allottedUnits unitsAllotted granted used guaranteed available availableOnline"),
     (r'("(?:allotted|granted|used|available|availableOnline)":")-?[\d.]+', r"\g<1>0.000"),
+    # An order's number is that of a journal row.
+    (r'(?<=")W\d{3,}(?=")', "W0"),
     (r'("used":[^,]+,"open":"?)[\d.]+', r"\g<1>0"),
     (r"^(?![{#]|data:|exit \d|\d{3} \w+/).*", lambda match: re.sub(r" +", " ", re.sub(r"((?<= )-)?\d+", "0", match[0]))),
 ]

@@ -407,10 +407,48 @@ def till_mistakes(s):
     record_mistakes(s, ["till"])
 
 
-def roles(s):
-    # The agent has no token, so its day ends before roles are turned on.
+def routing(s):
+    def mugs(location, quantity=1):
+        return [{"sku": "mug", "location": location, "quantity": quantity}]
+
+    def cart(action, **body):
+        request = {"requestId": f"00000000-0000-4000-8000-{len(s.requests):012}", "cart": CART, **body}
+        return s.http("main", f"/v1/holds{action}", request, 200 if action else 201)
+
+    def request(reservation):
+        cart("", reservation=reservation, mayRequest=True, lines=mugs("lisbon"))
+        cart(f"/{reservation}:confirm", recipient={"name": "Inês Reis", "contact": "ines@example.com"})
+
+    s.run("item upsert mug --title Mug --price 9.00 --currency BRL")
+    s.run("store settings lisbon --online-share 0")
+    s.run("stock receive mug@lisbon=4 mug@porto=9")
+    wait_until("the agent holds the shelf", lambda: s.peek("staff", "/v1/stock/lisbon/mug")["allotted"] == 4)
+    # The store stays offline from here on, because its agent has no token for the roles that come next.
     s.agent.kill()
     s.agent.wait()
+    first, second, third = (f"00000000-0000-4000-8000-0000000000{digit}0" for digit in "def")
+    for reservation in (first, second, third):
+        request(reservation)
+    s.http("staff", f"/v1/reservations/{first}/decide", {})
+    s.http("staff", f"/v1/reservations/{first}/move", {"destination": "lisbon", "bringsGoods": True})
+    s.http("staff", f"/v1/reservations/{first}/cancel", {"lines": mugs("lisbon"), "waitsForStore": True})
+    s.http("staff", f"/v1/reservations/{first}/move", {"destination": "porto"}, status=409)
+    cart(f"/{second}:move", location="porto")
+    s.http("staff", f"/v1/reservations/{second}/report-missing", {"lines": mugs("porto")})
+    s.settle()
+    s.http("main", f"/v1/reservations/{second}")
+    for path in ("orders?filter=at_risk", "orders?filter=waiting"):
+        s.http("staff", f"/v1/{path}")
+    s.http("staff", "/v1/orders:search", {"text": "ines re"})
+    s.cli("order find ines@example.com")
+    s.run(f"order decide {third} --actor ana --output json")
+    s.run(f"order not-found {third} mug@porto=1 --actor ana --output json")
+    s.run("stock count mug@porto=8:8 --actor ana")
+    s.run(f"order move {third} --to porto --actor ana --output json")
+    s.run(f"order decide {first} --actor ana")
+
+
+def roles(s):
     s.cli_write("store recall lisbon tea=1")
     s.run("store revoke lisbon tea --reason lost --yes --actor ana --output json")
     s.run("store revoke lisbon ham --reason lost --yes --actor ana")
@@ -437,4 +475,4 @@ def mistakes(s):
     record_mistakes(s, ["main", "staff"])
 
 
-CHAPTERS = [catalogue, stock, orders, purchasing, imports, reads, lists, command_line, usage, till, till_mistakes, roles, mistakes]
+CHAPTERS = [catalogue, stock, orders, purchasing, imports, reads, lists, command_line, usage, till, till_mistakes, routing, roles, mistakes]

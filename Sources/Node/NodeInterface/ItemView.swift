@@ -127,9 +127,6 @@ package struct LocatedLevel: Equatable, Sendable {
 
     /// The level with the agent's allotment counted as available, since those units are on the shelf.
     package var shelf: StockLevel { level.returning(allotment) }
-
-    /// The stock level that a request could use now, which includes the allotment only if the store is connected.
-    package var reachable: StockLevel { place.agent?.isConnected == true ? shelf : level }
 }
 
 /// An item's offer at one location, which may override the item's price.

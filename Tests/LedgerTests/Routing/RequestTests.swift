@@ -48,8 +48,7 @@ import Testing
 
     @Test mutating func `a request may have only the last known shelf less earlier requests`() {
         request(7)
-        var short = Shortage(sku: .apple, location: .north, requested: 4, available: 3)
-        short.unreachable = 10
+        let short = Shortage(sku: .apple, location: .north, requested: 4, available: 3)
         #expect(
             scene.send(.request(.second, .line(4))).outcome == .refused(.insufficientStock([short]))
         )
@@ -162,6 +161,35 @@ import Testing
         scene.run(.receive(.line(2, at: .depot)), .request(.first, unplaced: [.of(5)]))
         let lines = try scene.reservation(.first).lines
         #expect(lines.map(\.location) == [.north, .depot] && lines.map(\.waiting) == [3, 0])
+    }
+
+    @Test mutating func `the time to pay for a pick-up starts when its goods are due at the store`()
+        throws
+    {
+        scene.run(
+            .setOrderPolicy(SetOrderPolicy(unpaidMinutes: 1_440, recipientDays: 0)),
+            .receive(.line(5, at: .depot))
+        )
+        request(3)
+        reconnect(selling: 10)
+        let order = try scene.reservation(.first)
+        let arrival = try #require(order.routing?.promisedBy)
+        #expect(order.terms?.payBy == arrival.advanced(by: .days(1)))
+    }
+
+    @Test mutating func `a pick-up stays at its store until its goods have arrived there`() throws {
+        scene.run(.receive(.line(5, at: .south)))
+        request(3)
+        reconnect(selling: 10)
+        scene.run(
+            .notFound(.line(3, at: .south)),
+            .count(.counted(5, book: 5, at: .south)),
+            .move(to: .south)
+        )
+        #expect(try scene.reservation(.first).routing?.pickUp == .north)
+        let routing = scene.send(.move(to: .north, withGoods: true)).outcome.reservation?.routing
+        #expect(routing?.pickUp == nil && routing?.promisedBy == nil && scene.level().reserved == 3)
+        try scene.expectSoundJournal()
     }
 
     @Test mutating func `a request is confirmed once its waiting units are cancelled`() throws {

@@ -15,11 +15,16 @@ extension NaiveLedger {
         guard case .refused(let refusal) = outcome, request.command.kind != .grantAllotment,
             namingAllotments(in: refusal) != refusal
         else { return outcome }
-        guard !request.skipsRecall else { return .refused(namingAllotments(in: refusal)) }
+        // Units that may be requested are available, and so are not unreachable.
+        var asks = request.command.kind == .confirm
+        if case .reserve(let hold) = request.command { asks = hold.mayRequest }
+        guard !request.skipsRecall else {
+            return .refused(asks ? refusal : namingAllotments(in: refusal))
+        }
         var recalled = self
         recalled.takeBackConnectedAllotments()
         guard case .refused(let remaining) = recalled.execute(request) else { return nil }
-        return .refused(recalled.namingAllotments(in: remaining))
+        return .refused(asks ? remaining : recalled.namingAllotments(in: remaining))
     }
 
     /// Adds the units that stores' agents hold to each line that lacks stock.

@@ -86,8 +86,10 @@ extension NaiveLedger {
     ) {
         order.take(step: units.isEmpty ? .unchanged : .moved)
         for line in units { order.shift(line, to: destination, withGoods: withGoods) }
-        if !units.isEmpty, order.senders == [destination], locations[destination]?.kind == .store {
+        let hasMoved = units.contains { $0.location != destination }
+        if hasMoved, order.senders == [destination], locations[destination]?.kind == .store {
             order.routing?.pickUp = nil
+            order.routing?.promisedBy = nil
         }
         for arrival in units.totals.at(destination) where withGoods {
             var lot = CostedUnits()

@@ -58,8 +58,9 @@ extension NaiveLedger {
     }
 
     /// Returns the time by which an order that is confirmed now must be paid.
-    func deadline(after minutes: UInt32) -> LogTime? {
-        minutes == 0 ? nil : time.advanced(by: Milliseconds(UInt64(minutes) * 60_000))
+    func deadline(after minutes: UInt32, notBefore start: LogTime? = nil) -> LogTime? {
+        guard minutes > 0 else { return nil }
+        return max(time, start ?? time).advanced(by: Milliseconds(UInt64(minutes) * 60_000))
     }
 
     private func terms(of order: Reservation, at prices: [Money?], payBy: LogTime?) -> OrderTerms {

@@ -108,7 +108,8 @@ extension NaiveLedger {
         if needed.isEmpty, order.routing?.lastStep == .waiting { order.take(step: .unchanged) }
         if needed.isEmpty, order.state == .requested, !order.senders.isEmpty {
             order.state = .confirmed
-            order.terms?.payBy = deadline(after: UInt32(wait.unpaidMinutes))
+            let arrival = order.routing?.pickUp == nil ? nil : order.routing?.promisedBy
+            order.terms?.payBy = deadline(after: UInt32(wait.unpaidMinutes), notBefore: arrival)
             if order.routing?.lastStep == .requested {
                 order.take(step: .accepted)
                 order.routing?.promisedBy = nil

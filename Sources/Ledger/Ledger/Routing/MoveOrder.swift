@@ -205,10 +205,13 @@ extension LedgerRules {
                 }
             }
         }
-        if !move.lines.isEmpty, order.locations == [destination],
+        // Units that are only reserved again where they were don't change where the customer collects them.
+        if move.lines.contains(where: { $0.location != destination }),
+            order.locations == [destination],
             try state.location(key)?.kind == .store
         {
             order.routing?.pickUp = nil
+            order.routing?.promisedBy = nil
         }
         return nil
     }

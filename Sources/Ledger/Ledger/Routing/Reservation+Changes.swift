@@ -105,8 +105,10 @@ extension Reservation {
             routing?.promisedBy = nil
         }
         state = .confirmed
-        terms?.payBy = OrderPolicy(unpaidMinutes: UInt32(wait.unpaidMinutes))
-            .payBy(confirmedAt: now)
+        // A customer who pays at the till can't do so before the goods have reached the store.
+        let start = routing?.pickUp == nil ? now : max(now, routing?.promisedBy ?? now)
+        let policy = OrderPolicy(unpaidMinutes: UInt32(wait.unpaidMinutes))
+        terms?.payBy = policy.payBy(confirmedAt: start)
     }
 }
 

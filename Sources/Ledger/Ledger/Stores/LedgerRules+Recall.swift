@@ -30,13 +30,15 @@ extension LedgerRules {
         if case .grantAllotment = request.command { return nil }
         let unrecalled = try namingUnreachable(in: refusal, recalling: false, &state)
         guard unrecalled != refusal else { return nil }
-        if request.skipsRecall { return ShortageReview(outcome: .refused(unrecalled)) }
+        let isNamed = !request.command.countsOfflineUnits
+        if request.skipsRecall {
+            return ShortageReview(outcome: .refused(isNamed ? unrecalled : refusal))
+        }
 
         let trial = try dryRun(request, origin, recalling: true, &state)
         if case .refused(let remaining) = trial.outcome {
-            return ShortageReview(
-                outcome: .refused(try namingUnreachable(in: remaining, recalling: true, &state))
-            )
+            let named = try namingUnreachable(in: remaining, recalling: true, &state)
+            return ShortageReview(outcome: .refused(isNamed ? named : remaining))
         }
         var review = ShortageReview(outcome: trial.outcome)
         for key in trial.needed {
@@ -94,6 +96,13 @@ extension LedgerRules {
             if try state.levelToPlace(key)?.allotted ?? 0 > 0 { keys.append(key) }
         }
         return keys
+    }
+}
+
+extension Command {
+    /// Whether the command's shortages count offline stores' units as available, because it may request them.
+    fileprivate var countsOfflineUnits: Bool {
+        if case .reserve(let hold) = self { hold.mayRequest } else { kind == .confirm }
     }
 }
 

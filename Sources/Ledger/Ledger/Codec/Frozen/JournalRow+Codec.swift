@@ -101,7 +101,8 @@ extension JournalRow: LedgerRecord {
     /// Returns the location if the encoded row is a sale or a new hold at one location, and nil otherwise.
     ///
     /// It reads the locations from the stock movements at the start of the row, and doesn't decode the outcome.
-    /// A hold that replaces another gives nil, because some of its lines may have no movement.
+    /// A hold that replaces another gives nil, because some of its lines may have no movement. A line whose
+    /// units are all waiting doesn't count, because its store has nothing to do until the hold is confirmed.
     public static func soleLocation(of bytes: RawSpan) throws(LedgerCodecError) -> LocationKey? {
         var cursor = try ByteCursor(Self.self, bytes)
         let kind = try cursor.rowHead(bytes).kind

@@ -201,8 +201,6 @@ class Cart extends EventTarget {
     } catch (failure) {
       // A cluster refuses `mayRequest` until all its nodes have been upgraded.
       if (failure.reason === "MALFORMED" && mayRequest) return this.#hold(lines, false);
-      // With requests, a shortage counts an offline store's units as available, so the outage isn't its cause.
-      if (failure.reason === "INSUFFICIENT_STOCK" && mayRequest) for (const line of failure.problem.lines ?? []) delete line.unreachable;
       if (failure.reason !== "RESERVATION_EXISTS") throw failure;
       await this.#find();
       await this.#hold(lines, mayRequest);
