@@ -207,7 +207,8 @@ def the_till_receives_a_weighed_transfer_with_damaged_lost_and_extra_weight(shop
         page.keyboard.press("F2")
         page.get_by_label("0.200 kg missing. How many are lost").fill("0,05")
         agree(page, "Confirm arrival")
-        expect(page.locator(DONE)).to_contain_text("Smoked ham: 6.300 kg on the shelf now (6.200 kg in stock + 0.100 kg damaged or missing)")
+        on_shelf = "Smoked ham: 6.300 kg on the shelf now (6.200 kg in stock + 0.100 kg damaged or missing)"
+        expect(page.locator(DONE)).to_contain_text(on_shelf)
         expect(page.locator(".waiting li")).to_have_text(["0.150 kg Smoked ham"])
         lines = deli.read(page, f"/v1/transfers/{transfer}")["lines"]
         assert [(one["received"], one["rejected"], one["lost"]) for one in lines] == [(1200, 100, 50), (800, 0, 0)], lines

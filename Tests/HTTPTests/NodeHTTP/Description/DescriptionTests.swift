@@ -288,6 +288,7 @@ import Testing
                 )
             }
         }
+        check.check(try parse(#"{"text":"Ana"}"#), by: "OrderSearchRequest")
         var expired = FakeNode.order
         expired.terms?.isExpired = true
         let changed = Refusal.priceChanged("r", [LinePrice(sku: "tea", location: "s1", price: nil)])

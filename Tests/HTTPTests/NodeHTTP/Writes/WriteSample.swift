@@ -260,6 +260,12 @@ struct WriteSample: Sendable {
                 outcome: .reservation(reservation)
             ),
             WriteSample(
+                path: "/v1/reservations/r%2F1/cancel",
+                body: #"{"force":true}"#,
+                command: .release(Release(reservation: "r/1", force: true)),
+                outcome: .reservation(reservation)
+            ),
+            WriteSample(
                 path: "/v1/reservations/r%2F1/report-missing",
                 body: #"{"lines":[{"sku":"tea","location":"s1","quantity":2}]}"#,
                 command: .reportMissing(ReportMissing(reservation: "r/1", lines: lines)),

@@ -112,7 +112,7 @@ import Testing
         ("/v1/reservations/r-1/cancel", #"{"force":true,"waitsForStore":true}"#, "force must not"),
         ("/v1/reservations/r-1/move", "{}", "destination is required"),
         ("/v1/reservations/r-1/move", #"{"destination":"s2","lines":[]}"#, "omit it to move"),
-        ("/v1/reservations/r-1/report-missing", "{}", "lines is required"),
+        ("/v1/reservations/r-1/report-missing", "{}", "lines must not be empty"),
         ("/v1/settings:set", #"{"backingDays":-1}"#, "must be 1 to 60"),
         ("/v1/stock-policies", #"{"location":"s1","sku":"tea"}"#, "safetyStock must be given"),
         (

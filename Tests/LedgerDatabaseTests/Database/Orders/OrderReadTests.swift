@@ -16,7 +16,7 @@ struct OrderReadTests {
             .markPaid(MarkPaid(reservation: OrderShop.id(1), payment: .init(unchecked: "p")))
         )
         try shop.fulfill(2)
-        try shop.send(.release(Release(reservation: OrderShop.id(3))))
+        try shop.send(.release(Release(reservation: OrderShop.id(3), force: true)))
         try shop.twin.settle()
         let later = shop.now.advanced(by: .days(1))
         #expect(try shop.reader.orderPolicy() == OrderPolicy(unpaidMinutes: 60, recipientDays: 30))
