@@ -73,6 +73,31 @@ import Testing
         expectAfterReconnecting(unavailable: 2, allotted: 98)
     }
 
+    @Test mutating func `a hold that another has replaced takes no order's place in a shortage`() {
+        let all = ItemLine(sku: Shop.tea, quantity: shop.level().allotted)
+        shop.cluster.apply(.recallAllotment(RecallAllotment(location: Shop.location, lines: [all])))
+        shop.settle()
+        let owner = Owner(kind: .customer, reference: Reference(unchecked: "cart"))
+        let (first, second) = (ReservationID(unchecked: "a"), ReservationID(unchecked: "b"))
+        for (id, units, replaced) in [(first, Quantity(2), nil), (second, 1, first)] {
+            var hold = Reserve(
+                reservation: id,
+                owner: owner,
+                lines: [Shop.line(units)],
+                ttl: LedgerLimits.ttlMax
+            )
+            hold.replaces = replaced
+            #expect(!shop.cluster.apply(.reserve(hold)).isRefusal)
+        }
+        shop.cluster.apply(.confirm(Confirm(reservation: second)))
+        shop.settle()
+        shop.cut()
+        shop.submit(.sell(Sell(lines: [Shop.line(97)]))) { $0.isInHand = true }
+        let shown = shop.core.pickUps(limit: 9)
+        #expect(Set(shown.map(\.id)) == [order, second])
+        #expect(shown.filter(\.isAtRisk).count == 1)
+    }
+
     @Test mutating func `a shortage puts the newest orders at risk`() {
         let newer = shop.recallAndOrder(2)
         shop.cut()

@@ -25,11 +25,11 @@ extension ClusterTests {
                 }
                 var watcher = Watcher(cursor: history.last)
                 history.changes = []
-                for step in 1...240 {
+                for step in 1...360 {
                     try await history.send(generator.command(for: history.model), with: client)
                     if chance.once(in: 8) { try await watcher.poll(chance.pick(cluster.nodes)) }
-                    guard step.isMultiple(of: 80) else { continue }
-                    let node = cluster.nodes[step / 80 - 1]
+                    guard step.isMultiple(of: 120) else { continue }
+                    let node = cluster.nodes[step / 120 - 1]
                     cluster.kill(node)
                     try cluster.start(node)
                     try await cluster.waitUntilCaughtUp(node)

@@ -33,9 +33,9 @@ import Testing
     /// Returns an encoded message for each place in a type that can hold a line, with one line about cheese there.
     private func samples(of type: String, inside: [String] = []) -> [(path: String, bytes: [UInt8])]
     {
-        // A shortage and an item state their own measures.
-        guard !inside.contains(type), ![".estoque.v1.Shortage", ".estoque.v1.Item"].contains(type)
-        else { return [] }
+        // A shortage and an item state their own measures, and an order's lines state those of its wait.
+        let exempt = [".estoque.v1.Shortage", ".estoque.v1.Item", ".estoque.v1.OrderWait"]
+        guard !inside.contains(type), !exempt.contains(type) else { return [] }
         let fields = fields[type] ?? []
         if let sku = fields.first(where: { $0.name == "sku" }) {
             let hasQuantity = fields.contains { $0.type == .int64 || $0.name == "change" }

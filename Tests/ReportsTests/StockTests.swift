@@ -85,7 +85,7 @@ import Testing
         )
         try chain.send(.grantAllotment(grant))
         chain.now = time("2026-03-02T12:00:00Z")
-        try chain.send(.release(Release(reservation: order)))
+        try chain.send(.release(Release(reservation: order, force: true)))
         try chain.send(
             .markUnavailable(
                 MarkUnavailable(lines: [line(.pot, 2)], reason: Reference(unchecked: "BROKEN"))

@@ -85,7 +85,7 @@ struct ServiceTests {
             await cluster.set(isReachable: false)
             try await eventually("cut off") { try await service.status().isCutOff }
             first = try await sell(2, "a", service)
-            guard case .refused(.insufficientStock) = try await sell(500, "b", service) else {
+            guard case .refused(.insufficientStock) = try await sell(999, "b", service) else {
                 Issue.record("the agent sold beyond its allotment")
                 return
             }

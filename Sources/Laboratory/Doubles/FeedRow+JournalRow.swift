@@ -24,6 +24,9 @@ extension FeedRow {
         }
         isCount = row.kind == .count && !levels.isEmpty
         isReportOfMissing = row.kind == .reportMissing && !levels.isEmpty
+        if row.kind == .reserve, !levels.isEmpty {
+            replacedHold = row.document.flatMap { ReservationID($0.text) }
+        }
         if row.outcome?.isRefusal == false, row.kind == .upsertItem, let document = row.document {
             editedItem = SKU(document.text)
         }

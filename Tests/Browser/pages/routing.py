@@ -158,7 +158,7 @@ def requests_to_an_offline_store_are_accepted_served_from_the_backing_or_decline
         agent.kill()
         agent.start()
         for page, title, text in ((accepted, "Order confirmed", "The store has accepted your request.Pick up your order at Porto."),
-                                  (served, "Order on its way to the store", "Porto couldn’t supply everything"),
+                                  (served, "Order on its way to the store", "Porto couldn’t confirm everything"),
                                   (declined, "Request declined", "You have nothing to pay."),
                                   (cancelled, "Order cancelled", "contact us")):
             expect(heading(page)).to_have_text(title, timeout=OFFLINE_MS)

@@ -46,7 +46,11 @@ def locations_and_imports_inherit_the_ledgers_zone_and_currency(cluster):
             item = estoque("item", "get", sku)["item"]
             return item["price"]["amount"], item["price"]["currency"]
 
-        assert estoque("settings", "get")["settings"] == {"timeZone": "", "currency": ""}
+        def settings():
+            found = estoque("settings", "get")["settings"]
+            return found["timeZone"], found["currency"]
+
+        assert settings() == ("", "")
         with in_zone(EAST):
             estoque("location", "upsert", "east", "--name", "East", "--request-id", "once")
         with in_zone(WEST):
@@ -64,7 +68,7 @@ def locations_and_imports_inherit_the_ledgers_zone_and_currency(cluster):
         estoque("item", "upsert", "tea", "--title", "Tea", "--price", "1.50", code=2)
         estoque("settings", "set", "--time-zone", "America/Sao_Paulo")
         estoque("settings", "set", "--currency", "BRL")
-        assert estoque("settings", "get")["settings"] == {"timeZone": "America/Sao_Paulo", "currency": "BRL"}
+        assert settings() == ("America/Sao_Paulo", "BRL")
         estoque("location", "upsert", "shop", "--name", "Shop")
         assert zone("shop") == "America/Sao_Paulo"
         estoque("item", "upsert", "tea", "--title", "Tea", "--price", "1.50")

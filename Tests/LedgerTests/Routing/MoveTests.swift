@@ -53,6 +53,23 @@ import Testing
         scene.run(.move(to: .south, force: true))
         scene.report(&chain, Self.handOver(2))
         #expect(scene.mismatches == [.exceedsOpenQuantity] && scene.level().onHand == 8)
+        let named = scene.state.storeRecords(.factConflict).map { scene.conflict($0.key)?.promises }
+        #expect(named == [[.first]])
+        try scene.expectSoundJournal()
+    }
+
+    @Test mutating func `an arrival that waits is booked before the order changes again`() throws {
+        scene.run(.move(to: .depot, withGoods: true))
+        let changes: [Command] = [
+            .release(Release(reservation: .first, reason: .cart)), .forceRelease(.first),
+            .move(to: .south), .move(.line(1), to: .south, force: true),
+        ]
+        for change in changes {
+            #expect(scene.send(change).outcome == .refused(.orderWaiting(.first)))
+        }
+        scene.review(&chain, .first)
+        scene.run(.release(.first))
+        #expect(scene.level().onHand == 8 && scene.level(at: .depot).available == 7)
         try scene.expectSoundJournal()
     }
 

@@ -380,7 +380,7 @@ package nonisolated struct ProtoConflict: @unchecked Sendable {
     set {_uniqueStorage()._quantity = newValue}
   }
 
-  /// The first few reservations at risk: holds before orders, and the newest first.
+  /// The first few reservations at risk: holds before orders, and the newest first. A hand-over that doesn't match names its order.
   package var promises: [String] {
     get {_storage._promises}
     set {_uniqueStorage()._promises = newValue}

@@ -88,6 +88,7 @@ extension NaiveLedger {
         } else {
             return nil
         }
+        if case .fulfill(let handOver) = command { conflict.promises = [handOver.reservation] }
         conflicts[key(mark, line: LedgerLimits.factLinesMax)] = conflict
         fate.insert(.unmatched)
         return refused

@@ -20,6 +20,8 @@ extension NaiveLedger {
                 || before.wait?.kind != .cancellation && (holders.isEmpty || isWhole),
             else: .orderWaiting(before.id)
         )
+        let forgetsArrival = before.wait?.bringsGoods == true && !withGoods && !units.isEmpty
+        try require(!forgetsArrival, else: .orderWaiting(before.id))
         var order = before
         if holders.isEmpty {
             if command.lines.isEmpty, order.wait?.kind == .move { order.routing?.wait = nil }

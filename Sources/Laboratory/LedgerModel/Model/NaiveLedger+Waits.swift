@@ -27,6 +27,7 @@ extension NaiveLedger {
         if command.ifOverdue {
             try require(isUnpaidTooLong(order) && order.wait == nil, else: .notOverdue(order.id))
         }
+        try require(order.wait?.bringsGoods != true, else: .orderWaiting(order.id))
         let holders = command.force ? [] : holders(of: units, in: order)
         let alwaysWaits = command.waitsForStore || command.ifOverdue || command.reason == .cart
         guard holders.contains(where: { alwaysWaits || !isConnected($0) }) else {

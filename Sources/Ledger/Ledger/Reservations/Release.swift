@@ -83,6 +83,8 @@ extension LedgerRules {
         guard !command.ifOverdue || previous.isOverdue(at: now) && previous.wait == nil else {
             return .refused(.notOverdue(previous.id))
         }
+        // The wait is the only record that the goods have travelled, so it must be booked first.
+        if previous.wait?.bringsGoods == true { return .refused(.orderWaiting(previous.id)) }
         var order = previous
         let stores =
             command.force || origin.featureVersion < .fourthRelease

@@ -99,6 +99,10 @@ extension LedgerRules {
         if let wait = previous.wait, wait.kind == .cancellation || !stores.isEmpty && isPartial {
             return .refused(.orderWaiting(previous.id))
         }
+        // Goods that have travelled must be booked first, unless this move takes their arrival back.
+        if previous.wait?.bringsGoods == true, !command.bringsGoods, !units.isEmpty {
+            return .refused(.orderWaiting(previous.id))
+        }
         var order = previous
         var wait = OrderWait(
             kind: .move,

@@ -34,6 +34,8 @@ public struct Conflict: Equatable, Sendable {
     /// The units that the fact reported as damaged or set aside, or a negative number if it removed such units.
     public var damaged: Quantity = 0
     /// The first few reservations at risk: holds and then confirmed orders, each newest first.
+    ///
+    /// A hand-over that doesn't match names its order here.
     public var promises: [ReservationID] = []
     /// The reason why the fact didn't match its document, or nil if the kind is not `unmatched`.
     public var mismatch: Refusal.Reason?

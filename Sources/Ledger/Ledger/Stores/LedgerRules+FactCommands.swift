@@ -39,7 +39,7 @@ extension LedgerRules {
             if let mismatch = pending.mismatch {
                 fate.insert(.unmatched)
                 let sku = pending.mismatchedItem ?? command.physicalLines.first?.sku
-                openConflict(mismatch, sku: sku, units: 0, mark, key, &state)
+                openConflict(mismatch, of: command, sku: sku, units: 0, mark, key, origin, &state)
             }
             return Booking(
                 kind: command.kind,
@@ -89,11 +89,13 @@ extension LedgerRules {
         let named = lines.first { $0.damaged > 0 } ?? lines.first
         openConflict(
             mismatch,
+            of: command,
             sku: named?.sku,
             units: keepsDetails ? named?.change ?? 0 : lines.reduce(0) { $0 + $1.change },
             damaged: named?.damaged ?? 0,
             mark,
             key,
+            origin,
             &state
         )
         let note = command.journalNote
@@ -113,11 +115,13 @@ extension LedgerRules {
     /// Opens the conflict about a fact that doesn't match the document that it names.
     private static func openConflict<State: LedgerRows>(
         _ mismatch: Refusal.Reason,
+        of command: Command,
         sku: SKU?,
         units: Quantity,
         damaged: Quantity = 0,
         _ mark: FactMark,
         _ key: LocationKey,
+        _ origin: CommandOrigin,
         _ state: inout State
     ) {
         var conflict = Conflict(
@@ -130,6 +134,9 @@ extension LedgerRules {
             quantity: units
         )
         (conflict.mismatch, conflict.damaged) = (mismatch, damaged)
+        if case .fulfill(let handOver) = command, origin.featureVersion >= .fourthRelease {
+            conflict.promises = [handOver.reservation]
+        }
         state.setStoreRecord(
             .conflict(conflict),
             key: .factConflict(key, mark.epoch, mark.sequence, line: LedgerLimits.factLinesMax)

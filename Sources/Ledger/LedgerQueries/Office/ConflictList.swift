@@ -70,11 +70,11 @@ package struct ConflictList: ListQuery {
         }
         for id in conflict.promises {
             context.decodesLeft -= 1
-            guard let order = try context.reader.readableReservation(id), order.isPromised,
-                order.reservedUnits.contains(where: {
-                    $0.sku == sku && $0.location == conflict.location
-                })
-            else { continue }
+            guard let order = try context.reader.readableReservation(id) else { continue }
+            let isHere = order.reservedUnits.contains {
+                $0.sku == sku && $0.location == conflict.location
+            }
+            guard conflict.kind != .oversold || order.isPromised && isHere else { continue }
             let isAtRisk = try context.reader.isAtRisk(order)
             row.orders.append(NamedOrder(id: id, number: order.orderReference, isAtRisk: isAtRisk))
         }

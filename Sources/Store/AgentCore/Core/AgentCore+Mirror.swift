@@ -189,6 +189,9 @@ extension AgentCore {
         if let store = row.store { take(store.settings) }
         if let sku = row.editedItem { note(edited: sku, at: row.position) }
         if let offer = row.offer { try take(offer, isNext ? .nextOffer : .offer) }
+        if let hold = row.replacedHold {
+            staged.set(nil, AgentKey(isNext ? .nextReservation : .reservation, hold.text))
+        }
         if let found = row.reservation { try take(found, isNext) }
         for order in row.erasedOrders { try eraseRecipient(of: order) }
         if let found = row.transfer { try take(found, isNext) }

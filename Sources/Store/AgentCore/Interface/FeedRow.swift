@@ -19,6 +19,8 @@ package struct FeedRow: Equatable, Sendable {
     package var offer: Offer?
     /// The reservation after this row, if it names the location or has moved away from it.
     package var reservation: Reservation?
+    /// The hold that a new one has replaced, which gets no row of its own.
+    package var replacedHold: ReservationID?
     /// The orders whose recipients this row erases, at any location.
     package var erasedOrders: [ReservationID] = []
     /// The transfer after this row, if it is from or to the location.

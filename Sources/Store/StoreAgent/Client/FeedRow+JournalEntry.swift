@@ -18,6 +18,9 @@ extension FeedRow {
         }
         isCount = entry.kind == "COUNT" && !levels.isEmpty
         isReportOfMissing = entry.kind == "REPORT_MISSING" && !levels.isEmpty
+        if entry.kind == "RESERVE", !levels.isEmpty {
+            replacedHold = entry.document.flatMap { ReservationID($0.text) }
+        }
         switch entry.result {
         case .done(let outcome): take(outcome, entry, at: location)
         case .expired(let found), .cured(let found, by: _): take(found, at: location)

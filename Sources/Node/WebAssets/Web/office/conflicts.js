@@ -92,7 +92,8 @@ function explainMismatch(conflict) {
   const checked = decide(conflict, "DISMISS", "checked", "conflictChecked");
   if (mismatch === "ALREADY_PAID") return { title: "conflictPaid", decisions: [checked], steps: [movements(conflict)] };
   if (mismatch === "EXCEEDS_PAYMENT") return { title: "conflictRefund", decisions: [checked], steps: [movements(conflict)] };
-  if (mismatch !== "COUNT_OUTDATED") return { title: "conflictUnmatched", decisions: [checked], steps: [movements(conflict)] };
+  const text = conflict.orders.length > 0 ? "conflictHandOverText" : null;
+  if (mismatch !== "COUNT_OUTDATED") return { title: "conflictUnmatched", text, decisions: [checked], steps: [movements(conflict)] };
   if (quantity === 0) return { title: "conflictCount", text: "conflictCountEvenText", decisions: [checked], steps: [count(conflict)] };
   return { title: "conflictCount", steps: [count(conflict)], decisions: [
     decide(conflict, "APPLY", "moved-before-count", "conflictBefore", "conflictStockChanges"), decide(conflict, "DISMISS", "moved-after-count", "conflictAfter"),
@@ -135,16 +136,16 @@ function explain(conflict) {
 }
 
 /**
- * Lists the orders that a shortage may hit. Moving any of them frees its units.
+ * Lists the orders that a conflict is about. In a shortage, moving any of them frees its units.
  * @param {API.ListedConflict} conflict
  */
-function namedOrders({ orders, sku, location }) {
+function namedOrders({ kind, orders, sku, location }) {
   /** @param {string} id */
   const moveOrder = (id) => read("/v1/orders", { number: id }).then(
     (page) => move(page.orders[0], (line) => line.sku === sku && line.location === location), (failure) => toast(failureText(failure)));
   return orders.length > 0 && h("ul", { class: "named-orders" }, orders.map((order) => h("li", { "data-key": order.reservation },
     link(`/office/orders/${segment(order.reservation)}`, t("orderHeading", { number: numberOf(order) })), order.atRisk && badge("bad", t("orderAtRisk")),
-    mayRoute() && button(t("orderMove"), () => moveOrder(order.reservation), { "aria-label": t("orderMoveTitle", { number: numberOf(order) }) }))));
+    kind === "OVERSOLD" && mayRoute() && button(t("orderMove"), () => moveOrder(order.reservation), { "aria-label": t("orderMoveTitle", { number: numberOf(order) }) }))));
 }
 
 /** @param {API.ListedConflict} conflict */

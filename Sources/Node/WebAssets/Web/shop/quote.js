@@ -101,10 +101,13 @@ export class Quote {
    * @returns {void}
    */
   #show(prices) {
+    const before = this.prices;
     this.#shown = prices;
     const texts = [];
     for (const [key, { sku, price }] of prices) {
-      if (!this.#first.has(key)) this.#first.set(key, price);
+      // An item that now comes from another place is compared with its price at the former one.
+      const former = before.find((one) => one.sku === sku);
+      if (!this.#first.has(key)) this.#first.set(key, former ? this.#first.get(keyOf(former)) : price);
       const first = this.#first.get(key);
       if (isSamePrice(first, price)) continue;
       const text = (/** @type {Price | undefined} */ one) => unitPrice(one, itemOf(sku)) || t("noPrice");
