@@ -39,7 +39,7 @@ extension OrderWait: Shaped {
         Property("bringsGoods", .ifAny(.flag)) { $0.bringsGoods ? true : Bool?.none }
     }
 
-    private static let units = Shape<StockLine>(sku: { $0.sku }) {
+    private static let units = Shape<StockLine>(sku: \.sku) {
         Property("sku", .identifier) { $0.sku }
         Property("location", .identifier) { $0.location }
         Property.measure

@@ -8,6 +8,8 @@ extension Reservation {
     ///   - shortage: Returns the promises that a level's oversold conflict names, and the units that are really
     ///     missing, which exclude those that the store's agent is going to give back.
     ///   - reservation: Looks up another reservation.
+    /// - Returns: False for a hold, and for a request without a backing, which are promised nothing.
+    /// - Throws: What the lookups throw.
     package func isAtRisk<Rows, Failure>(
         _ rows: inout Rows,
         shortage: (inout Rows, StockLine) throws(Failure) -> ([ReservationID], Quantity)?,
