@@ -26,6 +26,7 @@ def catalogue(s):
     s.start("node", f"node start --id n1 --data n1 --members n1={s.address('peer')} --peer-address {s.address('peer')} "
             f"--rpc-address {s.address('rpc')} --http-address {s.address('main')} --staff-address {s.address('staff')} --visitor-share 100")
     wait_until("the node takes writes", lambda: s.ask("main", "/readyz/write")[0] == 200)
+    wait_until("the node has stored its first entry", lambda: "stored: 1" in s.ask("staff", "/readyz")[1])
     for path in ("/livez", "/readyz", "/readyz/caught-up", "/readyz/write", "/v1/settings", "/v1/order-policy", "/v1/caller"):
         s.http("staff", path)
     s.descriptions = {server: s.peek(server, "/openapi.json") for server in ("main", "staff")}
