@@ -13,7 +13,7 @@ extension MirrorPage {
         in state: InMemoryLedgerState
     ) {
         var tables = LocationTables(location: location)
-        state.visit(&tables)
+        state.visitTables(&tables)
         var nextToken: String?
         func cut<Row>(_ rows: [Row], by name: (Row) -> String) -> [Row] {
             let rest = rows.filter { name($0) > token ?? "" }.sorted { name($0) < name($1) }

@@ -290,6 +290,14 @@ extension InMemoryLedgerState {
 extension InMemoryLedgerState {
     /// Passes every row to the visitor, with the rows of each kind in key order.
     public func visit(_ visitor: inout some LedgerVisitor) {
+        visitTables(&visitor)
+        let horizon = horizon
+        for row in journal where row.logTime >= horizon { visitor.visit(row) }
+        visitor.visit(header)
+    }
+
+    /// Visits everything but the journal and the header, in a time that doesn't grow with the number of requests.
+    package func visitTables(_ visitor: inout some LedgerVisitor) {
         for (index, item) in items.enumerated() {
             visitor.visit(item, key: ItemKey(UInt32(index + 1)))
         }
@@ -308,9 +316,6 @@ extension InMemoryLedgerState {
         for (key, record) in storeRecords.sorted(by: { $0.key < $1.key }) {
             visitor.visit(record, key: key)
         }
-        let horizon = horizon
-        for row in journal where row.logTime >= horizon { visitor.visit(row) }
-        visitor.visit(header)
     }
 
     /// Computes the digest of the whole ledger.
