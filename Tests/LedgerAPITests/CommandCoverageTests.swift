@@ -60,11 +60,18 @@ import Testing
         .moveOrder: (48, "MOVE_ORDER", .admin),
         .decideOrder: (49, "DECIDE_ORDER", .admin),
         .reportMissing: (50, "REPORT_MISSING", .store),
+        .refundOrder: (51, "REFUND_ORDER", .store),
+        .waiveBalance: (52, "WAIVE_BALANCE", .store),
+        .reverseDelivery: (53, "REVERSE_DELIVERY", .store),
+        .correctCost: (54, "CORRECT_COST", .admin),
+        .takeBackInvoice: (55, "TAKE_BACK_INVOICE", .admin),
+        .renameItem: (56, "RENAME_ITEM", .admin),
+        .changeUnit: (57, "CHANGE_UNIT", .admin),
     ]
 
     static let samples: [Command] =
         Samples.commands + Samples.storeCommands + Samples.orderCommands
-        + Samples.purchasingCommands + [
+        + Samples.purchasingCommands + Samples.itemCommands + [
             .setAccess(SetAccess(name: Actor(unchecked: "shop"), role: .reader)),
             .setRetention(SetRetention(days: 30)),
             .setSettings(

@@ -22,6 +22,8 @@ import Testing
                 "Return", "Count", "CreateTransfer", "ShipTransfer", "ReceiveTransfer",
                 "CancelTransfer", "SetOffer", "SetSupplier", "CreatePurchaseOrder",
                 "UpdatePurchaseOrder", "ReceivePurchase", "BookInvoice", "SetReorderPoints",
+                "RefundOrder", "WaiveBalance", "ReverseDelivery", "CorrectCost", "TakeBackInvoice",
+                "RenameItem", "ChangeUnit",
                 "AtomicBatch", "Batch", "Session",
             ]
         ),

@@ -158,5 +158,39 @@ extension RefusalCase {
             reason: "INVOICE_EXISTS",
             metadata: ["invoice_key": "3527", "purchase_order": "PO12"]
         ),
+        .init(
+            refusal: .itemNotPriced(Samples.sku),
+            code: 9,
+            reason: "ITEM_NOT_PRICED",
+            metadata: ["sku": Samples.sku.text]
+        ),
+        .init(
+            refusal: .skuTaken(SKU(unchecked: "new"), by: Samples.sku),
+            code: 6,
+            reason: "SKU_TAKEN",
+            metadata: ["sku": Samples.sku.text, "new_sku": "new"]
+        ),
+        .init(
+            refusal: .deliveryNotFound(7),
+            code: 5,
+            reason: "DELIVERY_NOT_FOUND",
+            metadata: ["entry": "7"]
+        ),
+        .init(
+            refusal: .exceedsDelivered(
+                Samples.sku,
+                allowed: 1_250,
+                Measure(unit: "kg", decimals: 3)
+            ),
+            code: 9,
+            reason: "EXCEEDS_DELIVERED",
+            metadata: ["sku": Samples.sku.text, "limit": "1250", "unit": "kg", "decimals": "3"]
+        ),
+        .init(
+            refusal: .invoiceNotFound(Samples.invoiceKey),
+            code: 5,
+            reason: "INVOICE_NOT_FOUND",
+            metadata: ["invoice_key": "3527"]
+        ),
     ]
 }

@@ -84,7 +84,7 @@ enum Samples {
             ),
             .reportMissing(ReportMissing(reservation: reservation, lines: lines)),
             .release(Release(reservation: reservation, waitsForStore: true)),
-        ] + furtherCommands
+        ] + furtherCommands + correctionCommands
 
     static func request(_ command: Command) -> Request {
         Request(

@@ -10,6 +10,8 @@ package enum APILimits {
     package static let factBytesPerSubmissionMax = 1 << 20
     /// The gRPC metadata key that exempts a Batch from being slowed down in favour of other writers.
     package static let hurryMetadataName = "estoque-hurry"
+    /// The gRPC metadata key with which a store's agent asks for each item's first SKU in place of its present one.
+    package static let firstSKUsMetadataName = "estoque-first-skus"
     /// The gRPC metadata key that every client since release 0.3.0 sends, with the value `true`.
     ///
     /// A node refuses an agent that lacks it, because that agent would take grams for pieces. And during an upgrade,

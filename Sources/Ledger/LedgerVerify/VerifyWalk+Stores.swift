@@ -85,6 +85,7 @@ extension VerifyWalk {
     private func describe(_ key: StoreRecordKey) -> String {
         if key.kind == .access { return "a list of grants" }
         if key.kind == .costTotals { return "the totals of costs" }
+        if key.kind == .lastCosted { return "the last cost of item \(key.place)" }
         if key.kind == .retention { return "the retention setting" }
         if key.kind == .orderPolicy { return "the order policy" }
         if key.kind == .settings { return "the settings" }
@@ -104,7 +105,7 @@ extension VerifyWalk {
             return 0
         }
         if key.kind.isOfPurchasing { return 0 }
-        if key.kind == .costTotals { return 0 }
+        if key.kind == .costTotals || key.kind == .lastCosted { return 0 }
         let location = Int(key.location.rawValue)
         guard locationHashes.indices.contains(location), location > 0 else {
             visitor.fault(10, "the store record \(key) refers to an unknown location")
@@ -125,8 +126,8 @@ extension StoreRecordKey.Kind {
     /// Whether the `place` of keys of this kind is a level's key.
     fileprivate var isOfLevel: Bool {
         switch self {
-        case .levelValue, .transitValue: true
-        case .costTotals: false
+        case .levelValue, .transitValue, .costSources, .deliveredUnits: true
+        case .costTotals, .lastCosted, .orderCosts: false
         case .allotment, .oversold, .negativeOnHand, .editConflict, .lastCount, .levelOrders: true
         case .agent, .closedEpoch, .fact, .factConflict, .fork, .quarantined, .access, .retention,
             .orderPolicy, .settings, .lastErasure, .purchasingCounter, .purchasingName, .supplier,

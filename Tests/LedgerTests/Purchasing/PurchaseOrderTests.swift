@@ -60,10 +60,10 @@ struct PurchaseOrderTests {
         ).command
         let note = UpdatePurchaseOrder(order: .one, note: "Call first").command
         let steps: [(next: Command, state: PurchaseOrder.State, refused: [Command])] = [
-            (.buy(5, isPlaced: false), .draft, [.act(.close), .deliver(1)]),
-            (.act(.place), .ordered, [.act(.place), newLines]),
-            (.deliver(1), .partlyReceived, [.act(.place), .act(.cancel), newLines]),
-            (.act(.close), .closed, [.act(.close), .act(.cancel), .deliver(1), note]),
+            (.buy(5, isPlaced: false), .draft, [.act(.close), .act(.reopen), .deliver(1)]),
+            (.act(.place), .ordered, [.act(.place)]),
+            (.deliver(1), .partlyReceived, [.act(.place), .act(.cancel)]),
+            (.act(.close), .closed, [.act(.close), .act(.cancel), .deliver(1), note, newLines]),
         ]
         for (next, state, refused) in steps {
             scene.run(next)

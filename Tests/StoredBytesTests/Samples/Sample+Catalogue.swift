@@ -21,6 +21,7 @@ extension Sample {
     }
     static let items: Named<Item> = [
         ("item", item), ("item with codes", codedItem), ("item with unit and product", fullItem),
+        ("item that was renamed", renamedItem),
     ]
 
     static let location = Location(

@@ -3,7 +3,7 @@
 extension Sample {
     static let commands: Named<Command> = [
         catalogueCommands, stockCommands, orderCommands, transferCommands, storeCommands,
-        purchasingCommands, otherCommands,
+        purchasingCommands, otherCommands, correctionCommands,
     ].flatMap { $0 }
 
     /// Returns the samples of a command without and with its options.

@@ -63,6 +63,7 @@ extension Sample {
             with(order) { $0.payment = OrderPayment(reference: paymentID, time: time(30)) }
         ),
         ("order with decimals, payments, refunds and costs", fullOrder),
+        ("order with amounts, payments and adjustments", settledOrder),
         ("hold with waiting units", with(hold) { $0.lines[1].waiting = 40 }),
         (
             "request",

@@ -17,6 +17,7 @@ extension Sample {
             ("sale with a payment", paidFact),
             ("sale with totals", with(measuredFact) { $0.payment = nil }),
             ("sale with a payment and totals", measuredFact),
+            ("sale with decimals", with(measuredFact) { $0.decimals = [3, 0] }),
         ]
         + commands.filter { $0.value.isPhysical }.map { ($0.name, Fact(command: $0.value)) }
 

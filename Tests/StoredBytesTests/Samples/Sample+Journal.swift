@@ -71,6 +71,10 @@ extension Sample {
             ("reopened document", row(.reopen, part)),
             ("format 2, with a payment", paid),
             ("format 3, with values", with(sold) { $0.values = [change] }),
+            (
+                "correction of values",
+                with(sold) { $0.values = [with(change) { ($0.sales, $0.losses) = (-258, 259) }] }
+            ),
             ("format 4, with a payment and values", with(paid) { $0.values = [change] }),
         ]
     }()

@@ -31,6 +31,8 @@ extension Sample {
         .purchaseOrderNotFound(purchaseID), .purchaseOrderState(purchaseID, .cancelled),
         .exceedsOrdered(ham, allowed: 214, kilos), .invoiceExists(invoiceKey, purchaseID),
         .measuredItem(ham), .unitFixed(ham), .orderNumberTaken(document), .orderWaiting(holdID),
+        .itemNotPriced(tea), .skuTaken(tea, by: ham), .deliveryNotFound(216),
+        .exceedsDelivered(ham, allowed: 217, kilos), .invoiceNotFound(invoiceKey),
     ]
 
     static let refusals: Named<Outcome> = {
@@ -38,6 +40,8 @@ extension Sample {
         let unreachable = with(short) { $0[0].unreachable = 215 }
         all.append(("insufficientStock with unreachable units", .insufficientStock(unreachable)))
         all.append(("stockRemains without names", .stockRemains(nil, nil)))
+        all.append(("unitKept", .unitKept(ham, .traded, at: north)))
+        all.append(("unitKept without a location", .unitKept(ham, .openDocument, at: nil)))
         return all.map { ($0.name, .refused($0.value)) }
     }()
 

@@ -22,7 +22,8 @@ extension Sample {
         ($0.granted, $0.used, $0.recalled, $0.frozen) = (272, 273, 274, 275)
     }
 
-    static let storeRecords: Named<StoreRecord> = agentRecords + purchasingRecords + costRecords
+    static let storeRecords: Named<StoreRecord> =
+        agentRecords + purchasingRecords + costRecords + correctionRecords
 
     private static var agentRecords: Named<StoreRecord> {
         let conflict = Conflict(

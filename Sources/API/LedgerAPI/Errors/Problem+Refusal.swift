@@ -133,7 +133,7 @@ extension Problem {
             )
         case .unitFixed(let sku):
             describe(
-                "the unit and decimal places of item \(sku) can't change: it has had stock, has a cost, a minimum or a supplier's pack, or is in an open purchase order or transfer, or a store is offline and may have moved it; create a new item instead",
+                "the unit and decimal places of item \(sku) can't change: it has had stock, has a cost, a minimum or a supplier's pack, or is in an open purchase order or transfer, or a store is offline and may have moved it; if it has only opening stock, use the command that changes a unit",
                 [Name.sku: sku]
             )
         case .supplierNotFound(let id):
@@ -164,6 +164,36 @@ extension Problem {
                     "decimals": measure.decimals,
                 ]
             )
+        case .unitKept(let sku, let obstacle, let location):
+            describe(
+                obstacle.explanation(of: sku, at: location),
+                [Name.sku: sku, Name.obstacle: obstacle.rawValue, Name.location: location]
+            )
+        case .itemNotPriced(let sku):
+            describe(
+                "item \(sku) has no price; give it one, or give its line a total",
+                [Name.sku: sku]
+            )
+        case .skuTaken(let sku, let holder):
+            describe(
+                "\(sku) names item \(holder), and always will; choose another SKU",
+                [Name.newSKU: sku, Name.sku: holder]
+            )
+        case .deliveryNotFound(let entry):
+            describe(
+                "journal entry \(entry) is no delivery without an order at this location, or is older than the retention or than a change of its item's unit; for a delivery against a purchase order, name that order",
+                [Name.entry: entry]
+            )
+        case .exceedsDelivered(let sku, let allowed, let measure):
+            describe(
+                "at most \(measure.label(allowed)) of \(sku) came in this way and can still be taken out",
+                [
+                    Name.sku: sku, Name.limit: allowed, "unit": measure.unit,
+                    "decimals": measure.decimals,
+                ]
+            )
+        case .invoiceNotFound(let key):
+            describe("invoice \(key) is not booked, or was taken back already", [Name.invoice: key])
         case .invoiceExists(let key, let id):
             describe(
                 "invoice \(key) is already booked, against \(id)",
@@ -316,6 +346,18 @@ extension Refusal {
         case .orderNumberTaken: try .orderNumberTaken(read.id(Name.orderReference))
         case .returnExists: try .returnExists(read.id(Name.returnID))
         case .measuredItem: try .measuredItem(read.id(Name.sku))
+        case .unitFixed where problem.metadata[Name.obstacle] != nil:
+            try .unitKept(
+                read.id(Name.sku),
+                UnitObstacle(rawValue: read.value(Name.obstacle)) ?? UnitObstacle.allCases[0],
+                at: problem.metadata[Name.location].flatMap { LocationID($0) }
+            )
+        case .itemNotPriced: try .itemNotPriced(read.id(Name.sku))
+        case .skuTaken: try .skuTaken(read.id(Name.newSKU), by: read.id(Name.sku))
+        case .deliveryNotFound: try .deliveryNotFound(read.value(Name.entry))
+        case .exceedsDelivered:
+            try .exceedsDelivered(read.id(Name.sku), allowed: read.value(Name.limit), read.measure)
+        case .invoiceNotFound: try .invoiceNotFound(read.id(Name.invoice))
         case .unitFixed: try .unitFixed(read.id(Name.sku))
         case .supplierNotFound: try .supplierNotFound(read.id(Name.supplier))
         case .supplierExists: try .supplierExists(read.id(Name.supplier))

@@ -17,6 +17,8 @@ public enum FactPayload {
     static let measuredVersion: UInt32 = 4
     /// The payload format's version for a report of missing goods, and for a count that keeps them unavailable.
     static let missingVersion: UInt32 = 5
+    /// The payload format's version for facts about an item whose unit has changed.
+    static let decimalsVersion: UInt32 = 6
 
     /// Encodes a fact.
     /// - Parameters:
@@ -39,6 +41,7 @@ public enum FactPayload {
         proto.what = member
         proto.measured = fact.handlesMeasured
         proto.totals = fact.totals
+        proto.decimals = fact.decimals
         if let payment = fact.payment { proto.payment = ProtoPayment(payment) }
         return (UInt32(fact.command.kind.rawValue), proto.version, proto.wireBytes)
     }
@@ -79,6 +82,7 @@ public enum FactPayload {
             payment: proto.hasPayment ? Payment(proto.payment) : nil
         )
         (fact.handlesMeasured, fact.totals) = (proto.measured, proto.totals)
+        fact.decimals = proto.decimals
         return fact
     }
 }
@@ -87,6 +91,7 @@ extension ProtoFactPayload {
     /// The oldest version that has all of the payload's fields, which the fact's hash covers.
     fileprivate var version: UInt32 {
         switch what {
+        case _ where !decimals.isEmpty: FactPayload.decimalsVersion
         case .reportMissing?: FactPayload.missingVersion
         case .count(let message)? where !message.keepsUnavailable.isEmpty:
             FactPayload.missingVersion

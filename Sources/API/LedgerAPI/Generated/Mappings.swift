@@ -256,13 +256,36 @@ extension ProtoLinePrice {
     }
 }
 
+extension LineTotal {
+    init(_ proto: ProtoLineTotal, _ reader: inout FieldReader, at path: @autoclosure () -> String) {
+        if !proto.hasTotal { reader.refuse(path() + "total", ViolationText.missing) }
+        self.init(
+            sku: reader.identifier(proto.sku, path() + "sku"),
+            location: reader.identifier(proto.locationID, path() + "location_id"),
+            total: Money(proto.total)
+        )
+    }
+}
+
+extension ProtoLineTotal {
+    package init(_ value: LineTotal) {
+        self.init()
+        self.sku = value.sku.text
+        self.locationID = value.location.text
+        self.total = ProtoMoney(value.total)
+    }
+}
+
 extension Confirm {
     init(_ proto: ProtoConfirmRequest, _ reader: inout FieldReader, at path: @autoclosure () -> String) {
         self.init(
             reservation: reader.identifier(proto.reservationID, path() + "reservation_id"),
             order: !proto.orderReference.isEmpty ? reader.identifier(proto.orderReference, path() + "order_reference") : nil,
             recipient: proto.hasRecipient ? proto.recipient.value : nil,
-            expectedPrices: proto.expectedPrices.enumerated().map { index, element in LinePrice(element, &reader, at: path() + "expected_prices[\(index)].") }
+            expectedPrices: proto.expectedPrices.enumerated().map { index, element in LinePrice(element, &reader, at: path() + "expected_prices[\(index)].") },
+            lineTotals: proto.lineTotals.enumerated().map { index, element in LineTotal(element, &reader, at: path() + "line_totals[\(index)].") },
+            shipping: proto.hasShipping ? Money(proto.shipping) : nil,
+            discount: proto.hasDiscount ? Money(proto.discount) : nil
         )
     }
 }
@@ -274,6 +297,9 @@ extension ProtoConfirmRequest: CommandMessage {
         if let some = value.order { self.orderReference = some.text }
         if let some = value.recipient { self.recipient = ProtoRecipient(some) }
         self.expectedPrices = value.expectedPrices.map { ProtoLinePrice($0) }
+        self.lineTotals = value.lineTotals.map { ProtoLineTotal($0) }
+        if let some = value.shipping { self.shipping = ProtoMoney(some) }
+        if let some = value.discount { self.discount = ProtoMoney(some) }
     }
 
     func payload(_ reader: inout FieldReader) -> Confirm {
@@ -337,7 +363,8 @@ extension MarkPaid {
     init(_ proto: ProtoMarkPaidRequest, _ reader: inout FieldReader, at path: @autoclosure () -> String) {
         self.init(
             reservation: reader.identifier(proto.reservationID, path() + "reservation_id"),
-            payment: reader.identifier(proto.paymentReference, path() + "payment_reference")
+            payment: reader.identifier(proto.paymentReference, path() + "payment_reference"),
+            amount: proto.hasAmount ? Money(proto.amount) : nil
         )
     }
 }
@@ -347,6 +374,7 @@ extension ProtoMarkPaidRequest: CommandMessage {
         self.init()
         self.reservationID = value.reservation.text
         self.paymentReference = value.payment.text
+        if let some = value.amount { self.amount = ProtoMoney(some) }
     }
 
     func payload(_ reader: inout FieldReader) -> MarkPaid {
@@ -383,7 +411,10 @@ extension BookPaidOrder {
             number: reader.identifier(proto.number, path() + "number"),
             lines: proto.lines.enumerated().map { index, element in OrderLine(element, &reader, at: path() + "lines[\(index)].") },
             payment: reader.identifier(proto.paymentReference, path() + "payment_reference"),
-            recipient: proto.hasRecipient ? proto.recipient.value : nil
+            recipient: proto.hasRecipient ? proto.recipient.value : nil,
+            lineTotals: proto.lineTotals.enumerated().map { index, element in LineTotal(element, &reader, at: path() + "line_totals[\(index)].") },
+            shipping: proto.hasShipping ? Money(proto.shipping) : nil,
+            discount: proto.hasDiscount ? Money(proto.discount) : nil
         )
     }
 }
@@ -396,6 +427,9 @@ extension ProtoBookPaidOrderRequest: CommandMessage {
         self.lines = value.lines.map { ProtoOrderLine($0) }
         self.paymentReference = value.payment.text
         if let some = value.recipient { self.recipient = ProtoRecipient(some) }
+        self.lineTotals = value.lineTotals.map { ProtoLineTotal($0) }
+        if let some = value.shipping { self.shipping = ProtoMoney(some) }
+        if let some = value.discount { self.discount = ProtoMoney(some) }
     }
 
     func payload(_ reader: inout FieldReader) -> BookPaidOrder {
@@ -791,6 +825,8 @@ extension SupplierItem {
             packUnit: proto.packUnit,
             packCost: proto.hasPackCost ? proto.packCost : nil
         )
+        self.packCostFraction = proto.packCostFraction
+        self.fingerprint = proto.fingerprint
     }
 }
 
@@ -802,6 +838,8 @@ extension ProtoSupplierItem {
         self.packSize = value.packSize
         self.packUnit = value.packUnit
         if let some = value.packCost { self.packCost = some }
+        self.packCostFraction = value.packCostFraction
+        self.fingerprint = value.fingerprint
     }
 }
 
@@ -817,6 +855,7 @@ extension SupplierItemEdit {
             clearsCost: proto.clearsCost,
             removes: proto.removes
         )
+        self.packCostFraction = proto.packCostFraction
     }
 }
 
@@ -829,6 +868,7 @@ extension ProtoSupplierItemEdit {
         if let some = value.packSize { self.packSize = some }
         if let some = value.packUnit { self.packUnit = some }
         if let some = value.packCost { self.packCost = some }
+        self.packCostFraction = value.packCostFraction
         self.clearsCost = value.clearsCost
         self.removes = value.removes
     }
@@ -1004,6 +1044,7 @@ extension InvoiceLine {
             packSize: proto.packSize,
             packUnit: proto.packUnit
         )
+        self.fingerprint = proto.fingerprint
     }
 }
 
@@ -1016,6 +1057,7 @@ extension ProtoInvoiceLine {
         self.code = value.code
         self.packSize = value.packSize
         self.packUnit = value.packUnit
+        self.fingerprint = value.fingerprint
     }
 }
 
@@ -1033,6 +1075,7 @@ extension BookInvoice {
             lines: proto.lines.enumerated().map { index, element in InvoiceLine(element, &reader, at: path() + "lines[\(index)].") },
             isFinal: proto.isFinal
         )
+        self.entries = proto.entries
     }
 }
 
@@ -1049,6 +1092,7 @@ extension ProtoBookInvoiceRequest: CommandMessage {
         self.currency = value.currency
         self.lines = value.lines.map { ProtoInvoiceLine($0) }
         self.isFinal = value.isFinal
+        self.entries = value.entries
     }
 
     func payload(_ reader: inout FieldReader) -> BookInvoice {
@@ -1147,6 +1191,178 @@ extension ProtoSetOpeningCostRequest: CommandMessage {
     }
 }
 
+extension RefundOrder {
+    init(_ proto: ProtoRefundOrderRequest, _ reader: inout FieldReader, at path: @autoclosure () -> String) {
+        self.init(
+            reservation: reader.identifier(proto.reservationID, path() + "reservation_id"),
+            refundID: reader.identifier(proto.refundID, path() + "refund_id"),
+            amount: proto.hasAmount ? Money(proto.amount) : nil,
+            reason: !proto.reason.isEmpty ? reader.identifier(proto.reason, path() + "reason") : nil
+        )
+    }
+}
+
+extension ProtoRefundOrderRequest: CommandMessage {
+    package init(_ value: RefundOrder) {
+        self.init()
+        self.reservationID = value.reservation.text
+        self.refundID = value.refundID.text
+        if let some = value.amount { self.amount = ProtoMoney(some) }
+        if let some = value.reason { self.reason = some.text }
+    }
+
+    func payload(_ reader: inout FieldReader) -> RefundOrder {
+        RefundOrder(self, &reader, at: "")
+    }
+}
+
+extension WaiveBalance {
+    init(_ proto: ProtoWaiveBalanceRequest, _ reader: inout FieldReader, at path: @autoclosure () -> String) {
+        self.init(
+            reservation: reader.identifier(proto.reservationID, path() + "reservation_id"),
+            reason: !proto.reason.isEmpty ? reader.identifier(proto.reason, path() + "reason") : nil
+        )
+    }
+}
+
+extension ProtoWaiveBalanceRequest: CommandMessage {
+    package init(_ value: WaiveBalance) {
+        self.init()
+        self.reservationID = value.reservation.text
+        if let some = value.reason { self.reason = some.text }
+    }
+
+    func payload(_ reader: inout FieldReader) -> WaiveBalance {
+        WaiveBalance(self, &reader, at: "")
+    }
+}
+
+extension ReverseDelivery {
+    init(_ proto: ProtoReverseDeliveryRequest, _ reader: inout FieldReader, at path: @autoclosure () -> String) {
+        self.init(
+            order: !proto.order.isEmpty ? reader.purchaseOrder(proto.order, path() + "order") : nil,
+            entry: proto.entry,
+            location: reader.identifier(proto.locationID, path() + "location_id"),
+            lines: proto.lines.enumerated().map { index, element in DeliveryLine(element, &reader, at: path() + "lines[\(index)].") },
+            isReturn: proto.isReturn,
+            document: !proto.document.isEmpty ? reader.identifier(proto.document, path() + "document") : nil
+        )
+    }
+}
+
+extension ProtoReverseDeliveryRequest: CommandMessage {
+    package init(_ value: ReverseDelivery) {
+        self.init()
+        if let some = value.order { self.order = some.description }
+        self.entry = value.entry
+        self.locationID = value.location.text
+        self.lines = value.lines.map { ProtoDeliveryLine($0) }
+        self.isReturn = value.isReturn
+        if let some = value.document { self.document = some.text }
+    }
+
+    func payload(_ reader: inout FieldReader) -> ReverseDelivery {
+        ReverseDelivery(self, &reader, at: "")
+    }
+}
+
+extension CorrectCost {
+    init(_ proto: ProtoCorrectCostRequest, _ reader: inout FieldReader, at path: @autoclosure () -> String) {
+        self.init(
+            order: !proto.order.isEmpty ? reader.purchaseOrder(proto.order, path() + "order") : nil,
+            entry: proto.entry,
+            location: reader.identifier(proto.locationID, path() + "location_id"),
+            lines: proto.lines.enumerated().map { index, element in PurchaseLine(element, &reader, at: path() + "lines[\(index)].") },
+            currency: proto.currency
+        )
+    }
+}
+
+extension ProtoCorrectCostRequest: CommandMessage {
+    package init(_ value: CorrectCost) {
+        self.init()
+        if let some = value.order { self.order = some.description }
+        self.entry = value.entry
+        self.locationID = value.location.text
+        self.lines = value.lines.map { ProtoPurchaseLine($0) }
+        self.currency = value.currency
+    }
+
+    func payload(_ reader: inout FieldReader) -> CorrectCost {
+        CorrectCost(self, &reader, at: "")
+    }
+}
+
+extension TakeBackInvoice {
+    init(_ proto: ProtoTakeBackInvoiceRequest, _ reader: inout FieldReader, at path: @autoclosure () -> String) {
+        self.init(
+            key: reader.identifier(proto.key, path() + "key")
+        )
+    }
+}
+
+extension ProtoTakeBackInvoiceRequest: CommandMessage {
+    package init(_ value: TakeBackInvoice) {
+        self.init()
+        self.key = value.key.text
+    }
+
+    func payload(_ reader: inout FieldReader) -> TakeBackInvoice {
+        TakeBackInvoice(self, &reader, at: "")
+    }
+}
+
+extension RenameItem {
+    init(_ proto: ProtoRenameItemRequest, _ reader: inout FieldReader, at path: @autoclosure () -> String) {
+        self.init(
+            sku: reader.identifier(proto.sku, path() + "sku"),
+            newSKU: reader.identifier(proto.newSku, path() + "new_sku"),
+            expectedVersion: proto.hasExpectedVersion ? proto.expectedVersion : nil
+        )
+    }
+}
+
+extension ProtoRenameItemRequest: CommandMessage {
+    package init(_ value: RenameItem) {
+        self.init()
+        self.sku = value.sku.text
+        self.newSku = value.newSKU.text
+        if let some = value.expectedVersion { self.expectedVersion = some }
+    }
+
+    func payload(_ reader: inout FieldReader) -> RenameItem {
+        RenameItem(self, &reader, at: "")
+    }
+}
+
+extension ChangeUnit {
+    init(_ proto: ProtoChangeUnitRequest, _ reader: inout FieldReader, at path: @autoclosure () -> String) {
+        let measure = Measure(
+            unit: proto.unit,
+            decimals: Int(clamping: proto.decimals)
+        )
+        self.init(
+            sku: reader.identifier(proto.sku, path() + "sku"),
+            measure: measure,
+            expectedVersion: proto.hasExpectedVersion ? proto.expectedVersion : nil
+        )
+    }
+}
+
+extension ProtoChangeUnitRequest: CommandMessage {
+    package init(_ value: ChangeUnit) {
+        self.init()
+        self.sku = value.sku.text
+        self.unit = value.measure.unit
+        self.decimals = .init(clamping: value.measure.decimals)
+        if let some = value.expectedVersion { self.expectedVersion = some }
+    }
+
+    func payload(_ reader: inout FieldReader) -> ChangeUnit {
+        ChangeUnit(self, &reader, at: "")
+    }
+}
+
 extension SetRetention {
     package init(_ proto: ProtoSetRetentionRequest) {
         self.init(
@@ -1208,6 +1424,23 @@ extension ProtoItemOption {
     }
 }
 
+extension UnitChange {
+    package init(_ proto: ProtoUnitChange) {
+        self.init(
+            sequence: proto.sequence,
+            formerDecimals: proto.formerDecimals
+        )
+    }
+}
+
+extension ProtoUnitChange {
+    package init(_ value: UnitChange) {
+        self.init()
+        self.sequence = value.sequence
+        self.formerDecimals = value.formerDecimals
+    }
+}
+
 extension Item {
     init(_ proto: ProtoItem, _ reader: inout FieldReader, at path: @autoclosure () -> String) {
         self.init(
@@ -1229,6 +1462,9 @@ extension Item {
         self.productTitle = proto.productTitle
         self.options = proto.options.map { element in Attribute(element) }
         self.scaleCode = proto.scaleCode
+        self.aliases = proto.aliases.enumerated().map { index, element in reader.identifier(element, path() + "aliases[\(index)]") }
+        self.originalSKU = !proto.firstSku.isEmpty ? reader.identifier(proto.firstSku, path() + "first_sku") : nil
+        self.unitChanges = proto.unitChanges.map { element in UnitChange(element) }
     }
 
     package init?(_ proto: ProtoItem) {
@@ -1257,6 +1493,9 @@ extension ProtoItem {
         self.productTitle = value.productTitle
         self.options = value.options.map { ProtoItemOption($0) }
         self.scaleCode = value.scaleCode
+        self.aliases = value.aliases.map { $0.text }
+        if let some = value.originalSKU { self.firstSku = some.text }
+        self.unitChanges = value.unitChanges.map { ProtoUnitChange($0) }
         self.version = value.version
     }
 }
@@ -1678,7 +1917,8 @@ extension OrderPayment {
     init(_ proto: ProtoOrderPayment, _ reader: inout FieldReader, at path: @autoclosure () -> String) {
         self.init(
             reference: reader.identifier(proto.reference, path() + "reference"),
-            time: LogTime(microseconds: proto.timeUs)
+            time: LogTime(microseconds: proto.timeUs),
+            amount: proto.hasAmount ? Money(proto.amount) : nil
         )
     }
 
@@ -1694,6 +1934,7 @@ extension ProtoOrderPayment {
         self.init()
         self.reference = value.reference.text
         self.timeUs = value.time.microseconds
+        if let some = value.amount { self.amount = ProtoMoney(some) }
     }
 }
 
@@ -1787,6 +2028,57 @@ extension ProtoOrderRouting {
         self.notFoundAt = value.notFoundAt.map { $0.text }
         self.formerLocations = value.formerLocations.map { $0.text }
         self.automaticMoves = value.automaticMoves
+    }
+}
+
+extension OrderAdjustment {
+    init(_ proto: ProtoOrderAdjustment, _ reader: inout FieldReader, at path: @autoclosure () -> String) {
+        if !proto.hasAmount { reader.refuse(path() + "amount", ViolationText.missing) }
+        self.init(
+            kind: reader.choice(proto.kind.rawValue, path() + "kind", else: OrderAdjustment.Kind.goodwill),
+            amount: Money(proto.amount),
+            version: proto.version
+        )
+    }
+
+    package init?(_ proto: ProtoOrderAdjustment) {
+        var reader = FieldReader()
+        self.init(proto, &reader, at: "")
+        guard reader.isClean else { return nil }
+    }
+}
+
+extension ProtoOrderAdjustment {
+    package init(_ value: OrderAdjustment) {
+        self.init()
+        self.kind = ProtoOrderAdjustment.Kind(matching: value.kind)
+        self.amount = ProtoMoney(value.amount)
+        self.version = value.version
+    }
+}
+
+extension OrderBalance {
+    package init(_ proto: ProtoOrderBalance) {
+        self.init(
+            currency: proto.currency,
+            total: proto.total,
+            paid: proto.paid,
+            refunded: proto.refunded,
+            due: proto.due,
+            owed: proto.owed
+        )
+    }
+}
+
+extension ProtoOrderBalance {
+    package init(_ value: OrderBalance) {
+        self.init()
+        self.currency = value.currency
+        self.total = value.total
+        self.paid = value.paid
+        self.refunded = value.refunded
+        self.due = value.due
+        self.owed = value.owed
     }
 }
 
@@ -2054,6 +2346,7 @@ extension PurchaseOrderLine {
         self.surplus = proto.surplus
         self.received = proto.received
         self.rejected = proto.rejected
+        self.returned = proto.returned
         self.cancelled = proto.cancelled
         self.invoiced = proto.invoiced
         self.invoicedCost = proto.invoicedCost
@@ -2072,6 +2365,7 @@ extension ProtoPurchaseOrderLine {
         self.surplus = value.surplus
         self.received = value.received
         self.rejected = value.rejected
+        self.returned = value.returned
         self.cancelled = value.cancelled
         if let some = value.cost { self.cost = some }
         self.invoiced = value.invoiced
@@ -2141,6 +2435,8 @@ extension Invoice {
             total: total,
             booked: LogTime(microseconds: proto.bookedUs)
         )
+        self.takenBack = proto.takenBackUs != 0 ? LogTime(microseconds: proto.takenBackUs) : nil
+        self.entries = proto.entries
     }
 
     package init?(_ proto: ProtoInvoice) {
@@ -2162,6 +2458,8 @@ extension ProtoInvoice {
         self.total = value.total.amount
         self.currency = value.total.currency
         self.bookedUs = value.booked.microseconds
+        if let some = value.takenBack { self.takenBackUs = some.microseconds }
+        self.entries = value.entries
     }
 }
 
@@ -2278,10 +2576,13 @@ extension ReorderSuggestion {
         self.sellable = proto.sellable
         self.incoming = proto.incoming
         self.drafted = proto.drafted
+        self.overdue = proto.overdue
+        self.distant = proto.distant
         self.stored = proto.hasStored ? ReorderSuggestion.Bounds(proto.stored) : nil
         self.suggested = proto.hasSuggested ? ReorderSuggestion.Bounds(proto.suggested) : nil
         self.sold = proto.sold
         self.daysInStock = proto.daysInStock
+        self.forecastDays = proto.forecastDays
         self.leadDays = proto.leadDays
         self.transfers = proto.transfers.enumerated().map { index, element in ReorderSuggestion.Transfer(element, &reader, at: path() + "transfers[\(index)].") }
         self.purchase = proto.purchase
@@ -2308,10 +2609,13 @@ extension ProtoReorderSuggestion {
         self.sellable = value.sellable
         self.incoming = value.incoming
         self.drafted = value.drafted
+        self.overdue = value.overdue
+        self.distant = value.distant
         if let some = value.stored { self.stored = ProtoReorderSuggestion.Bounds(some) }
         if let some = value.suggested { self.suggested = ProtoReorderSuggestion.Bounds(some) }
         self.sold = value.sold
         self.daysInStock = value.daysInStock
+        self.forecastDays = value.forecastDays
         self.leadDays = value.leadDays
         self.transfers = value.transfers.map { ProtoReorderSuggestion.Transfer($0) }
         self.purchase = value.purchase
@@ -3358,6 +3662,11 @@ extension ProtoCommand {
         case .receivePurchase(let message): message
         case .bookInvoice(let message): message
         case .setReorderPoints(let message): message
+        case .refundOrder(let message): message
+        case .waiveBalance(let message): message
+        case .reverseDelivery(let message): message
+        case .correctCost(let message): message
+        case .takeBackInvoice(let message): message
         case nil: nil
         }
     }

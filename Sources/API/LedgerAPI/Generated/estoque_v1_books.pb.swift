@@ -328,6 +328,9 @@ package nonisolated struct ProtoListHistoryRequest: Sendable {
   /// The position that the result must include; otherwise the call fails with UNAVAILABLE, reason SESSION_AHEAD.
   package var minPosition: UInt64 = 0
 
+  /// Only entries of these kinds, such as RECEIVE; empty for all. With it, even an empty page may not be the last.
+  package var kinds: [String] = []
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   /// Selects the entries. Without a subject, all entries are listed.
@@ -1439,7 +1442,7 @@ nonisolated extension ProtoJournalEntry: SwiftProtobuf.Message, SwiftProtobuf._M
 
 nonisolated extension ProtoListHistoryRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".ListHistoryRequest"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}sku\0\u{3}location_id\0\u{1}level\0\u{3}reservation_id\0\u{1}document\0\u{3}request_id\0\u{3}sale_id\0\u{3}transfer_id\0\u{3}oldest_first\0\u{3}from_time_us\0\u{3}until_time_us\0\u{3}page_size\0\u{3}page_token\0\u{3}min_position\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}sku\0\u{3}location_id\0\u{1}level\0\u{3}reservation_id\0\u{1}document\0\u{3}request_id\0\u{3}sale_id\0\u{3}transfer_id\0\u{3}oldest_first\0\u{3}from_time_us\0\u{3}until_time_us\0\u{3}page_size\0\u{3}page_token\0\u{3}min_position\0\u{1}kinds\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1522,6 +1525,7 @@ nonisolated extension ProtoListHistoryRequest: SwiftProtobuf.Message, SwiftProto
       case 12: try { try decoder.decodeSingularUInt32Field(value: &self.pageSize) }()
       case 13: try { try decoder.decodeSingularStringField(value: &self.pageToken) }()
       case 14: try { try decoder.decodeSingularUInt64Field(value: &self.minPosition) }()
+      case 15: try { try decoder.decodeRepeatedStringField(value: &self.kinds) }()
       default: break
       }
     }
@@ -1585,6 +1589,9 @@ nonisolated extension ProtoListHistoryRequest: SwiftProtobuf.Message, SwiftProto
     if self.minPosition != 0 {
       try visitor.visitSingularUInt64Field(value: self.minPosition, fieldNumber: 14)
     }
+    if !self.kinds.isEmpty {
+      try visitor.visitRepeatedStringField(value: self.kinds, fieldNumber: 15)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -1596,6 +1603,7 @@ nonisolated extension ProtoListHistoryRequest: SwiftProtobuf.Message, SwiftProto
     if lhs.pageSize != rhs.pageSize {return false}
     if lhs.pageToken != rhs.pageToken {return false}
     if lhs.minPosition != rhs.minPosition {return false}
+    if lhs.kinds != rhs.kinds {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -208,6 +208,75 @@ package nonisolated struct ProtoUpsertItemRequest: @unchecked Sendable {
   fileprivate var _storage = _StorageClass.defaultInstance
 }
 
+/// Gives an item another SKU. The old one stays as an alias, which every command and read accepts.
+package nonisolated struct ProtoRenameItemRequest: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  package var requestID: String = String()
+
+  package var actor: String = String()
+
+  package var sku: String = String()
+
+  /// A SKU that another item has or had is refused with SKU_TAKEN.
+  package var newSku: String = String()
+
+  package var expectedVersion: UInt64 {
+    get {_expectedVersion ?? 0}
+    set {_expectedVersion = newValue}
+  }
+  /// Returns true if `expectedVersion` has been explicitly set.
+  package var hasExpectedVersion: Bool {self._expectedVersion != nil}
+  /// Clears the value of `expectedVersion`. Subsequent reads from it will return its default value.
+  package mutating func clearExpectedVersion() {self._expectedVersion = nil}
+
+  package var validateOnly: Bool = false
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+
+  fileprivate var _expectedVersion: UInt64? = nil
+}
+
+/// Changes the unit of an item that has only opening stock. Quantities keep their number of whole units, and prices and
+/// costs stay those of one whole unit. Otherwise the reason is UNIT_FIXED.
+package nonisolated struct ProtoChangeUnitRequest: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  package var requestID: String = String()
+
+  package var actor: String = String()
+
+  package var sku: String = String()
+
+  /// Empty for pieces.
+  package var unit: String = String()
+
+  package var decimals: Int32 = 0
+
+  package var expectedVersion: UInt64 {
+    get {_expectedVersion ?? 0}
+    set {_expectedVersion = newValue}
+  }
+  /// Returns true if `expectedVersion` has been explicitly set.
+  package var hasExpectedVersion: Bool {self._expectedVersion != nil}
+  /// Clears the value of `expectedVersion`. Subsequent reads from it will return its default value.
+  package mutating func clearExpectedVersion() {self._expectedVersion = nil}
+
+  package var validateOnly: Bool = false
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+
+  fileprivate var _expectedVersion: UInt64? = nil
+}
+
 /// Creates or updates a location.
 package nonisolated struct ProtoUpsertLocationRequest: @unchecked Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
@@ -351,7 +420,7 @@ package nonisolated struct ProtoReceiveRequest: Sendable {
   /// Confirms quantities that exceed the location's quantity_bound.
   package var really: Bool = false
 
-  /// Optional: what the lines cost, in the order of the lines. A line without a cost is valued at its level's average.
+  /// Optional: what the lines cost, in the order of the lines. A line without a cost takes the item's last known one.
   package var costs: [ProtoLineCost] = []
 
   package var validateOnly: Bool = false
@@ -589,6 +658,28 @@ package nonisolated struct ProtoConfirmRequest: Sendable {
   /// Optional: the prices that the customer saw. If one has changed, the reason is PRICE_CHANGED, and the hold remains.
   package var expectedPrices: [ProtoLinePrice] = []
 
+  /// Optional: the totals of lines that don't cost their price times their quantity, such as three for 10.00.
+  package var lineTotals: [ProtoLineTotal] = []
+
+  /// Optional: amounts that are added to and deducted from the order's total. A visitor may give neither, nor totals.
+  package var shipping: ProtoMoney {
+    get {_shipping ?? ProtoMoney()}
+    set {_shipping = newValue}
+  }
+  /// Returns true if `shipping` has been explicitly set.
+  package var hasShipping: Bool {self._shipping != nil}
+  /// Clears the value of `shipping`. Subsequent reads from it will return its default value.
+  package mutating func clearShipping() {self._shipping = nil}
+
+  package var discount: ProtoMoney {
+    get {_discount ?? ProtoMoney()}
+    set {_discount = newValue}
+  }
+  /// Returns true if `discount` has been explicitly set.
+  package var hasDiscount: Bool {self._discount != nil}
+  /// Clears the value of `discount`. Subsequent reads from it will return its default value.
+  package mutating func clearDiscount() {self._discount = nil}
+
   package var validateOnly: Bool = false
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -596,6 +687,8 @@ package nonisolated struct ProtoConfirmRequest: Sendable {
   package init() {}
 
   fileprivate var _recipient: ProtoRecipient? = nil
+  fileprivate var _shipping: ProtoMoney? = nil
+  fileprivate var _discount: ProtoMoney? = nil
 }
 
 /// Records that reserved goods have been handed over or shipped.
@@ -659,8 +752,8 @@ package nonisolated struct ProtoReleaseRequest: Sendable {
   package init() {}
 }
 
-/// Records that a confirmed or fulfilled order has been paid. A second attempt with another request_id is refused with
-/// ALREADY_PAID, which names the first payment.
+/// Records a payment for a confirmed or fulfilled order. If nothing is due, or the payment is recorded already, the reason
+/// is ALREADY_PAID.
 package nonisolated struct ProtoMarkPaidRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -674,6 +767,76 @@ package nonisolated struct ProtoMarkPaidRequest: Sendable {
 
   /// The payment's identifier in the system that took the money.
   package var paymentReference: String = String()
+
+  /// If absent, all that is due.
+  package var amount: ProtoMoney {
+    get {_amount ?? ProtoMoney()}
+    set {_amount = newValue}
+  }
+  /// Returns true if `amount` has been explicitly set.
+  package var hasAmount: Bool {self._amount != nil}
+  /// Clears the value of `amount`. Subsequent reads from it will return its default value.
+  package mutating func clearAmount() {self._amount = nil}
+
+  package var validateOnly: Bool = false
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+
+  fileprivate var _amount: ProtoMoney? = nil
+}
+
+/// Records money that went back to an order's customer without goods. What exceeds the amount owed is goodwill, which
+/// lowers the order's total. More than was paid and not yet refunded is refused with EXCEEDS_PAYMENT.
+package nonisolated struct ProtoRefundOrderRequest: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  package var requestID: String = String()
+
+  package var actor: String = String()
+
+  package var reservationID: String = String()
+
+  /// The refund's identifier in the system that paid it. One that the order has already is refused with RETURN_EXISTS.
+  package var refundID: String = String()
+
+  /// If absent, all that is owed.
+  package var amount: ProtoMoney {
+    get {_amount ?? ProtoMoney()}
+    set {_amount = newValue}
+  }
+  /// Returns true if `amount` has been explicitly set.
+  package var hasAmount: Bool {self._amount != nil}
+  /// Clears the value of `amount`. Subsequent reads from it will return its default value.
+  package mutating func clearAmount() {self._amount = nil}
+
+  package var reason: String = String()
+
+  package var validateOnly: Bool = false
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+
+  fileprivate var _amount: ProtoMoney? = nil
+}
+
+/// Settles what is due or owed on an order without money, by changing its total.
+package nonisolated struct ProtoWaiveBalanceRequest: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  package var requestID: String = String()
+
+  package var actor: String = String()
+
+  package var reservationID: String = String()
+
+  package var reason: String = String()
 
   package var validateOnly: Bool = false
 
@@ -1559,6 +1722,46 @@ package nonisolated struct ProtoCommand: Sendable {
     set {command = .setReorderPoints(newValue)}
   }
 
+  package var refundOrder: ProtoRefundOrderRequest {
+    get {
+      if case .refundOrder(let v)? = command {return v}
+      return ProtoRefundOrderRequest()
+    }
+    set {command = .refundOrder(newValue)}
+  }
+
+  package var waiveBalance: ProtoWaiveBalanceRequest {
+    get {
+      if case .waiveBalance(let v)? = command {return v}
+      return ProtoWaiveBalanceRequest()
+    }
+    set {command = .waiveBalance(newValue)}
+  }
+
+  package var reverseDelivery: ProtoReverseDeliveryRequest {
+    get {
+      if case .reverseDelivery(let v)? = command {return v}
+      return ProtoReverseDeliveryRequest()
+    }
+    set {command = .reverseDelivery(newValue)}
+  }
+
+  package var correctCost: ProtoCorrectCostRequest {
+    get {
+      if case .correctCost(let v)? = command {return v}
+      return ProtoCorrectCostRequest()
+    }
+    set {command = .correctCost(newValue)}
+  }
+
+  package var takeBackInvoice: ProtoTakeBackInvoiceRequest {
+    get {
+      if case .takeBackInvoice(let v)? = command {return v}
+      return ProtoTakeBackInvoiceRequest()
+    }
+    set {command = .takeBackInvoice(newValue)}
+  }
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package nonisolated enum OneOf_Command: Equatable, Sendable {
@@ -1593,6 +1796,11 @@ package nonisolated struct ProtoCommand: Sendable {
     case receivePurchase(ProtoReceivePurchaseRequest)
     case bookInvoice(ProtoBookInvoiceRequest)
     case setReorderPoints(ProtoSetReorderPointsRequest)
+    case refundOrder(ProtoRefundOrderRequest)
+    case waiveBalance(ProtoWaiveBalanceRequest)
+    case reverseDelivery(ProtoReverseDeliveryRequest)
+    case correctCost(ProtoCorrectCostRequest)
+    case takeBackInvoice(ProtoTakeBackInvoiceRequest)
 
   }
 
@@ -1681,7 +1889,7 @@ package nonisolated struct ProtoAnswer: @unchecked Sendable {
     set {_uniqueStorage()._result = newValue}
   }
 
-  /// For UpsertItem and UpsertLocation: the new version.
+  /// For UpsertItem, RenameItem, ChangeUnit and UpsertLocation: the new version.
   package var version: UInt64 {
     get {
       if case .version(let v)? = _storage._result {return v}
@@ -1690,7 +1898,8 @@ package nonisolated struct ProtoAnswer: @unchecked Sendable {
     set {_uniqueStorage()._result = .version(newValue)}
   }
 
-  /// For Receive, Adjust, Sell, MarkUnavailable, WriteOff and SetStockPolicy.
+  /// For Receive, Adjust, Sell, MarkUnavailable, WriteOff and SetStockPolicy, and for ReverseDelivery and CorrectCost
+  /// without an order.
   package var levels: ProtoStockLevels {
     get {
       if case .levels(let v)? = _storage._result {return v}
@@ -1699,7 +1908,8 @@ package nonisolated struct ProtoAnswer: @unchecked Sendable {
     set {_uniqueStorage()._result = .levels(newValue)}
   }
 
-  /// For Reserve, Extend, Confirm, Fulfill, Release, MarkPaid, BookPaidOrder, and a Return from a reservation.
+  /// For Reserve, Extend, Confirm, Fulfill, Release, MarkPaid, RefundOrder, WaiveBalance, BookPaidOrder, and a Return
+  /// from a reservation.
   package var reservation: ProtoReservation {
     get {
       if case .reservation(let v)? = _storage._result {return v}
@@ -1817,7 +2027,7 @@ package nonisolated struct ProtoAnswer: @unchecked Sendable {
   /// Clears the value of `supplier`. Subsequent reads from it will return its default value.
   package mutating func clearSupplier() {_uniqueStorage()._supplier = nil}
 
-  /// For the commands of purchase orders and BookInvoice, whose result is `done`. The journal shows it without costs.
+  /// For the commands of purchase orders and invoices, whose result is `done`. The journal shows it without costs.
   package var purchaseOrder: ProtoPurchaseOrder {
     get {_storage._purchaseOrder ?? ProtoPurchaseOrder()}
     set {_uniqueStorage()._purchaseOrder = newValue}
@@ -1830,11 +2040,13 @@ package nonisolated struct ProtoAnswer: @unchecked Sendable {
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package nonisolated enum OneOf_Result: Equatable, Sendable {
-    /// For UpsertItem and UpsertLocation: the new version.
+    /// For UpsertItem, RenameItem, ChangeUnit and UpsertLocation: the new version.
     case version(UInt64)
-    /// For Receive, Adjust, Sell, MarkUnavailable, WriteOff and SetStockPolicy.
+    /// For Receive, Adjust, Sell, MarkUnavailable, WriteOff and SetStockPolicy, and for ReverseDelivery and CorrectCost
+    /// without an order.
     case levels(ProtoStockLevels)
-    /// For Reserve, Extend, Confirm, Fulfill, Release, MarkPaid, BookPaidOrder, and a Return from a reservation.
+    /// For Reserve, Extend, Confirm, Fulfill, Release, MarkPaid, RefundOrder, WaiveBalance, BookPaidOrder, and a Return
+    /// from a reservation.
     case reservation(ProtoReservation)
     /// For Count.
     case counted(ProtoCountedLevels)
@@ -2208,6 +2420,129 @@ nonisolated extension ProtoUpsertItemRequest: SwiftProtobuf.Message, SwiftProtob
       }
       if !storagesAreEqual {return false}
     }
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoRenameItemRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".RenameItemRequest"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{1}sku\0\u{3}new_sku\0\u{3}expected_version\0\u{4}\u{a}validate_only\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.requestID) }()
+      case 2: try { try decoder.decodeSingularStringField(value: &self.actor) }()
+      case 3: try { try decoder.decodeSingularStringField(value: &self.sku) }()
+      case 4: try { try decoder.decodeSingularStringField(value: &self.newSku) }()
+      case 5: try { try decoder.decodeSingularUInt64Field(value: &self._expectedVersion) }()
+      case 15: try { try decoder.decodeSingularBoolField(value: &self.validateOnly) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
+    if !self.requestID.isEmpty {
+      try visitor.visitSingularStringField(value: self.requestID, fieldNumber: 1)
+    }
+    if !self.actor.isEmpty {
+      try visitor.visitSingularStringField(value: self.actor, fieldNumber: 2)
+    }
+    if !self.sku.isEmpty {
+      try visitor.visitSingularStringField(value: self.sku, fieldNumber: 3)
+    }
+    if !self.newSku.isEmpty {
+      try visitor.visitSingularStringField(value: self.newSku, fieldNumber: 4)
+    }
+    try { if let v = self._expectedVersion {
+      try visitor.visitSingularUInt64Field(value: v, fieldNumber: 5)
+    } }()
+    if self.validateOnly != false {
+      try visitor.visitSingularBoolField(value: self.validateOnly, fieldNumber: 15)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoRenameItemRequest, rhs: ProtoRenameItemRequest) -> Bool {
+    if lhs.requestID != rhs.requestID {return false}
+    if lhs.actor != rhs.actor {return false}
+    if lhs.sku != rhs.sku {return false}
+    if lhs.newSku != rhs.newSku {return false}
+    if lhs._expectedVersion != rhs._expectedVersion {return false}
+    if lhs.validateOnly != rhs.validateOnly {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoChangeUnitRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".ChangeUnitRequest"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{1}sku\0\u{1}unit\0\u{1}decimals\0\u{3}expected_version\0\u{4}\u{9}validate_only\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.requestID) }()
+      case 2: try { try decoder.decodeSingularStringField(value: &self.actor) }()
+      case 3: try { try decoder.decodeSingularStringField(value: &self.sku) }()
+      case 4: try { try decoder.decodeSingularStringField(value: &self.unit) }()
+      case 5: try { try decoder.decodeSingularInt32Field(value: &self.decimals) }()
+      case 6: try { try decoder.decodeSingularUInt64Field(value: &self._expectedVersion) }()
+      case 15: try { try decoder.decodeSingularBoolField(value: &self.validateOnly) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
+    if !self.requestID.isEmpty {
+      try visitor.visitSingularStringField(value: self.requestID, fieldNumber: 1)
+    }
+    if !self.actor.isEmpty {
+      try visitor.visitSingularStringField(value: self.actor, fieldNumber: 2)
+    }
+    if !self.sku.isEmpty {
+      try visitor.visitSingularStringField(value: self.sku, fieldNumber: 3)
+    }
+    if !self.unit.isEmpty {
+      try visitor.visitSingularStringField(value: self.unit, fieldNumber: 4)
+    }
+    if self.decimals != 0 {
+      try visitor.visitSingularInt32Field(value: self.decimals, fieldNumber: 5)
+    }
+    try { if let v = self._expectedVersion {
+      try visitor.visitSingularUInt64Field(value: v, fieldNumber: 6)
+    } }()
+    if self.validateOnly != false {
+      try visitor.visitSingularBoolField(value: self.validateOnly, fieldNumber: 15)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoChangeUnitRequest, rhs: ProtoChangeUnitRequest) -> Bool {
+    if lhs.requestID != rhs.requestID {return false}
+    if lhs.actor != rhs.actor {return false}
+    if lhs.sku != rhs.sku {return false}
+    if lhs.unit != rhs.unit {return false}
+    if lhs.decimals != rhs.decimals {return false}
+    if lhs._expectedVersion != rhs._expectedVersion {return false}
+    if lhs.validateOnly != rhs.validateOnly {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -2863,7 +3198,7 @@ nonisolated extension ProtoExtendRequest: SwiftProtobuf.Message, SwiftProtobuf._
 
 nonisolated extension ProtoConfirmRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".ConfirmRequest"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{3}reservation_id\0\u{3}order_reference\0\u{1}recipient\0\u{3}expected_prices\0\u{4}\u{9}validate_only\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{3}reservation_id\0\u{3}order_reference\0\u{1}recipient\0\u{3}expected_prices\0\u{3}line_totals\0\u{1}shipping\0\u{1}discount\0\u{4}\u{6}validate_only\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -2877,6 +3212,9 @@ nonisolated extension ProtoConfirmRequest: SwiftProtobuf.Message, SwiftProtobuf.
       case 4: try { try decoder.decodeSingularStringField(value: &self.orderReference) }()
       case 5: try { try decoder.decodeSingularMessageField(value: &self._recipient) }()
       case 6: try { try decoder.decodeRepeatedMessageField(value: &self.expectedPrices) }()
+      case 7: try { try decoder.decodeRepeatedMessageField(value: &self.lineTotals) }()
+      case 8: try { try decoder.decodeSingularMessageField(value: &self._shipping) }()
+      case 9: try { try decoder.decodeSingularMessageField(value: &self._discount) }()
       case 15: try { try decoder.decodeSingularBoolField(value: &self.validateOnly) }()
       default: break
       }
@@ -2906,6 +3244,15 @@ nonisolated extension ProtoConfirmRequest: SwiftProtobuf.Message, SwiftProtobuf.
     if !self.expectedPrices.isEmpty {
       try visitor.visitRepeatedMessageField(value: self.expectedPrices, fieldNumber: 6)
     }
+    if !self.lineTotals.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.lineTotals, fieldNumber: 7)
+    }
+    try { if let v = self._shipping {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 8)
+    } }()
+    try { if let v = self._discount {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 9)
+    } }()
     if self.validateOnly != false {
       try visitor.visitSingularBoolField(value: self.validateOnly, fieldNumber: 15)
     }
@@ -2919,6 +3266,9 @@ nonisolated extension ProtoConfirmRequest: SwiftProtobuf.Message, SwiftProtobuf.
     if lhs.orderReference != rhs.orderReference {return false}
     if lhs._recipient != rhs._recipient {return false}
     if lhs.expectedPrices != rhs.expectedPrices {return false}
+    if lhs.lineTotals != rhs.lineTotals {return false}
+    if lhs._shipping != rhs._shipping {return false}
+    if lhs._discount != rhs._discount {return false}
     if lhs.validateOnly != rhs.validateOnly {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
@@ -3052,7 +3402,7 @@ nonisolated extension ProtoReleaseRequest: SwiftProtobuf.Message, SwiftProtobuf.
 
 nonisolated extension ProtoMarkPaidRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".MarkPaidRequest"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{3}reservation_id\0\u{3}payment_reference\0\u{4}\u{b}validate_only\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{3}reservation_id\0\u{3}payment_reference\0\u{1}amount\0\u{4}\u{a}validate_only\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -3064,6 +3414,129 @@ nonisolated extension ProtoMarkPaidRequest: SwiftProtobuf.Message, SwiftProtobuf
       case 2: try { try decoder.decodeSingularStringField(value: &self.actor) }()
       case 3: try { try decoder.decodeSingularStringField(value: &self.reservationID) }()
       case 4: try { try decoder.decodeSingularStringField(value: &self.paymentReference) }()
+      case 5: try { try decoder.decodeSingularMessageField(value: &self._amount) }()
+      case 15: try { try decoder.decodeSingularBoolField(value: &self.validateOnly) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
+    if !self.requestID.isEmpty {
+      try visitor.visitSingularStringField(value: self.requestID, fieldNumber: 1)
+    }
+    if !self.actor.isEmpty {
+      try visitor.visitSingularStringField(value: self.actor, fieldNumber: 2)
+    }
+    if !self.reservationID.isEmpty {
+      try visitor.visitSingularStringField(value: self.reservationID, fieldNumber: 3)
+    }
+    if !self.paymentReference.isEmpty {
+      try visitor.visitSingularStringField(value: self.paymentReference, fieldNumber: 4)
+    }
+    try { if let v = self._amount {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 5)
+    } }()
+    if self.validateOnly != false {
+      try visitor.visitSingularBoolField(value: self.validateOnly, fieldNumber: 15)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoMarkPaidRequest, rhs: ProtoMarkPaidRequest) -> Bool {
+    if lhs.requestID != rhs.requestID {return false}
+    if lhs.actor != rhs.actor {return false}
+    if lhs.reservationID != rhs.reservationID {return false}
+    if lhs.paymentReference != rhs.paymentReference {return false}
+    if lhs._amount != rhs._amount {return false}
+    if lhs.validateOnly != rhs.validateOnly {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoRefundOrderRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".RefundOrderRequest"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{3}reservation_id\0\u{3}refund_id\0\u{1}amount\0\u{1}reason\0\u{4}\u{9}validate_only\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.requestID) }()
+      case 2: try { try decoder.decodeSingularStringField(value: &self.actor) }()
+      case 3: try { try decoder.decodeSingularStringField(value: &self.reservationID) }()
+      case 4: try { try decoder.decodeSingularStringField(value: &self.refundID) }()
+      case 5: try { try decoder.decodeSingularMessageField(value: &self._amount) }()
+      case 6: try { try decoder.decodeSingularStringField(value: &self.reason) }()
+      case 15: try { try decoder.decodeSingularBoolField(value: &self.validateOnly) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
+    if !self.requestID.isEmpty {
+      try visitor.visitSingularStringField(value: self.requestID, fieldNumber: 1)
+    }
+    if !self.actor.isEmpty {
+      try visitor.visitSingularStringField(value: self.actor, fieldNumber: 2)
+    }
+    if !self.reservationID.isEmpty {
+      try visitor.visitSingularStringField(value: self.reservationID, fieldNumber: 3)
+    }
+    if !self.refundID.isEmpty {
+      try visitor.visitSingularStringField(value: self.refundID, fieldNumber: 4)
+    }
+    try { if let v = self._amount {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 5)
+    } }()
+    if !self.reason.isEmpty {
+      try visitor.visitSingularStringField(value: self.reason, fieldNumber: 6)
+    }
+    if self.validateOnly != false {
+      try visitor.visitSingularBoolField(value: self.validateOnly, fieldNumber: 15)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoRefundOrderRequest, rhs: ProtoRefundOrderRequest) -> Bool {
+    if lhs.requestID != rhs.requestID {return false}
+    if lhs.actor != rhs.actor {return false}
+    if lhs.reservationID != rhs.reservationID {return false}
+    if lhs.refundID != rhs.refundID {return false}
+    if lhs._amount != rhs._amount {return false}
+    if lhs.reason != rhs.reason {return false}
+    if lhs.validateOnly != rhs.validateOnly {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoWaiveBalanceRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".WaiveBalanceRequest"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{3}reservation_id\0\u{1}reason\0\u{4}\u{b}validate_only\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.requestID) }()
+      case 2: try { try decoder.decodeSingularStringField(value: &self.actor) }()
+      case 3: try { try decoder.decodeSingularStringField(value: &self.reservationID) }()
+      case 4: try { try decoder.decodeSingularStringField(value: &self.reason) }()
       case 15: try { try decoder.decodeSingularBoolField(value: &self.validateOnly) }()
       default: break
       }
@@ -3080,8 +3553,8 @@ nonisolated extension ProtoMarkPaidRequest: SwiftProtobuf.Message, SwiftProtobuf
     if !self.reservationID.isEmpty {
       try visitor.visitSingularStringField(value: self.reservationID, fieldNumber: 3)
     }
-    if !self.paymentReference.isEmpty {
-      try visitor.visitSingularStringField(value: self.paymentReference, fieldNumber: 4)
+    if !self.reason.isEmpty {
+      try visitor.visitSingularStringField(value: self.reason, fieldNumber: 4)
     }
     if self.validateOnly != false {
       try visitor.visitSingularBoolField(value: self.validateOnly, fieldNumber: 15)
@@ -3089,11 +3562,11 @@ nonisolated extension ProtoMarkPaidRequest: SwiftProtobuf.Message, SwiftProtobuf
     try unknownFields.traverse(visitor: &visitor)
   }
 
-  package static func ==(lhs: ProtoMarkPaidRequest, rhs: ProtoMarkPaidRequest) -> Bool {
+  package static func ==(lhs: ProtoWaiveBalanceRequest, rhs: ProtoWaiveBalanceRequest) -> Bool {
     if lhs.requestID != rhs.requestID {return false}
     if lhs.actor != rhs.actor {return false}
     if lhs.reservationID != rhs.reservationID {return false}
-    if lhs.paymentReference != rhs.paymentReference {return false}
+    if lhs.reason != rhs.reason {return false}
     if lhs.validateOnly != rhs.validateOnly {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
@@ -4179,7 +4652,7 @@ nonisolated extension ProtoAtomicBatchRequest: SwiftProtobuf.Message, SwiftProto
 
 nonisolated extension ProtoCommand: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".Command"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}upsert_item\0\u{3}upsert_location\0\u{1}receive\0\u{1}adjust\0\u{1}sell\0\u{1}reserve\0\u{1}extend\0\u{1}confirm\0\u{1}fulfill\0\u{1}release\0\u{3}mark_unavailable\0\u{3}write_off\0\u{3}set_stock_policy\0\u{1}return\0\u{1}count\0\u{3}create_transfer\0\u{3}ship_transfer\0\u{3}receive_transfer\0\u{3}cancel_transfer\0\u{3}set_offer\0\u{3}atomic_batch\0\u{4}\u{a}mark_paid\0\u{4}\u{5}move_order\0\u{4}\u{2}report_missing\0\u{4}\u{2}set_supplier\0\u{3}create_purchase_order\0\u{3}update_purchase_order\0\u{3}receive_purchase\0\u{3}book_invoice\0\u{3}set_reorder_points\0\u{4}\u{a}set_opening_cost\0\u{c}\u{16}\u{9}\u{c} \u{4}\u{c}%\u{1}")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}upsert_item\0\u{3}upsert_location\0\u{1}receive\0\u{1}adjust\0\u{1}sell\0\u{1}reserve\0\u{1}extend\0\u{1}confirm\0\u{1}fulfill\0\u{1}release\0\u{3}mark_unavailable\0\u{3}write_off\0\u{3}set_stock_policy\0\u{1}return\0\u{1}count\0\u{3}create_transfer\0\u{3}ship_transfer\0\u{3}receive_transfer\0\u{3}cancel_transfer\0\u{3}set_offer\0\u{3}atomic_batch\0\u{4}\u{a}mark_paid\0\u{4}\u{5}move_order\0\u{4}\u{2}report_missing\0\u{4}\u{2}set_supplier\0\u{3}create_purchase_order\0\u{3}update_purchase_order\0\u{3}receive_purchase\0\u{3}book_invoice\0\u{3}set_reorder_points\0\u{3}refund_order\0\u{3}waive_balance\0\u{3}reverse_delivery\0\u{3}correct_cost\0\u{3}take_back_invoice\0\u{4}\u{5}set_opening_cost\0\u{c}\u{16}\u{9}\u{c} \u{4}\u{c}%\u{1}\u{c}3\u{1}\u{c}4\u{1}")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -4577,6 +5050,71 @@ nonisolated extension ProtoCommand: SwiftProtobuf.Message, SwiftProtobuf._Messag
           self.command = .setReorderPoints(v)
         }
       }()
+      case 46: try {
+        var v: ProtoRefundOrderRequest?
+        var hadOneofValue = false
+        if let current = self.command {
+          hadOneofValue = true
+          if case .refundOrder(let m) = current {v = m}
+        }
+        try decoder.decodeSingularMessageField(value: &v)
+        if let v = v {
+          if hadOneofValue {try decoder.handleConflictingOneOf()}
+          self.command = .refundOrder(v)
+        }
+      }()
+      case 47: try {
+        var v: ProtoWaiveBalanceRequest?
+        var hadOneofValue = false
+        if let current = self.command {
+          hadOneofValue = true
+          if case .waiveBalance(let m) = current {v = m}
+        }
+        try decoder.decodeSingularMessageField(value: &v)
+        if let v = v {
+          if hadOneofValue {try decoder.handleConflictingOneOf()}
+          self.command = .waiveBalance(v)
+        }
+      }()
+      case 48: try {
+        var v: ProtoReverseDeliveryRequest?
+        var hadOneofValue = false
+        if let current = self.command {
+          hadOneofValue = true
+          if case .reverseDelivery(let m) = current {v = m}
+        }
+        try decoder.decodeSingularMessageField(value: &v)
+        if let v = v {
+          if hadOneofValue {try decoder.handleConflictingOneOf()}
+          self.command = .reverseDelivery(v)
+        }
+      }()
+      case 49: try {
+        var v: ProtoCorrectCostRequest?
+        var hadOneofValue = false
+        if let current = self.command {
+          hadOneofValue = true
+          if case .correctCost(let m) = current {v = m}
+        }
+        try decoder.decodeSingularMessageField(value: &v)
+        if let v = v {
+          if hadOneofValue {try decoder.handleConflictingOneOf()}
+          self.command = .correctCost(v)
+        }
+      }()
+      case 50: try {
+        var v: ProtoTakeBackInvoiceRequest?
+        var hadOneofValue = false
+        if let current = self.command {
+          hadOneofValue = true
+          if case .takeBackInvoice(let m) = current {v = m}
+        }
+        try decoder.decodeSingularMessageField(value: &v)
+        if let v = v {
+          if hadOneofValue {try decoder.handleConflictingOneOf()}
+          self.command = .takeBackInvoice(v)
+        }
+      }()
       case 55: try {
         var v: ProtoSetOpeningCostRequest?
         var hadOneofValue = false
@@ -4720,6 +5258,26 @@ nonisolated extension ProtoCommand: SwiftProtobuf.Message, SwiftProtobuf._Messag
     case .setReorderPoints?: try {
       guard case .setReorderPoints(let v)? = self.command else { preconditionFailure() }
       try visitor.visitSingularMessageField(value: v, fieldNumber: 45)
+    }()
+    case .refundOrder?: try {
+      guard case .refundOrder(let v)? = self.command else { preconditionFailure() }
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 46)
+    }()
+    case .waiveBalance?: try {
+      guard case .waiveBalance(let v)? = self.command else { preconditionFailure() }
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 47)
+    }()
+    case .reverseDelivery?: try {
+      guard case .reverseDelivery(let v)? = self.command else { preconditionFailure() }
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 48)
+    }()
+    case .correctCost?: try {
+      guard case .correctCost(let v)? = self.command else { preconditionFailure() }
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 49)
+    }()
+    case .takeBackInvoice?: try {
+      guard case .takeBackInvoice(let v)? = self.command else { preconditionFailure() }
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 50)
     }()
     case .setOpeningCost?: try {
       guard case .setOpeningCost(let v)? = self.command else { preconditionFailure() }

@@ -57,6 +57,9 @@ package nonisolated struct ProtoGetMeasuresResponse: Sendable {
   /// Sorted by SKU. Unknown items, and items that are sold by the piece, are omitted.
   package var measures: [ProtoItemMeasure] = []
 
+  /// Only if the request names no SKUs: each former SKU, with the present one of its item.
+  package var aliases: Dictionary<String,String> = [:]
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
@@ -138,7 +141,7 @@ nonisolated extension ProtoItemMeasure: SwiftProtobuf.Message, SwiftProtobuf._Me
 
 nonisolated extension ProtoGetMeasuresResponse: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".GetMeasuresResponse"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}measures\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}measures\0\u{1}aliases\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -147,6 +150,7 @@ nonisolated extension ProtoGetMeasuresResponse: SwiftProtobuf.Message, SwiftProt
       // enabled. https://github.com/apple/swift-protobuf/issues/1034
       switch fieldNumber {
       case 1: try { try decoder.decodeRepeatedMessageField(value: &self.measures) }()
+      case 2: try { try decoder.decodeMapField(fieldType: SwiftProtobuf._ProtobufMap<SwiftProtobuf.ProtobufString,SwiftProtobuf.ProtobufString>.self, value: &self.aliases) }()
       default: break
       }
     }
@@ -156,11 +160,15 @@ nonisolated extension ProtoGetMeasuresResponse: SwiftProtobuf.Message, SwiftProt
     if !self.measures.isEmpty {
       try visitor.visitRepeatedMessageField(value: self.measures, fieldNumber: 1)
     }
+    if !self.aliases.isEmpty {
+      try visitor.visitMapField(fieldType: SwiftProtobuf._ProtobufMap<SwiftProtobuf.ProtobufString,SwiftProtobuf.ProtobufString>.self, value: self.aliases, fieldNumber: 2)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
   package static func ==(lhs: ProtoGetMeasuresResponse, rhs: ProtoGetMeasuresResponse) -> Bool {
     if lhs.measures != rhs.measures {return false}
+    if lhs.aliases != rhs.aliases {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -108,7 +108,74 @@ package nonisolated struct ProtoSearchOrdersRequest: Sendable {
   /// The previous page's next_page_token.
   package var pageToken: String = String()
 
+  /// Instead of a text: lists the orders that pass the filter. Even an empty page may not be the last.
+  package var filter: ProtoSearchOrdersRequest.Filter = .unspecified
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package nonisolated enum Filter: SwiftProtobuf.Enum, Swift.CaseIterable {
+    package typealias RawValue = Int
+    case unspecified // = 0
+
+    /// The orders with units to hand over.
+    case `open` // = 1
+    case atRisk // = 2
+
+    /// Requests, and orders whose move or cancellation waits for a store.
+    case waiting // = 3
+
+    /// Pick-ups with goods that must still be sent to the customer's store.
+    case toSend // = 4
+
+    /// The orders whose customers have yet to pay for goods that have left.
+    case due // = 5
+
+    /// The orders whose customers have yet to get money back.
+    case owed // = 6
+    case UNRECOGNIZED(Int)
+
+    package init() {
+      self = .unspecified
+    }
+
+    package init?(rawValue: Int) {
+      switch rawValue {
+      case 0: self = .unspecified
+      case 1: self = .open
+      case 2: self = .atRisk
+      case 3: self = .waiting
+      case 4: self = .toSend
+      case 5: self = .due
+      case 6: self = .owed
+      default: self = .UNRECOGNIZED(rawValue)
+      }
+    }
+
+    package var rawValue: Int {
+      switch self {
+      case .unspecified: return 0
+      case .open: return 1
+      case .atRisk: return 2
+      case .waiting: return 3
+      case .toSend: return 4
+      case .due: return 5
+      case .owed: return 6
+      case .UNRECOGNIZED(let i): return i
+      }
+    }
+
+    // The compiler won't synthesize support with the UNRECOGNIZED case.
+    package static let allCases: [ProtoSearchOrdersRequest.Filter] = [
+      .unspecified,
+      .open,
+      .atRisk,
+      .waiting,
+      .toSend,
+      .due,
+      .owed,
+    ]
+
+  }
 
   package init() {}
 }
@@ -201,6 +268,27 @@ package nonisolated struct ProtoBookPaidOrderRequest: Sendable {
   /// Clears the value of `recipient`. Subsequent reads from it will return its default value.
   package mutating func clearRecipient() {self._recipient = nil}
 
+  /// As in ConfirmRequest. The payment is the resulting total.
+  package var lineTotals: [ProtoLineTotal] = []
+
+  package var shipping: ProtoMoney {
+    get {_shipping ?? ProtoMoney()}
+    set {_shipping = newValue}
+  }
+  /// Returns true if `shipping` has been explicitly set.
+  package var hasShipping: Bool {self._shipping != nil}
+  /// Clears the value of `shipping`. Subsequent reads from it will return its default value.
+  package mutating func clearShipping() {self._shipping = nil}
+
+  package var discount: ProtoMoney {
+    get {_discount ?? ProtoMoney()}
+    set {_discount = newValue}
+  }
+  /// Returns true if `discount` has been explicitly set.
+  package var hasDiscount: Bool {self._discount != nil}
+  /// Clears the value of `discount`. Subsequent reads from it will return its default value.
+  package mutating func clearDiscount() {self._discount = nil}
+
   package var validateOnly: Bool = false
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -208,6 +296,8 @@ package nonisolated struct ProtoBookPaidOrderRequest: Sendable {
   package init() {}
 
   fileprivate var _recipient: ProtoRecipient? = nil
+  fileprivate var _shipping: ProtoMoney? = nil
+  fileprivate var _discount: ProtoMoney? = nil
 }
 
 package nonisolated struct ProtoSetOrderPolicyRequest: Sendable {
@@ -547,7 +637,7 @@ nonisolated extension ProtoFindSaleResponse: SwiftProtobuf.Message, SwiftProtobu
 
 nonisolated extension ProtoSearchOrdersRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".SearchOrdersRequest"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}text\0\u{3}page_size\0\u{3}page_token\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}text\0\u{3}page_size\0\u{3}page_token\0\u{1}filter\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -558,6 +648,7 @@ nonisolated extension ProtoSearchOrdersRequest: SwiftProtobuf.Message, SwiftProt
       case 1: try { try decoder.decodeSingularStringField(value: &self.text) }()
       case 2: try { try decoder.decodeSingularUInt32Field(value: &self.pageSize) }()
       case 3: try { try decoder.decodeSingularStringField(value: &self.pageToken) }()
+      case 4: try { try decoder.decodeSingularEnumField(value: &self.filter) }()
       default: break
       }
     }
@@ -573,6 +664,9 @@ nonisolated extension ProtoSearchOrdersRequest: SwiftProtobuf.Message, SwiftProt
     if !self.pageToken.isEmpty {
       try visitor.visitSingularStringField(value: self.pageToken, fieldNumber: 3)
     }
+    if self.filter != .unspecified {
+      try visitor.visitSingularEnumField(value: self.filter, fieldNumber: 4)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -580,9 +674,14 @@ nonisolated extension ProtoSearchOrdersRequest: SwiftProtobuf.Message, SwiftProt
     if lhs.text != rhs.text {return false}
     if lhs.pageSize != rhs.pageSize {return false}
     if lhs.pageToken != rhs.pageToken {return false}
+    if lhs.filter != rhs.filter {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
+}
+
+nonisolated extension ProtoSearchOrdersRequest.Filter: SwiftProtobuf._ProtoNameProviding {
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0FILTER_UNSPECIFIED\0\u{1}FILTER_OPEN\0\u{1}FILTER_AT_RISK\0\u{1}FILTER_WAITING\0\u{1}FILTER_TO_SEND\0\u{1}FILTER_DUE\0\u{1}FILTER_OWED\0")
 }
 
 nonisolated extension ProtoSearchOrdersResponse: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
@@ -680,7 +779,7 @@ nonisolated extension ProtoOrderLine: SwiftProtobuf.Message, SwiftProtobuf._Mess
 
 nonisolated extension ProtoBookPaidOrderRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".BookPaidOrderRequest"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{1}source\0\u{1}number\0\u{1}lines\0\u{3}payment_reference\0\u{1}recipient\0\u{4}\u{8}validate_only\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{1}source\0\u{1}number\0\u{1}lines\0\u{3}payment_reference\0\u{1}recipient\0\u{3}line_totals\0\u{1}shipping\0\u{1}discount\0\u{4}\u{5}validate_only\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -695,6 +794,9 @@ nonisolated extension ProtoBookPaidOrderRequest: SwiftProtobuf.Message, SwiftPro
       case 5: try { try decoder.decodeRepeatedMessageField(value: &self.lines) }()
       case 6: try { try decoder.decodeSingularStringField(value: &self.paymentReference) }()
       case 7: try { try decoder.decodeSingularMessageField(value: &self._recipient) }()
+      case 8: try { try decoder.decodeRepeatedMessageField(value: &self.lineTotals) }()
+      case 9: try { try decoder.decodeSingularMessageField(value: &self._shipping) }()
+      case 10: try { try decoder.decodeSingularMessageField(value: &self._discount) }()
       case 15: try { try decoder.decodeSingularBoolField(value: &self.validateOnly) }()
       default: break
       }
@@ -727,6 +829,15 @@ nonisolated extension ProtoBookPaidOrderRequest: SwiftProtobuf.Message, SwiftPro
     try { if let v = self._recipient {
       try visitor.visitSingularMessageField(value: v, fieldNumber: 7)
     } }()
+    if !self.lineTotals.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.lineTotals, fieldNumber: 8)
+    }
+    try { if let v = self._shipping {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 9)
+    } }()
+    try { if let v = self._discount {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 10)
+    } }()
     if self.validateOnly != false {
       try visitor.visitSingularBoolField(value: self.validateOnly, fieldNumber: 15)
     }
@@ -741,6 +852,9 @@ nonisolated extension ProtoBookPaidOrderRequest: SwiftProtobuf.Message, SwiftPro
     if lhs.lines != rhs.lines {return false}
     if lhs.paymentReference != rhs.paymentReference {return false}
     if lhs._recipient != rhs._recipient {return false}
+    if lhs.lineTotals != rhs.lineTotals {return false}
+    if lhs._shipping != rhs._shipping {return false}
+    if lhs._discount != rhs._discount {return false}
     if lhs.validateOnly != rhs.validateOnly {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true

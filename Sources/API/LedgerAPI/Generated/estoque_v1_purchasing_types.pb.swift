@@ -67,6 +67,7 @@ package nonisolated struct ProtoSupplierItem: Sendable {
   /// The supplier's name for the pack, such as CX. May be empty.
   package var packUnit: String = String()
 
+  /// Rounded to minor units. A cost of 0 prices nothing.
   package var packCost: Int64 {
     get {_packCost ?? 0}
     set {_packCost = newValue}
@@ -75,6 +76,12 @@ package nonisolated struct ProtoSupplierItem: Sendable {
   package var hasPackCost: Bool {self._packCost != nil}
   /// Clears the value of `packCost`. Subsequent reads from it will return its default value.
   package mutating func clearPackCost() {self._packCost = nil}
+
+  /// The ten-thousandths of a minor unit, from -5,000 to 5,000, by which the exact cost differs from pack_cost.
+  package var packCostFraction: Int64 = 0
+
+  /// The text by which an importer recognizes the invoice line that taught this entry. May be empty.
+  package var fingerprint: String = String()
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -218,6 +225,9 @@ package nonisolated struct ProtoPurchaseOrderLine: Sendable {
   /// The part of invoiced_cost that belongs to units that have not arrived.
   package var dueCost: Int64 = 0
 
+  /// The part of received and rejected that went back to the supplier.
+  package var returned: Int64 = 0
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
@@ -248,6 +258,12 @@ package nonisolated struct ProtoInvoice: Sendable {
   package var currency: String = String()
 
   package var bookedUs: UInt64 = 0
+
+  /// 0 unless the invoice was taken back.
+  package var takenBackUs: UInt64 = 0
+
+  /// See BookInvoiceRequest.
+  package var entries: [UInt64] = []
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -436,6 +452,9 @@ package nonisolated struct ProtoSupplierItemEdit: Sendable {
 
   package var removes: Bool = false
 
+  /// Belongs to pack_cost, if that is given; see SupplierItem.
+  package var packCostFraction: Int64 = 0
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
@@ -506,7 +525,7 @@ package nonisolated struct ProtoCreatePurchaseOrderRequest: Sendable {
   package init() {}
 }
 
-/// Edits, places or ends an open purchase order. A field that is empty or absent keeps its value.
+/// Edits, places, ends or reopens a purchase order. A field that is empty or absent keeps its value.
 package nonisolated struct ProtoUpdatePurchaseOrderRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -518,7 +537,7 @@ package nonisolated struct ProtoUpdatePurchaseOrderRequest: Sendable {
 
   package var order: String = String()
 
-  /// These replace all lines of a draft.
+  /// These replace all lines of an open order. With ACTION_REOPEN, they are the quantities to expect.
   package var lines: [ProtoPurchaseLine] = []
 
   package var expected: String = String()
@@ -559,6 +578,9 @@ package nonisolated struct ProtoUpdatePurchaseOrderRequest: Sendable {
 
     /// Ends an order of which nothing has arrived.
     case cancel // = 3
+
+    /// Expects goods again: those of `lines`, or else the cancelled units and replacements of damaged or returned ones.
+    case reopen // = 4
     case UNRECOGNIZED(Int)
 
     package init() {
@@ -571,6 +593,7 @@ package nonisolated struct ProtoUpdatePurchaseOrderRequest: Sendable {
       case 1: self = .place
       case 2: self = .close
       case 3: self = .cancel
+      case 4: self = .reopen
       default: self = .UNRECOGNIZED(rawValue)
       }
     }
@@ -581,6 +604,7 @@ package nonisolated struct ProtoUpdatePurchaseOrderRequest: Sendable {
       case .place: return 1
       case .close: return 2
       case .cancel: return 3
+      case .reopen: return 4
       case .UNRECOGNIZED(let i): return i
       }
     }
@@ -591,6 +615,7 @@ package nonisolated struct ProtoUpdatePurchaseOrderRequest: Sendable {
       .place,
       .close,
       .cancel,
+      .reopen,
     ]
 
   }
@@ -669,12 +694,16 @@ package nonisolated struct ProtoInvoiceLine: Sendable {
 
   package var packUnit: String = String()
 
+  /// Optional: up to 64 bytes that the ledger stores with the code.
+  package var fingerprint: String = String()
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
 }
 
-/// Books a supplier's invoice, which says what is coming and what it costs, but puts nothing on hand.
+/// Books a supplier's invoice, which says what is coming and what it costs, but puts nothing on hand. Goods that have
+/// arrived already get its cost.
 package nonisolated struct ProtoBookInvoiceRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -684,7 +713,7 @@ package nonisolated struct ProtoBookInvoiceRequest: Sendable {
 
   package var actor: String = String()
 
-  /// Such as the access key of an NF-e. A key that was booked before is refused with INVOICE_EXISTS.
+  /// Such as the access key of an NF-e. A key that is booked already is refused with INVOICE_EXISTS.
   package var key: String = String()
 
   package var supplierID: String = String()
@@ -707,6 +736,93 @@ package nonisolated struct ProtoBookInvoiceRequest: Sendable {
 
   /// Cancels the order's units that no invoice announces.
   package var isFinal: Bool = false
+
+  /// Without an order: the sequence numbers of the journal entries of the deliveries that brought the goods.
+  package var entries: [UInt64] = []
+
+  package var validateOnly: Bool = false
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+}
+
+/// Takes back an invoice with the codes, packs and costs that it taught, so that its key can be booked again.
+package nonisolated struct ProtoTakeBackInvoiceRequest: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  package var requestID: String = String()
+
+  package var actor: String = String()
+
+  package var key: String = String()
+
+  package var validateOnly: Bool = false
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+}
+
+/// Takes units of a delivery out of stock again, at the cost with which they came. That is no shrinkage.
+package nonisolated struct ProtoReverseDeliveryRequest: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  package var requestID: String = String()
+
+  package var actor: String = String()
+
+  /// The purchase order against which the goods were received.
+  package var order: String = String()
+
+  /// For a delivery without an order: the sequence number of its journal entry.
+  package var entry: UInt64 = 0
+
+  package var locationID: String = String()
+
+  /// The rejected units leave the unavailable stock. If empty, all of the order's or entry's units are taken out.
+  package var lines: [ProtoDeliveryLine] = []
+
+  /// Whether the goods went back to the supplier, rather than never having arrived. A return may name neither an order
+  /// nor an entry, and then leaves at the average cost.
+  package var isReturn: Bool = false
+
+  /// Without an order: replaces the delivery's document in the journal.
+  package var document: String = String()
+
+  package var validateOnly: Bool = false
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+}
+
+/// Corrects the cost of goods on a purchase order, of a delivery without one, or of an opening cost. The difference goes
+/// to the units on hand and in transit, and to the cost of those that were sold or lost.
+package nonisolated struct ProtoCorrectCostRequest: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  package var requestID: String = String()
+
+  package var actor: String = String()
+
+  package var order: String = String()
+
+  /// Without an order: the sequence number of the journal entry of the delivery or the opening cost.
+  package var entry: UInt64 = 0
+
+  package var locationID: String = String()
+
+  /// The right cost of any quantity of each item, which applies to all of its units that came.
+  package var lines: [ProtoPurchaseLine] = []
+
+  package var currency: String = String()
 
   package var validateOnly: Bool = false
 
@@ -805,7 +921,7 @@ nonisolated extension ProtoSupplier: SwiftProtobuf.Message, SwiftProtobuf._Messa
 
 nonisolated extension ProtoSupplierItem: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".SupplierItem"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}sku\0\u{1}code\0\u{3}pack_size\0\u{3}pack_unit\0\u{3}pack_cost\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}sku\0\u{1}code\0\u{3}pack_size\0\u{3}pack_unit\0\u{3}pack_cost\0\u{3}pack_cost_fraction\0\u{1}fingerprint\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -818,6 +934,8 @@ nonisolated extension ProtoSupplierItem: SwiftProtobuf.Message, SwiftProtobuf._M
       case 3: try { try decoder.decodeSingularInt64Field(value: &self.packSize) }()
       case 4: try { try decoder.decodeSingularStringField(value: &self.packUnit) }()
       case 5: try { try decoder.decodeSingularInt64Field(value: &self._packCost) }()
+      case 6: try { try decoder.decodeSingularInt64Field(value: &self.packCostFraction) }()
+      case 7: try { try decoder.decodeSingularStringField(value: &self.fingerprint) }()
       default: break
       }
     }
@@ -843,6 +961,12 @@ nonisolated extension ProtoSupplierItem: SwiftProtobuf.Message, SwiftProtobuf._M
     try { if let v = self._packCost {
       try visitor.visitSingularInt64Field(value: v, fieldNumber: 5)
     } }()
+    if self.packCostFraction != 0 {
+      try visitor.visitSingularInt64Field(value: self.packCostFraction, fieldNumber: 6)
+    }
+    if !self.fingerprint.isEmpty {
+      try visitor.visitSingularStringField(value: self.fingerprint, fieldNumber: 7)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -852,6 +976,8 @@ nonisolated extension ProtoSupplierItem: SwiftProtobuf.Message, SwiftProtobuf._M
     if lhs.packSize != rhs.packSize {return false}
     if lhs.packUnit != rhs.packUnit {return false}
     if lhs._packCost != rhs._packCost {return false}
+    if lhs.packCostFraction != rhs.packCostFraction {return false}
+    if lhs.fingerprint != rhs.fingerprint {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -953,7 +1079,7 @@ nonisolated extension ProtoPurchaseOrder.State: SwiftProtobuf._ProtoNameProvidin
 
 nonisolated extension ProtoPurchaseOrderLine: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".PurchaseOrderLine"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}sku\0\u{1}unit\0\u{1}decimals\0\u{1}ordered\0\u{1}surplus\0\u{1}received\0\u{1}rejected\0\u{1}cancelled\0\u{1}open\0\u{1}cost\0\u{1}invoiced\0\u{3}invoiced_cost\0\u{3}due_cost\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}sku\0\u{1}unit\0\u{1}decimals\0\u{1}ordered\0\u{1}surplus\0\u{1}received\0\u{1}rejected\0\u{1}cancelled\0\u{1}open\0\u{1}cost\0\u{1}invoiced\0\u{3}invoiced_cost\0\u{3}due_cost\0\u{1}returned\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -974,6 +1100,7 @@ nonisolated extension ProtoPurchaseOrderLine: SwiftProtobuf.Message, SwiftProtob
       case 11: try { try decoder.decodeSingularInt64Field(value: &self.invoiced) }()
       case 12: try { try decoder.decodeSingularInt64Field(value: &self.invoicedCost) }()
       case 13: try { try decoder.decodeSingularInt64Field(value: &self.dueCost) }()
+      case 14: try { try decoder.decodeSingularInt64Field(value: &self.returned) }()
       default: break
       }
     }
@@ -1023,6 +1150,9 @@ nonisolated extension ProtoPurchaseOrderLine: SwiftProtobuf.Message, SwiftProtob
     if self.dueCost != 0 {
       try visitor.visitSingularInt64Field(value: self.dueCost, fieldNumber: 13)
     }
+    if self.returned != 0 {
+      try visitor.visitSingularInt64Field(value: self.returned, fieldNumber: 14)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -1040,6 +1170,7 @@ nonisolated extension ProtoPurchaseOrderLine: SwiftProtobuf.Message, SwiftProtob
     if lhs.invoiced != rhs.invoiced {return false}
     if lhs.invoicedCost != rhs.invoicedCost {return false}
     if lhs.dueCost != rhs.dueCost {return false}
+    if lhs.returned != rhs.returned {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -1047,7 +1178,7 @@ nonisolated extension ProtoPurchaseOrderLine: SwiftProtobuf.Message, SwiftProtob
 
 nonisolated extension ProtoInvoice: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".Invoice"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}key\0\u{3}supplier_id\0\u{1}order\0\u{3}location_id\0\u{1}number\0\u{1}issued\0\u{1}total\0\u{1}currency\0\u{3}booked_us\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}key\0\u{3}supplier_id\0\u{1}order\0\u{3}location_id\0\u{1}number\0\u{1}issued\0\u{1}total\0\u{1}currency\0\u{3}booked_us\0\u{3}taken_back_us\0\u{1}entries\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1064,6 +1195,8 @@ nonisolated extension ProtoInvoice: SwiftProtobuf.Message, SwiftProtobuf._Messag
       case 7: try { try decoder.decodeSingularInt64Field(value: &self.total) }()
       case 8: try { try decoder.decodeSingularStringField(value: &self.currency) }()
       case 9: try { try decoder.decodeSingularUInt64Field(value: &self.bookedUs) }()
+      case 10: try { try decoder.decodeSingularUInt64Field(value: &self.takenBackUs) }()
+      case 11: try { try decoder.decodeRepeatedUInt64Field(value: &self.entries) }()
       default: break
       }
     }
@@ -1097,6 +1230,12 @@ nonisolated extension ProtoInvoice: SwiftProtobuf.Message, SwiftProtobuf._Messag
     if self.bookedUs != 0 {
       try visitor.visitSingularUInt64Field(value: self.bookedUs, fieldNumber: 9)
     }
+    if self.takenBackUs != 0 {
+      try visitor.visitSingularUInt64Field(value: self.takenBackUs, fieldNumber: 10)
+    }
+    if !self.entries.isEmpty {
+      try visitor.visitPackedUInt64Field(value: self.entries, fieldNumber: 11)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -1110,6 +1249,8 @@ nonisolated extension ProtoInvoice: SwiftProtobuf.Message, SwiftProtobuf._Messag
     if lhs.total != rhs.total {return false}
     if lhs.currency != rhs.currency {return false}
     if lhs.bookedUs != rhs.bookedUs {return false}
+    if lhs.takenBackUs != rhs.takenBackUs {return false}
+    if lhs.entries != rhs.entries {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -1261,7 +1402,7 @@ nonisolated extension ProtoSetSupplierRequest: SwiftProtobuf.Message, SwiftProto
 
 nonisolated extension ProtoSupplierItemEdit: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".SupplierItemEdit"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}sku\0\u{1}entry\0\u{1}code\0\u{3}pack_size\0\u{3}pack_unit\0\u{3}pack_cost\0\u{3}clears_cost\0\u{1}removes\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}sku\0\u{1}entry\0\u{1}code\0\u{3}pack_size\0\u{3}pack_unit\0\u{3}pack_cost\0\u{3}clears_cost\0\u{1}removes\0\u{3}pack_cost_fraction\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1277,6 +1418,7 @@ nonisolated extension ProtoSupplierItemEdit: SwiftProtobuf.Message, SwiftProtobu
       case 6: try { try decoder.decodeSingularInt64Field(value: &self._packCost) }()
       case 7: try { try decoder.decodeSingularBoolField(value: &self.clearsCost) }()
       case 8: try { try decoder.decodeSingularBoolField(value: &self.removes) }()
+      case 9: try { try decoder.decodeSingularInt64Field(value: &self.packCostFraction) }()
       default: break
       }
     }
@@ -1311,6 +1453,9 @@ nonisolated extension ProtoSupplierItemEdit: SwiftProtobuf.Message, SwiftProtobu
     if self.removes != false {
       try visitor.visitSingularBoolField(value: self.removes, fieldNumber: 8)
     }
+    if self.packCostFraction != 0 {
+      try visitor.visitSingularInt64Field(value: self.packCostFraction, fieldNumber: 9)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -1323,6 +1468,7 @@ nonisolated extension ProtoSupplierItemEdit: SwiftProtobuf.Message, SwiftProtobu
     if lhs._packCost != rhs._packCost {return false}
     if lhs.clearsCost != rhs.clearsCost {return false}
     if lhs.removes != rhs.removes {return false}
+    if lhs.packCostFraction != rhs.packCostFraction {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -1517,7 +1663,7 @@ nonisolated extension ProtoUpdatePurchaseOrderRequest: SwiftProtobuf.Message, Sw
 }
 
 nonisolated extension ProtoUpdatePurchaseOrderRequest.Action: SwiftProtobuf._ProtoNameProviding {
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0ACTION_UNSPECIFIED\0\u{1}ACTION_PLACE\0\u{1}ACTION_CLOSE\0\u{1}ACTION_CANCEL\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0ACTION_UNSPECIFIED\0\u{1}ACTION_PLACE\0\u{1}ACTION_CLOSE\0\u{1}ACTION_CANCEL\0\u{1}ACTION_REOPEN\0")
 }
 
 nonisolated extension ProtoDeliveryLine: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
@@ -1622,7 +1768,7 @@ nonisolated extension ProtoReceivePurchaseRequest: SwiftProtobuf.Message, SwiftP
 
 nonisolated extension ProtoInvoiceLine: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".InvoiceLine"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}sku\0\u{1}quantity\0\u{1}cost\0\u{1}code\0\u{3}pack_size\0\u{3}pack_unit\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}sku\0\u{1}quantity\0\u{1}cost\0\u{1}code\0\u{3}pack_size\0\u{3}pack_unit\0\u{1}fingerprint\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1636,6 +1782,7 @@ nonisolated extension ProtoInvoiceLine: SwiftProtobuf.Message, SwiftProtobuf._Me
       case 4: try { try decoder.decodeSingularStringField(value: &self.code) }()
       case 5: try { try decoder.decodeSingularInt64Field(value: &self.packSize) }()
       case 6: try { try decoder.decodeSingularStringField(value: &self.packUnit) }()
+      case 7: try { try decoder.decodeSingularStringField(value: &self.fingerprint) }()
       default: break
       }
     }
@@ -1660,6 +1807,9 @@ nonisolated extension ProtoInvoiceLine: SwiftProtobuf.Message, SwiftProtobuf._Me
     if !self.packUnit.isEmpty {
       try visitor.visitSingularStringField(value: self.packUnit, fieldNumber: 6)
     }
+    if !self.fingerprint.isEmpty {
+      try visitor.visitSingularStringField(value: self.fingerprint, fieldNumber: 7)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -1670,6 +1820,7 @@ nonisolated extension ProtoInvoiceLine: SwiftProtobuf.Message, SwiftProtobuf._Me
     if lhs.code != rhs.code {return false}
     if lhs.packSize != rhs.packSize {return false}
     if lhs.packUnit != rhs.packUnit {return false}
+    if lhs.fingerprint != rhs.fingerprint {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -1677,7 +1828,7 @@ nonisolated extension ProtoInvoiceLine: SwiftProtobuf.Message, SwiftProtobuf._Me
 
 nonisolated extension ProtoBookInvoiceRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".BookInvoiceRequest"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{1}key\0\u{3}supplier_id\0\u{3}location_id\0\u{1}order\0\u{1}number\0\u{1}issued\0\u{1}expected\0\u{1}currency\0\u{1}lines\0\u{3}is_final\0\u{4}\u{3}validate_only\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{1}key\0\u{3}supplier_id\0\u{3}location_id\0\u{1}order\0\u{1}number\0\u{1}issued\0\u{1}expected\0\u{1}currency\0\u{1}lines\0\u{3}is_final\0\u{1}entries\0\u{4}\u{2}validate_only\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1697,6 +1848,7 @@ nonisolated extension ProtoBookInvoiceRequest: SwiftProtobuf.Message, SwiftProto
       case 10: try { try decoder.decodeSingularStringField(value: &self.currency) }()
       case 11: try { try decoder.decodeRepeatedMessageField(value: &self.lines) }()
       case 12: try { try decoder.decodeSingularBoolField(value: &self.isFinal) }()
+      case 13: try { try decoder.decodeRepeatedUInt64Field(value: &self.entries) }()
       case 15: try { try decoder.decodeSingularBoolField(value: &self.validateOnly) }()
       default: break
       }
@@ -1740,6 +1892,9 @@ nonisolated extension ProtoBookInvoiceRequest: SwiftProtobuf.Message, SwiftProto
     if self.isFinal != false {
       try visitor.visitSingularBoolField(value: self.isFinal, fieldNumber: 12)
     }
+    if !self.entries.isEmpty {
+      try visitor.visitPackedUInt64Field(value: self.entries, fieldNumber: 13)
+    }
     if self.validateOnly != false {
       try visitor.visitSingularBoolField(value: self.validateOnly, fieldNumber: 15)
     }
@@ -1759,6 +1914,187 @@ nonisolated extension ProtoBookInvoiceRequest: SwiftProtobuf.Message, SwiftProto
     if lhs.currency != rhs.currency {return false}
     if lhs.lines != rhs.lines {return false}
     if lhs.isFinal != rhs.isFinal {return false}
+    if lhs.entries != rhs.entries {return false}
+    if lhs.validateOnly != rhs.validateOnly {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoTakeBackInvoiceRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".TakeBackInvoiceRequest"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{1}key\0\u{4}\u{c}validate_only\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.requestID) }()
+      case 2: try { try decoder.decodeSingularStringField(value: &self.actor) }()
+      case 3: try { try decoder.decodeSingularStringField(value: &self.key) }()
+      case 15: try { try decoder.decodeSingularBoolField(value: &self.validateOnly) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.requestID.isEmpty {
+      try visitor.visitSingularStringField(value: self.requestID, fieldNumber: 1)
+    }
+    if !self.actor.isEmpty {
+      try visitor.visitSingularStringField(value: self.actor, fieldNumber: 2)
+    }
+    if !self.key.isEmpty {
+      try visitor.visitSingularStringField(value: self.key, fieldNumber: 3)
+    }
+    if self.validateOnly != false {
+      try visitor.visitSingularBoolField(value: self.validateOnly, fieldNumber: 15)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoTakeBackInvoiceRequest, rhs: ProtoTakeBackInvoiceRequest) -> Bool {
+    if lhs.requestID != rhs.requestID {return false}
+    if lhs.actor != rhs.actor {return false}
+    if lhs.key != rhs.key {return false}
+    if lhs.validateOnly != rhs.validateOnly {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoReverseDeliveryRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".ReverseDeliveryRequest"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{1}order\0\u{1}entry\0\u{3}location_id\0\u{1}lines\0\u{3}is_return\0\u{1}document\0\u{4}\u{7}validate_only\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.requestID) }()
+      case 2: try { try decoder.decodeSingularStringField(value: &self.actor) }()
+      case 3: try { try decoder.decodeSingularStringField(value: &self.order) }()
+      case 4: try { try decoder.decodeSingularUInt64Field(value: &self.entry) }()
+      case 5: try { try decoder.decodeSingularStringField(value: &self.locationID) }()
+      case 6: try { try decoder.decodeRepeatedMessageField(value: &self.lines) }()
+      case 7: try { try decoder.decodeSingularBoolField(value: &self.isReturn) }()
+      case 8: try { try decoder.decodeSingularStringField(value: &self.document) }()
+      case 15: try { try decoder.decodeSingularBoolField(value: &self.validateOnly) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.requestID.isEmpty {
+      try visitor.visitSingularStringField(value: self.requestID, fieldNumber: 1)
+    }
+    if !self.actor.isEmpty {
+      try visitor.visitSingularStringField(value: self.actor, fieldNumber: 2)
+    }
+    if !self.order.isEmpty {
+      try visitor.visitSingularStringField(value: self.order, fieldNumber: 3)
+    }
+    if self.entry != 0 {
+      try visitor.visitSingularUInt64Field(value: self.entry, fieldNumber: 4)
+    }
+    if !self.locationID.isEmpty {
+      try visitor.visitSingularStringField(value: self.locationID, fieldNumber: 5)
+    }
+    if !self.lines.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.lines, fieldNumber: 6)
+    }
+    if self.isReturn != false {
+      try visitor.visitSingularBoolField(value: self.isReturn, fieldNumber: 7)
+    }
+    if !self.document.isEmpty {
+      try visitor.visitSingularStringField(value: self.document, fieldNumber: 8)
+    }
+    if self.validateOnly != false {
+      try visitor.visitSingularBoolField(value: self.validateOnly, fieldNumber: 15)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoReverseDeliveryRequest, rhs: ProtoReverseDeliveryRequest) -> Bool {
+    if lhs.requestID != rhs.requestID {return false}
+    if lhs.actor != rhs.actor {return false}
+    if lhs.order != rhs.order {return false}
+    if lhs.entry != rhs.entry {return false}
+    if lhs.locationID != rhs.locationID {return false}
+    if lhs.lines != rhs.lines {return false}
+    if lhs.isReturn != rhs.isReturn {return false}
+    if lhs.document != rhs.document {return false}
+    if lhs.validateOnly != rhs.validateOnly {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoCorrectCostRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".CorrectCostRequest"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{1}order\0\u{1}entry\0\u{3}location_id\0\u{1}lines\0\u{1}currency\0\u{4}\u{8}validate_only\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.requestID) }()
+      case 2: try { try decoder.decodeSingularStringField(value: &self.actor) }()
+      case 3: try { try decoder.decodeSingularStringField(value: &self.order) }()
+      case 4: try { try decoder.decodeSingularUInt64Field(value: &self.entry) }()
+      case 5: try { try decoder.decodeSingularStringField(value: &self.locationID) }()
+      case 6: try { try decoder.decodeRepeatedMessageField(value: &self.lines) }()
+      case 7: try { try decoder.decodeSingularStringField(value: &self.currency) }()
+      case 15: try { try decoder.decodeSingularBoolField(value: &self.validateOnly) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.requestID.isEmpty {
+      try visitor.visitSingularStringField(value: self.requestID, fieldNumber: 1)
+    }
+    if !self.actor.isEmpty {
+      try visitor.visitSingularStringField(value: self.actor, fieldNumber: 2)
+    }
+    if !self.order.isEmpty {
+      try visitor.visitSingularStringField(value: self.order, fieldNumber: 3)
+    }
+    if self.entry != 0 {
+      try visitor.visitSingularUInt64Field(value: self.entry, fieldNumber: 4)
+    }
+    if !self.locationID.isEmpty {
+      try visitor.visitSingularStringField(value: self.locationID, fieldNumber: 5)
+    }
+    if !self.lines.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.lines, fieldNumber: 6)
+    }
+    if !self.currency.isEmpty {
+      try visitor.visitSingularStringField(value: self.currency, fieldNumber: 7)
+    }
+    if self.validateOnly != false {
+      try visitor.visitSingularBoolField(value: self.validateOnly, fieldNumber: 15)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoCorrectCostRequest, rhs: ProtoCorrectCostRequest) -> Bool {
+    if lhs.requestID != rhs.requestID {return false}
+    if lhs.actor != rhs.actor {return false}
+    if lhs.order != rhs.order {return false}
+    if lhs.entry != rhs.entry {return false}
+    if lhs.locationID != rhs.locationID {return false}
+    if lhs.lines != rhs.lines {return false}
+    if lhs.currency != rhs.currency {return false}
     if lhs.validateOnly != rhs.validateOnly {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true

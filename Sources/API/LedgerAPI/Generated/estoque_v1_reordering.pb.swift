@@ -231,6 +231,24 @@ package nonisolated struct ProtoReorderSuggestion: @unchecked Sendable {
     set {_uniqueStorage()._reason = newValue}
   }
 
+  /// The part of the incoming units whose orders are overdue, which doesn't count.
+  package var overdue: Int64 {
+    get {_storage._overdue}
+    set {_uniqueStorage()._overdue = newValue}
+  }
+
+  /// The incoming and drafted units that are due over a week after a new order would arrive, which don't count.
+  package var distant: Int64 {
+    get {_storage._distant}
+    set {_uniqueStorage()._distant = newValue}
+  }
+
+  /// The days over which the sold units are spread: the days in stock, or more after few sales.
+  package var forecastDays: Int64 {
+    get {_storage._forecastDays}
+    set {_uniqueStorage()._forecastDays = newValue}
+  }
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package nonisolated struct Bounds: Sendable {
@@ -438,7 +456,7 @@ nonisolated extension ProtoListSuggestionsResponse: SwiftProtobuf.Message, Swift
 
 nonisolated extension ProtoReorderSuggestion: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".ReorderSuggestion"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}sku\0\u{1}title\0\u{1}unit\0\u{1}decimals\0\u{3}location_id\0\u{1}sellable\0\u{1}incoming\0\u{1}drafted\0\u{1}stored\0\u{1}suggested\0\u{1}sold\0\u{3}days_in_stock\0\u{3}lead_days\0\u{1}transfers\0\u{1}purchase\0\u{3}supplier_id\0\u{3}pack_size\0\u{1}reason\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}sku\0\u{1}title\0\u{1}unit\0\u{1}decimals\0\u{3}location_id\0\u{1}sellable\0\u{1}incoming\0\u{1}drafted\0\u{1}stored\0\u{1}suggested\0\u{1}sold\0\u{3}days_in_stock\0\u{3}lead_days\0\u{1}transfers\0\u{1}purchase\0\u{3}supplier_id\0\u{3}pack_size\0\u{1}reason\0\u{1}overdue\0\u{1}distant\0\u{3}forecast_days\0")
 
   fileprivate class _StorageClass {
     var _sku: String = String()
@@ -459,6 +477,9 @@ nonisolated extension ProtoReorderSuggestion: SwiftProtobuf.Message, SwiftProtob
     var _supplierID: String = String()
     var _packSize: Int64 = 0
     var _reason: String = String()
+    var _overdue: Int64 = 0
+    var _distant: Int64 = 0
+    var _forecastDays: Int64 = 0
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -487,6 +508,9 @@ nonisolated extension ProtoReorderSuggestion: SwiftProtobuf.Message, SwiftProtob
       _supplierID = source._supplierID
       _packSize = source._packSize
       _reason = source._reason
+      _overdue = source._overdue
+      _distant = source._distant
+      _forecastDays = source._forecastDays
     }
   }
 
@@ -523,6 +547,9 @@ nonisolated extension ProtoReorderSuggestion: SwiftProtobuf.Message, SwiftProtob
         case 16: try { try decoder.decodeSingularStringField(value: &_storage._supplierID) }()
         case 17: try { try decoder.decodeSingularInt64Field(value: &_storage._packSize) }()
         case 18: try { try decoder.decodeSingularStringField(value: &_storage._reason) }()
+        case 19: try { try decoder.decodeSingularInt64Field(value: &_storage._overdue) }()
+        case 20: try { try decoder.decodeSingularInt64Field(value: &_storage._distant) }()
+        case 21: try { try decoder.decodeSingularInt64Field(value: &_storage._forecastDays) }()
         default: break
         }
       }
@@ -589,6 +616,15 @@ nonisolated extension ProtoReorderSuggestion: SwiftProtobuf.Message, SwiftProtob
       if !_storage._reason.isEmpty {
         try visitor.visitSingularStringField(value: _storage._reason, fieldNumber: 18)
       }
+      if _storage._overdue != 0 {
+        try visitor.visitSingularInt64Field(value: _storage._overdue, fieldNumber: 19)
+      }
+      if _storage._distant != 0 {
+        try visitor.visitSingularInt64Field(value: _storage._distant, fieldNumber: 20)
+      }
+      if _storage._forecastDays != 0 {
+        try visitor.visitSingularInt64Field(value: _storage._forecastDays, fieldNumber: 21)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -616,6 +652,9 @@ nonisolated extension ProtoReorderSuggestion: SwiftProtobuf.Message, SwiftProtob
         if _storage._supplierID != rhs_storage._supplierID {return false}
         if _storage._packSize != rhs_storage._packSize {return false}
         if _storage._reason != rhs_storage._reason {return false}
+        if _storage._overdue != rhs_storage._overdue {return false}
+        if _storage._distant != rhs_storage._distant {return false}
+        if _storage._forecastDays != rhs_storage._forecastDays {return false}
         return true
       }
       if !storagesAreEqual {return false}

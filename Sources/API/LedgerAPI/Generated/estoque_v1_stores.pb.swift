@@ -309,6 +309,12 @@ package nonisolated struct ProtoFactPayload: @unchecked Sendable {
     set {_uniqueStorage()._totals = newValue}
   }
 
+  /// The decimal places in which each line is counted. Empty unless the unit of one of the items has changed.
+  package var decimals: [Int32] {
+    get {_storage._decimals}
+    set {_uniqueStorage()._decimals = newValue}
+  }
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   /// The usual request message, without request_id, actor and validate_only. It has 1 to 200 lines, each for a different
@@ -1041,7 +1047,7 @@ nonisolated extension ProtoSubmitFactsRequest: SwiftProtobuf.Message, SwiftProto
 
 nonisolated extension ProtoFactPayload: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".FactPayload"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}occurred_at_us\0\u{3}rights_epoch\0\u{1}receive\0\u{1}adjust\0\u{1}sell\0\u{1}rights\0\u{1}prices\0\u{1}payment\0\u{1}fulfill\0\u{4}\u{3}mark_unavailable\0\u{3}write_off\0\u{2}\u{2}return\0\u{1}count\0\u{4}\u{2}ship_transfer\0\u{3}receive_transfer\0\u{4}\u{b}return_allotment\0\u{4}\u{d}receive_purchase\0\u{4}\u{7}report_missing\0\u{2}2measured\0\u{1}totals\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}occurred_at_us\0\u{3}rights_epoch\0\u{1}receive\0\u{1}adjust\0\u{1}sell\0\u{1}rights\0\u{1}prices\0\u{1}payment\0\u{1}fulfill\0\u{4}\u{3}mark_unavailable\0\u{3}write_off\0\u{2}\u{2}return\0\u{1}count\0\u{4}\u{2}ship_transfer\0\u{3}receive_transfer\0\u{4}\u{b}return_allotment\0\u{4}\u{d}receive_purchase\0\u{4}\u{7}report_missing\0\u{2}2measured\0\u{1}totals\0\u{1}decimals\0")
 
   fileprivate class _StorageClass {
     var _occurredAtUs: UInt64 = 0
@@ -1052,6 +1058,7 @@ nonisolated extension ProtoFactPayload: SwiftProtobuf.Message, SwiftProtobuf._Me
     var _what: ProtoFactPayload.OneOf_What?
     var _measured: Bool = false
     var _totals: [Int64] = []
+    var _decimals: [Int32] = []
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -1070,6 +1077,7 @@ nonisolated extension ProtoFactPayload: SwiftProtobuf.Message, SwiftProtobuf._Me
       _what = source._what
       _measured = source._measured
       _totals = source._totals
+      _decimals = source._decimals
     }
   }
 
@@ -1264,6 +1272,7 @@ nonisolated extension ProtoFactPayload: SwiftProtobuf.Message, SwiftProtobuf._Me
         }()
         case 100: try { try decoder.decodeSingularBoolField(value: &_storage._measured) }()
         case 101: try { try decoder.decodeRepeatedInt64Field(value: &_storage._totals) }()
+        case 102: try { try decoder.decodeRepeatedInt32Field(value: &_storage._decimals) }()
         default: break
         }
       }
@@ -1355,6 +1364,9 @@ nonisolated extension ProtoFactPayload: SwiftProtobuf.Message, SwiftProtobuf._Me
       if !_storage._totals.isEmpty {
         try visitor.visitPackedInt64Field(value: _storage._totals, fieldNumber: 101)
       }
+      if !_storage._decimals.isEmpty {
+        try visitor.visitPackedInt32Field(value: _storage._decimals, fieldNumber: 102)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -1372,6 +1384,7 @@ nonisolated extension ProtoFactPayload: SwiftProtobuf.Message, SwiftProtobuf._Me
         if _storage._what != rhs_storage._what {return false}
         if _storage._measured != rhs_storage._measured {return false}
         if _storage._totals != rhs_storage._totals {return false}
+        if _storage._decimals != rhs_storage._decimals {return false}
         return true
       }
       if !storagesAreEqual {return false}

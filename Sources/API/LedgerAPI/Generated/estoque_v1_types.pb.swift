@@ -124,6 +124,24 @@ package nonisolated struct ProtoItem: @unchecked Sendable {
     set {_uniqueStorage()._scaleCode = newValue}
   }
 
+  /// The SKUs that the item had before it was renamed, which still name it.
+  package var aliases: [String] {
+    get {_storage._aliases}
+    set {_uniqueStorage()._aliases = newValue}
+  }
+
+  /// The SKU with which the item was created, if it has another now. Stores' agents know the item by it.
+  package var firstSku: String {
+    get {_storage._firstSku}
+    set {_uniqueStorage()._firstSku = newValue}
+  }
+
+  /// The changes of the item's unit, oldest first, by which stores' agents read older quantities.
+  package var unitChanges: [ProtoUnitChange] {
+    get {_storage._unitChanges}
+    set {_uniqueStorage()._unitChanges = newValue}
+  }
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package nonisolated enum State: SwiftProtobuf.Enum, Swift.CaseIterable {
@@ -167,6 +185,21 @@ package nonisolated struct ProtoItem: @unchecked Sendable {
   package init() {}
 
   fileprivate var _storage = _StorageClass.defaultInstance
+}
+
+package nonisolated struct ProtoUnitChange: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// The sequence number of the change's journal entry.
+  package var sequence: UInt64 = 0
+
+  package var formerDecimals: Int32 = 0
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
 }
 
 /// A store or a warehouse.
@@ -452,6 +485,28 @@ package nonisolated struct ProtoReservationLine: Sendable {
   /// couldn't find them.
   package var waiting: Int64 = 0
 
+  /// The total that was agreed for agreed_quantity units, if it isn't their price times their number.
+  package var agreedTotal: Int64 {
+    get {_agreedTotal ?? 0}
+    set {_agreedTotal = newValue}
+  }
+  /// Returns true if `agreedTotal` has been explicitly set.
+  package var hasAgreedTotal: Bool {self._agreedTotal != nil}
+  /// Clears the value of `agreedTotal`. Subsequent reads from it will return its default value.
+  package mutating func clearAgreedTotal() {self._agreedTotal = nil}
+
+  package var agreedQuantity: Int64 = 0
+
+  /// The worth of the units that are not released. Set by the server.
+  package var total: ProtoMoney {
+    get {_total ?? ProtoMoney()}
+    set {_total = newValue}
+  }
+  /// Returns true if `total` has been explicitly set.
+  package var hasTotal: Bool {self._total != nil}
+  /// Clears the value of `total`. Subsequent reads from it will return its default value.
+  package mutating func clearTotal() {self._total = nil}
+
   /// The unit of a measured item, and the decimal places of this line's quantities.
   package var unit: String = String()
 
@@ -462,6 +517,8 @@ package nonisolated struct ProtoReservationLine: Sendable {
   package init() {}
 
   fileprivate var _price: ProtoMoney? = nil
+  fileprivate var _agreedTotal: Int64? = nil
+  fileprivate var _total: ProtoMoney? = nil
 }
 
 /// Stock that is set aside for an owner: a hold until it is confirmed, and then an order.
@@ -575,6 +632,23 @@ package nonisolated struct ProtoReservation: @unchecked Sendable {
     set {_uniqueStorage()._atRisk = newValue}
   }
 
+  /// The payments that were recorded for the order, apart from those at tills, oldest first.
+  package var payments: [ProtoOrderPayment] {
+    get {_storage._payments}
+    set {_uniqueStorage()._payments = newValue}
+  }
+
+  package var adjustments: [ProtoOrderAdjustment] {
+    get {_storage._adjustments}
+    set {_uniqueStorage()._adjustments = newValue}
+  }
+
+  /// The order's money in each currency. Set by the server.
+  package var balance: [ProtoOrderBalance] {
+    get {_storage._balance}
+    set {_uniqueStorage()._balance = newValue}
+  }
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package nonisolated enum State: SwiftProtobuf.Enum, Swift.CaseIterable {
@@ -641,6 +715,136 @@ package nonisolated struct ProtoReservation: @unchecked Sendable {
   package init() {}
 
   fileprivate var _storage = _StorageClass.defaultInstance
+}
+
+/// The money of an order in one currency: paid − refunded − owed + due = total.
+package nonisolated struct ProtoOrderBalance: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  package var currency: String = String()
+
+  /// The worth of the goods that the customer has or will get, with shipping, less discounts and goodwill.
+  package var total: Int64 = 0
+
+  package var paid: Int64 = 0
+
+  package var refunded: Int64 = 0
+
+  /// What the customer has yet to pay.
+  package var due: Int64 = 0
+
+  /// What the customer has yet to get back.
+  package var owed: Int64 = 0
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+}
+
+/// A change of an order's total that its goods don't explain.
+package nonisolated struct ProtoOrderAdjustment: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  package var kind: ProtoOrderAdjustment.Kind = .unspecified
+
+  /// Negative if it lowers the total.
+  package var amount: ProtoMoney {
+    get {_amount ?? ProtoMoney()}
+    set {_amount = newValue}
+  }
+  /// Returns true if `amount` has been explicitly set.
+  package var hasAmount: Bool {self._amount != nil}
+  /// Clears the value of `amount`. Subsequent reads from it will return its default value.
+  package mutating func clearAmount() {self._amount = nil}
+
+  /// The version of the order after the change.
+  package var version: UInt64 = 0
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package nonisolated enum Kind: SwiftProtobuf.Enum, Swift.CaseIterable {
+    package typealias RawValue = Int
+    case unspecified // = 0
+    case goodwill // = 1
+    case waived // = 2
+    case lapsed // = 3
+    case shipping // = 4
+    case overpaid // = 5
+    case UNRECOGNIZED(Int)
+
+    package init() {
+      self = .unspecified
+    }
+
+    package init?(rawValue: Int) {
+      switch rawValue {
+      case 0: self = .unspecified
+      case 1: self = .goodwill
+      case 2: self = .waived
+      case 3: self = .lapsed
+      case 4: self = .shipping
+      case 5: self = .overpaid
+      default: self = .UNRECOGNIZED(rawValue)
+      }
+    }
+
+    package var rawValue: Int {
+      switch self {
+      case .unspecified: return 0
+      case .goodwill: return 1
+      case .waived: return 2
+      case .lapsed: return 3
+      case .shipping: return 4
+      case .overpaid: return 5
+      case .UNRECOGNIZED(let i): return i
+      }
+    }
+
+    // The compiler won't synthesize support with the UNRECOGNIZED case.
+    package static let allCases: [ProtoOrderAdjustment.Kind] = [
+      .unspecified,
+      .goodwill,
+      .waived,
+      .lapsed,
+      .shipping,
+      .overpaid,
+    ]
+
+  }
+
+  package init() {}
+
+  fileprivate var _amount: ProtoMoney? = nil
+}
+
+/// The total of all units of an order's line.
+package nonisolated struct ProtoLineTotal: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  package var sku: String = String()
+
+  package var locationID: String = String()
+
+  package var total: ProtoMoney {
+    get {_total ?? ProtoMoney()}
+    set {_total = newValue}
+  }
+  /// Returns true if `total` has been explicitly set.
+  package var hasTotal: Bool {self._total != nil}
+  /// Clears the value of `total`. Subsequent reads from it will return its default value.
+  package mutating func clearTotal() {self._total = nil}
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+
+  fileprivate var _total: ProtoMoney? = nil
 }
 
 /// What has happened to an order that could not simply be served where it was placed.
@@ -888,9 +1092,31 @@ package nonisolated struct ProtoOrderTerms: Sendable {
   /// Whether the order was released because it was still unpaid at pay_by_us.
   package var expired: Bool = false
 
+  /// Absent if the order has none.
+  package var shipping: ProtoMoney {
+    get {_shipping ?? ProtoMoney()}
+    set {_shipping = newValue}
+  }
+  /// Returns true if `shipping` has been explicitly set.
+  package var hasShipping: Bool {self._shipping != nil}
+  /// Clears the value of `shipping`. Subsequent reads from it will return its default value.
+  package mutating func clearShipping() {self._shipping = nil}
+
+  package var discount: ProtoMoney {
+    get {_discount ?? ProtoMoney()}
+    set {_discount = newValue}
+  }
+  /// Returns true if `discount` has been explicitly set.
+  package var hasDiscount: Bool {self._discount != nil}
+  /// Clears the value of `discount`. Subsequent reads from it will return its default value.
+  package mutating func clearDiscount() {self._discount = nil}
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
+
+  fileprivate var _shipping: ProtoMoney? = nil
+  fileprivate var _discount: ProtoMoney? = nil
 }
 
 /// A payment for an order that a till took when it handed over goods.
@@ -1026,12 +1252,24 @@ package nonisolated struct ProtoOrderPayment: Sendable {
   /// The payment's identifier in the system that took the money.
   package var reference: String = String()
 
-  /// When the order was marked as paid.
+  /// When the payment was recorded.
   package var timeUs: UInt64 = 0
+
+  /// Absent if it is unknown.
+  package var amount: ProtoMoney {
+    get {_amount ?? ProtoMoney()}
+    set {_amount = newValue}
+  }
+  /// Returns true if `amount` has been explicitly set.
+  package var hasAmount: Bool {self._amount != nil}
+  /// Clears the value of `amount`. Subsequent reads from it will return its default value.
+  package mutating func clearAmount() {self._amount = nil}
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
+
+  fileprivate var _amount: ProtoMoney? = nil
 }
 
 /// The person who receives an order. The name, contact and address are all empty if they were erased, or if the caller
@@ -1314,7 +1552,7 @@ fileprivate nonisolated let _protobuf_package = "estoque.v1"
 
 nonisolated extension ProtoItem: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".Item"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}sku\0\u{1}title\0\u{1}attributes\0\u{1}price\0\u{1}currency\0\u{1}state\0\u{1}version\0\u{1}barcodes\0\u{1}image\0\u{1}cases\0\u{1}unit\0\u{1}decimals\0\u{1}tolerance\0\u{1}product\0\u{3}product_title\0\u{1}options\0\u{3}scale_code\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}sku\0\u{1}title\0\u{1}attributes\0\u{1}price\0\u{1}currency\0\u{1}state\0\u{1}version\0\u{1}barcodes\0\u{1}image\0\u{1}cases\0\u{1}unit\0\u{1}decimals\0\u{1}tolerance\0\u{1}product\0\u{3}product_title\0\u{1}options\0\u{3}scale_code\0\u{1}aliases\0\u{3}first_sku\0\u{3}unit_changes\0")
 
   fileprivate class _StorageClass {
     var _sku: String = String()
@@ -1334,6 +1572,9 @@ nonisolated extension ProtoItem: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
     var _productTitle: String = String()
     var _options: [ProtoItemOption] = []
     var _scaleCode: String = String()
+    var _aliases: [String] = []
+    var _firstSku: String = String()
+    var _unitChanges: [ProtoUnitChange] = []
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -1361,6 +1602,9 @@ nonisolated extension ProtoItem: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
       _productTitle = source._productTitle
       _options = source._options
       _scaleCode = source._scaleCode
+      _aliases = source._aliases
+      _firstSku = source._firstSku
+      _unitChanges = source._unitChanges
     }
   }
 
@@ -1396,6 +1640,9 @@ nonisolated extension ProtoItem: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
         case 15: try { try decoder.decodeSingularStringField(value: &_storage._productTitle) }()
         case 16: try { try decoder.decodeRepeatedMessageField(value: &_storage._options) }()
         case 17: try { try decoder.decodeSingularStringField(value: &_storage._scaleCode) }()
+        case 18: try { try decoder.decodeRepeatedStringField(value: &_storage._aliases) }()
+        case 19: try { try decoder.decodeSingularStringField(value: &_storage._firstSku) }()
+        case 20: try { try decoder.decodeRepeatedMessageField(value: &_storage._unitChanges) }()
         default: break
         }
       }
@@ -1455,6 +1702,15 @@ nonisolated extension ProtoItem: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
       if !_storage._scaleCode.isEmpty {
         try visitor.visitSingularStringField(value: _storage._scaleCode, fieldNumber: 17)
       }
+      if !_storage._aliases.isEmpty {
+        try visitor.visitRepeatedStringField(value: _storage._aliases, fieldNumber: 18)
+      }
+      if !_storage._firstSku.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._firstSku, fieldNumber: 19)
+      }
+      if !_storage._unitChanges.isEmpty {
+        try visitor.visitRepeatedMessageField(value: _storage._unitChanges, fieldNumber: 20)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -1481,6 +1737,9 @@ nonisolated extension ProtoItem: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
         if _storage._productTitle != rhs_storage._productTitle {return false}
         if _storage._options != rhs_storage._options {return false}
         if _storage._scaleCode != rhs_storage._scaleCode {return false}
+        if _storage._aliases != rhs_storage._aliases {return false}
+        if _storage._firstSku != rhs_storage._firstSku {return false}
+        if _storage._unitChanges != rhs_storage._unitChanges {return false}
         return true
       }
       if !storagesAreEqual {return false}
@@ -1492,6 +1751,41 @@ nonisolated extension ProtoItem: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
 
 nonisolated extension ProtoItem.State: SwiftProtobuf._ProtoNameProviding {
   package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0STATE_UNSPECIFIED\0\u{1}STATE_ACTIVE\0\u{1}STATE_ARCHIVED\0")
+}
+
+nonisolated extension ProtoUnitChange: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".UnitChange"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}sequence\0\u{3}former_decimals\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularUInt64Field(value: &self.sequence) }()
+      case 2: try { try decoder.decodeSingularInt32Field(value: &self.formerDecimals) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.sequence != 0 {
+      try visitor.visitSingularUInt64Field(value: self.sequence, fieldNumber: 1)
+    }
+    if self.formerDecimals != 0 {
+      try visitor.visitSingularInt32Field(value: self.formerDecimals, fieldNumber: 2)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoUnitChange, rhs: ProtoUnitChange) -> Bool {
+    if lhs.sequence != rhs.sequence {return false}
+    if lhs.formerDecimals != rhs.formerDecimals {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
 }
 
 nonisolated extension ProtoLocation: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
@@ -1773,7 +2067,7 @@ nonisolated extension ProtoOwner.Kind: SwiftProtobuf._ProtoNameProviding {
 
 nonisolated extension ProtoReservationLine: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".ReservationLine"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}sku\0\u{3}location_id\0\u{1}requested\0\u{1}fulfilled\0\u{1}released\0\u{1}returned\0\u{1}price\0\u{1}waiting\0\u{2}\u{c}unit\0\u{1}decimals\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}sku\0\u{3}location_id\0\u{1}requested\0\u{1}fulfilled\0\u{1}released\0\u{1}returned\0\u{1}price\0\u{1}waiting\0\u{3}agreed_total\0\u{3}agreed_quantity\0\u{1}total\0\u{2}\u{9}unit\0\u{1}decimals\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1789,6 +2083,9 @@ nonisolated extension ProtoReservationLine: SwiftProtobuf.Message, SwiftProtobuf
       case 6: try { try decoder.decodeSingularInt64Field(value: &self.returned) }()
       case 7: try { try decoder.decodeSingularMessageField(value: &self._price) }()
       case 8: try { try decoder.decodeSingularInt64Field(value: &self.waiting) }()
+      case 9: try { try decoder.decodeSingularInt64Field(value: &self._agreedTotal) }()
+      case 10: try { try decoder.decodeSingularInt64Field(value: &self.agreedQuantity) }()
+      case 11: try { try decoder.decodeSingularMessageField(value: &self._total) }()
       case 20: try { try decoder.decodeSingularStringField(value: &self.unit) }()
       case 21: try { try decoder.decodeSingularInt32Field(value: &self.decimals) }()
       default: break
@@ -1825,6 +2122,15 @@ nonisolated extension ProtoReservationLine: SwiftProtobuf.Message, SwiftProtobuf
     if self.waiting != 0 {
       try visitor.visitSingularInt64Field(value: self.waiting, fieldNumber: 8)
     }
+    try { if let v = self._agreedTotal {
+      try visitor.visitSingularInt64Field(value: v, fieldNumber: 9)
+    } }()
+    if self.agreedQuantity != 0 {
+      try visitor.visitSingularInt64Field(value: self.agreedQuantity, fieldNumber: 10)
+    }
+    try { if let v = self._total {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 11)
+    } }()
     if !self.unit.isEmpty {
       try visitor.visitSingularStringField(value: self.unit, fieldNumber: 20)
     }
@@ -1843,6 +2149,9 @@ nonisolated extension ProtoReservationLine: SwiftProtobuf.Message, SwiftProtobuf
     if lhs.returned != rhs.returned {return false}
     if lhs._price != rhs._price {return false}
     if lhs.waiting != rhs.waiting {return false}
+    if lhs._agreedTotal != rhs._agreedTotal {return false}
+    if lhs.agreedQuantity != rhs.agreedQuantity {return false}
+    if lhs._total != rhs._total {return false}
     if lhs.unit != rhs.unit {return false}
     if lhs.decimals != rhs.decimals {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
@@ -1852,7 +2161,7 @@ nonisolated extension ProtoReservationLine: SwiftProtobuf.Message, SwiftProtobuf
 
 nonisolated extension ProtoReservation: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".Reservation"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}reservation_id\0\u{1}owner\0\u{1}state\0\u{1}lines\0\u{3}expire_time_us\0\u{3}max_expire_time_us\0\u{3}order_reference\0\u{1}version\0\u{1}recipient\0\u{1}payment\0\u{1}terms\0\u{3}till_payments\0\u{1}refunds\0\u{1}routing\0\u{3}at_risk\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}reservation_id\0\u{1}owner\0\u{1}state\0\u{1}lines\0\u{3}expire_time_us\0\u{3}max_expire_time_us\0\u{3}order_reference\0\u{1}version\0\u{1}recipient\0\u{1}payment\0\u{1}terms\0\u{3}till_payments\0\u{1}refunds\0\u{1}routing\0\u{3}at_risk\0\u{1}payments\0\u{1}adjustments\0\u{1}balance\0")
 
   fileprivate class _StorageClass {
     var _reservationID: String = String()
@@ -1870,6 +2179,9 @@ nonisolated extension ProtoReservation: SwiftProtobuf.Message, SwiftProtobuf._Me
     var _refunds: [ProtoRefund] = []
     var _routing: ProtoOrderRouting? = nil
     var _atRisk: Bool = false
+    var _payments: [ProtoOrderPayment] = []
+    var _adjustments: [ProtoOrderAdjustment] = []
+    var _balance: [ProtoOrderBalance] = []
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -1895,6 +2207,9 @@ nonisolated extension ProtoReservation: SwiftProtobuf.Message, SwiftProtobuf._Me
       _refunds = source._refunds
       _routing = source._routing
       _atRisk = source._atRisk
+      _payments = source._payments
+      _adjustments = source._adjustments
+      _balance = source._balance
     }
   }
 
@@ -1928,6 +2243,9 @@ nonisolated extension ProtoReservation: SwiftProtobuf.Message, SwiftProtobuf._Me
         case 13: try { try decoder.decodeRepeatedMessageField(value: &_storage._refunds) }()
         case 14: try { try decoder.decodeSingularMessageField(value: &_storage._routing) }()
         case 15: try { try decoder.decodeSingularBoolField(value: &_storage._atRisk) }()
+        case 16: try { try decoder.decodeRepeatedMessageField(value: &_storage._payments) }()
+        case 17: try { try decoder.decodeRepeatedMessageField(value: &_storage._adjustments) }()
+        case 18: try { try decoder.decodeRepeatedMessageField(value: &_storage._balance) }()
         default: break
         }
       }
@@ -1985,6 +2303,15 @@ nonisolated extension ProtoReservation: SwiftProtobuf.Message, SwiftProtobuf._Me
       if _storage._atRisk != false {
         try visitor.visitSingularBoolField(value: _storage._atRisk, fieldNumber: 15)
       }
+      if !_storage._payments.isEmpty {
+        try visitor.visitRepeatedMessageField(value: _storage._payments, fieldNumber: 16)
+      }
+      if !_storage._adjustments.isEmpty {
+        try visitor.visitRepeatedMessageField(value: _storage._adjustments, fieldNumber: 17)
+      }
+      if !_storage._balance.isEmpty {
+        try visitor.visitRepeatedMessageField(value: _storage._balance, fieldNumber: 18)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -2009,6 +2336,9 @@ nonisolated extension ProtoReservation: SwiftProtobuf.Message, SwiftProtobuf._Me
         if _storage._refunds != rhs_storage._refunds {return false}
         if _storage._routing != rhs_storage._routing {return false}
         if _storage._atRisk != rhs_storage._atRisk {return false}
+        if _storage._payments != rhs_storage._payments {return false}
+        if _storage._adjustments != rhs_storage._adjustments {return false}
+        if _storage._balance != rhs_storage._balance {return false}
         return true
       }
       if !storagesAreEqual {return false}
@@ -2020,6 +2350,153 @@ nonisolated extension ProtoReservation: SwiftProtobuf.Message, SwiftProtobuf._Me
 
 nonisolated extension ProtoReservation.State: SwiftProtobuf._ProtoNameProviding {
   package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0STATE_UNSPECIFIED\0\u{1}STATE_HELD\0\u{1}STATE_CONFIRMED\0\u{1}STATE_FULFILLED\0\u{1}STATE_RELEASED\0\u{1}STATE_EXPIRED\0\u{1}STATE_REQUESTED\0")
+}
+
+nonisolated extension ProtoOrderBalance: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".OrderBalance"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}currency\0\u{1}total\0\u{1}paid\0\u{1}refunded\0\u{1}due\0\u{1}owed\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.currency) }()
+      case 2: try { try decoder.decodeSingularInt64Field(value: &self.total) }()
+      case 3: try { try decoder.decodeSingularInt64Field(value: &self.paid) }()
+      case 4: try { try decoder.decodeSingularInt64Field(value: &self.refunded) }()
+      case 5: try { try decoder.decodeSingularInt64Field(value: &self.due) }()
+      case 6: try { try decoder.decodeSingularInt64Field(value: &self.owed) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.currency.isEmpty {
+      try visitor.visitSingularStringField(value: self.currency, fieldNumber: 1)
+    }
+    if self.total != 0 {
+      try visitor.visitSingularInt64Field(value: self.total, fieldNumber: 2)
+    }
+    if self.paid != 0 {
+      try visitor.visitSingularInt64Field(value: self.paid, fieldNumber: 3)
+    }
+    if self.refunded != 0 {
+      try visitor.visitSingularInt64Field(value: self.refunded, fieldNumber: 4)
+    }
+    if self.due != 0 {
+      try visitor.visitSingularInt64Field(value: self.due, fieldNumber: 5)
+    }
+    if self.owed != 0 {
+      try visitor.visitSingularInt64Field(value: self.owed, fieldNumber: 6)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoOrderBalance, rhs: ProtoOrderBalance) -> Bool {
+    if lhs.currency != rhs.currency {return false}
+    if lhs.total != rhs.total {return false}
+    if lhs.paid != rhs.paid {return false}
+    if lhs.refunded != rhs.refunded {return false}
+    if lhs.due != rhs.due {return false}
+    if lhs.owed != rhs.owed {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoOrderAdjustment: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".OrderAdjustment"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}kind\0\u{1}amount\0\u{1}version\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularEnumField(value: &self.kind) }()
+      case 2: try { try decoder.decodeSingularMessageField(value: &self._amount) }()
+      case 3: try { try decoder.decodeSingularUInt64Field(value: &self.version) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
+    if self.kind != .unspecified {
+      try visitor.visitSingularEnumField(value: self.kind, fieldNumber: 1)
+    }
+    try { if let v = self._amount {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 2)
+    } }()
+    if self.version != 0 {
+      try visitor.visitSingularUInt64Field(value: self.version, fieldNumber: 3)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoOrderAdjustment, rhs: ProtoOrderAdjustment) -> Bool {
+    if lhs.kind != rhs.kind {return false}
+    if lhs._amount != rhs._amount {return false}
+    if lhs.version != rhs.version {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoOrderAdjustment.Kind: SwiftProtobuf._ProtoNameProviding {
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0KIND_UNSPECIFIED\0\u{1}KIND_GOODWILL\0\u{1}KIND_WAIVED\0\u{1}KIND_LAPSED\0\u{1}KIND_SHIPPING\0\u{1}KIND_OVERPAID\0")
+}
+
+nonisolated extension ProtoLineTotal: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".LineTotal"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}sku\0\u{3}location_id\0\u{1}total\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.sku) }()
+      case 2: try { try decoder.decodeSingularStringField(value: &self.locationID) }()
+      case 3: try { try decoder.decodeSingularMessageField(value: &self._total) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
+    if !self.sku.isEmpty {
+      try visitor.visitSingularStringField(value: self.sku, fieldNumber: 1)
+    }
+    if !self.locationID.isEmpty {
+      try visitor.visitSingularStringField(value: self.locationID, fieldNumber: 2)
+    }
+    try { if let v = self._total {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 3)
+    } }()
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoLineTotal, rhs: ProtoLineTotal) -> Bool {
+    if lhs.sku != rhs.sku {return false}
+    if lhs.locationID != rhs.locationID {return false}
+    if lhs._total != rhs._total {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
 }
 
 nonisolated extension ProtoOrderRouting: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
@@ -2224,7 +2701,7 @@ nonisolated extension ProtoOrderWait.Kind: SwiftProtobuf._ProtoNameProviding {
 
 nonisolated extension ProtoOrderTerms: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".OrderTerms"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}total\0\u{3}pay_by_us\0\u{3}current_total\0\u{3}amount_due\0\u{1}expired\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}total\0\u{3}pay_by_us\0\u{3}current_total\0\u{3}amount_due\0\u{1}expired\0\u{1}shipping\0\u{1}discount\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -2237,12 +2714,18 @@ nonisolated extension ProtoOrderTerms: SwiftProtobuf.Message, SwiftProtobuf._Mes
       case 3: try { try decoder.decodeRepeatedMessageField(value: &self.currentTotal) }()
       case 4: try { try decoder.decodeRepeatedMessageField(value: &self.amountDue) }()
       case 5: try { try decoder.decodeSingularBoolField(value: &self.expired) }()
+      case 6: try { try decoder.decodeSingularMessageField(value: &self._shipping) }()
+      case 7: try { try decoder.decodeSingularMessageField(value: &self._discount) }()
       default: break
       }
     }
   }
 
   package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
     if !self.total.isEmpty {
       try visitor.visitRepeatedMessageField(value: self.total, fieldNumber: 1)
     }
@@ -2258,6 +2741,12 @@ nonisolated extension ProtoOrderTerms: SwiftProtobuf.Message, SwiftProtobuf._Mes
     if self.expired != false {
       try visitor.visitSingularBoolField(value: self.expired, fieldNumber: 5)
     }
+    try { if let v = self._shipping {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 6)
+    } }()
+    try { if let v = self._discount {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 7)
+    } }()
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -2267,6 +2756,8 @@ nonisolated extension ProtoOrderTerms: SwiftProtobuf.Message, SwiftProtobuf._Mes
     if lhs.currentTotal != rhs.currentTotal {return false}
     if lhs.amountDue != rhs.amountDue {return false}
     if lhs.expired != rhs.expired {return false}
+    if lhs._shipping != rhs._shipping {return false}
+    if lhs._discount != rhs._discount {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -2491,7 +2982,7 @@ nonisolated extension ProtoLinePrice: SwiftProtobuf.Message, SwiftProtobuf._Mess
 
 nonisolated extension ProtoOrderPayment: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".OrderPayment"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}reference\0\u{3}time_us\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}reference\0\u{3}time_us\0\u{1}amount\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -2501,24 +2992,33 @@ nonisolated extension ProtoOrderPayment: SwiftProtobuf.Message, SwiftProtobuf._M
       switch fieldNumber {
       case 1: try { try decoder.decodeSingularStringField(value: &self.reference) }()
       case 2: try { try decoder.decodeSingularUInt64Field(value: &self.timeUs) }()
+      case 3: try { try decoder.decodeSingularMessageField(value: &self._amount) }()
       default: break
       }
     }
   }
 
   package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
     if !self.reference.isEmpty {
       try visitor.visitSingularStringField(value: self.reference, fieldNumber: 1)
     }
     if self.timeUs != 0 {
       try visitor.visitSingularUInt64Field(value: self.timeUs, fieldNumber: 2)
     }
+    try { if let v = self._amount {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 3)
+    } }()
     try unknownFields.traverse(visitor: &visitor)
   }
 
   package static func ==(lhs: ProtoOrderPayment, rhs: ProtoOrderPayment) -> Bool {
     if lhs.reference != rhs.reference {return false}
     if lhs.timeUs != rhs.timeUs {return false}
+    if lhs._amount != rhs._amount {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -7,10 +7,24 @@ extension ProtoReservation {
         if let paid = order.payment { payment = ProtoOrderPayment(paid) }
         tillPayments = order.tillPayments.map(ProtoTillPayment.init)
         refunds = order.refunds.map(ProtoRefund.init)
+        payments = order.payments.map(ProtoOrderPayment.init)
+        adjustments = order.adjustments.map(ProtoOrderAdjustment.init)
         guard let agreed = order.terms else { return }
+        balance = order.balance.map(ProtoOrderBalance.init)
         for (index, price) in zip(lines.indices, agreed.prices) {
             if let price { lines[index].price = ProtoMoney(price) }
+            if let total = order.lineTotal(index) { lines[index].total = ProtoMoney(total) }
         }
+        for (index, (total, quantity)) in zip(
+            lines.indices,
+            zip(agreed.lineTotals, agreed.lineQuantities)
+        ) {
+            if let total {
+                (lines[index].agreedTotal, lines[index].agreedQuantity) = (total, quantity)
+            }
+        }
+        if let shipping = agreed.shipping { terms.shipping = ProtoMoney(shipping) }
+        if let discount = agreed.discount { terms.discount = ProtoMoney(discount) }
         for (index, places) in zip(lines.indices, agreed.decimals) {
             lines[index].decimals = Int32(places)
         }
@@ -40,11 +54,22 @@ extension Reservation {
             if proto.lines.contains(where: { $0.decimals != 0 }) {
                 order.terms?.decimals = proto.lines.map { Int($0.decimals) }
             }
+            if proto.lines.contains(where: \.hasAgreedTotal) {
+                order.terms?.lineTotals = proto.lines.map {
+                    $0.hasAgreedTotal ? $0.agreedTotal : nil
+                }
+                order.terms?.lineQuantities = proto.lines.map(\.agreedQuantity)
+            }
+            if proto.terms.hasShipping { order.terms?.shipping = Money(proto.terms.shipping) }
+            if proto.terms.hasDiscount { order.terms?.discount = Money(proto.terms.discount) }
         }
-        guard let payments = proto.tillPayments.mapAll(TillPayment.init),
+        guard let atTills = proto.tillPayments.mapAll(TillPayment.init),
+            let payments = proto.payments.mapAll(OrderPayment.init),
+            let adjustments = proto.adjustments.mapAll(OrderAdjustment.init),
             let refunds = proto.refunds.mapAll(Refund.init)
         else { return nil }
-        order.tillPayments = payments
+        (order.tillPayments, order.payments) = (atTills, payments)
+        order.adjustments = adjustments
         order.refunds = refunds
         return order
     }

@@ -47,13 +47,19 @@ public struct ReorderSuggestion: Equatable, Sendable {
     public var incoming: Quantity = 0
     /// The units that drafts and unshipped transfers will bring, less those that they will take away.
     public var drafted: Quantity = 0
+    /// The part of ``incoming`` whose purchase orders are overdue, which doesn't count against a refill.
+    public var overdue: Quantity = 0
+    /// The part of ``incoming`` and ``drafted`` that is due over a week later than a new order, which doesn't count.
+    public var distant: Quantity = 0
     public var stored: Bounds?
     /// The bounds that follow from sales, which apply where none are stored; nil if the level has too little history.
     public var suggested: Bounds?
-    /// The units that were sold in ``daysInStock``.
+    /// The units that were sold in ``daysInStock``, and not returned.
     public var sold: Quantity = 0
     /// The days with stock on which the suggested bounds rest.
     public var daysInStock: Int64 = 0
+    /// The days over which the forecast spreads ``sold``, which exceed ``daysInStock`` if there were few sales.
+    public var forecastDays: Int64 = 0
     public var leadDays: Int64 = 0
     public var transfers: [Transfer] = []
     /// The units to buy, in whole packs.
@@ -61,7 +67,7 @@ public struct ReorderSuggestion: Equatable, Sendable {
     /// The supplier to buy from, or nil if none has the item.
     public var supplier: SupplierID?
     public var packSize: Quantity = 1
-    /// Why, in one English sentence.
+    /// Why, in English.
     public var reason = ""
 
     package init(sku: SKU, title: String, measure: Measure, location: LocationID) {

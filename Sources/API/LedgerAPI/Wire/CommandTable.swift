@@ -50,6 +50,13 @@ extension CommandMethod.Declaration {
         case .receivePurchase: Self(43, member: Member.receivePurchase)
         case .bookInvoice: Self(44, member: Member.bookInvoice)
         case .setReorderPoints: Self(45, member: Member.setReorderPoints)
+        case .refundOrder: Self(46, member: Member.refundOrder)
+        case .waiveBalance: Self(47, member: Member.waiveBalance)
+        case .reverseDelivery: Self(48, member: Member.reverseDelivery)
+        case .correctCost: Self(49, member: Member.correctCost)
+        case .takeBackInvoice: Self(50, member: Member.takeBackInvoice)
+        case .renameItem: Self(51, ProtoRenameItemRequest.self, ServicePath.ledger)
+        case .changeUnit: Self(52, ProtoChangeUnitRequest.self, ServicePath.ledger)
         case .expire, .returnAllotment, .setAsideFact, .reopen, .disconnectStore: nil
         }
     }

@@ -181,6 +181,7 @@ extension ProtoListHistoryRequest {
         case .transfer(let id): transferID = id.text
         }
         oldestFirst = query.oldestFirst
+        kinds = query.kinds
         fromTimeUs = query.from?.microseconds ?? 0
         untilTimeUs = query.until?.microseconds ?? 0
     }

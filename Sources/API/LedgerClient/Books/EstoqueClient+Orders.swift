@@ -36,6 +36,35 @@ extension EstoqueClient {
     ) async throws(EstoqueError) -> ReadResult<Page<Reservation>> {
         var query = ProtoSearchOrdersRequest()
         query.text = text
+        return try await orders(query, pageSize, pageToken, timeout)
+    }
+
+    /// Lists the orders that pass a filter, by a linearizable read; even an empty page may not be the last.
+    public func orders(
+        _ filter: OrderFilter,
+        pageSize: Int = 100,
+        pageToken: String? = nil,
+        timeout: Duration? = nil
+    ) async throws(EstoqueError) -> ReadResult<Page<Reservation>> {
+        var query = ProtoSearchOrdersRequest()
+        switch filter {
+        case .open: query.filter = .open
+        case .atRisk: query.filter = .atRisk
+        case .waiting: query.filter = .waiting
+        case .toSend: query.filter = .toSend
+        case .due: query.filter = .due
+        case .owed: query.filter = .owed
+        }
+        return try await orders(query, pageSize, pageToken, timeout)
+    }
+
+    private func orders(
+        _ query: ProtoSearchOrdersRequest,
+        _ pageSize: Int,
+        _ pageToken: String?,
+        _ timeout: Duration?
+    ) async throws(EstoqueError) -> ReadResult<Page<Reservation>> {
+        var query = query
         query.pageSize = UInt32(clamping: pageSize)
         query.pageToken = pageToken ?? ""
         let answer = try await ask(query, timeout: timeout)
@@ -123,6 +152,22 @@ extension EstoqueClient {
 public enum SaleOrOrder: Equatable, Sendable {
     case sale(Sale)
     case order(Reservation)
+}
+
+/// Selects the orders that need someone's attention.
+public enum OrderFilter: CaseIterable, Sendable {
+    /// The orders with units to hand over.
+    case open
+    /// The open orders that may not be filled.
+    case atRisk
+    /// Requests, and orders whose move or cancellation waits for a store.
+    case waiting
+    /// Pick-ups with goods that must still be sent to the customer's store.
+    case toSend
+    /// The orders whose customers have yet to pay for goods that have left.
+    case due
+    /// The orders whose customers have yet to get money back.
+    case owed
 }
 
 /// Selects the orders of one customer.

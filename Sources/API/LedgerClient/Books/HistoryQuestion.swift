@@ -34,6 +34,8 @@ public struct HistoryQuestion: Equatable, Sendable {
     public var pageToken: String?
     /// The position that the node's database must have reached before it answers, such as that of the last write.
     public var minPosition: Position?
+    /// The kinds of entry to return, such as `RECEIVE`, or an empty list for all.
+    public var kinds: [String] = []
 
     /// Creates a query; by default it returns the newest entries first.
     public init(

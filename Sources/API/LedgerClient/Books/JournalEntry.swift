@@ -122,7 +122,7 @@ extension JournalEntry {
             request: RequestID(proto.requestID),
             batchIndex: proto.hasBatchIndex ? Int(proto.batchIndex) : nil,
             actor: Ledger.Actor(proto.actor),
-            reason: Reference(proto.reason),
+            reason: Reference(stored: proto.reason),
             document: Reference(stored: proto.document),
             sale: SaleID(proto.saleID),
             fact: fact,

@@ -39,6 +39,8 @@ public struct ClientOptions: Sendable {
     /// Has no effect: results always include the items that are sold by weight, length or volume.
     public var handlesMeasuredItems = false
 
+    /// Whether results name each item by its first SKU, as a store's agent needs them; see `Renames`.
+    package var usesFirstSKUs = false
     /// The duration of each step of failure detection; if nil, it is derived from ``attemptTimeout``.
     package var failureDetectorDelay: Duration?
     /// Whether the client keeps waiting, even past the call's timeout, while an answer is still arriving.

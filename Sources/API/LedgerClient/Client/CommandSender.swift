@@ -33,6 +33,22 @@ extension CommandSender {
         try await version(.upsertItem(item), id)
     }
 
+    /// Gives an item another SKU, and returns its new version.
+    public func renameItem(
+        _ command: RenameItem,
+        id: RequestID = .mint()
+    ) async throws(EstoqueError) -> Applied<UInt64> {
+        try await version(.renameItem(command), id)
+    }
+
+    /// Changes the unit of an item that has only opening stock, and returns its new version.
+    public func changeUnit(
+        _ command: ChangeUnit,
+        id: RequestID = .mint()
+    ) async throws(EstoqueError) -> Applied<UInt64> {
+        try await version(.changeUnit(command), id)
+    }
+
     /// Creates or updates a location, and returns its new version.
     public func upsert(
         _ location: UpsertLocation,
@@ -95,6 +111,22 @@ extension CommandSender {
         id: RequestID = .mint()
     ) async throws(EstoqueError) -> Applied<Reservation> {
         try await reservation(.markPaid(command), id)
+    }
+
+    /// Records money that went back to an order's customer without goods.
+    public func refundOrder(
+        _ command: RefundOrder,
+        id: RequestID = .mint()
+    ) async throws(EstoqueError) -> Applied<Reservation> {
+        try await reservation(.refundOrder(command), id)
+    }
+
+    /// Settles what is due or owed on an order without money.
+    public func waiveBalance(
+        _ command: WaiveBalance,
+        id: RequestID = .mint()
+    ) async throws(EstoqueError) -> Applied<Reservation> {
+        try await reservation(.waiveBalance(command), id)
     }
 
     /// Moves an order, or some of its units, to another location.

@@ -27,6 +27,7 @@ package final class NodeLink: Sendable {
         var metadata: GRPCMetadata =
             options.token.map { ["authorization": $0.authorization] } ?? [:]
         if options.isHurried { metadata.add("1", for: APILimits.hurryMetadataName) }
+        if options.usesFirstSKUs { metadata.add("true", for: APILimits.firstSKUsMetadataName) }
         metadata.add("true", for: APILimits.measuredMetadataName)
         let connection: GRPCClientConnection
         do {

@@ -27,7 +27,9 @@ extension Command {
     /// Whether a manager may send the command, which excludes access, settings and the work of stores' agents.
     fileprivate var isAllowedForManagers: Bool {
         switch self {
-        case .setOpeningCost: true
+        case .setOpeningCost, .refundOrder, .waiveBalance, .reverseDelivery, .correctCost,
+            .takeBackInvoice, .renameItem, .changeUnit:
+            true
         case .upsertItem, .upsertLocation, .setOffer, .receive, .adjust, .sell, .markUnavailable,
             .writeOff, .setStockPolicy, .returnGoods, .count, .reserve, .extend, .confirm, .fulfill,
             .release, .markPaid, .bookPaidOrder, .eraseRecipients, .createTransfer, .shipTransfer,

@@ -70,6 +70,20 @@ extension Int32: FieldValue {
     }
 }
 
+extension UInt64: FieldValue {
+    func write(field bytes: inout [UInt8]) { bytes.append(varint: self) }
+    init(field cursor: inout ByteCursor, _ bytes: RawSpan) throws(LedgerCodecError) {
+        self = try cursor.varint(bytes)
+    }
+}
+
+extension UInt32: FieldValue {
+    func write(field bytes: inout [UInt8]) { bytes.append(varint: UInt64(self)) }
+    init(field cursor: inout ByteCursor, _ bytes: RawSpan) throws(LedgerCodecError) {
+        self = try cursor.narrow(bytes)
+    }
+}
+
 extension Money: FieldValue {
     func write(field bytes: inout [UInt8]) { bytes.append(money: self) }
     init(field cursor: inout ByteCursor, _ bytes: RawSpan) throws(LedgerCodecError) {

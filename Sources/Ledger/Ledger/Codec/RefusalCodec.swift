@@ -61,6 +61,12 @@ private enum RefusalTag: UInt8 {
     case measuredItem = 49
     case unitFixed = 50
     case orderWaiting = 60
+    case itemNotPriced = 61
+    case skuTaken = 62
+    case deliveryNotFound = 63
+    case exceedsDelivered = 64
+    case invoiceNotFound = 65
+    case unitKept = 66
 }
 
 extension [UInt8] {
@@ -110,6 +116,23 @@ extension [UInt8] {
         case .invoiceExists(let key, let order):
             append(.invoiceExists, key)
             append(orderID: order)
+        case .itemNotPriced(let sku): append(.itemNotPriced, sku)
+        case .skuTaken(let sku, by: let holder):
+            append(.skuTaken, sku)
+            append(identifier: holder)
+        case .deliveryNotFound(let sequence):
+            append(.deliveryNotFound)
+            append(varint: sequence)
+        case .exceedsDelivered(let sku, let allowed, let measure):
+            append(.exceedsDelivered, sku)
+            append(signed: allowed)
+            append(lineMeasure: measure)
+        case .invoiceNotFound(let key): append(.invoiceNotFound, key)
+        case .unitKept(let sku, let obstacle, at: let location):
+            append(.unitKept, sku)
+            append(obstacle.rawValue)
+            append(bool: location != nil)
+            if let location { append(identifier: location) }
         case .measuredItem(let sku): append(.measuredItem, sku)
         case .unitFixed(let sku): append(.unitFixed, sku)
         case .maxTTLReached(let id, let latest):
@@ -256,6 +279,22 @@ extension ByteCursor {
                 try lineMeasure(bytes)
             )
         case .invoiceExists: return .invoiceExists(try identifier(bytes), try orderID(bytes))
+        case .itemNotPriced: return .itemNotPriced(try identifier(bytes))
+        case .skuTaken: return .skuTaken(try identifier(bytes), by: try identifier(bytes))
+        case .deliveryNotFound: return .deliveryNotFound(try varint(bytes))
+        case .exceedsDelivered:
+            return .exceedsDelivered(
+                try identifier(bytes),
+                allowed: try signed(bytes),
+                try lineMeasure(bytes)
+            )
+        case .invoiceNotFound: return .invoiceNotFound(try identifier(bytes))
+        case .unitKept:
+            return .unitKept(
+                try identifier(bytes),
+                try enumeration(bytes),
+                at: try bool(bytes) ? try identifier(bytes) : nil
+            )
         case .measuredItem: return .measuredItem(try identifier(bytes))
         case .unitFixed: return .unitFixed(try identifier(bytes))
         case .maxTTLReached:

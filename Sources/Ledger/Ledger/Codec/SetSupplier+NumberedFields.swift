@@ -11,6 +11,7 @@ extension SupplierItemEdit: HasNumberedFields {
             NumberedField(1, \.entry), NumberedField(2, \.code), NumberedField(3, \.packSize),
             NumberedField(4, \.packUnit), NumberedField(5, \.packCost),
             NumberedField(6, flag: \.clearsCost), NumberedField(7, flag: \.removes),
+            NumberedField(8, \.packCostFraction, default: 0),
         ]
     }
 }

@@ -48,6 +48,13 @@ public indirect enum Command: Equatable, Sendable {
     case receivePurchase(ReceivePurchase)
     case bookInvoice(BookInvoice)
     case setReorderPoints(SetReorderPoints)
+    case refundOrder(RefundOrder)
+    case waiveBalance(WaiveBalance)
+    case reverseDelivery(ReverseDelivery)
+    case correctCost(CorrectCost)
+    case takeBackInvoice(TakeBackInvoice)
+    case renameItem(RenameItem)
+    case changeUnit(ChangeUnit)
     /// A command that only nodes submit, never clients.
     case disconnectStore(DisconnectStore)
     /// Valid only inside a fact; clients can't send it as a command.
@@ -111,6 +118,13 @@ extension JournalRow {
         case moveOrder = 48
         case decideOrder = 49
         case reportMissing = 50
+        case refundOrder = 51
+        case waiveBalance = 52
+        case reverseDelivery = 53
+        case correctCost = 54
+        case takeBackInvoice = 55
+        case renameItem = 56
+        case changeUnit = 57
     }
 }
 
@@ -164,6 +178,13 @@ extension Command {
         case .receivePurchase(let command): visitor.visit(command)
         case .bookInvoice(let command): visitor.visit(command)
         case .setReorderPoints(let command): visitor.visit(command)
+        case .refundOrder(let command): visitor.visit(command)
+        case .waiveBalance(let command): visitor.visit(command)
+        case .reverseDelivery(let command): visitor.visit(command)
+        case .correctCost(let command): visitor.visit(command)
+        case .takeBackInvoice(let command): visitor.visit(command)
+        case .renameItem(let command): visitor.visit(command)
+        case .changeUnit(let command): visitor.visit(command)
         case .disconnectStore(let command): visitor.visit(command)
         case .returnAllotment(let command): visitor.visit(command)
         }
@@ -219,6 +240,13 @@ extension JournalRow.Kind {
         case .receivePurchase: ReceivePurchase.self
         case .bookInvoice: BookInvoice.self
         case .setReorderPoints: SetReorderPoints.self
+        case .refundOrder: RefundOrder.self
+        case .waiveBalance: WaiveBalance.self
+        case .reverseDelivery: ReverseDelivery.self
+        case .correctCost: CorrectCost.self
+        case .takeBackInvoice: TakeBackInvoice.self
+        case .renameItem: RenameItem.self
+        case .changeUnit: ChangeUnit.self
         case .disconnectStore: DisconnectStore.self
         case .returnAllotment: ReturnAllotment.self
         case .expire, .setAsideFact, .reopen: nil
@@ -256,7 +284,7 @@ extension LedgerRules {
         case .bookPaidOrder(let command): try book(command, origin, &state, &pending, &changes)
         case .upsertItem(let command): try upsert(command, origin, &state, &changes)
         case .upsertLocation(let command): try upsert(command, &state, &changes)
-        case .receive(let command): try receive(command, &state, &pending)
+        case .receive(let command): try receive(command, origin, &state, &pending)
         case .adjust(let command): try adjust(command, &state, &pending)
         case .sell(let command): try sell(command, origin, &state, &pending)
         case .reserve(let command): try reserve(command, origin, &state, &pending, &changes)
@@ -272,7 +300,7 @@ extension LedgerRules {
         case .markUnavailable(let command): try markUnavailable(command, &state, &pending)
         case .writeOff(let command): try writeOff(command, &state, &pending)
         case .setStockPolicy(let command): try setStockPolicy(command, &state, &pending)
-        case .setOpeningCost(let command): try setOpeningCost(command, &state, &pending)
+        case .setOpeningCost(let command): try setOpeningCost(command, origin, &state, &pending)
         case .returnGoods(let command): try returnGoods(command, origin, &state, &pending, &changes)
         case .count(let command): try count(command, origin, &state, &pending)
         case .createTransfer(let command): try createTransfer(command, &state)
@@ -280,14 +308,24 @@ extension LedgerRules {
         case .receiveTransfer(let command): try receiveTransfer(command, &state, &pending)
         case .cancelTransfer(let command): try cancelTransfer(command, &state, &pending)
         case .setOffer(let command): try setOffer(command, &state, &changes)
-        case .setSupplier(let command): try setSupplier(command, &state)
+        case .setSupplier(let command): try setSupplier(command, origin, &state)
         case .createPurchaseOrder(let command):
-            try createPurchaseOrder(command, &state, &pending, &changes)
+            try createPurchaseOrder(command, origin, &state, &pending, &changes)
         case .updatePurchaseOrder(let command):
-            try updatePurchaseOrder(command, &state, &pending, &changes)
-        case .receivePurchase(let command): try receivePurchase(command, &state, &pending, &changes)
+            try updatePurchaseOrder(command, origin, &state, &pending, &changes)
+        case .receivePurchase(let command):
+            try receivePurchase(command, origin, &state, &pending, &changes)
         case .bookInvoice(let command): try bookInvoice(command, origin, &state, &pending, &changes)
         case .setReorderPoints(let command): try setReorderPoints(command, &state)
+        case .refundOrder(let command): try refundOrder(command, origin, &state, &changes)
+        case .waiveBalance(let command): try waiveBalance(command, origin, &state, &changes)
+        case .reverseDelivery(let command):
+            try reverseDelivery(command, origin, &state, &pending, &changes)
+        case .correctCost(let command): try correctCost(command, origin, &state, &pending, &changes)
+        case .takeBackInvoice(let command):
+            try takeBackInvoice(command, origin, &state, &pending, &changes)
+        case .renameItem(let command): try renameItem(command, &state, &pending, &changes)
+        case .changeUnit(let command): try changeUnit(command, origin, &state, &pending, &changes)
         case .batch, .returnAllotment:
             preconditionFailure("a batch or a return of an allotment must not reach this point")
         }

@@ -89,6 +89,17 @@ public enum Refusal: Equatable, Sendable {
     case unitFixed(SKU)
     /// Another change of the order waits for a store.
     case orderWaiting(ReservationID)
+    /// The item has no price, and would be sold for nothing.
+    case itemNotPriced(SKU)
+    /// Another item has the SKU, or had it before it was renamed.
+    case skuTaken(SKU, by: SKU)
+    /// The journal row with this sequence number is no delivery to the location, or is too old to be corrected.
+    case deliveryNotFound(UInt64)
+    /// More units would be reversed than the delivery brought, less earlier reversals.
+    case exceedsDelivered(SKU, allowed: Quantity, Measure)
+    case invoiceNotFound(InvoiceKey)
+    /// A ``ChangeUnit`` is refused for this cause, which may lie at one location.
+    case unitKept(SKU, UnitObstacle, at: LocationID?)
 }
 
 extension Refusal {
@@ -153,6 +164,11 @@ extension Refusal {
         case unitFixed
         case orderNumberTaken
         case orderWaiting
+        case itemNotPriced
+        case skuTaken
+        case deliveryNotFound
+        case exceedsDelivered
+        case invoiceNotFound
     }
 
     /// The kind of the refusal, without its details.
@@ -213,8 +229,13 @@ extension Refusal {
         case .exceedsOrdered: .exceedsOrdered
         case .invoiceExists: .invoiceExists
         case .measuredItem: .measuredItem
-        case .unitFixed: .unitFixed
+        case .unitFixed, .unitKept: .unitFixed
         case .orderWaiting: .orderWaiting
+        case .itemNotPriced: .itemNotPriced
+        case .skuTaken: .skuTaken
+        case .deliveryNotFound: .deliveryNotFound
+        case .exceedsDelivered: .exceedsDelivered
+        case .invoiceNotFound: .invoiceNotFound
         }
     }
 }

@@ -1,22 +1,3 @@
-/// A cost that a command's rule has found, which is applied when the command's journal row is appended.
-struct CostInput {
-    var key: LevelKey
-    /// The units that arrive with their cost, or for an opening cost, any number of units with theirs.
-    var lot: CostedUnits
-    /// The currency, or nil for goods that come back at a cost that the ledger recorded itself.
-    var currency: String?
-    var revalues = false
-}
-
-extension PendingLevels {
-    /// Records the total cost of units that the command adds to a level's stock on hand.
-    mutating func purchase(_ units: Quantity, at key: LevelKey, costing cost: Money) {
-        guard units > 0 else { return }
-        let lot = CostedUnits(units: units, amount: cost.amount)
-        costs.append(CostInput(key: key, lot: lot, currency: cost.currency))
-    }
-}
-
 /// The rules that value stock at its moving average cost; only they write the records about costs.
 extension LedgerRules {
     /// Values the movements of a row that is about to be appended, unless the ledger has never had a cost.
@@ -25,12 +6,18 @@ extension LedgerRules {
         _ inputs: [CostInput],
         _ state: inout State
     ) throws(State.Failure) {
-        let first = inputs.first?.currency.map { CostTotals(currency: $0) }
-        guard var totals = try state.costTotals() ?? first else { return }
+        var stored = try state.costTotals()
+        if stored == nil, let first = inputs.lazy.compactMap({ $0.currency }).first {
+            guard try state.costCurrency() ?? first == first else { return }
+            stored = CostTotals(currency: first)
+        }
+        guard var totals = stored else { return }
         // A fact can't be refused, so its costs in another currency are ignored.
         let inputs = inputs.filter { $0.currency ?? totals.currency == totals.currency }
         if row.kind == .setOpeningCost {
-            row.values = try open(inputs, &state)
+            row.values = try open(inputs, in: row, &state)
+        } else if row.kind == .changeUnit {
+            row.values = try valueInNewUnit(row, &state)
         } else if row.kind == .moveOrder || row.kind == .decideOrder {
             row.values = try valueMovedGoods(of: row, &state)
         } else if let transfer = row.transfer {
@@ -55,16 +42,33 @@ extension LedgerRules {
         return .malformed(FieldViolation(field: field, description: text))
     }
 
+    /// Makes a currency that of all costs, unless the ledger has had a cost.
+    static func fixCostCurrency<State: LedgerRows>(
+        _ currency: String,
+        _ state: inout State
+    ) throws(State.Failure) {
+        guard try state.costTotals() == nil else { return }
+        state.setStoreRecord(.cost(.totals(CostTotals(currency: currency))), key: .costTotals)
+    }
+
     private static func open<State: LedgerRows>(
         _ inputs: [CostInput],
+        in row: JournalRow,
         _ state: inout State
     ) throws(State.Failure) -> [ValueChange] {
         try inputs.map { input throws(State.Failure) in
             let onHand = try state.level(input.key).onHand
-            return try change(input.key, &state) { level, change in
+            let opened = try change(input.key, &state) { level, change in
                 change.flow = level.open(at: input.lot, onHand: onHand)
                 if input.revalues { change.difference = level.revalue(at: input.lot) }
             }
+            guard input.source != nil else { return opened }
+            if input.revalues {
+                // No delivery's cost is left in the average.
+                try state.editSources(input.key) { $0.parts.mix([], units: 1, into: 0) }
+            }
+            try follow(opened, from: .entry(row.sequence), isStated: true, &state)
+            return opened
         }
     }
 
@@ -73,18 +77,32 @@ extension LedgerRules {
         _ inputs: [CostInput],
         _ state: inout State
     ) throws(State.Failure) -> [ValueChange] {
-        var known: [LevelKey: CostedUnits] = [:]
-        for input in inputs { known[input.key, default: CostedUnits()].add(input.lot) }
-        return try row.movements.filter { $0.onHand != 0 }.map { move throws(State.Failure) in
-            try change(move.key, &state) { level, change in
+        var known: [LevelKey: CostInput] = [:]
+        var changes: [ValueChange] = []
+        for input in inputs {
+            if let correction = input.correction {
+                let move = row.movements.first { $0.key == input.key && $0.onHand != 0 }
+                changes += try value(correction, at: input.key, move, &state)
+            }
+            var joined = known[input.key] ?? input
+            if known[input.key] != nil { joined.lot.add(input.lot) }
+            joined.currency = joined.currency ?? input.currency
+            known[input.key] = joined
+        }
+        let isShrinkage = row.valueFlow == .writeOff || row.valueFlow == .adjustment
+        for move in row.movements where move.onHand != 0 && known[move.key]?.correction == nil {
+            let input = known[move.key]
+            var former: CostedUnits?
+            let changed = try change(move.key, &state) { level, change in
                 guard move.onHand > 0 else {
                     change.flow = -level.remove(-move.onHand, onHand: move.onHandBefore)
                     return
                 }
-                let given = known[move.key] ?? CostedUnits()
+                let given = input?.lot ?? CostedUnits()
                 change.flow = given
-                // Goods that were sold without a cost come back without one.
-                if row.kind != .returnGoods, let average = level.average {
+                former = level.average
+                // Goods that were sold without a cost come back without one, and a delivery has any known cost already.
+                if row.kind != .returnGoods, input?.source == nil, let average = level.average {
                     change.flow.add(average.scaled(to: move.onHand - given.units))
                 }
                 change.difference = level.add(
@@ -94,114 +112,55 @@ extension LedgerRules {
                     updatesAverage: given.units > 0
                 )
             }
-        }
-    }
-
-    /// Values the goods that travelled with an order, which arrive at the cost with which they left.
-    private static func valueMovedGoods<State: LedgerRows>(
-        of row: JournalRow,
-        _ state: inout State
-    ) throws(State.Failure) -> [ValueChange] {
-        var carried: [ItemKey: CostedUnits] = [:]
-        var changes: [ValueChange] = []
-        for move in row.movements where move.onHand < 0 {
-            let sent = try change(move.key, &state) { level, change in
-                change.flow = -level.remove(-move.onHand, onHand: move.onHandBefore)
-            }
-            carried[move.key.item, default: CostedUnits()].add(-sent.flow)
-            changes.append(sent)
-        }
-        for move in row.movements where move.onHand > 0 {
-            let lot = carried[move.key.item] ?? CostedUnits()
-            let arrived = try change(move.key, &state) { level, change in
-                change.flow = lot
-                change.difference = level.add(move.onHand, costing: lot, onHand: move.onHandBefore)
-            }
-            changes.append(arrived)
-        }
-        return changes
-    }
-
-    /// Values each line that a transfer's row ships, receives or takes back.
-    private static func value<State: LedgerRows>(
-        _ transfer: Transfer,
-        in row: JournalRow,
-        _ state: inout State
-    ) throws(State.Failure) -> [ValueChange] {
-        let moves = Dictionary(row.movements.map { ($0.key, $0) }) { first, _ in first }
-        var changes: [ValueChange] = []
-        for line in transfer.lines {
-            let to = try levelKey(line.sku, transfer.to, &state)
-            guard let arrival = moves[to], arrival.incoming != 0 else { continue }
-            let key = StoreRecordKey.transitValue(transfer.id, to: to)
-            let record = try state.storeRecord(key)
-            var transit = CostedUnits()
-            if case .cost(.transit(let units, let amount))? = record {
-                transit = CostedUnits(units: units, amount: amount)
-            }
-            let source = moves[try levelKey(line.sku, transfer.from, &state)]
-            if let source, arrival.incoming > 0 {
-                changes += try ship(source, to: to, &transit, &state)
-            } else {
-                let lot = transit.take(-arrival.incoming, of: line.inTransit - arrival.incoming)
-                changes += try unload(lot, arrival, returningTo: source, &state)
-            }
-            if transit.units > 0 {
-                let rest = CostRecord.transit(units: transit.units, amount: transit.amount)
-                state.setStoreRecord(.cost(rest), key: key)
-            } else if record != nil {
-                state.setStoreRecord(nil, key: key)
+            changes.append(changed)
+            if let input, let source = input.source {
+                let source = source == .entry(0) ? .entry(row.sequence) : source
+                try follow(changed, from: source, isStated: input.currency != nil, &state)
+                if changed.before.units <= 0, changed.flow.units > 0 {
+                    try state.editSources(move.key) { $0.formerAverage = former }
+                }
+            } else if isShrinkage, changed.flow.units != 0 {
+                try state.editSources(move.key) {
+                    $0.parts.count($0.parts, lost: -changed.flow.units)
+                }
             }
         }
         return changes
     }
 
-    private static func ship<State: LedgerRows>(
-        _ source: Movement,
-        to destination: LevelKey,
-        _ transit: inout CostedUnits,
+    /// Records that the units which a change has brought to its level came from `source`.
+    static func follow<State: LedgerRows>(
+        _ change: ValueChange,
+        from source: CostSource,
+        isStated: Bool,
         _ state: inout State
-    ) throws(State.Failure) -> [ValueChange] {
-        let sent = try change(source.key, &state) { level, change in
-            change.flow = -level.remove(-source.onHand, onHand: source.onHandBefore)
-        }
-        let expected = try change(destination, &state) { level, change in
-            change.flow = -sent.flow
-            let carried = min(change.flow.amount, StockValue.amountMax - level.value.inTransit)
-            change.difference = carried - change.flow.amount
-            level.value.inTransit += carried
-            transit.add(CostedUnits(units: change.flow.units, amount: carried))
-        }
-        return [sent, expected]
+    ) throws(State.Failure) {
+        try state.noteLastCost(at: change.key, isStated: isStated)
+        guard change.flow.units > 0 else { return }
+        let whole = [CostSources.Part(source: source, share: 1)]
+        try state.editSources(change.key) { $0.parts.take(whole, with: change) }
     }
 
-    /// Takes goods out of transit, onto the destination's shelf or, after a cancellation, back to the source's.
-    private static func unload<State: LedgerRows>(
-        _ lot: CostedUnits,
-        _ arrival: Movement,
-        returningTo source: Movement?,
+    /// Counts the costed units of each level in the item's new unit, which changes no value.
+    private static func valueInNewUnit<State: LedgerRows>(
+        _ row: JournalRow,
         _ state: inout State
     ) throws(State.Failure) -> [ValueChange] {
-        let unloaded = try change(arrival.key, &state) { level, change in
-            level.value.inTransit -= lot.amount
-            var arrived = lot
-            change.flow = -arrived.take(-arrival.incoming - arrival.onHand, of: -arrival.incoming)
-            change.difference = level.add(
-                arrival.onHand,
-                costing: arrived,
-                onHand: arrival.onHandBefore
-            )
+        try row.movements.map { move throws(State.Failure) in
+            guard let item = try state.item(move.key.item), let former = item.unitChanges.last
+            else {
+                preconditionFailure("the item is stored before its row is appended")
+            }
+            let old = Measure(unit: item.unit, decimals: Int(former.formerDecimals))
+            try state.editSources(move.key) { $0 = CostSources() }
+            return try change(move.key, &state) { level, change in
+                change.difference = level.recount(from: old.one, to: item.measure.one)
+            }
         }
-        guard let source else { return [unloaded] }
-        let returned = try change(source.key, &state) { level, change in
-            change.flow = lot
-            change.difference = level.add(source.onHand, costing: lot, onHand: source.onHandBefore)
-        }
-        return [unloaded, returned]
     }
 
     /// Lets `body` change a level's value and explain the change, and stores the result.
-    private static func change<State: LedgerRows>(
+    static func change<State: LedgerRows>(
         _ key: LevelKey,
         _ state: inout State,
         _ body: (inout LevelValue, inout ValueChange) -> Void
@@ -217,5 +176,5 @@ extension LedgerRules {
 }
 
 extension Movement {
-    fileprivate var onHandBefore: Quantity { after.onHand - onHand }
+    var onHandBefore: Quantity { after.onHand - onHand }
 }

@@ -27,8 +27,13 @@ package struct CostedUnits: Equatable, Sendable {
         return part
     }
 
+    /// These units, or nil if there are none.
+    var ifAny: Self? { units > 0 ? self : nil }
+    /// These units as a cost for others, or nil if they were free, which says nothing about others.
+    var ifKnown: Self? { amount != 0 ? self : nil }
+
     /// Returns another number of units at the same cost for each.
-    func scaled(to quantity: Quantity) -> CostedUnits {
+    package func scaled(to quantity: Quantity) -> CostedUnits {
         CostedUnits(units: quantity, amount: amount.share(quantity, of: units))
     }
 }
@@ -99,6 +104,54 @@ public struct LevelValue: Equatable, Sendable {
             average = hadStock ? CostedUnits(units: value.units, amount: value.amount) : lot
         }
         return difference - (exact - value.amount)
+    }
+
+    /// Removes a lot, as far as the level has it, and any costed units beyond `onHand`; returns what has left.
+    mutating func remove(_ lot: CostedUnits, leaving onHand: Quantity) -> CostedUnits {
+        var stock = CostedUnits(units: value.units, amount: value.amount)
+        var taken = CostedUnits(
+            units: min(lot.units, stock.units),
+            amount: min(lot.amount, stock.amount)
+        )
+        if taken.units == stock.units { taken = stock }
+        stock.add(-taken)
+        taken.add(stock.take(stock.units - onHand, of: stock.units))
+        (value.units, value.amount) = (stock.units, stock.amount)
+        if stock.units > 0 { average = stock }
+        return taken
+    }
+
+    /// Changes the value of the costed units on hand, as far as it stays in range, and returns the change.
+    mutating func addValue(_ amount: Int64) -> Int64 {
+        let added = max(-value.amount, min(amount, StockValue.amountMax - value.amount))
+        value.amount += added
+        average = CostedUnits(units: value.units, amount: value.amount)
+        return added
+    }
+
+    /// Changes the average of a level without costed units on hand by `amount` for each `units`.
+    mutating func addToAverageIfEmpty(_ amount: Int64, for units: Double) {
+        guard value.units <= 0, var cost = average, cost.units > 0 else { return }
+        cost.add(CostedUnits(amount: Int64(rounding: Double(amount) * Double(cost.units) / units)))
+        cost.amount = max(0, cost.amount)
+        average = cost
+    }
+
+    /// Counts the units in `new` steps for each whole unit in place of `old`, and returns the difference.
+    ///
+    /// There is one only if the costed units are less than half of a new step.
+    mutating func recount(from old: Quantity, to new: Quantity) -> Int64 {
+        value.units = value.units.share(new, of: old, rounding: .nearest)
+        average = average.map { cost in
+            guard new >= old else {
+                return CostedUnits(units: cost.units, amount: cost.amount.share(old, of: new))
+            }
+            let fitting = cost.scaled(to: min(cost.units, LedgerLimits.bucketMax / new))
+            return CostedUnits(units: fitting.units * (new / old), amount: fitting.amount)
+        }
+        let difference = value.units == 0 ? -value.amount : 0
+        value.amount += difference
+        return difference
     }
 
     /// Whether an opening cost would change the level, which has `onHand` units.

@@ -79,6 +79,7 @@ extension LedgerRules {
     /// Chooses the levels that get a cost, and returns them.
     static func setOpeningCost<State: LedgerRows>(
         _ command: SetOpeningCost,
+        _ origin: CommandOrigin,
         _ state: inout State,
         _ pending: inout PendingLevels
     ) throws(State.Failure) -> Outcome {
@@ -95,14 +96,19 @@ extension LedgerRules {
         for (line, key) in zip(command.lines, levels.map(\.key)) {
             let level = try state.level(key)
             let value = try state.levelValue(key) ?? LevelValue()
-            guard command.revalues || value.lacksCost(onHand: level.onHand) else { continue }
+            let isFollowed = origin.featureVersion >= .fourthRelease
+            // A cost of 0 usually came from a file in which nobody had entered one.
+            let wasUnknown = isFollowed && value.average?.amount == 0 && line.cost.amount > 0
+            let revalues = command.revalues || wasUnknown
+            guard revalues || value.lacksCost(onHand: level.onHand) else { continue }
             let units = state.measure(of: line.sku).steps(wholeUnits: line.per)
             pending.costs.append(
                 CostInput(
                     key: key,
                     lot: CostedUnits(units: units, amount: line.cost.amount),
                     currency: line.cost.currency,
-                    revalues: command.revalues
+                    revalues: revalues,
+                    source: isFollowed ? .entry(0) : nil
                 )
             )
             views.append(LevelView(sku: line.sku, location: line.location, level: level))
@@ -113,14 +119,29 @@ extension LedgerRules {
     /// Passes on the costs of a delivery's lines, or returns the refusal of their currency.
     static func purchase<State: LedgerRows>(
         _ command: Receive,
+        _ origin: CommandOrigin,
         _ state: inout State,
         _ pending: inout PendingLevels
     ) throws(State.Failure) -> Refusal? {
-        for case (let line, let cost?) in zip(command.lines, command.costs) {
+        let refusal = try refusal(ofCosts: command.costs, &state)
+        if command.costs.isEmpty, try state.costTotals() == nil { return nil }
+        for (index, line) in command.lines.enumerated() {
             let key = try levelKey(line.sku, line.location, &state)
-            pending.purchase(line.quantity, at: key, costing: cost)
+            let cost = command.costs.isEmpty || refusal != nil ? nil : command.costs[index]
+            if origin.featureVersion >= .fourthRelease {
+                var lot = cost.map { CostedUnits(units: line.quantity, amount: $0.amount) }
+                if lot == nil { lot = try state.lastKnownCost(at: key)?.scaled(to: line.quantity) }
+                pending.deliver(
+                    lot ?? CostedUnits(),
+                    from: .entry(0),
+                    to: key,
+                    currency: cost?.currency
+                )
+            } else if let cost {
+                pending.purchase(line.quantity, at: key, costing: cost)
+            }
         }
-        return pending.isFact ? nil : try refusal(ofCosts: command.costs, &state)
+        return pending.isFact ? nil : refusal
     }
 
     private static func refusal<State: LedgerRows>(

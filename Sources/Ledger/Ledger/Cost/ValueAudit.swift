@@ -30,6 +30,8 @@ package struct ValueAudit {
             let key = LevelKey(rawValue: key.place)
             if track(key) { levels[key]?.stored = level.value }
         case (.transit(units: _, let amount), .transitValue): unexplainedTransit &-= amount
+        case (.sources, .costSources), (.delivered, .deliveredUnits), (.lastCosted, .lastCosted):
+            break
         default: report("the record stored under \(key) has the wrong kind")
         }
     }
@@ -101,7 +103,8 @@ package struct ValueAudit {
 extension ValueChange {
     /// Returns what is wrong with the change, given the row's movement of the same level.
     fileprivate func violation(of move: Movement?) -> String? {
-        let (change, explained) = (after.total - before.total, flow.amount + difference)
+        let change = after.total - before.total
+        let explained = flow.amount + difference + sales + losses
         guard change == explained else {
             return "the value changed by \(change), but its flow and difference are \(explained)"
         }

@@ -1,6 +1,6 @@
 /// What a journal row did to the value of one stock level.
 ///
-/// Invariant: `after.total − before.total = flow.amount + difference`.
+/// Invariant: `after.total − before.total = flow.amount + difference + sales + losses`.
 package struct ValueChange: Equatable, Sendable {
     package var key: LevelKey
     package var before: StockValue
@@ -9,6 +9,10 @@ package struct ValueChange: Equatable, Sendable {
     package var flow = CostedUnits()
     /// The change of value that no movement of goods explains, which comes from negative stock or a revaluation.
     package var difference: Int64 = 0
+    /// The part of a correction that belongs to units that were sold, which is negative if it raises their cost.
+    package var sales: Int64 = 0
+    /// The same for units that became shrinkage.
+    package var losses: Int64 = 0
 }
 
 /// The reason why value enters or leaves a stock level.
@@ -30,7 +34,10 @@ extension JournalRow {
     package var valueFlow: ValueFlow {
         switch kind {
         case .setOpeningCost: .opening
-        case .receive, .receivePurchase: .purchase
+        case .correctCost where reason?.isCode(.openingCostCorrection) == true: .opening
+        case .receive, .receivePurchase, .reverseDelivery, .correctCost, .bookInvoice,
+            .takeBackInvoice, .updatePurchaseOrder:
+            .purchase
         case .sell, .fulfill: .sale
         case .returnGoods: .customerReturn
         case .shipTransfer, .cancelTransfer, .moveOrder, .decideOrder: .transfer
@@ -64,6 +71,8 @@ public struct CostTotals: Equatable, Sendable {
         let flow = row.valueFlow.rawValue
         for change in row.values {
             flows[flow] &+= change.flow.amount
+            flows[ValueFlow.sale.rawValue] &+= change.sales
+            flows[ValueFlow.adjustment.rawValue] &+= change.losses
             differences &+= change.difference
         }
     }
@@ -75,6 +84,10 @@ public enum CostRecord: Equatable, Sendable {
     case level(LevelValue)
     /// The number and the value of the costed units that one transfer has in transit to one level.
     case transit(units: Quantity, amount: Int64)
+    case sources(CostSources)
+    case delivered(DeliveredUnits)
+    /// The location at which an item last got a cost, or 0 if it has none.
+    case lastCosted(LocationKey)
 }
 
 extension StoreRecordKey {
@@ -85,10 +98,14 @@ extension StoreRecordKey {
     }
 
     /// Returns the key of a transfer's goods in transit; two transfers whose ids have the same hash share their value.
-    static func transitValue(_ transfer: TransferID, to level: LevelKey) -> Self {
+    package static func transitValue(_ transfer: TransferID, to level: LevelKey) -> Self {
         var hash = MixHash()
         hash.add(Array(transfer.text.utf8).span.bytes)
-        return Self(kind: .transitValue, place: level.rawValue, sequence: hash.value >> 1, line: 0)
+        return transitValue(hash.value >> 1, to: level)
+    }
+
+    static func transitValue(_ hash: UInt64, to level: LevelKey) -> Self {
+        Self(kind: .transitValue, place: level.rawValue, sequence: hash, line: 0)
     }
 }
 
@@ -98,8 +115,27 @@ extension LedgerRows {
         return totals
     }
 
-    /// Returns the currency of all costs, or nil until the first cost is booked.
-    package mutating func costCurrency() throws(Failure) -> String? { try costTotals()?.currency }
+    /// Returns the currency of all costs: that of the first one, or until then the ledger's setting, if there is one.
+    package mutating func costCurrency() throws(Failure) -> String? {
+        if let totals = try costTotals() { return totals.currency }
+        let currency = try settings().currency
+        return currency.isEmpty ? nil : currency
+    }
+
+    mutating func transit(_ key: StoreRecordKey) throws(Failure) -> CostedUnits {
+        guard case .cost(.transit(let units, let amount))? = try storeRecord(key) else {
+            return CostedUnits()
+        }
+        return CostedUnits(units: units, amount: amount)
+    }
+
+    mutating func setTransit(_ lot: CostedUnits, key: StoreRecordKey) throws(Failure) {
+        guard try storeRecord(key) != nil || lot.units > 0 else { return }
+        setStoreRecord(
+            lot.units > 0 ? .cost(.transit(units: lot.units, amount: lot.amount)) : nil,
+            key: key
+        )
+    }
 
     package mutating func levelValue(_ key: LevelKey) throws(Failure) -> LevelValue? {
         guard case .cost(.level(let level))? = try storeRecord(.levelValue(key)) else { return nil }

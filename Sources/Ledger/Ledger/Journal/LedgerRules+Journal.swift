@@ -8,6 +8,7 @@ extension LedgerRules {
         movements: consuming [Movement],
         costs: [CostInput] = [],
         reason: Reference? = nil,
+        document: Reference? = nil,
         _ state: inout State
     ) throws(State.Failure) {
         var note = command.journalNote
@@ -25,7 +26,7 @@ extension LedgerRules {
             movements: movements,
             costs: costs,
             reason: reason ?? note.reason,
-            document: note.document,
+            document: document ?? note.document,
             sale: outcome.isRefusal ? nil : note.sale,
             &state
         )
@@ -57,7 +58,9 @@ extension LedgerRules {
                 document: document,
                 sale: sale
             )
-        if !costs.isEmpty || row.movements.contains(where: { $0.onHand | $0.incoming != 0 }) {
+        if !costs.isEmpty || kind == .changeUnit
+            || row.movements.contains(where: { $0.onHand | $0.incoming != 0 })
+        {
             try value(&row, costs, &state)
         }
         try state.append(row)

@@ -1,6 +1,7 @@
 /// Books a supplier's invoice, which says what is coming and what it costs, but puts nothing on hand.
 ///
-/// The ledger remembers the key for good, and the supplier's code, pack size and cost of each line.
+/// The ledger remembers the key, and the supplier's code, pack size and cost of each line. Goods that have arrived
+/// already get the invoice's cost.
 public struct BookInvoice: Equatable, Sendable {
     public var key: InvoiceKey
     public var supplier: SupplierID
@@ -19,6 +20,8 @@ public struct BookInvoice: Equatable, Sendable {
     public var lines: [InvoiceLine]
     /// Whether this is the order's last invoice, so that the units that no invoice announces are cancelled.
     public var isFinal: Bool
+    /// The journal rows of deliveries without an order that brought the goods, which the new order takes over.
+    public var entries: [UInt64] = []
     /// The seconds by which the order's location is ahead of UTC, which the receiving node sets.
     package var utcOffset: Int32 = 0
 
@@ -60,6 +63,8 @@ public struct InvoiceLine: Equatable, Sendable {
     public var packSize: Quantity
     /// The invoice's name for that unit, such as `CX`, or an empty string.
     public var packUnit: String
+    /// See ``SupplierItem/fingerprint``.
+    public var fingerprint = ""
 
     public init(
         sku: SKU,
@@ -92,9 +97,16 @@ extension BookInvoice: LedgerCommand, PlacesOrder {
         validation.check(name: number, "number")
         validation.check(costCurrency: currency)
         validation.require(!lines.isEmpty, "lines", "must not be empty")
-        guard validation.fits(lines) else { return }
+        validation.require(
+            order == nil || entries.isEmpty,
+            "entries",
+            "must not be combined with order"
+        )
+        validation.require(Set(entries).count == entries.count, "entries", "must not be repeated")
+        guard validation.fits(lines), validation.fits(entries, "entries") else { return }
         for (index, line) in lines.enumerated() {
             validation.check(quantity: line.quantity, "lines", index)
+            validation.check(fingerprint: line.fingerprint, "lines[\(index)]")
             validation.check(amount: line.cost, "lines[\(index)].cost")
             validation.check(
                 code: line.code,
@@ -105,5 +117,16 @@ extension BookInvoice: LedgerCommand, PlacesOrder {
         }
     }
 
-    static let numbered: [NumberedField<Self>] = [.init(1, \.utcOffset, default: 0)]
+    static let numbered: [NumberedField<Self>] = [
+        .init(1, \.utcOffset, default: 0), .init(2, \.fingerprints, default: []),
+        .init(3, \.entries, default: []),
+    ]
+
+    /// The fingerprint of each line, or an empty list if no line has one.
+    private var fingerprints: [String] {
+        get { lines.contains { !$0.fingerprint.isEmpty } ? lines.map(\.fingerprint) : [] }
+        set {
+            for (index, text) in zip(lines.indices, newValue) { lines[index].fingerprint = text }
+        }
+    }
 }

@@ -16,6 +16,10 @@ public struct Invoice: Equatable, Sendable {
     /// The sum of the costs of the lines that were booked.
     public var total: Money
     public var booked: LogTime
+    /// The time at which the invoice was taken back, or nil if it still counts.
+    public var takenBack: LogTime?
+    /// The journal rows of the deliveries that came without an order, and that belong to the invoice's order now.
+    public var entries: [UInt64] = []
 
     public init(
         key: InvoiceKey,

@@ -1,9 +1,10 @@
 /// The rules that create, edit and end purchase orders.
 ///
-/// Each rule edits a copy of the order, and ``save(_:replacing:_:_:_:)`` derives everything else from the difference.
+/// Each rule edits a copy of the order, and `save` derives everything else from the difference.
 extension LedgerRules {
     static func createPurchaseOrder<State: LedgerRows>(
         _ command: CreatePurchaseOrder,
+        _ origin: CommandOrigin,
         _ state: inout State,
         _ pending: inout PendingLevels,
         _ changes: inout LedgerChanges
@@ -12,7 +13,7 @@ extension LedgerRules {
             return .refused(.supplierNotFound(command.supplier))
         }
         var order = try draft(from: found.supplier, to: command.location, &state)
-        if let refusal = try setLines(command.lines, of: &order, found.number, &state) {
+        if let refusal = try setLines(command.lines, of: &order, found.number, origin, &state) {
             return .refused(refusal)
         }
         order.expected = command.expected
@@ -20,11 +21,12 @@ extension LedgerRules {
         if command.isPlaced {
             order.place(with: found.supplier, on: command.day(of: state.header.logTime))
         }
-        return try save(order, replacing: nil, &state, &pending, &changes)
+        return try save(order, replacing: nil, origin, &state, &pending, &changes)
     }
 
     static func updatePurchaseOrder<State: LedgerRows>(
         _ command: UpdatePurchaseOrder,
+        _ origin: CommandOrigin,
         _ state: inout State,
         _ pending: inout PendingLevels,
         _ changes: inout LedgerChanges
@@ -35,7 +37,7 @@ extension LedgerRules {
         if let expected = command.expectedVersion, expected != before.version {
             return .refused(.versionMismatch(current: before.version))
         }
-        guard before.allows(command) else {
+        guard before.allows(command, origin) else {
             return .refused(.purchaseOrderState(before.id, before.state))
         }
         guard let found = try state.supplier(.supplier(before.supplier)) else {
@@ -43,7 +45,14 @@ extension LedgerRules {
         }
         var order = before
         if let lines = command.lines,
-            let refusal = try setLines(lines, of: &order, found.number, &state)
+            let refusal = try setLines(
+                lines,
+                of: &order,
+                adding: command.action == .reopen,
+                found.number,
+                origin,
+                &state
+            )
         {
             return .refused(refusal)
         }
@@ -52,9 +61,21 @@ extension LedgerRules {
         switch command.action {
         case .place?: order.place(with: found.supplier, on: command.day(of: state.header.logTime))
         case .close?, .cancel?: order.end()
+        case .reopen?:
+            if command.lines == nil { order.expectMissingUnits() }
+            guard order.lines.contains(where: { $0.open > 0 }) else {
+                return .refused(
+                    .malformed(
+                        "lines",
+                        "must say what to expect, because all of \(order.id) has arrived"
+                    )
+                )
+            }
+            if command.expected == nil, !before.isExpected { order.expected = nil }
+            order.place(with: found.supplier, on: command.day(of: state.header.logTime))
         case nil: break
         }
-        return try save(order, replacing: before, &state, &pending, &changes)
+        return try save(order, replacing: before, origin, &state, &pending, &changes)
     }
 
     /// Returns an empty draft with the next number, which is used up only when the draft is saved.
@@ -75,38 +96,72 @@ extension LedgerRules {
         return order
     }
 
+    /// Replaces the order's lines, or with `adding`, expects their quantities.
     private static func setLines<State: LedgerRows>(
         _ lines: [PurchaseLine],
         of order: inout PurchaseOrder,
+        adding: Bool = false,
         _ supplier: UInt32,
+        _ origin: CommandOrigin,
         _ state: inout State
     ) throws(State.Failure) -> Refusal? {
         let named = lines.map { StockLine(sku: $0.sku, location: order.location, quantity: 0) }
         let merged: [MergedLine]
-        switch try resolve(named, to: .bring, &state) {
+        // Of a placed order, `save` checks only the lines that bring more than before.
+        switch try resolve(named, to: order.state == .draft ? .bring : .record, &state) {
         case .refused(let refusal): return refusal
         case .merged(let found): merged = found
         }
-        order.lines = []
-        for (line, level) in zip(lines, merged) {
-            let listed = try state.supplierItems(supplier, level.key.item).first
-            let cost = line.cost ?? listed?.cost(of: line.quantity)
-            order.lines.append(PurchaseOrderLine(sku: line.sku, ordered: line.quantity, cost: cost))
+        guard merged.count == lines.count else {
+            return .malformed("lines", "must not name an item twice")
         }
-        return nil
+        if order.state == .draft { order.lines = [] }
+        let indices = order.lineIndices(of: lines.map(\.sku))
+        for (number, (line, index)) in zip(lines, indices).enumerated() {
+            let old = order.lines[index]
+            if adding {
+                order.lines[index].expect(line.quantity)
+                guard old.ordered == 0, old.arrived == 0, old.invoiced == 0 else { continue }
+            }
+            guard line.quantity >= min(old.arrived, old.ordered) else {
+                let arrived = state.measure(of: line.sku).label(old.arrived)
+                return .malformed(
+                    "lines[\(number)].quantity",
+                    "must not be less than the \(arrived) that arrived; reverse the delivery first"
+                )
+            }
+            let listed = try state.supplierItems(supplier, merged[number].key.item).first
+            let price =
+                origin.featureVersion >= .fourthRelease
+                ? listed?.cost(of: line.quantity) : listed?.wholeCost(of: line.quantity)
+            order.lines[index].order(line.quantity)
+            order.lines[index].cost = line.cost ?? order.lines[index].cost ?? price
+        }
+        for index in Set(order.lines.indices).subtracting(indices).sorted() where !adding {
+            order.lines[index].order(min(order.lines[index].arrived, order.lines[index].ordered))
+        }
+        guard order.lines.count > LedgerLimits.linesMax else { return nil }
+        return .malformed(
+            "lines",
+            "must be at most \(LedgerLimits.linesMax) with those that the order has had"
+        )
     }
 
     /// Stores an order, and updates `incoming`, the expected dates and the list of open orders to match it.
     ///
-    /// The order's items and location must exist. Nothing is written if the outcome is a refusal.
+    /// It also books the change in the cost of the goods that have arrived; `costs` is nil if the caller has not changed
+    /// them. The order's items and location must exist. Nothing is written if the outcome is a refusal.
     static func save<State: LedgerRows>(
         _ edited: PurchaseOrder,
         replacing before: PurchaseOrder?,
+        costs: OrderCosts? = nil,
+        _ origin: CommandOrigin,
         _ state: inout State,
         _ pending: inout PendingLevels,
         _ changes: inout LedgerChanges
     ) throws(State.Failure) -> Outcome {
-        if before == nil,
+        let isPriced = origin.featureVersion >= .fourthRelease
+        if before == nil || isPriced && !pending.isFact && edited.needsCurrency(since: before),
             let refusal = try refusal(ofCostIn: edited.currency, field: "supplier.currency", &state)
         {
             return .refused(refusal)
@@ -116,6 +171,13 @@ extension LedgerRules {
         order.version += 1
         var dated: [(key: LevelKey, date: CalendarDate?)] = []
         for (index, line) in order.lines.enumerated() {
+            if isPriced, before?.state != .draft, let old = before?.line(at: index),
+                old.measure != state.measure(of: line.sku)
+            {
+                return .refused(
+                    .malformed("order", "counts \(line.sku) in a unit that the item no longer has")
+                )
+            }
             order.lines[index].measure = state.measure(of: line.sku)
             let (old, new) = (before?.incoming(ofLine: index) ?? 0, order.incoming(line))
             guard old != new || new > 0 && order.expected != before?.expected else { continue }
@@ -131,6 +193,19 @@ extension LedgerRules {
         }
         guard let location = try state.locationKey(order.location) else {
             preconditionFailure("locations are never deleted")
+        }
+        if isPriced {
+            let costs = try price(&order, since: before, costs, &state, &pending)
+            // An empty record still says that the order's invoices are not those of release 0.3.0.
+            let isNeeded = costs != OrderCosts() || !order.invoices.isEmpty
+            try state.setPurchasing(isNeeded ? .orderCosts(costs) : nil, key: .orderCosts(order.id))
+            if order.lines.contains(where: { $0.cost != nil || $0.invoiced > 0 })
+                || !costs.assumptions.isEmpty,
+                try state.costCurrency() ?? order.currency == order.currency
+            {
+                try fixCostCurrency(order.currency, &state)
+            }
+            order.lines.removeAll { $0.ordered == 0 && $0.surplus == 0 && $0.invoiced == 0 }
         }
         if before == nil { try state.takeNumber(of: .purchaseOrder) }
         try state.setPurchasing(.order(order), key: .purchaseOrder(order.id))
@@ -165,55 +240,5 @@ extension LedgerRules {
             deliveries.isEmpty ? nil : .deliveries(deliveries),
             key: .expectedDeliveries(level)
         )
-    }
-}
-
-extension PurchaseOrder {
-    fileprivate func allows(_ command: UpdatePurchaseOrder) -> Bool {
-        guard command.lines == nil || state == .draft else { return false }
-        switch command.action {
-        case .place?: return state == .draft
-        case .close?: return isExpected
-        case .cancel?: return state == .draft || state == .ordered
-        case nil: return isOpen
-        }
-    }
-
-    /// Returns the incoming units of a line of a later version; once an order is placed, its lines keep their indices.
-    fileprivate func incoming(ofLine index: Int) -> Quantity {
-        index < lines.count ? incoming(lines[index]) : 0
-    }
-
-    mutating func place(with supplier: Supplier, on day: CalendarDate) {
-        state = .ordered
-        expected = expected ?? day.adding(days: supplier.leadDays)
-    }
-
-    /// Cancels all open units.
-    mutating func end() {
-        for index in lines.indices { lines[index].cancelled += lines[index].open }
-        state = .cancelled
-    }
-
-    /// Derives the state of an order that is not a draft from its lines.
-    mutating func settleState() {
-        guard state != .draft else { return }
-        let hasArrivals = lines.contains { $0.arrived > 0 }
-        if lines.contains(where: { $0.open > 0 }) {
-            state = hasArrivals ? .partlyReceived : .ordered
-        } else {
-            state = hasArrivals ? .closed : .cancelled
-        }
-    }
-
-    /// Returns the index of each item's line, and appends a line that orders nothing for an item without one.
-    mutating func lineIndices(of skus: [SKU]) -> [Int] {
-        var indices = Dictionary(zip(lines.map(\.sku), 0...)) { first, _ in first }
-        return skus.map { sku in
-            if let index = indices[sku] { return index }
-            indices[sku] = lines.count
-            lines.append(PurchaseOrderLine(sku: sku, ordered: 0))
-            return lines.count - 1
-        }
     }
 }

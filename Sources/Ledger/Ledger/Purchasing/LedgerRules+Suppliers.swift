@@ -2,6 +2,7 @@
 extension LedgerRules {
     static func setSupplier<State: LedgerRows>(
         _ command: SetSupplier,
+        _ origin: CommandOrigin,
         _ state: inout State
     ) throws(State.Failure) -> Outcome {
         let found = try state.supplier(.supplier(command.supplier))
@@ -14,6 +15,14 @@ extension LedgerRules {
         guard !supplier.name.isEmpty else { return .refused(.supplierNotFound(supplier.id)) }
         guard !supplier.currency.isEmpty else {
             return .refused(.malformed("currency", "is required for a new supplier"))
+        }
+        if origin.featureVersion >= .fourthRelease, let found,
+            found.supplier.currency != supplier.currency,
+            try hasCosts(found.number, besides: command, &state)
+        {
+            let cause =
+                "can't change while the supplier's items have costs in \(found.supplier.currency); clear those costs, or create another supplier"
+            return .refused(.malformed("currency", cause))
         }
         if !supplier.taxID.isEmpty,
             let other = try state.supplier(.taxID(supplier.taxID))?.supplier,
@@ -56,6 +65,26 @@ extension LedgerRules {
         return .supplier(supplier)
     }
 
+    /// Whether any of a supplier's items has a cost that the command doesn't replace or remove.
+    private static func hasCosts<State: LedgerRows>(
+        _ supplier: UInt32,
+        besides command: SetSupplier,
+        _ state: inout State
+    ) throws(State.Failure) -> Bool {
+        let replaced = Set(command.items.map(\.sku) + command.removing)
+        let edits = Dictionary(grouping: command.edits, by: \.sku)
+        for number in stride(from: 1, through: state.header.lastItemKey, by: 1) {
+            let entries = try state.supplierItems(supplier, ItemKey(number))
+            for entry in entries where entry.exactPackCost != nil && !replaced.contains(entry.sku) {
+                let edit = edits[entry.sku]?.first { $0.target(in: entries) == entry }
+                guard let edit, edit.packCost != nil || edit.clearsCost || edit.removes else {
+                    return true
+                }
+            }
+        }
+        return false
+    }
+
     /// Applies edits of single codes, each of which names an entry as it was before the command.
     private static func edit<State: LedgerRows>(
         _ edits: [(SupplierItemEdit, ItemKey)],
@@ -86,7 +115,7 @@ extension LedgerRules {
         }
     }
 
-    private static func keep<State: LedgerRows>(
+    static func keep<State: LedgerRows>(
         _ items: [SupplierItem],
         _ key: ItemKey,
         of supplier: UInt32,
@@ -120,7 +149,7 @@ extension LedgerRules {
         _ state: inout State
     ) throws(State.Failure) {
         func others(_ items: [SupplierItem]) -> [SupplierItem] {
-            items.filter { !$0.code.sameBytes(as: item.code) }
+            items.without(code: item.code)
         }
         if !item.code.isEmpty {
             let name = PurchasingName.code(item.code, supplier: supplier)

@@ -94,8 +94,11 @@ public struct PurchaseOrder: Equatable, Sendable {
     /// Returns the largest quantity that may still be received for a line without exceeding the tolerance.
     public func receivable(_ line: PurchaseOrderLine) -> Quantity {
         let allowance = line.ordered.share(Int64(tolerance), of: 100, rounding: .towardZero)
-        return max(line.open, max(line.ordered + allowance, line.invoiced) - line.arrived)
+        return max(line.open, max(line.ordered + allowance, line.invoiced) - line.kept)
     }
+
+    /// Returns the line with the index that it has in a later version, or nil if it was added since.
+    func line(at index: Int) -> PurchaseOrderLine? { index < lines.count ? lines[index] : nil }
 
     /// Returns the units of a line that count as `incoming`.
     package func incoming(_ line: PurchaseOrderLine) -> Quantity { isExpected ? line.open : 0 }
@@ -109,7 +112,7 @@ extension PurchaseOrder {
         let index: Int
         /// The most that could arrive without exceeding the tolerance.
         package let allowed: Quantity
-        /// The total cost of the units, or nil if it is unknown.
+        /// The total cost of the units before ``FeatureVersion/fourthRelease``, or nil if it is unknown.
         let cost: Int64?
 
         package var units: Quantity { line.ok + line.rejected }
@@ -151,6 +154,8 @@ public struct PurchaseOrderLine: Equatable, Sendable {
     public var received: Quantity = 0
     /// The quantity that arrived damaged.
     public var rejected: Quantity = 0
+    /// The part of the quantity that arrived which went back to the supplier.
+    public var returned: Quantity = 0
     /// The quantity that is not expected any more.
     public var cancelled: Quantity = 0
     /// The total cost of the ordered quantity in minor units, or nil if it is unknown.
@@ -169,6 +174,10 @@ public struct PurchaseOrderLine: Equatable, Sendable {
     }
 
     public var arrived: Quantity { received + rejected }
+    /// The quantity that has arrived, and was not returned.
+    public var kept: Quantity { arrived - returned }
+    /// The quantity that invoices have announced, and that has not arrived.
+    var announced: Quantity { max(0, invoiced - arrived) }
     /// The quantity that has neither arrived nor been cancelled.
     public var open: Quantity { ordered + surplus - arrived - cancelled }
 }
@@ -182,7 +191,7 @@ extension PurchaseOrderLine {
         surplus += missing - restored
     }
 
-    /// Books a delivery, and returns its total cost, or nil if neither the order nor an invoice states one.
+    /// Books a delivery, and returns its cost for older feature versions, which have no ``OrderCosts``.
     ///
     /// Invoiced units cost exactly what their invoices say, however they are split over deliveries. Other units take
     /// the invoices' average, or the order's cost while there is no invoice.
@@ -202,7 +211,7 @@ extension PurchaseOrderLine {
         return share + invoicedCost.cost(of: max(0, units - due), per: invoiced)
     }
 
-    /// Adds a line of an invoice; units that have already arrived keep the cost at which they were received.
+    /// Adds a line of an invoice.
     mutating func bill(_ quantity: Quantity, cost: Int64) {
         invoiced += quantity
         invoicedCost += cost
@@ -214,13 +223,6 @@ extension JournalRow {
     /// The purchase order that the row created or changed, in its state after the row.
     public var purchaseOrder: PurchaseOrder? {
         if case .purchaseOrder(let order)? = outcome { order } else { nil }
-    }
-}
-
-extension JournalRow.Kind {
-    /// Whether rows of this kind concern suppliers, purchase orders, invoices or reorder points.
-    package var isOfPurchasing: Bool {
-        (Self.setSupplier.rawValue...Self.setReorderPoints.rawValue).contains(rawValue)
     }
 }
 

@@ -24,7 +24,7 @@ package struct PurchasingAudit {
         case .openOrder: openOrders &-= Self.hash(key.place)
         case .deliveries(let list):
             for delivery in list { deliveries &-= Self.hash(delivery.order, delivery.date) }
-        case .name, .supplierItems, .reorderLimits: break
+        case .name, .supplierItems, .reorderLimits, .orderCosts: break
         }
     }
 
@@ -34,6 +34,7 @@ package struct PurchasingAudit {
         for line in order.lines {
             let terms = [
                 line.ordered, line.surplus, line.received, line.rejected, line.cancelled, line.open,
+                line.kept,
             ]
             if terms.contains(where: { $0 < 0 }) || !order.isOpen && line.open != 0 {
                 report(

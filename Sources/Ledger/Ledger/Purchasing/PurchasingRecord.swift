@@ -16,6 +16,7 @@ public enum PurchasingRecord: Equatable, Sendable {
     case deliveries([ExpectedDelivery])
     case invoice(Invoice)
     case reorderLimits(ReorderLimits)
+    case orderCosts(OrderCosts)
 
     /// The kind of key under which the record is stored.
     package var kind: StoreRecordKey.Kind {
@@ -29,6 +30,7 @@ public enum PurchasingRecord: Equatable, Sendable {
         case .deliveries: .expectedDeliveries
         case .invoice: .invoice
         case .reorderLimits: .reorderLimits
+        case .orderCosts: .orderCosts
         }
     }
 }
@@ -63,7 +65,7 @@ package enum PurchasingName {
     case supplier(SupplierID)
     /// Finds the number of the last supplier with this tax id.
     case taxID(String)
-    /// Finds an invoice's number.
+    /// Finds the number of the last invoice that was booked with this key.
     case invoice(InvoiceKey)
     /// Finds the key of the last item with this code at the supplier with this number.
     case code(String, supplier: UInt32)
@@ -122,6 +124,9 @@ extension StoreRecordKey {
     package static func expectedDeliveries(_ level: LevelKey) -> Self {
         Self(.expectedDeliveries, place: level.rawValue)
     }
+    static func orderCosts(_ id: PurchaseOrderID) -> Self {
+        Self(.orderCosts, place: UInt64(id.number))
+    }
     package static func invoice(_ number: UInt32) -> Self { Self(.invoice, place: UInt64(number)) }
     package static func reorderLimits(_ level: LevelKey) -> Self {
         Self(.reorderLimits, place: level.rawValue)
@@ -132,6 +137,7 @@ extension StoreRecordKey.Kind {
     /// Whether keys of this kind belong to a ``PurchasingRecord``.
     package var isOfPurchasing: Bool {
         (Self.purchasingCounter.rawValue...Self.reorderLimits.rawValue).contains(rawValue)
+            || self == .orderCosts
     }
 }
 
@@ -158,6 +164,16 @@ extension LedgerRows {
     package mutating func purchaseOrder(_ id: PurchaseOrderID) throws(Failure) -> PurchaseOrder? {
         guard case .order(let order)? = try purchasing(.purchaseOrder(id)) else { return nil }
         return order
+    }
+
+    /// Returns the invoice that is booked with a key and not taken back, with its number.
+    mutating func bookedInvoice(
+        _ key: InvoiceKey
+    ) throws(Failure) -> (number: UInt32, invoice: Invoice)? {
+        guard let number = try number(of: .invoice(key)),
+            case .invoice(let invoice)? = try purchasing(.invoice(number)), invoice.takenBack == nil
+        else { return nil }
+        return (number, invoice)
     }
 
     /// Returns the supplier that a name finds, with its number.

@@ -63,20 +63,6 @@ extension ReceivePurchase: FactCommand {
     }
 
     func validate(_ validation: inout Validation) {
-        guard validation.fits(lines) else { return }
-        for (index, line) in lines.enumerated() {
-            validation.check(count: line.ok, "lines[\(index)].ok")
-            validation.check(count: line.rejected, "lines[\(index)].rejected")
-            validation.require(
-                line.ok != 0 || line.rejected != 0,
-                "lines[\(index)]",
-                "must report at least one unit as ok or rejected"
-            )
-        }
-        validation.require(
-            Set(lines.map(\.sku)).count == lines.count,
-            "lines",
-            "must not name an item twice"
-        )
+        validation.check(delivery: lines)
     }
 }

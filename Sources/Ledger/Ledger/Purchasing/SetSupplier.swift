@@ -49,6 +49,9 @@ extension SetSupplier: LedgerCommand {
     static var journalKind: JournalRow.Kind { .setSupplier }
     static var scope: CommandScope { .batchable }
     package var command: Command { .setSupplier(self) }
+    var featureVersion: FeatureVersion {
+        items.allSatisfy(\.numberedFields.isEmpty) ? .oldestWritten : .fourthRelease
+    }
     var reach: Set<CommandReach>? { nil }
     var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote(document: Reference(to: supplier)) }
@@ -85,6 +88,13 @@ extension SetSupplier: LedgerCommand {
                 "items[\(index)]"
             )
             validation.check(amount: item.packCost ?? 0, "items[\(index)].pack_cost")
+            validation.check(fingerprint: item.fingerprint, "items[\(index)]")
+            let half = SupplierItem.fractionsPerMinorUnit / 2
+            validation.require(
+                (item.packCost ?? 0 > 0 ? -half...half : 0...half).contains(item.packCostFraction),
+                "items[\(index)].pack_cost_fraction",
+                "must be -\(half) to \(half), and must not make the cost negative"
+            )
             validation.require(
                 item.code.isEmpty || codes.insert(Array(item.code.utf8)).inserted,
                 "items[\(index)].code",

@@ -18,7 +18,7 @@ public struct Supplier: Equatable, Sendable {
     public var leadDays: UInt32 = 0
     /// The percentage by which a delivery may exceed the ordered quantity.
     public var tolerance: UInt32 = 0
-    /// The version, which starts at 1 and increases with each ``SetSupplier`` and each invoice that changes its items.
+    /// The version, which starts at 1 and increases with each change of the supplier or of its items.
     public var version: UInt64 = 0
 
     public init(id: SupplierID, name: String, currency: String) {
@@ -44,6 +44,10 @@ public struct SupplierItem: Equatable, Sendable {
     public var packUnit: String
     /// The cost of one pack in minor units of the supplier's currency, or nil if it is unknown.
     public var packCost: Int64?
+    /// The ten-thousandths of a minor unit, from −5,000 to 5,000, by which the cost differs from the rounded `packCost`.
+    public var packCostFraction: Int64 = 0
+    /// A text by which an importer recognizes the invoice line that taught this entry, or an empty string.
+    public var fingerprint = ""
 
     public init(
         sku: SKU,
@@ -59,9 +63,43 @@ public struct SupplierItem: Equatable, Sendable {
         self.packCost = packCost
     }
 
+    /// The number of steps of ``packCostFraction`` in one minor unit.
+    public static let fractionsPerMinorUnit: Int64 = 10_000
+
+    /// The cost of one pack in ten-thousandths of a minor unit, or nil if it is unknown, as a cost of 0 is.
+    public var exactPackCost: Int128? {
+        let exact =
+            Int128(packCost ?? 0) * Int128(Self.fractionsPerMinorUnit) + Int128(packCostFraction)
+        return packCost != nil && exact > 0 ? exact : nil
+    }
+
+    /// Divides a cost in ten-thousandths of a minor unit into the rounded cost, at most the largest price, and the rest.
+    public static func split(exactCost: Int128) -> (packCost: Int64, fraction: Int64) {
+        let steps = Int128(fractionsPerMinorUnit)
+        let exact = min(exactCost, Int128(LedgerLimits.priceMax) * steps)
+        let rounded = exact.share(1, of: steps, rounding: .nearest)
+        return (Int64(clamping: rounded), Int64(clamping: exact - rounded * steps))
+    }
+
     /// Returns the cost of a quantity, or nil if the cost of a pack is unknown.
     public func cost(of quantity: Quantity) -> Int64? {
-        packCost?.cost(of: quantity, per: packSize)
+        let steps = Int128(packSize) * Int128(Self.fractionsPerMinorUnit)
+        let cost = exactPackCost?.share(Int128(quantity), of: steps, rounding: .nearest)
+        return cost.map { min(Int64(clamping: $0), LedgerLimits.priceMax) }
+    }
+
+    /// Returns the cost of a quantity as release 0.3.0 computes it, for which a cost of 0 is known.
+    func wholeCost(of quantity: Quantity) -> Int64? { packCost?.cost(of: quantity, per: packSize) }
+
+    /// Gives the pack the cost that its quantity has in `other`; older feature versions round it to minor units.
+    package mutating func price(like other: SupplierItem?, exactly: Bool = true) {
+        guard exactly, let other, let exact = other.exactPackCost else {
+            (packCost, packCostFraction) = (exactly ? nil : other?.wholeCost(of: packSize), 0)
+            return
+        }
+        let scaled = exact.share(Int128(packSize), of: Int128(other.packSize), rounding: .nearest)
+        let (rounded, fraction) = Self.split(exactCost: scaled)
+        (packCost, packCostFraction) = (rounded, fraction)
     }
 }
 
@@ -73,6 +111,8 @@ extension LedgerLimits {
     public static let packUnitBytesMax = 24
     /// The maximum number of codes that one supplier has for one item.
     public static let supplierCodesMax = 8
+    /// The maximum length of the fingerprint of an invoice line, in UTF-8 bytes.
+    public static let fingerprintBytesMax = 64
     public static let leadDaysMax: UInt32 = 730
     /// The maximum number of invoices of one purchase order.
     public static let invoicesPerOrderMax = 100

@@ -10,6 +10,8 @@ public struct SupplierItemEdit: Equatable, Sendable {
     public var packSize: Quantity?
     public var packUnit: String?
     public var packCost: Int64?
+    /// The fraction that belongs to `packCost`, if that is given.
+    public var packCostFraction: Int64 = 0
     /// Whether the cost becomes unknown, unless `packCost` is given.
     public var clearsCost: Bool
     /// Whether the entry is removed.
@@ -49,11 +51,16 @@ public struct SupplierItemEdit: Equatable, Sendable {
     package func applied(to old: SupplierItem) -> SupplierItem {
         var item = old
         if let packSize, packSize != old.packSize {
-            (item.packSize, item.packUnit, item.packCost) = (packSize, "", old.cost(of: packSize))
+            (item.packSize, item.packUnit) = (packSize, "")
+            item.price(like: old)
         }
         item.code = code ?? entry ?? item.code
         item.packUnit = packUnit ?? item.packUnit
-        item.packCost = packCost ?? (clearsCost ? nil : item.packCost)
+        if packCost != nil || clearsCost {
+            (item.packCost, item.packCostFraction) = (
+                packCost, packCost == nil ? 0 : packCostFraction
+            )
+        }
         return item
     }
 }

@@ -1,4 +1,4 @@
-/// Edits, places or ends an open purchase order; a field that is nil keeps its value.
+/// Edits, places, ends or reopens a purchase order; a field that is nil keeps its value.
 public struct UpdatePurchaseOrder: Equatable, Sendable {
     /// A change of the order's state, which follows the edits.
     public enum Action: UInt8, CaseIterable, Sendable {
@@ -8,10 +8,12 @@ public struct UpdatePurchaseOrder: Equatable, Sendable {
         case close = 2
         /// Ends an order of which nothing has arrived.
         case cancel = 3
+        /// Expects goods again: those of `lines`, or else the cancelled units and replacements of damaged or returned ones.
+        case reopen = 4
     }
 
     public var order: PurchaseOrderID
-    /// The lines that replace all lines of a draft.
+    /// The lines that replace all lines of an open order, or with ``Action/reopen``, the quantities to expect.
     public var lines: [PurchaseLine]?
     public var expected: CalendarDate?
     public var note: String?
@@ -42,6 +44,7 @@ extension UpdatePurchaseOrder: LedgerCommand, PlacesOrder {
     static var journalKind: JournalRow.Kind { .updatePurchaseOrder }
     static var scope: CommandScope { .batchable }
     package var command: Command { .updatePurchaseOrder(self) }
+    var featureVersion: FeatureVersion { action == .reopen ? .fourthRelease : .oldestWritten }
     var reach: Set<CommandReach>? { nil }
     var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote(document: Reference(to: order)) }

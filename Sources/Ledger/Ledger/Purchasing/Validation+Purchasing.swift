@@ -7,6 +7,24 @@ extension Validation {
         }
     }
 
+    mutating func check(delivery lines: [DeliveryLine]) {
+        guard fits(lines) else { return }
+        for (index, line) in lines.enumerated() {
+            check(count: line.ok, "lines[\(index)].ok")
+            check(count: line.rejected, "lines[\(index)].rejected")
+            require(
+                line.ok != 0 || line.rejected != 0,
+                "lines[\(index)]",
+                "must report at least one unit as ok or rejected"
+            )
+        }
+        require(
+            Set(lines.map(\.sku)).count == lines.count,
+            "lines",
+            "must not name an item twice"
+        )
+    }
+
     /// Checks the code and the pack of the list element at `path`.
     mutating func check(
         code: String,
@@ -28,6 +46,14 @@ extension Validation {
             (0...LedgerLimits.quantityMax).contains(packSize),
             "\(path()).pack_size",
             "must be 1 to \(LedgerLimits.quantityMax), or be left out"
+        )
+    }
+
+    mutating func check(fingerprint: String, _ path: @autoclosure () -> String) {
+        require(
+            fingerprint.utf8.count <= LedgerLimits.fingerprintBytesMax,
+            "\(path()).fingerprint",
+            "must have at most \(LedgerLimits.fingerprintBytesMax) bytes"
         )
     }
 

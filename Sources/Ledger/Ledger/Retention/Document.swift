@@ -26,10 +26,10 @@ package enum Document: Equatable, Sendable {
         }
     }
 
-    /// Whether the document is still in progress, which keeps it from being retired.
+    /// Whether the document is still in progress or has money to settle, which keeps it from being retired.
     package var isOpen: Bool {
         switch self {
-        case .reservation(let reservation): reservation.isOpen
+        case .reservation(let reservation): reservation.isOpen || reservation.isUnsettled
         case .sale: false
         case .transfer(let transfer): transfer.isOpen
         }
@@ -60,10 +60,12 @@ extension JournalRow.Kind {
     package var effect: Effect {
         switch self {
         case .reserve, .bookPaidOrder, .sell, .createTransfer, .reopen: .makesDocument
-        case .setOpeningCost: .other
+        case .setOpeningCost, .refundOrder, .waiveBalance, .reverseDelivery, .correctCost,
+            .takeBackInvoice:
+            .other
         case .returnGoods: .changesSale
         case .shipTransfer, .receiveTransfer, .cancelTransfer: .changesTransfer
-        case .upsertItem: .setsItem
+        case .upsertItem, .renameItem, .changeUnit: .setsItem
         case .upsertLocation: .setsLocation
         case .setOffer, .resolveConflict: .setsOffer
         case .receive, .adjust, .extend, .confirm, .fulfill, .release, .markPaid, .markUnavailable,
@@ -123,7 +125,10 @@ extension Command {
         switch self {
         case .returnGoods(let command): command.namedDocuments
         case .markPaid(let command): command.namedDocuments
-        case .setOpeningCost: []
+        case .refundOrder, .waiveBalance: namedDocuments
+        case .setOpeningCost, .reverseDelivery, .correctCost, .takeBackInvoice, .renameItem,
+            .changeUnit:
+            []
         case .bookPaidOrder(let command):
             ReservationID(command.reservation.text).map { [.reservation($0)] } ?? []
         case .batch(let batch): batch.commands.flatMap(\.returnedTo)

@@ -2,7 +2,7 @@
 public struct LedgerSettings: Equatable, Sendable {
     /// The IANA name of the time zone of new locations, and of those that have none.
     public var timeZone: String
-    /// The ISO 4217 code of prices and costs that are imported or typed without a currency.
+    /// The ISO 4217 code of all costs, and of prices that are imported or typed without a currency.
     public var currency: String
     /// The minutes after which a request is decided without its store, or 0 for ``defaultRequestMinutes``.
     public var requestMinutes: Int32
@@ -124,11 +124,32 @@ extension LedgerRules {
         _ state: inout State
     ) throws(State.Failure) -> Outcome {
         var settings = try state.settings()
+        if let currency = command.currency, !currency.isEmpty, let totals = try state.costTotals(),
+            totals.currency != currency
+        {
+            guard totals == CostTotals(currency: totals.currency), try !hasOpenPurchases(&state)
+            else {
+                let cause =
+                    "must be \(totals.currency), because costs or open purchase orders are in it and would change their meaning"
+                return .refused(.malformed("currency", cause))
+            }
+            state.setStoreRecord(.cost(.totals(CostTotals(currency: currency))), key: .costTotals)
+        }
         settings.timeZone = command.timeZone ?? settings.timeZone
         settings.currency = command.currency ?? settings.currency
         settings.requestMinutes = command.requestMinutes ?? settings.requestMinutes
         settings.backingDays = command.backingDays ?? settings.backingDays
         state.setStoreRecord(.settings(settings), key: .settings)
         return .done
+    }
+
+    private static func hasOpenPurchases<State: LedgerRows>(
+        _ state: inout State
+    ) throws(State.Failure) -> Bool {
+        for number in try state.openDocuments().purchaseOrders.sorted()
+        where try state.purchaseOrder(PurchaseOrderID(number: number))?.isOpen == true {
+            return true
+        }
+        return false
     }
 }

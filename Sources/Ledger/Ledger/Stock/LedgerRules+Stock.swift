@@ -2,13 +2,16 @@
 extension LedgerRules {
     static func receive<State: LedgerRows>(
         _ command: Receive,
+        _ origin: CommandOrigin,
         _ state: inout State,
         _ pending: inout PendingLevels
     ) throws(State.Failure) -> Outcome {
         switch try resolve(command.lines, to: pending.purpose(.bring), &state) {
         case .refused(let refusal): return .refused(refusal)
         case .merged(let lines):
-            if let refusal = try purchase(command, &state, &pending) { return .refused(refusal) }
+            if let refusal = try purchase(command, origin, &state, &pending) {
+                return .refused(refusal)
+            }
             return try moveOnHand(lines, sign: 1, &state, &pending)
         }
     }

@@ -17,6 +17,8 @@ struct PendingLevels {
 
     /// A reason code that replaces the command's own in the journal row.
     var reason: Reference?
+    /// A document that replaces the command's own in the journal row.
+    var document: Reference?
     /// The reason to open a conflict for a fact that is booked although its money doesn't match its document.
     var mismatch: Refusal.Reason?
     /// The item that `mismatch` concerns, or nil for the first item of the fact.
@@ -78,6 +80,17 @@ struct PendingLevels {
         if let safetyStock { movements[slot].after.safetyStock = safetyStock }
         if let backorderLimit { movements[slot].after.backorderLimit = backorderLimit }
         countAllAsChanged()
+    }
+
+    /// Restates a level's stock and policy in another unit, which ``countAllAsChanged()`` must follow.
+    mutating func rescale(_ slot: Int, to level: StockLevel) {
+        let before = movements[slot].after
+        let fits =
+            add(level.onHand - before.onHand, to: .onHand, slot)
+            && add(level.unavailable - before.unavailable, to: .unavailable, slot)
+        precondition(fits, "the rule has checked that the level fits its new unit")
+        movements[slot].after.safetyStock = level.safetyStock
+        movements[slot].after.backorderLimit = level.backorderLimit
     }
 
     /// Gives unchanged levels a new version and a movement too; this must be the command's last step.

@@ -56,6 +56,10 @@ public struct StoreRecordKey: Hashable, Comparable, Sendable {
         case transitValue = 28
         case settings = 29
         case levelOrders = 30
+        case orderCosts = 31
+        case costSources = 32
+        case deliveredUnits = 33
+        case lastCosted = 34
     }
 
     public let kind: Kind
@@ -151,7 +155,9 @@ public struct StoreRecordKey: Hashable, Comparable, Sendable {
     /// Whether the record under this key is a conflict.
     public var isConflict: Bool {
         switch kind {
-        case .costTotals, .levelValue, .transitValue: false
+        case .costTotals, .levelValue, .transitValue, .orderCosts, .costSources, .deliveredUnits,
+            .lastCosted:
+            false
         case .oversold, .negativeOnHand, .factConflict, .editConflict, .fork: true
         case .agent, .closedEpoch, .allotment, .fact, .quarantined, .access, .retention, .lastCount,
             .orderPolicy, .settings, .lastErasure, .purchasingCounter, .purchasingName, .supplier,

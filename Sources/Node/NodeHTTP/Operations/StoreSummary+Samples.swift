@@ -51,7 +51,8 @@ extension StoreRecordKey.Kind {
             .levelOrders,
             .orderPolicy, .settings, .lastErasure, .purchasingCounter, .purchasingName, .supplier,
             .supplierItems, .purchaseOrder, .openPurchaseOrder, .expectedDeliveries, .invoice,
-            .reorderLimits, .costTotals, .levelValue, .transitValue:
+            .reorderLimits, .costTotals, .levelValue, .transitValue, .orderCosts, .costSources,
+            .deliveredUnits, .lastCosted:
             "none"
         }
     }

@@ -4,6 +4,9 @@ private enum CostRecordTag: UInt8 {
     case totals = 1
     case level = 2
     case transit = 3
+    case sources = 4
+    case delivered = 5
+    case lastCosted = 6
 }
 
 /// Encodes costs and values.
@@ -23,10 +26,24 @@ extension [UInt8] {
         case .transit(let units, let amount):
             append(CostRecordTag.transit.rawValue)
             append(lot: CostedUnits(units: units, amount: amount))
+        case .sources(let sources):
+            append(CostRecordTag.sources.rawValue)
+            sources.write(field: &self)
+        case .delivered(let goods):
+            append(CostRecordTag.delivered.rawValue)
+            goods.write(field: &self)
+        case .lastCosted(let location):
+            append(CostRecordTag.lastCosted.rawValue)
+            location.rawValue.write(field: &self)
         }
     }
 
+    /// Appends a row's changes of value; a count of 0 announces numbered fields, because a mark could be a count.
     mutating func append(values changes: [ValueChange]) {
+        if changes.contains(where: { $0.sales | $0.losses != 0 }) {
+            append(count: 0)
+            ValueCorrections(of: changes).write(field: &self)
+        }
         append(count: changes.count)
         for change in changes {
             append(varint: change.key.rawValue)
@@ -42,7 +59,7 @@ extension [UInt8] {
         for lot in costs { append(lot: lot) }
     }
 
-    private mutating func append(lot: CostedUnits) {
+    mutating func append(lot: CostedUnits) {
         append(signed: lot.units)
         append(signed: lot.amount)
     }
@@ -69,12 +86,22 @@ extension ByteCursor {
         case .transit:
             let transit = try lot(bytes)
             return .transit(units: transit.units, amount: transit.amount)
+        case .sources: return .sources(try CostSources(field: &self, bytes))
+        case .delivered: return .delivered(try DeliveredUnits(field: &self, bytes))
+        case .lastCosted: return .lastCosted(LocationKey(try narrow(bytes)))
         }
     }
 
     /// Reads a row's changes of value, of which there must be at least one.
     mutating func values(_ bytes: RawSpan) throws(LedgerCodecError) -> [ValueChange] {
-        let changes = try list(ofAtLeast: 10, bytes) { cursor throws(LedgerCodecError) in
+        var ahead = self
+        var corrections = ValueCorrections()
+        if try ahead.byte(bytes) == 0 {
+            corrections = try ValueCorrections(field: &ahead, bytes)
+            guard corrections != ValueCorrections() else { throw .notCanonical }
+            self = ahead
+        }
+        var changes = try list(ofAtLeast: 10, bytes) { cursor throws(LedgerCodecError) in
             ValueChange(
                 key: LevelKey(rawValue: try cursor.varint(bytes)),
                 before: try cursor.stockValue(bytes),
@@ -84,6 +111,18 @@ extension ByteCursor {
             )
         }
         guard !changes.isEmpty else { throw .notCanonical }
+        guard corrections != ValueCorrections() else { return changes }
+        let limit = 3 * StockValue.amountMax
+        guard (corrections.sales + corrections.losses).allSatisfy((-limit...limit).contains) else {
+            throw .outOfRange
+        }
+        for (index, amount) in zip(changes.indices, corrections.sales) {
+            changes[index].sales = amount
+        }
+        for (index, amount) in zip(changes.indices, corrections.losses) {
+            changes[index].losses = amount
+        }
+        guard corrections == ValueCorrections(of: changes) else { throw .notCanonical }
         return changes
     }
 
@@ -96,7 +135,7 @@ extension ByteCursor {
         return costs
     }
 
-    private mutating func lot(_ bytes: RawSpan) throws(LedgerCodecError) -> CostedUnits {
+    mutating func lot(_ bytes: RawSpan) throws(LedgerCodecError) -> CostedUnits {
         CostedUnits(
             units: try number(within: 2 * LedgerLimits.bucketMax, bytes),
             amount: try number(within: StockValue.amountMax, bytes)

@@ -20,6 +20,7 @@ extension [UInt8] {
                 append(varint: UInt64(delivery.date.days))
             }
         case .invoice(let invoice):
+            invoice.numberedFields.writeAsPrefix(to: &self)
             append(identifier: invoice.key)
             append(identifier: invoice.supplier)
             append(orderID: invoice.order)
@@ -31,6 +32,7 @@ extension [UInt8] {
         case .reorderLimits(let limits):
             append(signed: limits.minimum)
             append(signed: limits.maximum)
+        case .orderCosts(let costs): costs.write(field: &self)
         }
     }
 
@@ -45,18 +47,12 @@ extension [UInt8] {
     }
 
     mutating func append(supplierItems items: [SupplierItem]) {
-        append(count: items.count)
-        for item in items {
-            append(identifier: item.sku)
-            append(text: item.code)
-            append(signed: item.packSize)
-            append(text: item.packUnit)
-            append(signedIfAny: item.packCost)
-        }
+        items.write(field: &self)
     }
 
     mutating func append(purchaseOrder order: PurchaseOrder) {
         append(orderID: order.id)
+        order.numberedFields.writeAsPrefix(to: &self)
         append(identifier: order.supplier)
         append(text: order.supplierName)
         append(identifier: order.location)
@@ -84,12 +80,7 @@ extension [UInt8] {
     }
 
     mutating func append(purchaseLines lines: [PurchaseLine]) {
-        append(count: lines.count)
-        for line in lines {
-            append(identifier: line.sku)
-            append(signed: line.quantity)
-            append(signedIfAny: line.cost)
-        }
+        lines.write(field: &self)
     }
 
     mutating func append(orderID id: PurchaseOrderID) { append(varint: UInt64(id.number)) }
@@ -131,18 +122,20 @@ extension ByteCursor {
                 }
             )
         case .invoice:
-            return .invoice(
-                Invoice(
-                    key: try identifier(bytes),
-                    supplier: try identifier(bytes),
-                    order: try orderID(bytes),
-                    location: try identifier(bytes),
-                    number: try text(bytes),
-                    issued: try dateIfAny(bytes),
-                    total: try money(bytes),
-                    booked: try logTime(bytes)
-                )
+            let fields = try NumberedFields(prefixAt: &self, bytes)
+            var invoice = Invoice(
+                key: try identifier(bytes),
+                supplier: try identifier(bytes),
+                order: try orderID(bytes),
+                location: try identifier(bytes),
+                number: try text(bytes),
+                issued: try dateIfAny(bytes),
+                total: try money(bytes),
+                booked: try logTime(bytes)
             )
+            try invoice.load(fields)
+            return .invoice(invoice)
+        case .orderCosts: return .orderCosts(try OrderCosts(field: &self, bytes))
         case .reorderLimits:
             return .reorderLimits(
                 ReorderLimits(minimum: try signed(bytes), maximum: try signed(bytes))
@@ -167,19 +160,15 @@ extension ByteCursor {
 
     mutating func supplierItems(_ bytes: RawSpan) throws(LedgerCodecError) -> [SupplierItem] {
         try list(ofAtLeast: 5, bytes) { cursor throws(LedgerCodecError) in
-            SupplierItem(
-                sku: try cursor.identifier(bytes),
-                code: try cursor.text(bytes),
-                packSize: try cursor.signed(bytes),
-                packUnit: try cursor.text(bytes),
-                packCost: try cursor.signedIfAny(bytes)
-            )
+            try SupplierItem(field: &cursor, bytes)
         }
     }
 
     mutating func purchaseOrder(_ bytes: RawSpan) throws(LedgerCodecError) -> PurchaseOrder {
+        let id = try orderID(bytes)
+        let fields = try NumberedFields(prefixAt: &self, bytes)
         var order = PurchaseOrder(
-            id: try orderID(bytes),
+            id: id,
             supplier: try identifier(bytes),
             supplierName: try text(bytes),
             location: try identifier(bytes),
@@ -195,6 +184,7 @@ extension ByteCursor {
         }
         order.invoices = try identifiers(bytes)
         order.version = try varint(bytes)
+        try order.load(fields)
         return order
     }
 
@@ -226,11 +216,7 @@ extension ByteCursor {
 
     mutating func purchaseLines(_ bytes: RawSpan) throws(LedgerCodecError) -> [PurchaseLine] {
         try list(ofAtLeast: 4, bytes) { cursor throws(LedgerCodecError) in
-            PurchaseLine(
-                sku: try cursor.identifier(bytes),
-                quantity: try cursor.signed(bytes),
-                cost: try cursor.signedIfAny(bytes)
-            )
+            try PurchaseLine(field: &cursor, bytes)
         }
     }
 

@@ -1,0 +1,206 @@
+import Bytes
+
+/// Declares how the records and lines that corrections need are stored.
+extension OrderCosts: NumberedRecord {
+    static var numbered: [NumberedField<Self>] {
+        [
+            .init(1, \.invoices, default: []), .init(2, \.assumptions, default: []),
+            .init(3, flag: \.awaitsInvoice),
+        ]
+    }
+}
+
+extension OrderCosts.Assumption: NumberedRecord {
+    static let numbered: [NumberedField<Self>] = [
+        .init(1, \.item, default: ItemKey(0)), .init(2, \.rate, default: CostedUnits()),
+    ]
+}
+
+extension InvoiceEffect: NumberedRecord {
+    static let numbered: [NumberedField<Self>] = [
+        .init(1, \.number, default: 0), .init(2, \.lines, default: []),
+        .init(3, \.lessons, default: []), .init(4, flag: \.madeOrder),
+        .init(5, flag: \.placedDraft),
+    ]
+}
+
+extension InvoiceEffect.Line: NumberedRecord {
+    static let numbered: [NumberedField<Self>] = [
+        .init(1, \.item, default: ItemKey(0)), .init(2, \.quantity, default: 0),
+        .init(3, \.cost, default: 0), .init(4, \.surplus, default: 0),
+        .init(5, \.cancelled, default: 0),
+    ]
+}
+
+extension SupplierLesson: NumberedRecord {
+    static let numbered: [NumberedField<Self>] = [
+        .init(1, \.item, default: ItemKey(0)), .init(2, \.before, default: []),
+        .init(3, \.after, default: []), .init(4, \.sharedCodes, default: []),
+        .init(5, \.sequence, default: 0),
+    ]
+}
+
+extension CostSources: NumberedRecord {
+    static let numbered: [NumberedField<Self>] = [
+        .init(1, \.parts, default: []), .init(2, \.transits, default: []),
+        .init(3, \.formerAverage),
+    ]
+}
+
+extension CostSources.Part: NumberedRecord {
+    static let numbered: [NumberedField<Self>] = [
+        .init(1, \.source, default: .entry(0)), .init(2, \.share, default: 0),
+        .init(3, \.units, default: 0), .init(4, \.lost, default: 0),
+    ]
+}
+
+extension CostSources.Transit: NumberedRecord {
+    static let numbered: [NumberedField<Self>] = [
+        .init(1, \.transfer, default: 0), .init(2, \.parts, default: []),
+    ]
+}
+
+/// A source is twice a row's sequence number, or twice an order's number plus 1.
+extension CostSource: FieldValue {
+    func write(field bytes: inout [UInt8]) {
+        switch self {
+        case .entry(let sequence): bytes.append(varint: sequence << 1)
+        case .order(let id): bytes.append(varint: UInt64(id.number) << 1 | 1)
+        }
+    }
+
+    init(field cursor: inout ByteCursor, _ bytes: RawSpan) throws(LedgerCodecError) {
+        let raw = try cursor.varint(bytes)
+        self =
+            raw.isMultiple(of: 2)
+            ? .entry(raw >> 1)
+            : .order(PurchaseOrderID(number: UInt32(truncatingIfNeeded: raw >> 1)))
+    }
+}
+
+/// A number's bits are stored with their bytes reversed, which makes whole numbers and halves short.
+extension Double: FieldValue {
+    func write(field bytes: inout [UInt8]) { bytes.append(varint: bitPattern.byteSwapped) }
+    init(field cursor: inout ByteCursor, _ bytes: RawSpan) throws(LedgerCodecError) {
+        self.init(bitPattern: try cursor.varint(bytes).byteSwapped)
+        guard magnitude < 1e30 else { throw .outOfRange }
+    }
+}
+
+extension ItemKey: FieldValue {
+    func write(field bytes: inout [UInt8]) { rawValue.write(field: &bytes) }
+    init(field cursor: inout ByteCursor, _ bytes: RawSpan) throws(LedgerCodecError) {
+        self.init(try UInt32(field: &cursor, bytes))
+    }
+}
+
+extension PurchaseOrderID: FieldValue {
+    func write(field bytes: inout [UInt8]) { bytes.append(orderID: self) }
+    init(field cursor: inout ByteCursor, _ bytes: RawSpan) throws(LedgerCodecError) {
+        self = try cursor.orderID(bytes)
+    }
+}
+
+extension CostedUnits: FieldValue {
+    func write(field bytes: inout [UInt8]) { bytes.append(lot: self) }
+    init(field cursor: inout ByteCursor, _ bytes: RawSpan) throws(LedgerCodecError) {
+        self = try cursor.lot(bytes)
+    }
+}
+
+extension DeliveryLine: FieldValue {
+    func write(field bytes: inout [UInt8]) {
+        bytes.append(identifier: sku)
+        bytes.append(signed: ok)
+        bytes.append(signed: rejected)
+    }
+
+    init(field cursor: inout ByteCursor, _ bytes: RawSpan) throws(LedgerCodecError) {
+        self.init(
+            sku: try cursor.identifier(bytes),
+            ok: try cursor.signed(bytes),
+            rejected: try cursor.signed(bytes)
+        )
+    }
+}
+
+extension PurchaseLine: FieldValue {
+    func write(field bytes: inout [UInt8]) {
+        bytes.append(identifier: sku)
+        bytes.append(signed: quantity)
+        bytes.append(signedIfAny: cost)
+    }
+
+    init(field cursor: inout ByteCursor, _ bytes: RawSpan) throws(LedgerCodecError) {
+        self.init(
+            sku: try cursor.identifier(bytes),
+            quantity: try cursor.signed(bytes),
+            cost: try cursor.signedIfAny(bytes)
+        )
+    }
+}
+
+extension SupplierItem: FieldValue, HasNumberedFields {
+    static let numbered: [NumberedField<Self>] = [
+        .init(1, \.packCostFraction, default: 0), .init(2, \.fingerprint, default: ""),
+    ]
+
+    func write(field bytes: inout [UInt8]) {
+        numberedFields.writeAsPrefix(to: &bytes)
+        bytes.append(identifier: sku)
+        bytes.append(text: code)
+        bytes.append(signed: packSize)
+        bytes.append(text: packUnit)
+        bytes.append(signedIfAny: packCost)
+    }
+
+    init(field cursor: inout ByteCursor, _ bytes: RawSpan) throws(LedgerCodecError) {
+        let fields = try NumberedFields(prefixAt: &cursor, bytes)
+        self.init(
+            sku: try cursor.identifier(bytes),
+            code: try cursor.text(bytes),
+            packSize: try cursor.signed(bytes),
+            packUnit: try cursor.text(bytes),
+            packCost: try cursor.signedIfAny(bytes)
+        )
+        try load(fields)
+    }
+}
+
+extension Invoice: HasNumberedFields {
+    static let numbered: [NumberedField<Self>] = [
+        .init(1, \.takenBack), .init(2, \.entries, default: []),
+    ]
+}
+
+extension PurchaseOrder: HasNumberedFields {
+    static let numbered: [NumberedField<Self>] = [.init(1, \.returnedUnits, default: [])]
+
+    /// The returned units of each line, or an empty list if there are none.
+    private var returnedUnits: [Quantity] {
+        get { lines.contains { $0.returned != 0 } ? lines.map(\.returned) : [] }
+        set {
+            for (index, units) in zip(lines.indices, newValue) {
+                lines[index].returned = max(0, min(units, lines[index].arrived))
+            }
+        }
+    }
+}
+
+/// The parts of a row's changes of value that only corrections have.
+struct ValueCorrections: NumberedRecord {
+    var sales: [Int64] = []
+    var losses: [Int64] = []
+
+    static let numbered: [NumberedField<Self>] = [
+        .init(1, \.sales, default: []), .init(2, \.losses, default: []),
+    ]
+}
+
+extension ValueCorrections {
+    init(of changes: [ValueChange]) {
+        self.init()
+        if changes.contains(where: { $0.sales != 0 }) { sales = changes.map(\.sales) }
+        if changes.contains(where: { $0.losses != 0 }) { losses = changes.map(\.losses) }
+    }
+}

@@ -1,0 +1,261 @@
+/// Says that the booked units of a delivery now have another cost, or are fewer.
+struct CostCorrection {
+    var source: CostSource
+    var before: CostedUnits
+    var after: CostedUnits
+}
+
+/// Where some of a delivery's units are now.
+private struct Whereabouts {
+    enum Place: Equatable {
+        case onHand
+        case inTransit(transfer: UInt64)
+        case lost
+        case sold
+    }
+
+    var key: LevelKey
+    var place: Place
+    var units: Double
+}
+
+/// The rules that value reversed deliveries and corrected costs, as if the right entry had been booked at first.
+extension LedgerRules {
+    /// Values a correction of the delivery to `home`, from which `move` may have taken units.
+    static func value<State: LedgerRows>(
+        _ correction: CostCorrection,
+        at home: LevelKey,
+        _ move: Movement?,
+        _ state: inout State
+    ) throws(State.Failure) -> [ValueChange] {
+        let (before, after) = (correction.before, correction.after)
+        let places = try whereabouts(of: correction, home, &state)
+        var changes: [ValueChange]
+        if let move {
+            changes = try reverse(correction, move, places, &state)
+        } else {
+            if after.amount > 0 { try state.forgetLackOfCost(of: home.item) }
+            let known = after.scaled(to: before.units)
+            changes = try spread(known.amount - before.amount, over: places, &state)
+            var rest = after
+            rest.add(-known)
+            changes += try cost(uncosted: rest, from: correction.source, home, &state)
+        }
+        return changes.merged
+    }
+
+    /// Takes units out at the cost with which they came.
+    ///
+    /// Units that left meanwhile took an average that included the reversed ones. So the reversed units first get the
+    /// average of the level's other units, which corrects those that left, and then leave at that average.
+    private static func reverse<State: LedgerRows>(
+        _ correction: CostCorrection,
+        _ move: Movement,
+        _ places: [Whereabouts],
+        _ state: inout State
+    ) throws(State.Failure) -> [ValueChange] {
+        var taken = correction.before
+        taken.add(-correction.after)
+        let stock = try state.levelValue(move.key)?.value ?? StockValue()
+        let all = places.reduce(0) { $0 + $1.units }
+        let present = places.reduce(0) {
+            $0 + ($1.key == move.key && $1.place == .onHand ? $1.units : 0)
+        }
+        let fraction = all > 0 ? present / all : 0
+        let others = Double(stock.units) - fraction * Double(taken.units)
+        let worth = max(0, Double(stock.amount) - fraction * Double(taken.amount))
+        // Less than half a unit is a rounding error: there are no other units.
+        let average =
+            others < 0.5 ? taken.amount : Int64(rounding: worth / others * Double(taken.units))
+        let former = try state.costSources(move.key).formerAverage
+        var changes = try spread(average - taken.amount, over: places, &state)
+        changes.append(
+            try change(move.key, &state) { level, change in
+                let removed = level.remove(
+                    CostedUnits(units: taken.units, amount: average),
+                    leaving: move.after.onHand
+                )
+                // Units of an uncosted delivery that have got a cost since leave at the level's average.
+                let extra = removed.units > taken.units ? removed.amount - average : 0
+                change.flow = CostedUnits(units: -removed.units, amount: -average - extra)
+                change.sales = average + extra - removed.amount
+                // A cost that was nothing but a mistake must not price later deliveries.
+                if level.value.units == 0, correction.after.units == 0, removed.units > 0 {
+                    level.average = former
+                }
+            }
+        )
+        guard taken.units > 0 else { return changes }
+        let rest = Double(correction.after.units) / Double(correction.before.units)
+        for key in places.map({ $0.key }).withoutRepeats {
+            let growth = key == move.key && others >= 0.5 ? Double(stock.units) / others : nil
+            try state.editSources(key) {
+                $0.shrink(correction.source, to: rest, growth: growth)
+            }
+        }
+        return changes
+    }
+
+    /// Returns where the units of a delivery are, which add up to at least its units.
+    private static func whereabouts<State: LedgerRows>(
+        of correction: CostCorrection,
+        _ home: LevelKey,
+        _ state: inout State
+    ) throws(State.Failure) -> [Whereabouts] {
+        var places: [Whereabouts] = []
+        var untraced = Double(correction.before.units)
+        func add(
+            _ key: LevelKey,
+            _ place: Whereabouts.Place,
+            _ units: Double,
+            of rest: inout Double
+        ) {
+            let part = max(0, min(units, rest))
+            rest -= part
+            // Less than this is a rounding error.
+            if part > 1e-9 { places.append(Whereabouts(key: key, place: place, units: part)) }
+        }
+        for key in state.levels(of: home.item) {
+            let sources = try state.costSources(key)
+            guard let part = sources.parts.first(where: { $0.source == correction.source }) else {
+                continue
+            }
+            var rest = max(0, part.units)
+            untraced -= rest
+            add(key, .lost, part.lost, of: &rest)
+            for transit in sources.transits {
+                let units = try state.transit(.transitValue(transit.transfer, to: key)).units
+                let share = transit.parts[correction.source].share
+                add(key, .inTransit(transfer: transit.transfer), share * Double(units), of: &rest)
+            }
+            let onHand = try state.levelValue(key)?.value.units ?? 0
+            add(key, .onHand, part.share * Double(onHand), of: &rest)
+            add(key, .sold, rest, of: &rest)
+        }
+        // Units that no level follows are among those of unknown origin at the delivery's level, as far as those suffice.
+        let unknown = try state.costSources(home).parts.reduce(1) { $0 - $1.share }
+        let onHand = try state.levelValue(home)?.value.units ?? 0
+        add(home, .onHand, unknown * Double(onHand), of: &untraced)
+        add(home, .sold, untraced, of: &untraced)
+        return places
+    }
+
+    /// Divides a change of cost among the places in proportion to their units, so that the parts add up exactly.
+    private static func spread<State: LedgerRows>(
+        _ amount: Int64,
+        over places: [Whereabouts],
+        _ state: inout State
+    ) throws(State.Failure) -> [ValueChange] {
+        let all = places.reduce(0) { $0 + $1.units }
+        var (units, given): (Double, Int64) = (0, 0)
+        var changes: [ValueChange] = []
+        for (index, found) in places.enumerated() {
+            units += found.units
+            let isLast = index == places.count - 1
+            let part = (isLast ? amount : Int64(rounding: Double(amount) * units / all)) - given
+            given += part
+            guard part != 0 else { continue }
+            var carried: Int64 = 0
+            if case .inTransit(let transfer) = found.place {
+                let key = StoreRecordKey.transitValue(transfer, to: found.key)
+                var transit = try state.transit(key)
+                let total = try state.levelValue(found.key)?.value.inTransit ?? 0
+                carried = max(-transit.amount, min(part, StockValue.amountMax - total))
+                transit.amount += carried
+                try state.setTransit(transit, key: key)
+            }
+            changes.append(
+                try change(found.key, &state) { level, change in
+                    change.flow.amount = part
+                    switch found.place {
+                    case .onHand: change.sales = level.addValue(part) - part
+                    case .inTransit:
+                        level.value.inTransit += carried
+                        change.sales = carried - part
+                    case .lost: change.losses = -part
+                    case .sold:
+                        change.sales = -part
+                        // The average of a level that has sold out still prices units that come without a cost.
+                        level.addToAverageIfEmpty(part, for: found.units)
+                    }
+                }
+            )
+        }
+        return changes
+    }
+
+    /// Gives its first cost to a delivery that had none: to the item's uncosted units, at the delivery's level first.
+    private static func cost<State: LedgerRows>(
+        uncosted lot: CostedUnits,
+        from source: CostSource,
+        _ home: LevelKey,
+        _ state: inout State
+    ) throws(State.Failure) -> [ValueChange] {
+        var rest = lot
+        var changes: [ValueChange] = []
+        for key in ([home] + state.levels(of: home.item)).withoutRepeats where rest.units > 0 {
+            let uncosted = try state.level(key).onHand - (state.levelValue(key)?.value.units ?? 0)
+            guard uncosted > 0 else { continue }
+            let part = rest.take(min(uncosted, rest.units), of: rest.units)
+            let opened = try change(key, &state) { level, change in
+                change.flow = level.open(at: part, onHand: level.value.units + part.units)
+            }
+            try follow(opened, from: source, isStated: true, &state)
+            changes.append(opened)
+        }
+        return changes
+    }
+}
+
+extension CostSources {
+    /// Leaves only a fraction of a source's units; `growth` is the factor by which the level's shares then rise.
+    fileprivate mutating func shrink(
+        _ source: CostSource,
+        to rest: Double,
+        growth: Double?
+    ) {
+        for index in parts.indices {
+            if parts[index].source == source {
+                parts[index].units *= rest
+                parts[index].lost *= rest
+                parts[index].share *= rest
+            }
+            parts[index].share = min(1, parts[index].share * (growth ?? 1))
+        }
+        for index in transits.indices {
+            for part in transits[index].parts.indices
+            where transits[index].parts[part].source == source {
+                transits[index].parts[part].share *= rest
+            }
+        }
+        if rest == 0 { parts.removeAll { $0.source == source } }
+    }
+}
+
+extension [ValueChange] {
+    /// The changes with those of one level joined into one.
+    fileprivate var merged: [ValueChange] {
+        var joined: [ValueChange] = []
+        var indices: [LevelKey: Int] = [:]
+        for change in self {
+            guard let index = indices[change.key] else {
+                indices[change.key] = joined.count
+                joined.append(change)
+                continue
+            }
+            joined[index].after = change.after
+            joined[index].flow.add(change.flow)
+            joined[index].sales += change.sales
+            joined[index].losses += change.losses
+        }
+        return joined
+    }
+}
+
+extension Int64 {
+    /// Rounds an amount, and limits it to the largest value.
+    init(rounding amount: Double) {
+        let limit = Double(StockValue.amountMax)
+        self.init(Swift.max(-limit, Swift.min(amount.rounded(), limit)))
+    }
+}
