@@ -104,7 +104,7 @@ package struct InMemoryCluster: Sendable {
             let reported = FeedRow(row, at: location) { key in
                 guard let item = state.item(key.item), let place = state.location(key.location)
                 else { return nil }
-                return (item.sku, place.id)
+                return (item.firstSKU, place.id)
             }
             if let reported { rows.append(reported) }
         }

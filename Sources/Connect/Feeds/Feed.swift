@@ -56,7 +56,8 @@ package enum Feed: String, CaseIterable, Sendable {
                 "sku": .string(row.sku.text), "location": .string(row.location.text),
                 "available": row.measure.json(row.available), "price": row.price?.json ?? .null,
             ]
-            return (json + row.measure.members).rendered + "\n"
+            let alias: JSONValue = row.aliasOf.map { ["aliasOf": .string($0.text)] } ?? [:]
+            return (json + row.measure.members + alias).rendered + "\n"
         case .localInventory:
             guard row.sku.text.count <= Self.googleIDLengthMax else { return nil }
             // Google's quantity is a whole number, and the price is for one whole unit.

@@ -11,6 +11,8 @@ struct StockListRow: Equatable, Sendable {
     /// The location's price, or else the item's, or nil if neither has one.
     var price: Money?
     var measure = Measure.piece
+    /// The item's present SKU, if the row repeats another for the channels that still know an alias.
+    var aliasOf: SKU?
 }
 
 /// Reads the stock of all active items, one location at a time, so that memory follows the catalogue and not the chain.
@@ -22,6 +24,7 @@ struct StockList {
     /// The price of each active item.
     private let prices: [SKU: Money?]
     private let measures: Measures
+    private let renames: Renames
 
     init(client: EstoqueClient) async throws {
         self.client = client
@@ -31,6 +34,7 @@ struct StockList {
             .filter { $0.state != .closed }
         var prices: [SKU: Money?] = [:]
         var measures = Measures()
+        var renames = Renames()
         try await first.forEachPage {
             try await client.searchItems(includeArchived: false, page: $0)
         } body: { items, _ in
@@ -38,10 +42,12 @@ struct StockList {
                 let price = Money(amount: item.price, currency: item.currency)
                 prices.updateValue(item.currency.isEmpty ? nil : price, forKey: item.sku)
                 measures[item.sku] = item.measure
+                renames.note(item)
             }
         }
         self.prices = prices
         self.measures = measures
+        self.renames = renames
     }
 
     /// Passes the rows of one location to `body`, a page at a time.
@@ -61,7 +67,7 @@ struct StockList {
             try await client.levels(at: location, $0)
         } body: { levels, _ in
             try await body(
-                levels.compactMap { view in
+                levels.compactMap { view -> StockListRow? in
                     guard let itemPrice = prices[view.sku] else { return nil }
                     let allotted = view.level.allotted - frozen[view.sku, default: 0]
                     return StockListRow(
@@ -71,8 +77,17 @@ struct StockList {
                         price: ownPrices[view.sku] ?? itemPrice,
                         measure: measures[view.sku]
                     )
-                }
+                }.flatMap(underEverySKU)
             )
         }
+    }
+
+    private func underEverySKU(_ row: StockListRow) -> [StockListRow] {
+        [row]
+            + renames.aliases(of: row.sku).map { alias in
+                var copy = row
+                (copy.sku, copy.aliasOf) = (alias, row.sku)
+                return copy
+            }
     }
 }

@@ -27,8 +27,8 @@ extension FeedRow {
         if row.kind == .reserve, !levels.isEmpty {
             replacedHold = row.document.flatMap { ReservationID($0.text) }
         }
-        if row.outcome?.isRefusal == false, row.kind == .upsertItem, let document = row.document {
-            editedItem = SKU(document.text)
+        if row.outcome?.isRefusal == false, let sku = row.editedSKU {
+            (editedItem, changesUnit) = (sku, row.kind == .changeUnit)
         }
         if let offer = row.offer, offer.location == location { self.offer = offer }
         if let reservation = row.reservation, reservation.concerns(location) {

@@ -53,11 +53,11 @@ package struct InMemoryAgentRows: AgentRows, Equatable, Sendable {
         let part = items(after: name, limit: count)
         let found = part.filter { item in
             let title = AgentSearch.text(item)
-            return item.sku.text.hasPrefix(text) || words.allSatisfy { title.contains($0) }
+            return item.firstSKU.text.hasPrefix(text) || words.allSatisfy { title.contains($0) }
         }
         return AgentSearch.Found(
             items: Array(found.prefix(limit)),
-            last: found.count < limit && part.count == count ? part.last?.sku.text : nil
+            last: found.count < limit && part.count == count ? part.last?.firstSKU.text : nil
         )
     }
 

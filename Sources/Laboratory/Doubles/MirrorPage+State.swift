@@ -22,7 +22,7 @@ extension MirrorPage {
         }
         let rows: Rows =
             switch table {
-            case .items: .items(cut(tables.items, by: \.sku.text))
+            case .items: .items(cut(tables.items, by: \.firstSKU.text))
             case .offers: .offers(cut(tables.offers, by: \.sku.text))
             case .levels: .levels(cut(tables.levels, by: \.sku.text))
             case .allotments: .allotments(cut(tables.allotments, by: \.sku.text))
@@ -51,7 +51,7 @@ private struct LocationTables: LedgerVisitor {
 
     mutating func visit(_ item: Item, key: ItemKey) {
         items.append(item)
-        names[key] = item.sku
+        names[key] = item.firstSKU
     }
     mutating func visit(_ found: Location, key: LocationKey) {
         if found.id == location { locationKey = key }

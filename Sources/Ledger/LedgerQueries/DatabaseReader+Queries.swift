@@ -46,7 +46,7 @@ extension DatabaseReader {
         return agent.lastSeen
     }
 
-    /// Adds SKUs and location ids to a row's movements, and the recipients' text to its orders.
+    /// Adds first SKUs and location ids to a row's movements, and the recipients' text to its orders.
     ///
     /// `skus`, `locations` and `recipients` supply the changes that SQLite may lack.
     package func entry(
@@ -60,7 +60,7 @@ extension DatabaseReader {
         for movement in row.movements {
             let key = movement.key
             var sku = skus[key.item]
-            if sku == nil { sku = try self.sku(key.item) }
+            if sku == nil { sku = try self.firstSKU(key.item) }
             guard let sku, let location = try locationID(key.location, fresh: locations) else {
                 throw DatabaseError(
                     .corrupt,

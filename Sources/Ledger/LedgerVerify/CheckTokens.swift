@@ -73,7 +73,7 @@ struct LevelSettings {
     /// Tracks a movement's settings, and returns a description if they differ from those that were last set.
     mutating func follow(_ movement: Movement, in kind: JournalRow.Kind) -> String? {
         let after = movement.after
-        if kind == .setStockPolicy {
+        if kind.setsPolicy {
             guard rows.count < Self.levelsMax else {
                 isOverfull = true
                 return nil

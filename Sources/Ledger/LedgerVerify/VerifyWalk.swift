@@ -40,7 +40,7 @@ final class VerifyWalk {
     private let overlay: LevelOverlay
     private let isCancelled: () -> Bool
     private let progress: (VerifyProgress) -> Void
-    /// The hash of each item's SKU by key; at 8 bytes per item, this is the only memory that grows with the catalogue.
+    /// The hash of each item's first SKU by key; at 8 bytes per item, this is the only memory that grows with the catalogue.
     private(set) var skuHashes: [UInt64] = [0]
     private(set) var locationHashes: [UInt64] = [0]
     private var steps: UInt64 = 0
@@ -128,7 +128,7 @@ final class VerifyWalk {
             fill(&skuHashes, up: key.rawValue, "item", &visitor)
             do throws(DatabaseError) {
                 let item = try rows.item(key, in: statement)
-                skuHashes.append(SlotHash.of(item.sku.text))
+                skuHashes.append(SlotHash.of(item.firstSKU.text))
                 visitor.visit(item, key: key)
             } catch {
                 try reportDamage(error, "item \(key.rawValue)", &visitor)

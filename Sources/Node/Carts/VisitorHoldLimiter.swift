@@ -184,7 +184,7 @@ final class VisitorHoldLimiter: Sendable {
     private static func promisable(_ views: [ItemView?]) -> [SKU: Quantity] {
         var promisable: [SKU: Quantity] = [:]
         for case let view? in views where view.item.state == .active {
-            promisable[view.item.sku] = view.promisable
+            promisable[view.item.firstSKU] = view.promisable
         }
         return promisable
     }
@@ -254,9 +254,11 @@ extension SubmitResult {
 extension VisitorHolds.HoldRequest {
     /// Sums a `Reserve` command's units by item, across all locations.
     fileprivate init(_ reserve: Reserve, _ client: String, _ directory: MeasureDirectory) {
+        // Counting by first SKU keeps an alias from doubling a visitor's limit.
+        let renames = directory.renames
         var units: [SKU: Quantity] = [:]
-        for line in reserve.lines { units[line.sku, default: 0] += line.quantity }
-        for line in reserve.unplaced { units[line.sku, default: 0] += line.quantity }
+        for line in reserve.lines { units[renames.first(line.sku), default: 0] += line.quantity }
+        for line in reserve.unplaced { units[renames.first(line.sku), default: 0] += line.quantity }
         self.init(
             id: reserve.reservation,
             client: client,
@@ -267,6 +269,7 @@ extension VisitorHolds.HoldRequest {
     }
 
     fileprivate init(_ hold: Reservation, _ client: String, _ directory: MeasureDirectory) {
+        let hold = hold.withFirstSKUs(directory.renames)
         var units: [SKU: Quantity] = [:]
         for line in hold.lines { units[line.sku, default: 0] += line.requested }
         self.init(id: hold.id, client: client, units: units, waiting: hold.unbackedUnits)

@@ -42,7 +42,7 @@ extension HistoryEntry {
 extension JournalRow {
     fileprivate var concernsAllLocations: Bool {
         switch outcome {
-        case .version?: kind == .upsertItem
+        case .version?: kind.effect == .setsItem
         case .erased?: true
         default: false
         }

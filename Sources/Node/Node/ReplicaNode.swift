@@ -96,10 +96,11 @@ package final class ReplicaNode: LedgerNode {
         let call = EncodedCall(requests, options)
         let measures = shared.measures
         let finish: @Sendable (Int, SubmitResult) -> Void = { index, result in
-            guard !measures.isEmpty, case .answered(let answer) = result else {
+            let renames = measures.renames
+            guard !measures.isEmpty || !renames.isEmpty, case .answered(let answer) = result else {
                 return completion(index, result)
             }
-            completion(index, .answered(measures.labelling(answer)))
+            completion(index, .answered(measures.labelling(answer.withPresentSKUs(renames))))
         }
         // Keep the order, so that a session's next message can't overtake a long one that was encoded off the loop.
         onLoop(inOrder: true) { [self] loop in
@@ -150,7 +151,8 @@ package final class ReplicaNode: LedgerNode {
             loop.reads.dryRunBytes += bytes
             dryRun(request.withCurrentFlags, deadline: deadline) { [self] result in
                 self.loop.value.reads.dryRunBytes -= bytes
-                completion(result.map(shared.measures.labelling))
+                let measures = shared.measures
+                completion(result.map { measures.labelling($0.withPresentSKUs(measures.renames)) })
             }
         }
     }
@@ -215,6 +217,7 @@ package final class ReplicaNode: LedgerNode {
         onLoop { loop in
             loop.reads.whenScheduled(toRead: consistency, deadline: deadline) { failure in
                 if let failure { return completion(.failure(failure)) }
+                let skus = skus.withFirstSKUs(loop.shared.measures.renames)
                 loop.reads.readItems(skus, deadline: deadline) { completion(consistency.check($0)) }
             }
         }
@@ -236,20 +239,24 @@ package final class ReplicaNode: LedgerNode {
         deadline: NIODeadline,
         completion: @escaping @Sendable (Result<Stamped<Row?>, ReadFailure>) -> Void
     ) {
+        let measures = shared.measures
+        let finish: @Sendable (Result<Stamped<Row?>, ReadFailure>) -> Void = {
+            completion($0.map(measures.renames.presenting))
+        }
         onLoop { loop in
             loop.reads.whenScheduled(toRead: consistency, deadline: deadline) { failure in
                 let found =
                     failure.map { .failure($0) } ?? consistency.check(loop.reads.find(lookup))
                 guard case .success(let read) = found, read.value == nil, let name = lookup.retired,
                     loop.horizon.microseconds > 0
-                else { return completion(found) }
+                else { return finish(found) }
                 self.findRetired(
                     name,
                     by: loop.horizon,
                     read.stamp,
                     consistency,
                     deadline: deadline,
-                    completion
+                    finish
                 )
             }
         }

@@ -122,10 +122,15 @@ final class SharedNodeState: Sendable {
         return metrics
     }
 
-    func itemsInView(_ skus: [SKU]) -> Stamped<[ItemView?]>? { stamped { view.read(skus) } }
+    func itemsInView(_ skus: [SKU]) -> Stamped<[ItemView?]>? {
+        stamped { view.read(skus.withFirstSKUs(measures.renames)) }
+    }
 
     func stamp(ifUnchanged skus: [SKU], since earlier: Position) -> ReadStamp? {
-        stamped { view.position(ifUnchanged: skus, since: earlier).map { ((), $0) } }?.stamp
+        stamped {
+            view.position(ifUnchanged: skus.withFirstSKUs(measures.renames), since: earlier)
+                .map { ((), $0) }
+        }?.stamp
     }
 
     /// Reads from the view and stamps the result, taking the staleness proof *before* the read.

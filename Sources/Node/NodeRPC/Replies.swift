@@ -17,9 +17,9 @@ extension LedgerServices {
         to call: GRPCServerCall,
         _ fill: @escaping Fill<Value, Response>
     ) -> @Sendable (Result<Stamped<Value>, ReadFailure>) -> Void {
-        let handle = call.handle
+        let (handle, naming) = (call.handle, naming(for: call))
         return { read in
-            let message = read.mapError(problem).flatMap { response(to: $0, fill) }
+            let message = read.mapError(problem).flatMap { response(to: naming($0), fill) }
             handle.run { call in call.end(with: message.map { $0.wireBytes }) }
         }
     }
@@ -29,9 +29,9 @@ extension LedgerServices {
         to call: GRPCServerCall,
         _ fill: @escaping Fill<Value, Response>
     ) -> QueryCompletion<Value> {
-        let handle = call.handle
+        let (handle, naming) = (call.handle, naming(for: call))
         return { read in
-            let message = read.mapError(problem).flatMap { response(to: $0, fill) }
+            let message = read.mapError(problem).flatMap { response(to: naming($0), fill) }
             // Encode on the reader thread, so that large pages don't block the connections' event loop.
             let bytes = message.map { $0.wireBytes }
             handle.run { $0.end(with: bytes) }

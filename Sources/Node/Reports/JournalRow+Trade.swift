@@ -34,7 +34,7 @@ extension JournalRow {
         }
     }
 
-    /// Returns the lines that the row sold, handed over or took back, which is none for most kinds of row.
+    /// Returns the lines that the row sold, handed over, took back or gave goodwill for, which is none for most kinds of row.
     func trade(
         _ ledger: DatabaseReader,
         _ measures: [ItemKey: Measure]
@@ -42,9 +42,10 @@ extension JournalRow {
         guard
             kind == .sell || kind == .fulfill || kind == .returnGoods || isTillTrade
                 || isSourceReturn
-        else { return [] }
+        else { return try adjustmentTrade(ledger) }
         let moved = movements.filter { isSourceReturn ? $0.onHand > 0 : $0.onHand != 0 }
-        guard let first = moved.first else { return [] }
+        guard let first = moved.first else { return try adjustmentTrade(ledger) }
+        if let trade = try orderTrade(of: moved, ledger, measures) { return trade }
         let basket = changedSale?.basket ?? reservation?.basket
         let lines = try pricedLines(of: moved, in: basket, ledger, measures)
         let takings = first.onHand < 0 ? sold(lines) : returned(lines, of: basket)
@@ -73,7 +74,7 @@ extension JournalRow {
             if prices.count == moved.count { line.price = prices[index] }
             // The total on a scale's label is charged as printed.
             if totals.count == moved.count { line.total = Int128(totals[index]) }
-            if !bought.isEmpty, let sku = try ledger.sku(movement.key.item),
+            if !bought.isEmpty, let sku = try ledger.firstSKU(movement.key.item),
                 let candidates = bought[sku]
             {
                 let location = try ledger.locationID(movement.key.location)
@@ -128,7 +129,8 @@ extension JournalRow {
             lines.split(gross, in: payment.currency),
             lines.split(discount, in: payment.currency)
         )
-        for (index, (gross, discount)) in parts.enumerated() {
+        let shares = lines.sharing(in: payment.currency)
+        for (index, (gross, discount)) in parts.enumerated() where shares(lines[index]) {
             takings[index].currency = payment.currency
             takings[index].gross = gross
             takings[index].discounts = discount
@@ -197,23 +199,16 @@ private struct PricedLine {
 }
 
 extension [PricedLine] {
-    /// Divides an amount among the lines by their value, or by their units if they have no value in its currency.
-    ///
-    /// Each part is the difference of two cumulative shares, so the parts add up to the amount exactly.
-    fileprivate func split(_ amount: Int128, in currency: String) -> [Int64] {
-        let isPriced = allSatisfy { $0.price?.currency == currency } && contains { $0.value > 0 }
-        let weights = map { isPriced ? $0.value : Int128($0.units) }
-        let whole = weights.reduce(0, +)
-        var (weighed, given): (Int128, Int128) = (0, 0)
-        return weights.map { weight in
-            weighed += weight
-            let part = amount.portion(weighed, of: whole) - given
-            given += part
-            return Int64(clamping: part)
-        }
+    /// Whether a line has a part in an amount; one without a price has none while another has a value.
+    fileprivate func sharing(in currency: String) -> (PricedLine) -> Bool {
+        let isPriced = contains { $0.price?.currency == currency && $0.value > 0 }
+        return { !isPriced || $0.price?.currency == currency }
     }
-}
 
-extension Payment {
-    fileprivate var discount: Int128 { discounts.reduce(0) { $0 + Int128($1.amount) } }
+    /// Divides an amount among the lines by their value, or by their units if none has a value in its currency.
+    fileprivate func split(_ amount: Int128, in currency: String) -> [Int64] {
+        let values = map { $0.price?.currency == currency ? $0.value : 0 }
+        let weights = values.contains { $0 > 0 } ? values : map { Int128($0.units) }
+        return Swift.max(0, amount).split(by: weights).map { Int64(clamping: $0) }
+    }
 }

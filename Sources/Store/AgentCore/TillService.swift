@@ -8,6 +8,8 @@ package protocol TillService: Sendable {
     var settings: AgentSettings { get }
     /// The measures of the store's items that are not sold by the piece.
     var measuredItems: Measures { get }
+    /// The store's renamed items; requests may name them by any SKU, and results have the present one.
+    var renames: Renames { get }
 
     /// Queues a till's request behind earlier ones, and reports success only once it is durable.
     ///
@@ -47,8 +49,8 @@ package protocol TillService: Sendable {
     func offer(_ sku: SKU) async throws(AgentStopped) -> Offer?
     /// Finds any store's sale or an order by its number or id, in the ledger if it can be reached.
     func basket(numbered number: Reference) async throws(AgentStopped) -> BasketLookup
-    /// Returns the ids of all locations, or nil if the ledger can't be reached.
-    func locations() async throws(AgentStopped) -> [LocationID]?
+    /// Returns all locations, or nil if the ledger can't be reached.
+    func locations() async throws(AgentStopped) -> [Location]?
     /// Returns the totals of the receipts of a day (YYMMDD).
     func takings(of day: String) async throws(AgentStopped) -> Takings
     /// Returns a page of the lines that are counted but not yet booked, in SKU order after `name`.
@@ -59,6 +61,8 @@ package protocol TillService: Sendable {
 }
 
 extension TillService {
+    package var renames: Renames { Renames() }
+
     /// Submits one request and waits for its answer.
     package func submit(_ request: TillRequest) async throws(AgentStopped) -> TillAnswer {
         let result = await withCheckedContinuation { waiter in

@@ -34,7 +34,9 @@ extension TillResponder {
             id: RequestID(unchecked: "quote"),
             at: agent.location
         )
-        guard case .returnGoods(let goods) = request.command else { throw HTTPProblem.notFound }
+        guard case .returnGoods(let goods) = request.command.withPresentSKUs(agent.renames) else {
+            throw HTTPProblem.notFound
+        }
         guard Set(goods.lines.map(\.sku)).count == goods.lines.count else {
             throw HTTPProblem.invalid("lines", "must not contain the same item twice")
         }
@@ -49,7 +51,7 @@ extension TillResponder {
         }
     }
 
-    func locations() async throws -> [LocationID] {
+    func locations() async throws -> [Location] {
         guard let found = try await agent.locations() else {
             throw HTTPProblem(
                 .notReady,

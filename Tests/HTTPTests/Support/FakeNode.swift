@@ -269,7 +269,9 @@ extension FakeNode {
     /// Makes an item one that is sold by the kilogram, with three decimals.
     func weigh(_ sku: SKU) {
         let measure = Measure(unit: "kg", decimals: 3)
-        measures.set(measure, of: sku)
+        var item = Item(blank: sku)
+        item.measure = measure
+        measures.note(item)
         with { $0.items[sku]?.item.measure = measure }
     }
 }

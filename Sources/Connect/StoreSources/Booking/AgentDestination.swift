@@ -33,6 +33,19 @@ final class AgentDestination: Destination {
 
     var measures: Measures { agent.measuredItems }
 
+    var renames: Renames { agent.renames }
+
+    /// Returns the SKU by which the source knows each of these items: the one that it used last, or else the first.
+    func sourceSKUs(of skus: [SKU]) async throws -> (SKU) -> SKU {
+        let renames = renames
+        let renamed = skus.filter { !renames.aliases(of: $0).isEmpty }
+        let used = try await records(named: renamed.map { Record.sku + renames.first($0).text })
+        return { sku in
+            let first = renames.first(sku)
+            return used[Record.sku + first.text].map { SKU(unchecked: $0) } ?? first
+        }
+    }
+
     func records(named names: [String]) async throws -> [String: String] {
         names.isEmpty ? [:] : try await agent.sourceRecords(named: names)
     }
@@ -46,7 +59,7 @@ final class AgentDestination: Destination {
         var last: String?
         repeat {
             let page = try await agent.stock(after: last)
-            skus += page.filter { $0.onHand != 0 }.map(\.item.sku)
+            skus += page.filter { $0.onHand != 0 }.map(\.item.firstSKU)
             last = page.last?.item.sku.text
         } while last != nil
         return skus
@@ -60,7 +73,20 @@ final class AgentDestination: Destination {
         try findings.check(against: await currentMeasures(of: findings.named))
         try await catalogue.setSafetyStock(of: findings.skus)
         try await awaitOrders(of: findings.batch)
-        try await commit(findings)
+        try await commit(notingSKUs(in: findings))
+    }
+
+    /// Adds a record for each renamed item that the source now names by another of its SKUs.
+    private func notingSKUs(in findings: Findings) async throws -> Findings {
+        let renames = renames
+        guard !renames.isEmpty else { return findings }
+        let named = findings.named.union(findings.products.map(\.sku))
+        let known = try await sourceSKUs(of: Array(named))
+        var findings = findings
+        for sku in named.sorted() where !named.contains(known(sku)) {
+            findings.batch.records[Record.sku + renames.first(sku).text] = sku.text
+        }
+        return findings
     }
 
     /// Commits the findings' batch and quarantines their bad rows, without contacting the cluster.
@@ -92,7 +118,7 @@ final class AgentDestination: Destination {
         var current = measures
         for skus in missing.batches {
             for item in try await client.items(skus, .linearizable).value {
-                current[item.sku] = item.measure
+                current.note(item)
             }
         }
         return current

@@ -96,7 +96,7 @@ struct Catalogue {
     ) async throws -> [SKU: Item] {
         let skus = products.map(\.sku)
         var items = try await client.items(skus, .linearizable).value
-        let known = Set(items.map(\.sku))
+        let known = Set(items.flatMap(\.skus))
         let creations = products.filter { !known.contains($0.sku) }.map { product in
             var edit = UpsertItem(
                 sku: product.sku,
@@ -114,7 +114,7 @@ struct Catalogue {
         if try await send(creations, &findings) {
             items = try await client.items(skus, .linearizable).value
         }
-        return Dictionary(items.map { ($0.sku, $0) }) { $1 }
+        return Dictionary(items.flatMap { item in item.skus.map { ($0, item) } }) { $1 }
     }
 
     /// Returns the commands that make the store's offer say how the product differs from the item.
@@ -173,17 +173,17 @@ struct Catalogue {
         }
     }
 
-    /// Returns the levels of those items that the catalogue has.
+    /// Returns the levels of those items that the catalogue has, under the given SKUs.
     private func levels(of skus: [SKU]) async throws -> [LevelView] {
         let found = try await client.items(skus, .linearizable)
         return try await withThrowingTaskGroup(of: LevelView.self) { [client, settings] group in
-            for item in found.value {
+            for sku in Set(found.value.flatMap(\.skus)).intersection(skus) {
                 group.addTask {
                     try await client.stockLevel(
-                        item.sku,
+                        sku,
                         at: settings.location,
                         .session(minPosition: found.position)
-                    ).value
+                    ).value.replacingSKUs { _ in sku }
                 }
             }
             return try await group.reduce(into: []) { $0.append($1) }

@@ -79,7 +79,9 @@ struct WriteBack {
         let measures = destination.measures
         var lines = before
         for name in lines.keys { lines[name]?.quantity = 0 }
-        for order in try await destination.agent.openOrders() {
+        let orders = try await destination.agent.openOrders()
+        let sourceSKU = try await destination.sourceSKUs(of: orders.flatMap { $0.lines.map(\.sku) })
+        for order in orders.replacingSKUs(sourceSKU) {
             for line in order.lines where line.location == settings.location && line.open > 0 {
                 lines["\(order.id) \(line.sku)"] = OrderLine(
                     order: order.orderReference?.text ?? order.id.text,
@@ -116,17 +118,19 @@ struct WriteBack {
             mirror.position.rawValue >= lastOffer
         else { return }
         let page = try await destination.agent.stock(after: lastPriced)
+        let sourceSKU = try await destination.sourceSKUs(of: page.map(\.item.sku))
         let before = try await destination.records(
-            named: page.map { Record.price + $0.item.sku.text }
+            named: page.map { Record.price + sourceSKU($0.item.sku).text }
         )
         for stock in page where stock.item.state == .active {
-            let name = Record.price + stock.item.sku.text
+            let sku = sourceSKU(stock.item.sku)
+            let name = Record.price + sku.text
             guard let price = stock.price, price.currency == settings.currency,
                 before[name] != price.record
             else { continue }
             let parameters = statement.parameters { field in
                 switch field {
-                case .sku: .text(stock.item.sku.text)
+                case .sku: .text(sku.text)
                 case .title: .text(stock.item.title)
                 case .price: .text(price.number)
                 case .currency: .text(price.currency)

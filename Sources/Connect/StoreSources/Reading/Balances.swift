@@ -20,7 +20,7 @@ struct Balances {
         }
     }
 
-    /// Adds the differences from the whole table to the findings, and returns the items that the table names.
+    /// Adds the differences from the whole table to the findings, and returns the first SKUs of its items.
     ///
     /// An item's first balance is a count. An item that has left the table has none left.
     @discardableResult
@@ -34,15 +34,15 @@ struct Balances {
                 "the query for balances returned no rows, which is not taken to mean that the store is empty"
             )
         }
+        let renames = findings.renames
+        let listed = rows.compactMap { try? $0.sku(columns.sku) }
         var rowCounts: [SKU: Int] = [:]
-        for row in rows {
-            if let sku = try? row.sku(columns.sku) { rowCounts[sku, default: 0] += 1 }
-        }
+        for sku in listed { rowCounts[renames.first(sku), default: 0] += 1 }
         for row in rows {
             let measure = findings.measure(of: row, columns.sku)
             let read = findings.attempt(row, of: BalanceColumns.section) { () throws(BadRow) in
                 let sku = try row.sku(columns.sku)
-                guard rowCounts[sku] == 1 else {
+                guard rowCounts[renames.first(sku)] == 1 else {
                     throw BadRow("the item has several rows: add them up in the query")
                 }
                 return (sku, try row.quantity(columns.quantity, in: measure))
@@ -56,8 +56,14 @@ struct Balances {
             }
             set(Balance(quantity: quantity, version: version), of: sku, &findings)
         }
-        for sku in known.keys.filter({ rowCounts[$0] == nil }).sorted() {
-            set(Balance(quantity: 0, version: ""), of: sku, &findings)
+        for sku in Set(known.keys).subtracting(listed).sorted() {
+            guard rowCounts[renames.first(sku)] != nil else {
+                set(Balance(quantity: 0, version: ""), of: sku, &findings)
+                continue
+            }
+            // The source has followed a rename, and its first balance under the other SKU is a count.
+            known[sku] = nil
+            findings.batch.records.updateValue(nil, forKey: Record.balance + sku.text)
         }
         return Set(rowCounts.keys)
     }

@@ -32,6 +32,8 @@ enum Record {
     static let order = "order/"
     /// By SKU: the price that the store's database has received or reported last.
     static let price = "price/"
+    /// By first SKU: which of a renamed item's SKUs the source has used last.
+    static let sku = "sku/"
 
     /// The records that describe the source's state, and so are deleted for a recount.
     static let ofSourceState = [gap, balance, inbox, row, product, order, price]
@@ -41,10 +43,11 @@ enum Record {
 protocol Destination: Sendable {
     /// The units of the items that are not sold by the piece, as far as they are known.
     var measures: Measures { get async }
+    var renames: Renames { get }
     func records(named names: [String]) async throws -> [String: String]
     /// Returns a page of all records, in name order after `name`.
     func records(after name: String) async throws -> [(name: String, text: String)]
-    /// Returns the items of which the ledger has stock at the store.
+    /// Returns the first SKUs of the items of which the ledger has stock at the store.
     func stockedItems() async throws -> [SKU]
     /// Returns the latest time of the ledger that is known to have passed.
     func ledgerTime() async throws -> LogTime
@@ -55,6 +58,8 @@ protocol Destination: Sendable {
 }
 
 extension Destination {
+    var renames: Renames { Renames() }
+
     func record(_ name: String) async throws -> String? { try await records(named: [name])[name] }
 
     /// Returns the first page of the records with a prefix, with their whole names.

@@ -11,6 +11,7 @@ struct Findings: Sendable {
     var rowCount = 0
     /// The units in which quantities are read, as they were known before the read.
     var measures = Measures()
+    var renames = Renames()
     /// The items of all rows with a quantity, including those that were quarantined.
     var named: Set<SKU> = []
 

@@ -33,7 +33,7 @@ struct SQLReader<Database: SQLDatabase>: SourceReader {
     mutating func read() async throws -> Bool {
         // Whatever the store committed before this time is visible to the queries that follow.
         let time = try await destination.ledgerTime()
-        var findings = Findings(measures: await destination.measures)
+        var findings = Findings(measures: await destination.measures, renames: destination.renames)
         var isAll = true
         do {
             let loaded = try await destination.record(Record.loaded)

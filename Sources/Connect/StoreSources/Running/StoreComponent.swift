@@ -41,7 +41,9 @@ package final class StoreComponent: Component {
         link.options.aheadBytesMax = 32 << 10
         let binding = LedgerBinding(in: settings.directory)
         cluster = GRPCClusterConnection(at: settings.location, binding: binding) { [link] in
-            link.client(actor: actor)
+            var options = link.options
+            options.usesFirstSKUs = true
+            return EstoqueClient(nodes: link.nodes, actor: actor, options: options)
         }
         client = link.client(actor: actor)
         do {

@@ -8,31 +8,41 @@ import LedgerClient
 extension JournalEntry {
     /// The item that this row edited, whose price the journal doesn't record.
     var editedItem: SKU? {
-        guard kind == "UPSERT_ITEM", case .done = result else { return nil }
+        guard kind == "UPSERT_ITEM" || isRename, case .done = result else { return nil }
         return document.map { SKU(unchecked: $0.text) }
     }
 
+    var isRename: Bool { kind == JournalRow.Kind.renameItem.word }
+
     /// The levels whose sellable units this row lowered, and which may thus have reached their minimum.
     var loweredLevels: [LevelIdentifiers] {
-        movements.filter { $0.change.sellable < 0 }.map(\.level)
+        kind == "CHANGE_UNIT" ? [] : movements.filter { $0.change.sellable < 0 }.map(\.level)
     }
 
     /// Returns the row's events, given the current state of ``editedItem`` and the minimums of ``loweredLevels``.
     ///
-    /// `before` is the ``routedOrder`` as it was before this row.
+    /// `before` is the ``routedOrder`` as it was before this row. `aliases` has the former SKUs of each renamed item,
+    /// under which its stock and price are reported too, for the receivers that know only those.
     func events(
         items: [SKU: Item],
         minimums: [LevelIdentifiers: Quantity],
-        before: Reservation?
+        before: Reservation?,
+        aliases: [SKU: [SKU]] = [:]
     ) -> [WebhookEvent] {
-        orderEvents(since: before) + [priceEvent(items)].compactMap(\.self)
-            + movements.enumerated().compactMap { stockEvent($1, index: $0) }
+        var events = orderEvents(since: before) + priceEvents(items, aliases)
+        for (index, movement) in movements.enumerated() {
+            events += EventName.all(of: movement.sku, aliases).compactMap {
+                stockEvent(movement, index: index, $0)
+            }
+        }
+        return events
             + movements.enumerated().compactMap { lowEvent($1, index: $0, minimums[$1.level]) }
     }
 
     /// Returns the event for a movement that starts above the minimum and ends at or below it.
     private func lowEvent(_ movement: Movement, index: Int, _ minimum: Quantity?) -> WebhookEvent? {
         let after = movement.balance.sellable
+        guard kind != "CHANGE_UNIT" else { return nil }
         guard let minimum, after <= minimum, after - movement.change.sellable > minimum else {
             return nil
         }
@@ -52,32 +62,33 @@ extension JournalEntry {
         )
     }
 
-    private func stockEvent(_ movement: Movement, index: Int) -> WebhookEvent? {
+    private func stockEvent(_ movement: Movement, index: Int, _ name: EventName) -> WebhookEvent? {
         let (change, balance) = (movement.change, movement.balance)
         // Allotted units stay on sale, so moving them changes nothing for other systems.
         let changes = [change.onHand, change.reserved, change.unavailable, change.incoming]
-        guard changes.contains(where: { $0 != 0 }) || kind == "SET_STOCK_POLICY" else { return nil }
+        let setsPolicy = kind == "SET_STOCK_POLICY" || kind == "CHANGE_UNIT"
+        guard changes.contains(where: { $0 != 0 }) || setsPolicy else { return nil }
         let available =
             balance.onHand - balance.reserved - balance.unavailable - movement.safetyStock
         let measure = measures[movement.sku]
         let data: JSONValue = [
-            "sku": .string(movement.sku.text),
+            "sku": .string(name.sku.text),
             "location": .string(movement.location.text),
             "available": measure.json(max(0, available)),
             "onHand": measure.json(balance.onHand),
             "reserved": measure.json(balance.reserved),
             "unavailable": measure.json(balance.unavailable),
             "incoming": measure.json(balance.incoming),
-            "onHandChange": measure.json(change.onHand),
+            "onHandChange": measure.json(kind == "CHANGE_UNIT" ? 0 : change.onHand),
             "cause": .string(kind),
             "document": .text(document?.text),
         ]
         return event(
             .stockChanged,
-            suffix: "\(index)",
-            about: "\(movement.location) \(movement.sku)",
+            suffix: "\(index)\(name.suffix)",
+            about: "\(movement.location) \(name.sku)",
             at: [movement.location],
-            data + measure.members
+            data + measure.members + name.members
         )
     }
 
@@ -90,25 +101,31 @@ extension JournalEntry {
         var anonymous = order
         anonymous.recipient = nil
         return orderEventTypes(since: before).map { type in
+            let amounts: JSONValue =
+                switch type {
+                case .orderPaid: ["amounts": .array(orderPayment.map(\.json))]
+                case .orderRefunded: ["amounts": .array(orderRefund.map(\.json))]
+                default: [:]
+                }
             var event = event(
                 type,
                 suffix: type.rawValue,
                 about: order.id.text,
                 at: locations,
-                ["order": anonymous.json(measures)]
+                ["order": anonymous.json(measures)] + amounts
             )
             if order.recipient?.isRedacted == false {
                 event.bodyWithRecipient = WebhookEvent.body(
                     type,
                     logTime,
-                    ["order": order.json(measures)] + stamp
+                    ["order": order.json(measures)] + amounts + stamp
                 )
             }
             return event
         }
     }
 
-    private func priceEvent(_ items: [SKU: Item]) -> WebhookEvent? {
+    private func priceEvents(_ items: [SKU: Item], _ aliases: [SKU: [SKU]]) -> [WebhookEvent] {
         let (sku, location, price): (SKU, LocationID?, Money?)
         if case .done(.offer(let offer)) = result {
             (sku, location, price) = (offer.sku, offer.location, offer.price)
@@ -116,18 +133,21 @@ extension JournalEntry {
             let money = Money(amount: item.price, currency: item.currency)
             (sku, location, price) = (item.sku, nil, item.currency.isEmpty ? nil : money)
         } else {
-            return nil
+            return []
         }
-        return event(
-            .priceUpdated,
-            suffix: "price",
-            about: "\(location?.text ?? "") \(sku)",
-            at: location.map { [$0] } ?? [],
-            [
-                "sku": .string(sku.text), "location": .text(location?.text),
+        return EventName.all(of: sku, aliases).map { name in
+            let data: JSONValue = [
+                "sku": .string(name.sku.text), "location": .text(location?.text),
                 "price": price?.json ?? .null,
             ]
-        )
+            return event(
+                .priceUpdated,
+                suffix: "price\(name.suffix)",
+                about: "\(location?.text ?? "") \(name.sku)",
+                at: location.map { [$0] } ?? [],
+                data + name.members
+            )
+        }
     }
 
     private var stamp: JSONValue {
@@ -151,6 +171,25 @@ extension JournalEntry {
             time: logTime,
             data: data + stamp
         )
+    }
+}
+
+/// One of the SKUs under which an event about an item is sent.
+private struct EventName {
+    let sku: SKU
+    /// What sets the event's id apart from those of its copies.
+    var suffix = ""
+    var members: JSONValue = [:]
+
+    static func all(of sku: SKU, _ aliases: [SKU: [SKU]]) -> [EventName] {
+        [EventName(sku: sku)]
+            + (aliases[sku] ?? []).enumerated().map { index, alias in
+                EventName(
+                    sku: alias,
+                    suffix: "_alias\(index)",
+                    members: ["aliasOf": .string(sku.text)]
+                )
+            }
     }
 }
 

@@ -32,6 +32,8 @@ struct JournalReader: Sendable {
     private var failures = 0
     /// A position that includes every minimum that was set in the rows read so far, or nil before the first batch.
     private var minimumsPosition: Position?
+    /// The aliases of each renamed item by its present SKU, or nil if they must be read again.
+    private var aliases: [SKU: [SKU]]?
 
     /// A node whose state may be older than this is cut off, and another may have newer rows.
     private static let stalenessMillisecondsMax: UInt64 = 5_000
@@ -82,7 +84,7 @@ struct JournalReader: Sendable {
 
     /// Moves on to the cluster that has replaced that of `cursor`.
     private mutating func restart(from cursor: JournalCursor, at present: JournalCursor) -> Batch {
-        minimumsPosition = nil
+        (minimumsPosition, aliases) = (nil, nil)
         // A restore keeps the ledger's identity, and what was written since then can still be delivered.
         var next = present
         if cursor.ledger == present.ledger {
@@ -101,10 +103,20 @@ struct JournalReader: Sendable {
             let (entries, position) = try await changes(after: cursor.position, at: node)
             let items = try await editedItems(in: entries, at: position)
             let minimums = try await minimums(for: entries, through: position)
+            // Old rows have today's SKUs, so a backlog may show a rename before the reader reaches its row.
+            if position < present.position || entries.contains(where: \.isRename) {
+                self.aliases = nil
+            }
+            let aliases = try await currentAliases(for: entries)
             var events: [WebhookEvent] = []
             for entry in entries {
                 let before = try await orderBefore(entry)
-                events += entry.events(items: items, minimums: minimums, before: before)
+                events += entry.events(
+                    items: items,
+                    minimums: minimums,
+                    before: before,
+                    aliases: aliases
+                )
             }
             cursor.position = max(cursor.position, position)
             return Batch(
@@ -114,6 +126,7 @@ struct JournalReader: Sendable {
             )
         } catch {
             guard error.reason == .notKept else { throw error }
+            aliases = nil
             return resync(.behindRetention, from: present)
         }
     }
@@ -174,6 +187,21 @@ struct JournalReader: Sendable {
         return try await client.minimums(of: levels, minPosition: required)
     }
 
+    private mutating func currentAliases(
+        for entries: [JournalEntry]
+    ) async throws(EstoqueError) -> [SKU: [SKU]] {
+        guard !entries.isEmpty,
+            filter.types.contains(.stockChanged) || filter.types.contains(.priceUpdated)
+        else { return [:] }
+        if let aliases { return aliases }
+        var found: [SKU: [SKU]] = [:]
+        for (alias, sku) in try await client.ask(ProtoGetMeasuresRequest()).aliases.sorted(by: <) {
+            found[SKU(unchecked: sku), default: []].append(SKU(unchecked: alias))
+        }
+        aliases = found
+        return found
+    }
+
     private func editedItems(
         in entries: [JournalEntry],
         at position: Position
@@ -185,7 +213,7 @@ struct JournalReader: Sendable {
             let chunk = Array(skus.prefix(100))
             skus.removeFirst(chunk.count)
             for item in try await client.items(chunk, .session(minPosition: position)).value {
-                items[item.sku] = item
+                for sku in item.skus { items[sku] = item }
             }
         }
         return items

@@ -73,6 +73,7 @@ final class BenchStores: Sendable {
         let cluster = GRPCClusterConnection(at: location) {
             var options = ClientOptions()
             options.spreadBy = location.text
+            options.usesFirstSKUs = true
             options.certificates = certificates
             return EstoqueClient(nodes: nodes, actor: LoadNames.actor, options: options)
         }

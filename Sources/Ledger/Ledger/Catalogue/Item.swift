@@ -26,7 +26,7 @@ public struct Item: Equatable, Sendable {
     public var cases: [String] = []
     /// One of ``Measure/units``, or an empty string if the item is sold by the piece.
     ///
-    /// Neither the unit nor ``decimals`` can change once the item has a stock level.
+    /// Once the item has a stock level, only ``ChangeUnit`` can change the unit or ``decimals``.
     public var unit = ""
     /// The number of decimal places of the item's quantities.
     public var decimals: Int32 = 0
@@ -40,6 +40,12 @@ public struct Item: Equatable, Sendable {
     public var options: [Attribute] = []
     /// The item's number on the labels of scales, which no other item may have, or an empty string.
     public var scaleCode = ""
+    /// The item's former SKUs, oldest first, which name it wherever its SKU does; only ``RenameItem`` changes them.
+    public var aliases: [SKU] = []
+    /// The alias with which the item was created, or nil if that is its SKU now.
+    package var originalSKU: SKU?
+    /// The changes of the item's unit while it had stock, oldest first.
+    package var unitChanges: [UnitChange] = []
     /// The version, which starts at 1 and increases with each change.
     public var version: UInt64
 
@@ -60,6 +66,13 @@ public struct Item: Equatable, Sendable {
         self.state = state
         self.version = version
     }
+}
+
+extension Item: HasNumberedFields {
+    static let numbered: [NumberedField<Self>] = [
+        .init(1, \.aliases, default: []), .init(2, \.originalSKU),
+        .init(3, \.unitChanges, default: []),
+    ]
 }
 
 extension Item: Entity {

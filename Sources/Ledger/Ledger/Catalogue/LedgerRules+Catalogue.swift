@@ -17,6 +17,7 @@ extension LedgerRules {
             return .refused(refusal)
         }
         var item = command.edited(current)
+        if current == nil { (item.aliases, item.originalSKU, item.unitChanges) = ([], nil, []) }
         if command.addsCodes, let current {
             item.barcodes =
                 current.barcodes + item.barcodes.filter { !current.barcodes.contains($0) }
@@ -41,7 +42,7 @@ extension LedgerRules {
             return .refused(.stockRemains(command.sku, nil))
         }
         for code in item.codes where current?.has(ItemCode(code)) != true {
-            guard let other = try holder(of: code, besides: item.sku, &state) else { continue }
+            guard let other = try holder(of: code, besides: known, &state) else { continue }
             return .refused(.barcodeTaken(Reference(unchecked: code), by: other))
         }
         if !item.scaleCode.isEmpty,
@@ -135,14 +136,14 @@ extension LedgerRules {
         state.setStoreRecord(.conflict(conflict), key: .editConflict(key))
     }
 
-    /// Returns another item that already uses `code` as its barcode or its SKU.
-    private static func holder<State: LedgerRows>(
+    /// Returns another item that has `code` as its SKU or an alias, or else the item that has it as a barcode.
+    static func holder<State: LedgerRows>(
         of code: String,
-        besides own: SKU,
+        besides own: ItemKey?,
         _ state: inout State
     ) throws(State.Failure) -> SKU? {
         let sku = SKU(unchecked: code)
-        if sku != own, try state.itemKey(sku) != nil { return sku }
+        if let key = try state.itemKey(sku), key != own { return state.renames.present(sku) }
         return try holder(of: ItemCode(code), &state)
     }
 
@@ -155,7 +156,7 @@ extension LedgerRules {
         return item.has(code) ? item.sku : nil
     }
 
-    private static func staleness(_ expected: UInt64?, current: UInt64) -> Refusal? {
+    static func staleness(_ expected: UInt64?, current: UInt64) -> Refusal? {
         guard let expected, expected != current else { return nil }
         return .versionMismatch(current: current)
     }

@@ -10,7 +10,9 @@ extension LedgerRules {
     ) throws(State.Failure) -> Refusal? {
         if let key, let current, item.measure != current.measure {
             if try state.hasLevels(item: key) { return .unitFixed(item.sku) }
-            if origin.featureVersion >= .fourthRelease, try hasQuantities(item.sku, key, &state) {
+            if origin.featureVersion >= .fourthRelease,
+                try hasQuantities(item.firstSKU, key, &state)
+            {
                 return .unitFixed(item.sku)
             }
         }
@@ -31,12 +33,28 @@ extension LedgerRules {
             let level = LevelKey(location: LocationKey(number), item: item)
             if try state.levelValue(level) != nil { return true }
             if try state.reorderPoint(level) != nil { return true }
-            guard try agent(level.location, &state)?.link.isConnected == false else { continue }
-            if try state.locationState(level.location) != .closed { return true }
+            if try isOffline(level.location, &state) { return true }
         }
         for supplier in try 1..<state.nextNumber(of: .supplier) {
             guard try state.supplierItems(supplier, item).isEmpty else { return true }
         }
+        return try isInOpenDocument(sku, &state)
+    }
+
+    /// Whether a store that isn't closed has an agent that can't be reached.
+    static func isOffline<State: LedgerRows>(
+        _ location: LocationKey,
+        _ state: inout State
+    ) throws(State.Failure) -> Bool {
+        guard try agent(location, &state)?.link.isConnected == false else { return false }
+        return try state.locationState(location) != .closed
+    }
+
+    /// Whether an open transfer or purchase order has a line with an item's first SKU.
+    static func isInOpenDocument<State: LedgerRows>(
+        _ sku: SKU,
+        _ state: inout State
+    ) throws(State.Failure) -> Bool {
         let documents = try state.openDocuments()
         for id in documents.transfers.sorted() {
             guard let transfer = try state.transfer(id), transfer.isOpen else { continue }
@@ -95,13 +113,17 @@ extension LedgerRules {
     /// It is nil for a line that must match exactly, because it counts pieces or is already closed.
     static func allowances<State: LedgerRows>(
         of order: Reservation,
+        _ origin: CommandOrigin,
         _ state: inout State
     ) throws(State.Failure) -> [Quantity?] {
         var allowances: [Quantity?] = []
         for line in order.lines {
             let isWeighed = line.open > 0 && state.measure(of: line.sku).isMeasured
             let item = isWeighed ? try state.item(levelKey(line, &state).item) : nil
-            allowances.append(item?.allowance(for: line.requested - line.released))
+            let allowance = item?.allowance(for: line.requested - line.released)
+            // Older releases have no default tolerance.
+            let isExact = origin.featureVersion < .fourthRelease && item?.tolerance == 0
+            allowances.append(isExact ? 0 : allowance)
         }
         return allowances
     }

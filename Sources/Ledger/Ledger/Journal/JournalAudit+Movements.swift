@@ -8,7 +8,7 @@ extension JournalAudit {
         sum.unavailable += movement.unavailable
         sum.incoming += movement.incoming
         sum.version += 1
-        if row.kind == .setStockPolicy {
+        if row.kind.setsPolicy {
             sum.safetyStock = movement.after.safetyStock
             sum.backorderLimit = movement.after.backorderLimit
         }
@@ -39,6 +39,11 @@ extension JournalAudit {
         guard movement.breaksPromises(in: row.kind) else { return }
         report(4, row, "\(movement.key.text): available is \(movement.after.available)")
     }
+}
+
+extension JournalRow.Kind {
+    /// Whether rows of this kind may change the safety stock and the backorder limit of their levels.
+    package var setsPolicy: Bool { self == .setStockPolicy || self == .changeUnit }
 }
 
 extension Movement {

@@ -73,7 +73,8 @@ struct JournalAudit {
         switch row.kind {
         case .adjust, .markUnavailable, .writeOff:
             if row.reason == nil { report(10, row, "no reason given") }
-        case .upsertItem: itemEdits[row.document?.text ?? "", default: 0] += 1
+        case .upsertItem, .renameItem, .changeUnit:
+            itemEdits[row.document?.text ?? "", default: 0] += 1
         case .upsertLocation: locationEdits[row.document?.text ?? "", default: 0] += 1
         default: break
         }

@@ -50,7 +50,8 @@ public enum LedgerRules {
         } else {
             let header = state.header
             let outcome: Outcome
-            if let violation = request.firstViolation() {
+            var request = request
+            if let violation = request.admit(state.renames) {
                 outcome = .refused(.malformed(violation))
             } else {
                 let origin = CommandOrigin(
@@ -59,7 +60,12 @@ public enum LedgerRules {
                     featureVersion: featureVersion
                 )
                 let tried = try dryRun(request, origin, &state).outcome
-                outcome = try reviewShortage(tried, of: request, origin, &state)?.outcome ?? tried
+                if let recalled = try outcomeAfterRecall(tried, &state) {
+                    outcome = recalled
+                } else {
+                    outcome =
+                        try reviewShortage(tried, of: request, origin, &state)?.outcome ?? tried
+                }
             }
             answer = Answer(position: header.position, logTime: header.logTime, outcome: outcome)
         }
@@ -111,10 +117,12 @@ public enum LedgerRules {
         }
         let stored = featureVersion >= .thirdRelease ? request.command.storedDigest(digest) : digest
         let origin = CommandOrigin(request, .alone(digest: stored), featureVersion: featureVersion)
+        var request = request
+        let violation = request.admit(state.renames)
         if !request.copies.isEmpty { try reopen(for: request, origin, &state) }
         var pending = PendingLevels()
         var outcome: Outcome
-        if let violation = request.firstViolation() {
+        if let violation {
             outcome = .refused(.malformed(violation))
         } else if case .batch(let batch) = request.command {
             outcome = try answer(batch, origin, &state, &changes)
@@ -126,6 +134,13 @@ public enum LedgerRules {
             outcome = try decide(request.command, origin, &state, &pending, &changes)
         }
         let (position, logTime) = (state.header.position, state.header.logTime)
+        if outcome.isRefusal, !request.skipsRecall,
+            case let levels = try levelsToRecall(after: outcome, &state), !levels.isEmpty
+        {
+            var provisional = Answer(position: position, logTime: logTime, outcome: outcome)
+            provisional.levelsToRecall = levels
+            return provisional
+        }
         if outcome.isRefusal, let review = try reviewShortage(outcome, of: request, origin, &state)
         {
             if !review.levelsToRecall.isEmpty {
@@ -245,6 +260,7 @@ public enum LedgerRules {
             movements: movements,
             costs: refused ? [] : pending.costs,
             reason: pending.reason,
+            document: pending.document,
             &state
         )
         // The search for reservations at risk reads the journal, so it finds a new order only now, and nothing of a

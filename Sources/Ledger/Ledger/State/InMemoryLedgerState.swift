@@ -16,6 +16,7 @@ public struct InMemoryLedgerState: LedgerState, Sendable {
 
     private var itemKeys: [SKU: ItemKey] = [:]
     private var measures = Measures()
+    public private(set) var renames = Renames()
     private var holders: [ItemCode: ItemKey] = [:]
     private var items: [Item] = []
     private var locationKeys: [LocationID: LocationKey] = [:]
@@ -55,14 +56,16 @@ public struct InMemoryLedgerState: LedgerState, Sendable {
     /// Creates an item under the next key, or replaces the one with this key.
     public mutating func setItem(_ item: Item, key: ItemKey) {
         for code in item.lookupCodes { holders[code] = key }
-        measures[item.sku] = item.measure
+        measures.note(item)
+        renames.note(item)
+        itemKeys[item.sku] = key
+        for alias in item.aliases { itemKeys[alias] = key }
         let index = Int(key.rawValue) - 1
         precondition((0...items.count).contains(index), "item keys are assigned without gaps")
         if index == items.count {
             items.append(item)
-            itemKeys[item.sku] = key
         } else {
-            precondition(items[index].sku == item.sku, "a SKU never changes")
+            precondition(items[index].firstSKU == item.firstSKU, "a first SKU never changes")
             items[index] = item
         }
     }
@@ -214,6 +217,15 @@ public struct InMemoryLedgerState: LedgerState, Sendable {
         journal.append(row)
     }
 
+    public func journalRow(_ sequence: UInt64) -> JournalRow? {
+        sequence > 0 && sequence <= journal.count ? journal[Int(sequence) - 1] : nil
+    }
+
+    public func journalRows(moving level: LevelKey, limit: Int) -> [JournalRow] {
+        let rows = journal.reversed().lazy.filter { $0.movements.contains { $0.key == level } }
+        return Array(rows.prefix(limit))
+    }
+
     public func orders(numbered number: Reference) -> [ReservationID] {
         numberedOrders[number] ?? []
     }
@@ -335,11 +347,11 @@ extension InMemoryLedgerState {
             command: command
         )
         request.handlesMeasured = true
-        if let violation = request.firstViolation() { return .refused(.malformed(violation)) }
+        if let violation = request.admit(renames) { return .refused(.malformed(violation)) }
         defer { (journal, answeredAt, soldAt, header.journalSequence) = ([], [:], [:], 0) }
         var changes = LedgerChanges()
         return LedgerRules.perform(
-            command,
+            request.command,
             CommandOrigin(request, .alone(digest: 0), featureVersion: .first),
             &self,
             &changes

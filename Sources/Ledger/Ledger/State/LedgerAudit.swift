@@ -63,7 +63,7 @@ public struct LedgerAudit: LedgerVisitor {
     }
 
     public mutating func visit(_ item: Item, key: ItemKey) {
-        itemKeys[item.sku] = key
+        itemKeys[item.firstSKU] = key
         itemVersions.append((item, key))
     }
 
@@ -256,7 +256,7 @@ public struct LedgerAudit: LedgerVisitor {
         for reservation in reservations where !journal.documents.explains(reservation) {
             report(10, "\(reservation.id) differs from its last journal row")
         }
-        for (item, _) in itemVersions where journal.edits(of: item.sku) != item.version {
+        for (item, _) in itemVersions where journal.edits(of: item.firstSKU) != item.version {
             report(10, "\(item.sku) has version \(item.version) without that many edits")
         }
         for (location, _) in locationVersions

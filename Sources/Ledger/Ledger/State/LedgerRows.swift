@@ -7,6 +7,7 @@ public protocol LedgerRows {
 
     var header: LedgerHeader { get set }
 
+    /// Returns the item that has `sku` as its SKU or as an alias.
     mutating func itemKey(_ sku: SKU) throws(Failure) -> ItemKey?
     /// Returns the item that has the barcode; if no item has it, the result may be the item that had it last.
     mutating func lastHolder(of code: ItemCode) throws(Failure) -> ItemKey?
@@ -17,6 +18,8 @@ public protocol LedgerRows {
     var hasMeasuredItems: Bool { get }
     /// Returns the item's measure from memory, which is ``Measure/piece`` for an unknown item.
     func measure(of sku: SKU) -> Measure
+    /// The items whose SKU or unit has been changed.
+    var renames: Renames { get }
 
     mutating func locationKey(_ id: LocationID) throws(Failure) -> LocationKey?
     mutating func location(_ key: LocationKey) throws(Failure) -> Location?
@@ -97,6 +100,11 @@ public protocol LedgerRows {
         in state: Reservation.State,
         limit: Int
     ) throws(Failure) -> [Reservation]
+
+    /// Returns a row of the journal; one from before the retention horizon may or may not be found.
+    mutating func journalRow(_ sequence: UInt64) throws(Failure) -> JournalRow?
+    /// Returns the newest `limit` journal rows that moved a level, of which those before the horizon may be missing.
+    mutating func journalRows(moving level: LevelKey, limit: Int) throws(Failure) -> [JournalRow]
 
     /// Appends a row to the journal, and remembers the answer if a request caused the row.
     ///

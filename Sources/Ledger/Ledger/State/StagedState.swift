@@ -109,7 +109,9 @@ extension StagedState {
 
     mutating func setItem(_ item: Item, key: ItemKey) {
         for code in item.lookupCodes { holders[code] = key }
-        if item.measure != measure(of: item.sku) { measures[item.sku] = item.measure }
+        if item.measure != measure(of: item.sku) {
+            for sku in item.skus { measures[sku] = item.measure }
+        }
         itemKeys[item.sku] = key
         items[key] = item
         writes.append(.item(item, key))
@@ -118,6 +120,13 @@ extension StagedState {
     var hasMeasuredItems: Bool { base.hasMeasuredItems || !measures.isEmpty }
 
     func measure(of sku: SKU) -> Measure { measures[sku] ?? base.measure(of: sku) }
+
+    /// The underlying ledger's renames, which is enough because no command follows a rename in the same request.
+    var renames: Renames { base.renames }
+
+    mutating func journalRows(moving level: LevelKey, limit: Int) throws(Failure) -> [JournalRow] {
+        try base.journalRows(moving: level, limit: limit)
+    }
 
     mutating func hasLevels(item: ItemKey) throws(Failure) -> Bool {
         writes.hasLevels(item: item) ? true : try base.hasLevels(item: item)
@@ -314,6 +323,12 @@ extension StagedState {
             expectedSale = nil
         }
         writes.append(.row(row))
+    }
+
+    mutating func journalRow(_ sequence: UInt64) throws(Failure) -> JournalRow? {
+        guard sequence > base.header.journalSequence else { return try base.journalRow(sequence) }
+        for case .row(let row) in writes.all where row.sequence == sequence { return row }
+        return nil
     }
 }
 

@@ -22,6 +22,8 @@ public struct Fact: Equatable, Sendable {
     public var handlesMeasured = false
     /// The amount that was charged for each line, which a fact has if it has both prices and ``handlesMeasured``.
     public var totals: [Int64] = []
+    /// The decimal places of each line's quantities, which an agent states if an item's unit has ever been changed.
+    public var decimals: [Int32] = []
 
     public init(
         command: Command,
@@ -158,6 +160,15 @@ public struct FactFate: OptionSet, Hashable, Sendable {
     /// Whether the fact caused a conflict that a person should review.
     public var isConflict: Bool {
         !isDisjoint(with: [.unknownItem, .unmatched, .oversold, .negativeOnHand])
+    }
+}
+
+extension Fact: HasNumberedFields {
+    static let numbered: [NumberedField<Self>] = [.init(1, \.decimals, default: [])]
+
+    /// The feature version that the cluster must have before the fact may enter its log.
+    var featureVersion: FeatureVersion {
+        decimals.isEmpty ? command.featureVersion : .fourthRelease
     }
 }
 

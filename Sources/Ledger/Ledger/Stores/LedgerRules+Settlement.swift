@@ -21,7 +21,9 @@ extension LedgerRules {
         _ state: inout State,
         _ changes: inout LedgerChanges
     ) throws(State.Failure) -> FactFate {
-        guard case .known(let fact) = submitted.content,
+        guard case .known(let reported) = submitted.content,
+            let fact = state.renames.isEmpty
+                ? reported : reported.restated(state.renames, measure: { state.measure(of: $0) }),
             try (fact.handlesMeasured ? nil : measuredItem(in: fact.command, &state)) == nil
         else {
             try setAside(submitted, mark, [.quarantined], origin, key, &state)

@@ -101,9 +101,13 @@ extension LedgerRules {
         _ changes: inout LedgerChanges
     ) throws(State.Failure) -> Refusal? {
         func isCounted(_ units: CountedUnits) throws(State.Failure) -> Bool {
-            let key = StoreRecordKey.lastCount(units, of: line.sku, at: line.key.location)
-            guard case .lastCount(let time)? = try state.storeRecord(key) else { return false }
-            return time > conflict.openedTime
+            // The unknown SKU may since have been given to an item, whose counts have its first SKU.
+            for sku in [line.sku, state.renames.first(line.sku)] {
+                let key = StoreRecordKey.lastCount(units, of: sku, at: line.key.location)
+                guard case .lastCount(let time)? = try state.storeRecord(key) else { continue }
+                if time > conflict.openedTime { return true }
+            }
+            return false
         }
         var onHand = try isCounted(.onHand) ? 0 : conflict.quantity
         let damaged = try isCounted(.damaged) ? 0 : conflict.damaged
@@ -131,7 +135,10 @@ extension LedgerRules {
         let outcome = try moveOnHand([line], sign: 1, &state, &pending)
         if case .refused(let refusal) = outcome { return refusal }
         try pending.write(to: &state, &changes)
-        if let cost { pending.purchase(line.quantity, at: line.key, costing: cost) }
+        if let cost {
+            let goods = StockLine(sku: line.sku, location: line.location, quantity: line.quantity)
+            _ = try purchase(Receive(lines: [goods], costs: [cost]), origin, &state, &pending)
+        }
         var trace = trade
         let document = trace.document.take()
         try append(

@@ -19,7 +19,7 @@ extension ReplayFact: LedgerCommand {
     static var journalKind: JournalRow.Kind { .replayFact }
     static var scope: CommandScope { .store }
     package var command: Command { .replayFact(self) }
-    var featureVersion: FeatureVersion { fact?.command.featureVersion ?? .oldestWritten }
+    var featureVersion: FeatureVersion { fact?.featureVersion ?? .oldestWritten }
     var reach: Set<CommandReach>? { nil }
     var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote {

@@ -52,7 +52,7 @@ extension SubmitFacts: LedgerCommand {
     var featureVersion: FeatureVersion {
         facts.reduce(.oldestWritten) { version, fact in
             guard case .known(let known) = fact.content else { return version }
-            return max(version, known.command.featureVersion)
+            return max(version, known.featureVersion)
         }
     }
     var reach: Set<CommandReach>? { [.location(location)] }

@@ -69,6 +69,13 @@ extension Validation {
             "totals",
             "must be given for each price of a fact with measured items, and only then"
         )
+        require(
+            fact.decimals.isEmpty
+                || fact.handlesMeasured && fact.decimals.count == count
+                    && fact.decimals.allSatisfy { (0...Measure.decimalsMax).contains(Int($0)) },
+            "decimals",
+            "must be 0 to \(Measure.decimalsMax) for each line of a fact with measured items, or be left out"
+        )
         for total in fact.totals { check(amount: total, "totals") }
         if let payment = fact.payment { check(payment, of: fact) }
     }

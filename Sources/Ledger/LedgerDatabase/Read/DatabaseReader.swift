@@ -85,10 +85,10 @@ package final class DatabaseReader {
         return made
     }
 
-    /// Returns an item's SKU, which is cached because it never changes.
-    package func sku(_ key: ItemKey) throws(DatabaseError) -> SKU? {
+    /// Returns an item's first SKU, which is cached because it never changes.
+    package func firstSKU(_ key: ItemKey) throws(DatabaseError) -> SKU? {
         if let sku = skus[key] { return sku }
-        guard let sku = try rows.sku(key) else { return nil }
+        guard let sku = try rows.laterFields.firstSKU(key) else { return nil }
         if skus.count >= Self.namesMax { skus = [:] }
         skus[key] = sku
         return sku

@@ -103,7 +103,9 @@ package final class RowReader {
     // MARK: Catalogue
 
     func itemKey(_ sku: SKU) throws(DatabaseError) -> ItemKey? {
-        try itemKeyBySKU.bind(values: sku.text).first { $0.itemKey(0) }
+        let key = try itemKeyBySKU.bind(values: sku.text).first { $0.itemKey(0) }
+        if let key { return key }
+        return try laterFields.holder(ofAlias: sku)
     }
 
     /// Reads an item's key and state in one query, because each line of a command needs both.

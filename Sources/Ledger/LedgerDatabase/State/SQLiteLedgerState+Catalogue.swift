@@ -5,7 +5,9 @@ package import SQLiteSupport
 extension SQLiteLedgerState {
     package mutating func itemKey(_ sku: SKU) throws(DatabaseError) -> ItemKey? {
         if let key = itemKeys.find(sku) { return key }
-        guard let (key, state) = try reader.itemKeyAndState(sku) else { return nil }
+        // An item's SKUs are all cached until its row is committed, so SQLite has the present one.
+        let present = renames.present(sku)
+        guard let (key, state) = try reader.itemKeyAndState(present) else { return nil }
         itemKeys.insert(key, for: sku)
         // An uncommitted item would have been in the cache, so SQLite's state is the newest.
         itemStates[key.rawValue] = state.rawValue
@@ -36,9 +38,11 @@ extension SQLiteLedgerState {
 
     package mutating func setItem(_ item: Item, key: ItemKey) {
         itemStates[key.rawValue] = item.state.rawValue
-        measures[item.sku] = item.measure
+        measures.note(item)
+        renames.note(item)
         for code in item.lookupCodes { holders.write(key, for: code, batch: open.number) }
         itemKeys.write(key, for: item.sku, batch: open.number)
+        for alias in item.aliases { itemKeys.write(key, for: alias, batch: open.number) }
         if case .first = items.write(item, for: key, batch: open.number) {
             open.items.append(key)
         }

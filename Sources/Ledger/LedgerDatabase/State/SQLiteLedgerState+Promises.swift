@@ -136,7 +136,7 @@ extension SQLiteLedgerState {
         return walk.search.found
     }
 
-    private mutating func storedIndexEntries(
+    mutating func storedIndexEntries(
         _ term: IndexTerm,
         before end: UInt64,
         limit: Int

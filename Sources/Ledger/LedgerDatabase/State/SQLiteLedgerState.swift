@@ -38,6 +38,7 @@ package struct SQLiteLedgerState: LedgerState {
     var itemStates = StateBytes()
     /// The measures of all items that are not sold by the piece, as of the last applied entry.
     package internal(set) var measures: Measures
+    package internal(set) var renames = Renames()
     var locationKeys: RowCache<LocationID, LocationKey>
     var locations: RowCache<LocationKey, Location>
     var locationStates = StateBytes()
@@ -145,6 +146,11 @@ package struct SQLiteLedgerState: LedgerState {
         measures = try reader.laterFields.measures()
         lastOldRow = try reader.oldRows()?.last
         holds = try reader.openHolds()
+        for key in try reader.laterFields.renamedItems() {
+            guard let item = try reader.item(key) else { continue }
+            renames.note(item)
+            measures.note(item)
+        }
         try loadPendingLevels()
     }
 
@@ -182,7 +188,7 @@ package struct SQLiteLedgerState: LedgerState {
     }
 
     /// Returns a journal row from an uncommitted write batch or from SQLite.
-    func journalRow(_ sequence: UInt64) throws(DatabaseError) -> JournalRow? {
+    package func journalRow(_ sequence: UInt64) throws(DatabaseError) -> JournalRow? {
         guard let arena = arena(of: sequence) else { return try reader.journalRow(sequence) }
         return try arena.row(sequence)
     }

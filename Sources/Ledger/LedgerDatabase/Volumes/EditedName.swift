@@ -12,7 +12,7 @@ package struct EditedName {
 }
 
 extension Item {
-    package var editedName: EditedName { EditedName(sku: sku.text) }
+    package var editedName: EditedName { EditedName(sku: firstSKU.text) }
 }
 
 extension Location {

@@ -5,6 +5,7 @@ import SQLiteSupport
 final class RowWriter {
     private let journalAppend: BulkAppend
     private let itemUpsert: BulkInsert
+    private let skuUpdate: Statement
     private let attributesDelete: Statement
     private let attributeInsert: Statement
     private let laterFields: LaterFields
@@ -41,6 +42,7 @@ final class RowWriter {
                     currency = excluded.currency, state = excluded.state, version = excluded.version
                 """
         )
+        skuUpdate = try connection.prepare("UPDATE item SET sku = ?2 WHERE key = ?1")
         attributesDelete = try connection.prepare("DELETE FROM item_attribute WHERE item = ?1")
         attributeInsert = try connection.prepare(
             "INSERT INTO item_attribute VALUES (?1, ?2, ?3)"
@@ -154,6 +156,10 @@ final class RowWriter {
 
     /// Writes an item's attributes and later fields, which have their own tables.
     private func writeParts(of row: WriteBatch.ItemRow) throws(DatabaseError) {
+        // A statement of its own spares the edits of all other items an update of the index of SKUs.
+        if !row.item.aliases.isEmpty {
+            try skuUpdate.bind(values: row.key.rawValue, row.item.sku.text).run()
+        }
         try laterFields.write(row.item, row.key)
         try attributesDelete.bind(values: row.key.rawValue).run()
         for attribute in row.item.attributes {

@@ -34,9 +34,11 @@ extension HistoryReader {
             if let location { locations = [(location, try reader.knownLocation(location))] }
             if location == nil { locations = try self.locations(of: item) }
             var found = LevelsAsOf(levels: [], position: try reader.point(of: end - 1).position)
+            let units = UnitHistory(of: try reader.item(item))
             for known in locations {
                 let key = LevelKey(location: known.key, item: item)
-                guard let level = try level(key, before: end) else { continue }
+                guard let past = try level(key, before: end) else { continue }
+                let level = units.restated(past, after: end - 1)
                 found.levels.append(LevelView(sku: sku, location: known.id, level: level))
             }
             return (found, header.position)

@@ -27,7 +27,7 @@ extension StoreLister {
         while try statement.step() {
             let key = LevelKey(rawValue: statement.unsigned(LevelColumns.count))
             guard rows.count < limit else { return (rows, key.rawValue) }
-            guard let sku = try reader.sku(key.item),
+            guard let sku = try reader.firstSKU(key.item),
                 let location = try reader.locationID(key.location)
             else {
                 throw DatabaseError(

@@ -145,7 +145,7 @@ package struct StoreLister {
             (key, record) throws(DatabaseError) in
             guard rows.count < limit else { return false }
             guard case .allotment(let allotment) = record else { return true }
-            guard let sku = try reader.sku(LevelKey(rawValue: key.place).item) else {
+            guard let sku = try reader.firstSKU(LevelKey(rawValue: key.place).item) else {
                 throw DatabaseError(.corrupt, "the store record \(key) refers to an unknown item")
             }
             rows.append(AllotmentView(sku: sku, allotment: allotment))

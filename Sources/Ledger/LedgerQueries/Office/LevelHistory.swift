@@ -39,13 +39,14 @@ package struct LevelHistory: ListQuery {
         let keys = try context.levels(of: item).map(\.key)
         let measure = try context.label(item).measure
         let history = HistoryReader(context.reader)
+        let units = UnitHistory(of: try context.reader.item(item))
         var rows: [Row] = []
         var known: (end: UInt64, total: StockTotal)?
         for time in try times(locations: keys.count, context) {
             let end = try history.end(.time(time), context.header)
             var total = known?.total
             if try known.map({ try hasChanged(item, $0.end..<end, context) }) ?? true {
-                total = try self.total(keys, before: end, history)
+                total = try self.total(keys, before: end, history, units)
             }
             known = total.map { (end, $0) }
             if let total { rows.append(Row(time: time, total: total, measure: measure)) }
@@ -94,11 +95,15 @@ package struct LevelHistory: ListQuery {
     private func total(
         _ keys: [LevelKey],
         before end: UInt64,
-        _ history: HistoryReader
+        _ history: HistoryReader,
+        _ units: UnitHistory
     ) throws(DatabaseError) -> StockTotal? {
         var total = StockTotal()
         do throws(DatabaseError) {
-            for key in keys { try total.add(history.level(key, before: end) ?? StockLevel()) }
+            for key in keys {
+                let level = try history.level(key, before: end) ?? StockLevel()
+                try total.add(units.restated(level, after: end - 1))
+            }
         } catch {
             guard error.code == .notKept else { throw error }
             return nil

@@ -112,6 +112,8 @@ package final class ListContext {
             case "tolerance": label.tolerance = row.integer(1)
             case "product": label.product = row.text(1)
             case "product_title": label.productTitle = row.text(1)
+            case "unit_change" where label.unitChanges.isEmpty:
+                label.unitChanges = try reader.item(key)?.unitChanges ?? []
             default: break
             }
         }

@@ -14,6 +14,7 @@ package struct ItemLabel: Equatable, Sendable {
     /// The product of which the item is a variant, or an empty string.
     package var product = ""
     package var productTitle = ""
+    var unitChanges: [UnitChange] = []
 }
 
 /// A location with its agent, if it has one.

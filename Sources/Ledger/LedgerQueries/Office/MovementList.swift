@@ -72,12 +72,14 @@ package struct MovementList: ListQuery {
                         return context.page(rows, next: [sequence, UInt64(index)])
                     }
                     let location = try context.site(key.location).location.id
+                    let label = try context.label(key.item)
+                    let units = UnitHistory(label.unitChanges, to: label.measure)
                     rows.append(
                         Row(
                             cause: row,
-                            item: try context.label(key.item),
+                            item: label,
                             location: location,
-                            movement: movement
+                            movement: units.restated(movement, in: sequence)
                         )
                     )
                 }

@@ -118,7 +118,12 @@ extension ItemSearcher {
     }
 
     private func keys(fromSKU prefix: String) throws(DatabaseError) -> [Int] {
-        let statement = try reader.prepare("SELECT key FROM item WHERE sku >= ?1 AND sku < ?2")
+        let statement = try reader.prepare(
+            """
+            SELECT key FROM item WHERE sku >= ?1 AND sku < ?2
+            UNION ALL SELECT item FROM item_field WHERE name = 'alias' AND value >= ?1 AND value < ?2
+            """
+        )
         statement.bindPrefix(prefix, 1, 2)
         return try statement.integers()
     }

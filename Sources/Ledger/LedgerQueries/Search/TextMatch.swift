@@ -60,7 +60,12 @@ extension DatabaseReader {
     }
 
     fileprivate func hasSKU(from prefix: String) throws(DatabaseError) -> Bool {
-        let statement = try prepare("SELECT 1 FROM item WHERE sku >= ?1 AND sku < ?2 LIMIT 1")
+        let statement = try prepare(
+            """
+            SELECT 1 FROM item WHERE sku >= ?1 AND sku < ?2
+            UNION ALL SELECT 1 FROM item_field WHERE name = 'alias' AND value >= ?1 AND value < ?2 LIMIT 1
+            """
+        )
         statement.bindPrefix(prefix, 1, 2)
         return try statement.step()
     }

@@ -31,9 +31,12 @@ final class FeedRecord: Sendable {
 
     let position: Position
     let content: Content
+    /// Whether the record repeats another under one of its item's aliases, for the watchers that name this alias.
+    let isOfAlias: Bool
     private let encoded = Mutex(Encoded())
 
-    init(_ content: Content, at position: Position) {
+    init(_ content: Content, at position: Position, isOfAlias: Bool = false) {
+        self.isOfAlias = isOfAlias
         self.content = content
         self.position = position
     }
@@ -96,6 +99,40 @@ final class FeedRecord: Sendable {
                 encoded.atLocation = event
                 return event
             }
+        }
+    }
+}
+
+extension [FeedRecord] {
+    /// Returns the records under their items' present SKUs, each followed by a copy for every alias.
+    func underEverySKU(_ renames: Renames) -> [FeedRecord] {
+        guard !renames.isEmpty else { return self }
+        return flatMap { record -> [FeedRecord] in
+            guard let sku = record.sku, case let aliases = renames.aliases(of: sku),
+                !aliases.isEmpty
+            else { return [record] }
+            let present = renames.present(sku)
+            return ([present] + aliases).map {
+                FeedRecord(record.content.named($0), at: record.position, isOfAlias: $0 != present)
+            }
+        }
+    }
+}
+
+extension FeedRecord.Content {
+    fileprivate func named(_ sku: SKU) -> Self {
+        switch self {
+        case .stock(var stock):
+            stock.sku = sku
+            return .stock(stock)
+        case .price(_, let price, let measure, let version):
+            return .price(sku, price, measure, version: version)
+        case .offer(let offer, let measure):
+            return .offer(offer.replacingSKUs { _ in sku }, measure)
+        case .item(var item):
+            (item.sku, item.aliases) = (sku, item.skus.filter { $0 != sku })
+            return .item(item)
+        case .location: return self
         }
     }
 }

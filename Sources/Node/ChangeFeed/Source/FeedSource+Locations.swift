@@ -83,7 +83,7 @@ extension FeedSource {
         if rows.first?.entry.row.relinkedStore == nil {
             records.append(FeedRecord(.location(location), at: position))
         }
-        remainingSKUs = skus[...]
+        remainingSKUs = skus.withFirstSKUs(node.measures.renames)[...]
         continueBatch()
     }
 

@@ -74,7 +74,13 @@ extension FeedSource {
         guard entry.skus.allSatisfy({ items.isUsable($0, at: position) }) else {
             return fetch(unknownAhead(at: position))
         }
-        if let sku = entry.editedItem { return convert(edited: sku, at: position) }
+        if let sku = entry.editedItem {
+            // A change of unit also moves stock, so the item is read again instead of being edited in the cache.
+            if entry.row.kind == .changeUnit, items[sku]?.asOf ?? position < position {
+                return fetch([sku])
+            }
+            return convert(edited: sku, at: position)
+        }
         if let id = entry.editedLocation { return convert(edited: id, at: position) }
         if let offer = entry.row.offer { return convert(offer, at: position) }
         // Applies all movements before adding any record, so that an interrupted row can be converted again.
@@ -206,9 +212,7 @@ extension HistoryEntry {
     }
 
     /// The item that the row created or edited, if any.
-    var editedItem: SKU? {
-        row.kind == .upsertItem ? row.document.map { SKU(unchecked: $0.text) } : nil
-    }
+    var editedItem: SKU? { row.editedSKU }
 
     /// The location that the row created or edited, if any.
     var editedLocation: LocationID? {

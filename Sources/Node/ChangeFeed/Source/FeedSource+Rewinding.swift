@@ -69,7 +69,8 @@ extension FeedSource {
         case .failure(let failure): retryBatch("\(failure)")
         case .success(let batch):
             let hasAdvanced = batch.position != later?.through
-            later?.add(batch.changes, through: batch.position, next: batch.next)
+            let changes = batch.withFirstSKUs(node.measures.renames).changes
+            later?.add(changes, through: batch.position, next: batch.next)
             guard !hasAdvanced else { return continueBatch() }
             let bound = NIOLoopBound(self, eventLoop: eventLoop)
             eventLoop.scheduleTask(in: limits.pace) { bound.value.continueBatch() }

@@ -16,6 +16,7 @@ import NodeInterface
 ///                  ╰───────▶ suspended                                no watchers remain
 /// ```
 /// A record shows the stock at its own position. If that can't be known, it shows a later state and is marked so.
+/// Items have their first SKU here until their records are published.
 final class FeedSource {
     let eventLoop: any EventLoop
     let node: any LedgerNode
@@ -139,7 +140,7 @@ final class FeedSource {
             {
                 later = nil
             }
-            rows = batch.changes[...]
+            rows = batch.withFirstSKUs(node.measures.renames).changes[...]
             guard !rows.isEmpty else {
                 publish(through: batchEnd)
                 wait(after: batch.next)
@@ -221,7 +222,7 @@ final class FeedSource {
 
     /// Appends the records to the ring and wakes the hubs; every row up to `end` must have been converted.
     func publish(through end: Position) {
-        ring.append(records, gaps: gaps, through: end)
+        ring.append(records.underEverySKU(node.measures.renames), gaps: gaps, through: end)
         records = []
         gaps = []
         let position = ring.progress.position

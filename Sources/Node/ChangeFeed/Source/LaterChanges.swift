@@ -57,7 +57,7 @@ struct LaterChanges {
                     position: row.position,
                     location: named.location,
                     movement: named.movement,
-                    setsPolicy: row.kind == .setStockPolicy,
+                    setsPolicy: row.kind.setsPolicy,
                     allotment: row.allotmentChange(in: named.movement)
                 )
             )
@@ -75,7 +75,7 @@ struct LaterChanges {
         earlier: ItemView?
     ) -> Rewound {
         func isLater(_ other: Position) -> Bool { other > position && other <= readAt }
-        let byLocation = Dictionary(grouping: changes[view.item.sku] ?? [], by: \.location)
+        let byLocation = Dictionary(grouping: changes[view.item.firstSKU] ?? [], by: \.location)
         var levels: [LocatedLevel] = []
         var unknownUntil = position
         for var located in view.levels {
@@ -107,7 +107,7 @@ struct LaterChanges {
         }
         guard unknownUntil == position else { return .unknown(until: unknownUntil) }
         var item = view.item
-        if case let edits = itemEdits[item.sku]?.count(where: isLater) ?? 0, edits > 0 {
+        if case let edits = itemEdits[item.firstSKU]?.count(where: isLater) ?? 0, edits > 0 {
             // A later edit may have archived the item, which would hide the stock that it had.
             item.state = .active
             item.version -= min(item.version, UInt64(edits))

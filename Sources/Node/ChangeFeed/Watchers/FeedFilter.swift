@@ -48,6 +48,7 @@ struct FeedFilter: Equatable, Sendable {
     ///
     /// It doesn't check the record's SKU, because ``keys`` or the hub's index has already done that.
     func scope(of record: FeedRecord) -> FeedRecord.Scope? {
+        if record.isOfAlias, skus.isEmpty { return nil }
         switch record.content {
         case .price, .item: return skus.isEmpty && !locationSet.isEmpty ? nil : .overall
         case .location(let location):

@@ -5,7 +5,7 @@ import Synchronization
 /// A cache of items with their levels and offers, which the node's loop updates and any thread can read.
 ///
 /// Readers always see exactly the state at `position`, because the loop updates the position and all changed entries
-/// under one lock. A missing item must be fetched by the loop.
+/// under one lock. A missing item must be fetched by the loop. Items are cached under their first SKU.
 final class AvailabilityView: Sendable {
     /// A change made by an applied batch, which is ignored if its item isn't cached.
     enum Change {
@@ -28,7 +28,7 @@ final class AvailabilityView: Sendable {
         mutating func apply(_ change: Change) {
             switch change {
             case .item(let item, let key):
-                edit(item.sku) { entry in
+                edit(item.firstSKU) { entry in
                     let (levels, offers) = (entry.view?.levels ?? [], entry.view?.offers ?? [])
                     entry.view = ItemView(item: item, levels: levels, offers: offers)
                     entry.key = key

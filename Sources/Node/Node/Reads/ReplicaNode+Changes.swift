@@ -25,8 +25,9 @@ extension ReplicaNode {
                 location: location,
                 limit: limit,
                 deadline: .now() + timeout,
-                completion: { result in
-                    completion(result.map { batch in location.map(batch.shown(at:)) ?? batch })
+                completion: { [measures] result in
+                    let shown = result.map { batch in location.map(batch.shown(at:)) ?? batch }
+                    completion(shown.map { $0.withPresentSKUs(measures.renames) })
                 }
             )
         )

@@ -18,9 +18,12 @@ extension ReplicaNode: LedgerQueryService {
         deadline: NIODeadline,
         completion: @escaping @Sendable (Result<Stamped<HistoryPage>, QueryFailure>) -> Void
     ) {
-        read(minPosition, deadline, completion) { (reader) throws(LedgerQueryError) in
-            let answer = try HistoryReader(reader).history(query)
-            return (answer.page, answer.position)
+        read(minPosition, deadline, completion) { [measures] (reader) throws(LedgerQueryError) in
+            var (page, position) = try HistoryReader(reader).history(query)
+            if case let renames = measures.renames, !renames.isEmpty {
+                page.entries = page.entries.map { $0.inPresentUnits(renames) { measures[$0] } }
+            }
+            return (page, position)
         }
     }
 
@@ -187,7 +190,8 @@ extension ReplicaNode: LedgerQueryService {
                 let begun = NIODeadline.now()
                 var stamp = shared.storedStamp()
                 do throws(LedgerQueryError) {
-                    let (value, position) = try question(reader)
+                    let (stored, position) = try question(reader)
+                    let value = shared.measures.renames.presenting(stored)
                     stamp.position = position
                     completion(.success(Stamped(value: value, stamp: stamp.aged(since: begun))))
                 } catch {

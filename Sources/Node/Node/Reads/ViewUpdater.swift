@@ -21,8 +21,7 @@ final class ViewUpdater {
     init(_ node: NodeLoop) { self.node = node }
 
     func update() {
-        let names = changedNames()
-        publishMeasures(of: names)
+        let names = publishNames()
         if names.hasErasure { node.purge.noteErasure() }
         bringViewUpToDate()
         publishChanges(names)
@@ -117,12 +116,12 @@ final class ViewUpdater {
         var edited: [ItemKey: SKU] = [:]
         for key in Set(node.core.machine.changes.items) {
             guard let item = try node.core.machine.state.item(key),
-                node.shared.view.contains(item.sku)
+                node.shared.view.contains(item.firstSKU)
             else {
                 continue
             }
             changes.append(.item(item, key))
-            edited[key] = item.sku
+            edited[key] = item.firstSKU
         }
         // Don't look the SKU up in the state: sales don't load the item row, and most of a large catalogue is on disk.
         func skuInView(_ key: LevelKey) -> SKU? {
@@ -147,8 +146,8 @@ final class ViewUpdater {
         return changes
     }
 
-    /// The names of items, locations and recipients that the turn has created or changed.
-    private func changedNames() -> ChangedNames {
+    /// Publishes the turn's edited items to the directory, and returns their names with those of locations and recipients.
+    private func publishNames() -> ChangedNames {
         var names = ChangedNames()
         let changes = node.core.machine.changes
         names.recipients = changes.recipients
@@ -156,7 +155,9 @@ final class ViewUpdater {
         else { return names }
         do {
             for key in changes.items {
-                names.skus[key] = try node.core.machine.state.item(key)?.sku
+                guard let item = try node.core.machine.state.item(key) else { continue }
+                names.skus[key] = item.firstSKU
+                node.shared.measures.note(item)
             }
             for key in changes.locations {
                 names.locations[key] = try node.core.machine.state.location(key)?.id
@@ -179,15 +180,10 @@ final class ViewUpdater {
         )
     }
 
-    private func publishMeasures(of names: ChangedNames) {
-        for sku in names.skus.values {
-            node.shared.measures.set(node.withCore { $0.machine.state.measure(of: sku) }, of: sku)
-        }
-    }
-
-    /// Publishes all measures and access records, at startup and after a snapshot has been installed.
+    /// Publishes all measures, renames and access records, at startup and after a snapshot has been installed.
     func loadDirectories() {
         node.shared.measures.replace(with: node.core.machine.state.measures)
+        node.shared.measures.replace(with: node.core.machine.state.renames)
         for row in 0..<StoreRecordKey.accessRows { publishAccess(.access(row)) }
     }
 

@@ -69,6 +69,7 @@ extension LedgerServices {
         let cartSecret: String?
         let origin: RequestOrigin
         var options: SubmitOptions
+        let naming: ItemNaming
     }
 
     /// Identifies a call's sender, and must run on the call's event loop.
@@ -80,7 +81,8 @@ extension LedgerServices {
             grant: authorizer.map { caller(call, $0, to: secret == nil ? .commands : .carts) },
             cartSecret: secret,
             origin: origin(of: call),
-            options: SubmitOptions(connection: ObjectIdentifier(call.channel))
+            options: SubmitOptions(connection: ObjectIdentifier(call.channel)),
+            naming: naming(for: call)
         )
     }
 
@@ -93,9 +95,9 @@ extension LedgerServices {
         deadline: NIODeadline,
         completion: @escaping @Sendable (Int, CommandResult) -> Void
     ) {
-        let measures = node.measures
+        let (measures, naming) = (node.measures, requester.naming)
         submitIfAllowed(incoming, by: requester, deadline: deadline) {
-            completion($0, measures.labelled($1))
+            completion($0, measures.labelled(naming($1)))
         }
     }
 

@@ -2,6 +2,7 @@ import GRPCWire
 import Ledger
 import LedgerAPI
 import NIOCore
+import NodeInterface
 
 /// Registers one unary gRPC method for each command.
 extension LedgerServices {
@@ -18,7 +19,7 @@ extension LedgerServices {
 
     func submit(_ incoming: IncomingRequest, for call: GRPCServerCall) {
         if let problem = lockout(by: incoming, from: call)
-            ?? call.oldAgentProblem(of: incoming.request)
+            ?? call.oldAgentProblem(of: incoming.request, node.measures)
         {
             return call.fail(GRPCStatus(problem))
         }

@@ -78,7 +78,7 @@ private final class WatchCall {
         guard !isOver, !isRequestInFlight, call.isWritable else { return }
         isRequestInFlight = true
         let bound = NIOLoopBound(self, eventLoop: handle.eventLoop)
-        let viewer = services.viewer(of: call)
+        let (viewer, naming) = (services.viewer(of: call), services.naming(for: call))
         queries.changes(
             after: cursor,
             of: location,
@@ -88,7 +88,7 @@ private final class WatchCall {
             // Encode here, on the reader thread, to spare the event loop.
             let message = result.mapError(services.problem).map {
                 Message(
-                    bytes: $0.shown(to: viewer).wireBytes(at: services.node),
+                    bytes: naming($0.shown(to: viewer)).wireBytes(at: services.node),
                     next: $0.next,
                     viewer: viewer
                 )

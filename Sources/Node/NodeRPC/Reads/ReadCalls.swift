@@ -25,7 +25,11 @@ extension LedgerServices {
                     }
                     response.item = ProtoItem(view.item)
                     response.levels = view.levels.map {
-                        ProtoStockLevel(sku: sku, location: $0.place.location, level: $0.level)
+                        ProtoStockLevel(
+                            sku: view.item.sku,
+                            location: $0.place.location,
+                            level: $0.level
+                        )
                     }
                 }
             )

@@ -15,7 +15,9 @@ extension LedgerServices {
         router.unary(CommandMethod.submitFacts.path) { bytes, call in
             do throws(Problem) {
                 let incoming = try CommandMethod.submitFacts.request(from: bytes.readableBytesSpan)
-                if let problem = call.oldAgentProblem(of: incoming.request) { throw problem }
+                if let problem = call.oldAgentProblem(of: incoming.request, node.measures) {
+                    throw problem
+                }
                 if incoming.isHeartbeat, maySendHeartbeat(incoming, from: call) {
                     answerHeartbeat(incoming, for: call)
                 } else {

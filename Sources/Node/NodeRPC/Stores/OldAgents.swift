@@ -1,25 +1,32 @@
 import GRPCWire
 import Ledger
 import LedgerAPI
+import NodeInterface
 
 extension GRPCServerCall {
-    /// Returns the error for an agent older than release 0.3.0, which would take grams for pieces.
+    /// Returns the error for an agent that would take grams for pieces, or a renamed item for a second one.
     ///
-    /// Such an agent doesn't send ``APILimits/measuredMetadataName``. Other programs that act as agents needn't send it
-    /// either, so the request's id must also have the form that our agents use. An agent reads nothing until it has
-    /// registered, and registers again after a failed submission, so those two commands are enough to stop it.
-    func oldAgentProblem(of request: Request) -> Problem? {
+    /// Such an agent lacks a header. Other programs that act as agents needn't send those either, so the request's id
+    /// must also have the form that our agents use. An agent reads nothing until it has registered, and registers again
+    /// after a failed call, so these commands are enough to stop it.
+    func oldAgentProblem(of request: Request, _ directory: MeasureDirectory) -> Problem? {
         switch request.command {
-        case .registerStore, .submitFacts: break
+        case .registerStore, .submitFacts, .grantAllotment: break
         default: return nil
         }
-        guard header(APILimits.measuredMetadataName) == nil, request.id.isOfAgent else {
+        let fault: String
+        if header(APILimits.measuredMetadataName) == nil {
+            fault = "0.3.0, and would take grams for pieces"
+        } else if !directory.renames.isEmpty, !wantsFirstSKUs {
+            fault = "0.4.0, and can't follow an item's change of SKU or unit"
+        } else {
             return nil
         }
+        guard request.id.isOfAgent else { return nil }
         return Problem(
             reason: .agentTooOld,
             message: """
-                this store's agent is older than release 0.3.0, and would take grams for pieces; upgrade the agent. \
+                this store's agent is older than release \(fault); upgrade the agent. \
                 The new release opens its data, and sends the sales that are still waiting
                 """
         )

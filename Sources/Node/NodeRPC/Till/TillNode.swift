@@ -38,7 +38,12 @@ package final class TillNode: LedgerNode, Service {
     ) {
         self.tillService = tillService
         self.eventLoop = eventLoop
-        self.forward = forward
+        // The cluster answers the agent's connection with first SKUs.
+        self.forward = { request, timeout in
+            let result = await forward(request, timeout)
+            guard case .answered(let answer) = result else { return result }
+            return .answered(answer.withPresentSKUs(tillService.renames))
+        }
         id = NodeID(tillService.location.text) ?? "store"
         (jobs, sink) = AsyncStream.makeStream()
     }

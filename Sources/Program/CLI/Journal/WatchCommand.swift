@@ -7,6 +7,7 @@ import Ledger
 import LedgerAPI
 import LedgerClient
 import ProcessSupport
+import Synchronization
 
 struct WatchCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -60,7 +61,9 @@ struct WatchCommand: AsyncParsableCommand {
     @OptionGroup var connection: ConnectionOptions
 
     func run() async throws {
-        let filter = WatchFilter(skus: Set(sku), locations: Set(location), isOfOrders: orders)
+        let filter = Mutex(
+            WatchFilter(skus: Set(sku), locations: Set(location), isOfOrders: orders)
+        )
         let printer = WatchPrinter(
             output: connection.output,
             colour: connection.output == .table && Terminal.outIsTerminal
@@ -69,14 +72,20 @@ struct WatchCommand: AsyncParsableCommand {
         let nodes = try connection.nodes()
         var follower = WatchFollower(after: after, limit: limit) { entries in
             for entry in entries {
-                if let entry = filter.part(of: entry) { Self.show(printer.text(entry)) }
+                if let entry = filter.withLock({ $0.follow(entry) }) {
+                    Self.show(printer.text(entry))
+                }
             }
         } counts: { entry in
-            filter.part(of: entry) != nil
+            filter.withLock { $0.follow(entry) } != nil
         } notes: {
             Terminal.err("estoque: \($0)")
         }
         try await connection.streaming { client in
+            // The journal names items by their present SKUs. If no node answers now, `follow` reports that.
+            if !sku.isEmpty, let items = try? await client.items(sku, .stale).value {
+                filter.withLock { $0.skus.formUnion(items.flatMap(\.skus)) }
+            }
             follower.linkIdleTime = { await client.silence(of: $0) }
             follower.positionNow = { node in
                 let status = try? await client.ask(ProtoGetStatusRequest(), of: node)
@@ -101,6 +110,16 @@ struct WatchFilter: Sendable {
     var skus: Set<SKU>
     var locations: Set<LocationID>
     var isOfOrders = false
+
+    /// Returns ``part(of:)``, after selecting the new SKU if the row renames a selected item.
+    mutating func follow(_ entry: JournalEntry) -> JournalEntry? {
+        if entry.kind == "RENAME_ITEM", let former = entry.reason, let new = entry.document,
+            skus.contains(SKU(unchecked: former.text))
+        {
+            skus.insert(SKU(unchecked: new.text))
+        }
+        return part(of: entry)
+    }
 
     /// Returns the journal row with only its matching movements, or nil if the row doesn't match the filter.
     func part(of entry: JournalEntry) -> JournalEntry? {
@@ -132,7 +151,8 @@ struct WatchFilter: Sendable {
     private func isEdit(_ entry: JournalEntry) -> Bool {
         guard let document = entry.document?.text else { return false }
         switch entry.kind {
-        case "UPSERT_ITEM": return skus.contains(SKU(unchecked: document))
+        case "UPSERT_ITEM", "RENAME_ITEM", "CHANGE_UNIT":
+            return skus.contains(SKU(unchecked: document))
         case "UPSERT_LOCATION": return locations.contains(LocationID(unchecked: document))
         default: return false
         }

@@ -54,7 +54,9 @@ package struct StoreProcess {
             timeout: callTimeout,
             binding: binding
         ) { [options] in
-            EstoqueClient(nodes: nodes, actor: actor, options: options)
+            var options = options
+            options.usesFirstSKUs = true
+            return EstoqueClient(nodes: nodes, actor: actor, options: options)
         }
         let directory = try takeDirectory()
         try ListenAddressCheck.refuse(

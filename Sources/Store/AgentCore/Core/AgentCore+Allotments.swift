@@ -52,7 +52,7 @@ extension AgentCore {
         guard !review.isEmpty else { return }
         var requested: [ItemLine] = []
         var given: [StockLine] = []
-        for sku in review.take(Self.linesMax) {
+        for sku in review.take(Self.linesMax) where try !awaitsUnit(of: sku) {
             let open = try spareAllotment(sku)
             let (low, high) = watermarks(sku)
             let excess = min(open - min(high, try allotmentToKeep(sku)), LedgerLimits.quantityMax)

@@ -18,7 +18,7 @@ extension AgentCore {
         limit: Int
     ) throws(Rows.Failure) -> [OpenCountLine] {
         try flush()
-        return try staged.records(.counted, after: name, limit: limit).compactMap {
+        return try staged.records(.counted, after: rowName(name), limit: limit).compactMap {
             if case .counted(let line) = $0.record { line } else { nil }
         }
     }
@@ -70,6 +70,26 @@ extension AgentCore {
             line.damage?.book = min(max(book + unavailable, 0), limit)
         }
         staged.set(.counted(line), AgentKey(.counted, sku.text))
+    }
+
+    /// Converts an item's line in the open count to a new measure, or drops it if it doesn't fit.
+    mutating func restateOpenCount(of sku: SKU, in measure: Measure) throws(Rows.Failure) {
+        guard var line = try counted(sku) else { return }
+        let places = measures[sku].decimals
+        var fits = true
+        func restate(_ quantity: inout Quantity) {
+            let steps = measure.steps(quantity, withDecimals: places)
+            if steps?.magnitude ?? .max > LedgerLimits.quantityMax.magnitude { fits = false }
+            quantity = steps ?? 0
+        }
+        restate(&line.total.counted)
+        restate(&line.total.book)
+        if var damage = line.damage {
+            restate(&damage.counted)
+            restate(&damage.book)
+            line.damage = damage
+        }
+        staged.set(fits ? .counted(line) : nil, AgentKey(.counted, sku.text))
     }
 
     /// Adds a part to the open count or discards lines from it, neither of which creates a fact.

@@ -40,6 +40,7 @@ extension AgentCore {
         )
         if needsMeasuredFlag(plan) {
             (fact.handlesMeasured, fact.totals) = (true, totals(of: plan))
+            fact.decimals = statedDecimals(of: plan.command)
         }
         return fact
     }
@@ -102,7 +103,7 @@ extension AgentCore {
         let totals = needsMeasuredFlag(plan) ? totals(of: plan) : []
         var lines: [TillReceipt.Line] = []
         for (index, line) in plan.lines.enumerated() {
-            var total = totals.isEmpty ? nil : totals[index]
+            var total = line.worth ?? (totals.isEmpty ? nil : totals[index])
             if total == nil, plan.detail != nil, measures[line.sku].isMeasured {
                 total = line.price.map {
                     measures[line.sku].total(of: line.quantity, at: $0.amount)

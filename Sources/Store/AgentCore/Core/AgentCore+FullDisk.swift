@@ -18,7 +18,7 @@ extension AgentCore {
         counts = before.counts
         effects.removeAll(keepingCapacity: true)
         for sale in before.waiting {
-            for ticket in sale.tickets { try take(.till(ticket: ticket, sale.request)) }
+            for ticket in sale.tickets { try take(sale.untranslated ?? sale.request, ticket) }
         }
         for call in before.returns.callers { try take(call.request, call.ticket) }
         for input in inputs { try take(input) }

@@ -22,15 +22,21 @@ extension AgentCore {
     }
 
     mutating func take(_ items: [Item], for edited: ArraySlice<EditedItem>) throws(Rows.Failure) {
-        for item in items where try self.item(item.sku)?.version ?? 0 < item.version {
-            if try self.item(item.sku)?.state ?? .active != item.state { review.add(item.sku) }
-            staged.set(.item(item), AgentKey(.item, item.sku.text))
-            set(item.measure, of: item.sku)
+        for item in items where try self.item(item.firstSKU)?.version ?? 0 < item.version {
+            let sku = item.firstSKU
+            if try self.item(sku)?.state ?? .active != item.state { review.add(sku) }
+            if measures[sku] != item.measure { try endWaits { $0 == sku } }
+            staged.set(.item(item), AgentKey(.item, sku.text))
+            for name in item.skus { try set(item.measure, of: name) }
+            list(ifRenamed: item)
+            renames.note(item)
         }
         for edit in edited {
             let flag = AgentKey(.stale, edit.sku.text)
             // An item that was edited again in the meantime stays flagged, and is fetched again.
-            if try number(flag) == edit.position { staged.set(nil, flag) }
+            guard try number(flag) == edit.position else { continue }
+            staged.set(nil, flag)
+            if awaitedUnits.remove(edit.sku) != nil { review.add(edit.sku) }
         }
     }
 }

@@ -41,6 +41,7 @@ extension AgentCore {
 
     /// Returns the store's offer for an item, including the latest local price edit, or nil if there is no offer.
     package mutating func ownOffer(_ sku: SKU) throws(Rows.Failure) -> Offer? {
+        let sku = renames.first(sku)
         let mirrored = try offer(sku)
         guard let edit = edits[sku] else { return mirrored }
         return Offer(

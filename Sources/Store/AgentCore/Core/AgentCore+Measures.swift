@@ -13,16 +13,17 @@ extension AgentCore {
     }
 
     /// Records the measure of an item that enters the mirror.
-    mutating func set(_ measure: Measure, of sku: SKU) {
+    mutating func set(_ measure: Measure, of sku: SKU) throws(Rows.Failure) {
         guard measures[sku] != measure else { return }
+        try restateOpenCount(of: sku, in: measure)
         measures[sku] = measure
         staged.set(measure.isMeasured ? .measure(measure) : nil, AgentKey(.measure, sku.text))
     }
 
     /// Replaces all measures with those of a new mirror.
-    mutating func replaceMeasures(with new: Measures) {
+    mutating func replaceMeasures(with new: Measures) throws(Rows.Failure) {
         for sku in Set(measures.bySKU.keys).union(new.bySKU.keys).sorted() {
-            set(new[sku], of: sku)
+            try set(new[sku], of: sku)
         }
     }
 

@@ -36,8 +36,9 @@ extension AgentCore {
         switch rows {
         case .items(let items):
             for item in items {
-                try stage(.item(item), .nextItem, item.sku.text, session)
-                session.measures[item.sku] = item.measure
+                try stage(.item(item), .nextItem, item.firstSKU.text, session)
+                session.measures.note(item)
+                list(ifRenamed: item)
             }
         case .offers(let offers):
             for offer in offers { try stage(.offer(offer), .nextOffer, offer.sku.text, session) }
@@ -138,13 +139,15 @@ extension AgentCore {
     /// Replaces the old mirror with the new one, whose download is complete.
     private mutating func promote() throws(Rows.Failure) {
         guard let session else { return }
+        try endWaits { [measures] in measures[$0] != session.measures[$0] }
         head.mirror = AgentHead.Mirror(position: session.position, known: session.known)
         head.allotmentsUnknownThrough = nil
         staged.clear(session.dropped)
-        staged.set(.number(1), .completeMirror)
-        replaceMeasures(with: session.measures)
+        staged.set(.number(AgentKey.mirrorFormat), .completeMirror)
+        try replaceMeasures(with: session.measures)
         staged.promote()
         try flush()
+        try loadRenames()
         try loadWaits()
         self.session = nil
         needsResync = false
@@ -187,7 +190,10 @@ extension AgentCore {
         // The ledger can't order later sales against the count until it knows that all earlier sales have arrived.
         if row.isCount, row.fact == nil { link.reportSoon() }
         if let store = row.store { take(store.settings) }
-        if let sku = row.editedItem { note(edited: sku, at: row.position) }
+        if let sku = row.editedItem {
+            note(edited: sku, at: row.position)
+            if row.changesUnit { awaitedUnits.insert(sku) }
+        }
         if let offer = row.offer { try take(offer, isNext ? .nextOffer : .offer) }
         if let hold = row.replacedHold {
             staged.set(nil, AgentKey(isNext ? .nextReservation : .reservation, hold.text))

@@ -55,7 +55,7 @@ extension AgentCore {
             scan.value.append(result)
         }
         // A step stops at `limit` matches, of which grouping may have dropped some.
-        let last = found.items.count < limit ? found.last : found.items.last?.sku.text
+        let last = found.items.count < limit ? found.last : found.items.last?.firstSKU.text
         scan.advance(after: scan.value.count < limit ? last : nil)
     }
 

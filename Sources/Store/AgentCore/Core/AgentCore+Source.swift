@@ -15,7 +15,9 @@ extension AgentCore {
         do throws(Rows.Failure) {
             // Listing needs a flush, which must not separate the facts from the reader's records.
             let orders = try batch.entries.contains { $0.order != nil } ? openOrders() : []
-            for entry in batch.entries { try book(entry, orders) }
+            for entry in batch.entries.flatMap({ $0.split(underFirstSKUs: renames) }) {
+                try book(entry, orders)
+            }
             for (name, text) in batch.records {
                 staged.set(text.map(AgentRecord.name), AgentKey(.source, name))
             }
@@ -155,7 +157,7 @@ extension AgentCore {
         limit: Int
     ) throws(Rows.Failure) -> [AgentStock] {
         var page: [AgentStock] = []
-        for entry in try staged.rows.records(.item, after: name, limit: limit) {
+        for entry in try staged.rows.records(.item, after: rowName(name), limit: limit) {
             if case .item(let item) = entry.record { page.append(try stock(of: item)) }
         }
         return page

@@ -99,7 +99,7 @@ extension AgentCore {
     /// Returns the allotment, as far as the store's stock covers it.
     private mutating func coveredAllotment(_ sku: SKU) throws(Rows.Failure) -> Quantity {
         let open = openAllotment(in: try staged.record(AgentKey(.allotment, sku.text)))
-        guard open > 0, try unsellable(sku) == nil else { return 0 }
+        guard open > 0, try unsellable(sku) == nil, try !awaitsUnit(of: sku) else { return 0 }
         if settings.has(.keepsUncoveredAllotment) { return open }
         let covered = open + min(0, try ownAvailable(sku))
         // While connected, a grant may rest on a delivery that the mirror is about to show. Offline, no such update

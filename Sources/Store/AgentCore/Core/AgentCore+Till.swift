@@ -27,23 +27,25 @@ extension AgentCore {
             return returns.all[index].callers.append(call)
         }
         if let trouble { return answer([ticket], .unavailable(trouble)) }
-        if mayQueue, returns.delays(request) {
+        if mayQueue, returns.delays(request, renames) {
             guard returns.queue.count < settings.waitingMax else {
                 return answer([ticket], .unavailable(.tooManyWaiting))
             }
             return returns.enqueue(call)
         }
-        let sale = WaitingSale(
-            request: request,
+        var sale = WaitingSale(
+            request: request.withFirstSKUs(renames),
             digest: digest,
             tickets: [ticket],
             deadline: clock.steady + settings.grantWait
         )
-        if case .setOffer(let offer) = request.command { return try edit(offer, for: sale) }
+        if !renames.isEmpty { sale.untranslated = request }
+        if case .setOffer(let offer) = sale.request.command { return try edit(offer, for: sale) }
         try attempt(sale, link.isCutOff ? .cutOff : .first)
     }
 
     mutating func answer(_ tickets: [UInt64], _ answer: TillAnswer) {
+        let answer = answer.withPresentSKUs(renames)
         for ticket in tickets { effects.append(.answer(ticket: ticket, answer)) }
     }
 
@@ -141,7 +143,7 @@ extension AgentCore {
     mutating func refuse(_ sale: WaitingSale, _ refusal: Refusal) throws(Rows.Failure) {
         counts.refused += 1
         let answer = TillAnswer.refused(refusal)
-        for ticket in sale.tickets { effects.append(.answer(ticket: ticket, answer)) }
+        self.answer(sale.tickets, answer)
         if case .malformed = refusal { return }
         try remember(
             AnsweredTill(request: sale.request.id, digest: sale.digest, answer: answer)
@@ -182,6 +184,16 @@ extension AgentCore {
     mutating func endWaits() throws(Rows.Failure) {
         let isOver = { [now = clock.steady] (sale: WaitingSale) in sale.deadline <= now }
         guard waiting.contains(where: isOver) else { return }
+        let over = waiting.filter(isOver)
+        waiting.removeAll(where: isOver)
+        for sale in over { try attempt(sale, .cutOff) }
+    }
+
+    /// Decides the waiting sales of items whose unit is about to change, while their quantities still have the old one.
+    mutating func endWaits(of isChanging: (SKU) -> Bool) throws(Rows.Failure) {
+        func isOver(_ sale: WaitingSale) -> Bool {
+            FactEffect(sale.request.command).lines.contains { isChanging($0.sku) }
+        }
         let over = waiting.filter(isOver)
         waiting.removeAll(where: isOver)
         for sale in over { try attempt(sale, .cutOff) }

@@ -4,12 +4,12 @@ package import Ledger
 extension AgentCore {
     /// Returns an item's stock at the store, or nil if the mirror doesn't have the item.
     package mutating func stock(_ sku: SKU) throws(Rows.Failure) -> AgentStock? {
-        guard let item = try item(sku) else { return nil }
+        guard let item = try item(renames.first(sku)) else { return nil }
         return try stock(of: item)
     }
 
     mutating func stock(of item: Item) throws(Rows.Failure) -> AgentStock {
-        let sku = item.sku
+        let sku = item.firstSKU
         let level = try level(sku)
         return AgentStock(
             item: item,

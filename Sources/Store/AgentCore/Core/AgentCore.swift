@@ -22,6 +22,10 @@ package struct AgentCore<Rows: AgentRows, Codec: FactCodec> {
 
     /// The measures of the mirrored items that are not sold by the piece.
     package internal(set) var measures = Measures()
+    /// The mirrored items whose SKU or unit was changed.
+    package internal(set) var renames = Renames()
+    /// The items whose change of unit the feed has shown, until they have been fetched.
+    var awaitedUnits: Set<SKU> = []
 
     let codec: Codec
     /// A random tag for this run, so that even two copies of one database generate different sale ids.
@@ -218,8 +222,9 @@ package struct AgentCore<Rows: AgentRows, Codec: FactCodec> {
         try loadReturns()
         try loadUnresolved()
         try loadMeasures()
+        try loadRenames()
         try loadWaits()
-        if try staged.record(.completeMirror) == nil { needsResync = true }
+        if try number(.completeMirror) != AgentKey.mirrorFormat { needsResync = true }
         for entry in try staged.records(.edit, after: nil, limit: .max) {
             guard case .edit(let edit) = entry.record, let number = UInt64(entry.name) else {
                 continue

@@ -15,6 +15,8 @@ package struct FeedRow: Equatable, Sendable {
     package var isReportOfMissing = false
     /// The item that was created or edited.
     package var editedItem: SKU?
+    /// Whether that edit changed the item's unit, which ``levels`` then have already.
+    package var changesUnit = false
     /// The location's offer after this row.
     package var offer: Offer?
     /// The reservation after this row, if it names the location or has moved away from it.

@@ -21,7 +21,7 @@ package struct ScannedItem: Equatable, Sendable {
         (self.barcode, self.stock) = (barcode, stock)
         let isPlain = barcode.amount == nil && barcode.count == nil
         let isOwnCode = barcode.candidates.prefix(1).contains {
-            $0 == stock.item.sku.text || stock.item.has(ItemCode($0))
+            stock.item.skus.contains(SKU(unchecked: $0)) || stock.item.has(ItemCode($0))
         }
         if isPlain || isOwnCode { unitsOfCode = units }
         let measure = stock.item.measure

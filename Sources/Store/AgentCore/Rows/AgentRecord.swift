@@ -65,9 +65,9 @@ package struct AgentKey: Hashable, Comparable, Sendable {
         case returnIndex = 25
         /// The sequences of an order's hand-overs, keyed by its id and also by its number.
         case handOvers = 26
-        /// Marks a mirror that this release downloaded.
+        /// The format of the mirror, which is downloaded again unless this release downloaded it.
         ///
-        /// Earlier releases ignore erasures of recipients, and are sent neither measured items nor variants.
+        /// Earlier releases ignore renames, and before that erasures of recipients, measured items and variants.
         case completeMirror = 27
         /// The numbers in unsent returns that the ledger must look up first, keyed by the fact's sequence.
         case unresolvedReturn = 28
@@ -75,6 +75,8 @@ package struct AgentKey: Hashable, Comparable, Sendable {
         case measure = 29
         /// The purchase orders that the store expects, keyed by number.
         case purchaseOrder = 30
+        /// Marks each mirrored item whose SKU or unit was changed, keyed like all rows of items by its first SKU.
+        case renamed = 31
         /// The purchase orders of a new mirror whose download isn't complete.
         case nextPurchaseOrder = 46
         /// The state of the reader of another system's database, such as its cursor, as text.
@@ -104,6 +106,7 @@ package struct AgentKey: Hashable, Comparable, Sendable {
     package static let head = AgentKey(.head, "head")
     static let location = AgentKey(.location, "own")
     static let completeMirror = AgentKey(.completeMirror, "mirror")
+    static let mirrorFormat: Int64 = 2
 
     package static func purchaseOrder(_ id: PurchaseOrderID) -> AgentKey {
         AgentKey(.purchaseOrder, number: UInt64(id.number))

@@ -21,9 +21,12 @@ package enum AgentSearch {
     package static let variantsMax = 100
 
     /// Returns the lower-case words by which an item is found: its title, its product's title and its options.
+    ///
+    /// A renamed item is also found by each of its SKUs, of which only the first names its row.
     package static func text(_ item: Item) -> String {
-        ([item.title, item.productTitle] + item.options.map(\.value)).filter { !$0.isEmpty }
-            .joined(separator: " ").lowercased()
+        let skus = item.aliases.isEmpty ? [] : item.skus.map(\.text)
+        return ([item.title, item.productTitle] + item.options.map(\.value) + skus)
+            .filter { !$0.isEmpty }.joined(separator: " ").lowercased()
     }
 
     /// Returns the code under which a product's variants are indexed, whose space no barcode has.

@@ -130,7 +130,10 @@ struct MirrorSync: Sendable {
 
 /// A till's request that may have to wait for a grant.
 struct WaitingSale: Sendable {
+    /// The request, under first SKUs.
     let request: TillRequest
+    /// The request as the till sent it, if it may differ from ``request``.
+    var untranslated: TillRequest?
     let digest: UInt64
     /// The tickets of all calls that sent this request, each of which gets the answer.
     var tickets: [UInt64]

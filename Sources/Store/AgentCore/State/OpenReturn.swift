@@ -67,11 +67,13 @@ struct OpenReturns: Sendable {
     var callers: [TillCall] { all.flatMap(\.callers) + queue.map(\.call) }
 
     /// Whether a request must wait; a return never does, because the ledger orders returns.
-    func delays(_ request: TillRequest) -> Bool {
+    func delays(_ request: TillRequest, _ renames: Renames) -> Bool {
         guard !all.isEmpty, request.command.kind != .returnGoods else { return false }
-        let items = Set(request.command.items)
+        let items = Set(request.command.items.withFirstSKUs(renames))
         return all.contains { !items.isDisjoint(with: $0.items) }
-            || queue.contains { !items.isDisjoint(with: $0.call.request.command.items) }
+            || queue.contains {
+                !items.isDisjoint(with: $0.call.request.command.items.withFirstSKUs(renames))
+            }
     }
 
     mutating func enqueue(_ call: TillCall) { queue.append((call, Set(all.map(\.request)))) }

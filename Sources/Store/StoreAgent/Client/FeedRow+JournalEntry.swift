@@ -35,8 +35,9 @@ extension FeedRow {
         at location: LocationID
     ) {
         switch outcome {
-        case .version where entry.kind == "UPSERT_ITEM":
+        case .version where ["UPSERT_ITEM", "RENAME_ITEM", "CHANGE_UNIT"].contains(entry.kind):
             editedItem = entry.document.flatMap { SKU($0.text) }
+            changesUnit = entry.kind == "CHANGE_UNIT"
         case .offer(let found) where found.location == location: offer = found
         case .reservation(let found): take(found, at: location)
         case .transfer(let found) where [found.from, found.to].contains(location):

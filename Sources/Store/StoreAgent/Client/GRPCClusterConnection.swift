@@ -24,7 +24,7 @@ package final class GRPCClusterConnection: ClusterConnection {
     ///   - location: The store.
     ///   - timeout: The timeout for each call, which must be shorter than the core's `callTimeout`.
     ///   - binding: Prevents the agent from registering with any ledger but its own.
-    ///   - makeClient: Creates a client with the agent's credentials.
+    ///   - makeClient: Creates a client with the agent's credentials, and with `usesFirstSKUs`.
     package init(
         at location: LocationID,
         timeout: Duration = .seconds(8),
@@ -68,10 +68,8 @@ package final class GRPCClusterConnection: ClusterConnection {
         return shop
     }
 
-    package func locations() async -> [LocationID]? {
-        try? await PageRequest(timeout: timeout).allRows { try await client.locations($0) }.map(
-            \.id
-        )
+    package func locations() async -> [Location]? {
+        try? await PageRequest(timeout: timeout).allRows { try await client.locations($0) }
     }
 
     /// Returns the cluster's id, from the cache or else from the leader.

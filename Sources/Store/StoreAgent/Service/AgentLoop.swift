@@ -30,8 +30,9 @@ final class AgentLoop<Codec: FactCodec>: Sendable {
         var isEmpty: Bool { inputs.isEmpty && queries.isEmpty }
     }
 
-    /// The core's measures as of its last turn, for other threads.
+    /// The core's measures and renames as of its last turn, for other threads.
     let measures = Mutex(Measures())
+    let renames = Mutex(Renames())
     private let inbox = Monitor(Inbox())
     private let onEffect: @Sendable (AgentEffect) -> Void
     private let onEnd: @Sendable () -> Void
@@ -46,7 +47,7 @@ final class AgentLoop<Codec: FactCodec>: Sendable {
 
     /// Starts the thread, which takes sole ownership of the core.
     func start(_ core: sending Core) {
-        publishMeasures(core.measures)
+        publishItems(of: core)
         let box = Handoff(core)
         PlatformThread(name: "agent") { [self] in
             let (end, queries) = run(box)
@@ -136,7 +137,11 @@ final class AgentLoop<Codec: FactCodec>: Sendable {
         onEnd()
     }
 
-    private func publishMeasures(_ current: Measures) { measures.withLock { $0 = current } }
+    private func publishItems(of core: borrowing Core) {
+        let (currentMeasures, currentRenames) = (core.measures, core.renames)
+        measures.withLock { $0 = currentMeasures }
+        renames.withLock { $0 = currentRenames }
+    }
 
     private func turn(
         _ core: inout Core,
@@ -145,7 +150,7 @@ final class AgentLoop<Codec: FactCodec>: Sendable {
     ) throws(DatabaseError) {
         var effects: [AgentEffect] = []
         try core.handle(inputs.isEmpty ? [.tick] : inputs, at: AgentClock.read(), into: &effects)
-        publishMeasures(core.measures)
+        publishItems(of: core)
         wake = nil
         for effect in effects {
             if case .wake(at: let time) = effect {

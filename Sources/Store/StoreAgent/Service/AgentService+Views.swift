@@ -14,6 +14,8 @@ extension AgentService {
 
     package var measuredItems: Measures { loop.measures.withLock { $0 } }
 
+    package var renames: Renames { loop.renames.withLock { $0 } }
+
     package func scanned(_ code: String) async throws(AgentStopped) -> ScannedItem {
         try await query { core throws(DatabaseError) in try core.scanned(code) }
     }
@@ -95,10 +97,11 @@ extension AgentService {
         // Only the ledger knows whether an order at another store has the same number.
         let name = own?.orderNumber == number ? number : own?.id ?? number
         let call = ClusterCall(id: 0, payload: .find(name))
-        return BasketLookup(own: own, ledger: try await ask { await $0.answer(call) })
+        let found = BasketLookup(own: own, ledger: try await ask { await $0.answer(call) })
+        return found.withPresentSKUs(renames)
     }
 
-    package func locations() async throws(AgentStopped) -> [LocationID]? {
+    package func locations() async throws(AgentStopped) -> [Location]? {
         try await ask { await $0.locations() }
     }
 

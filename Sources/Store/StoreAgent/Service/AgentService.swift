@@ -172,7 +172,8 @@ package final class AgentService<Codec: FactCodec>: TillService {
                 AgentLoop<Codec>.Query(
                     run: { core throws(DatabaseError) in
                         do throws(DatabaseError) {
-                            continuation.resume(returning: .success(try body(&core)))
+                            let value = try body(&core)
+                            continuation.resume(returning: .success(core.renames.presenting(value)))
                         } catch {
                             continuation.resume(returning: .failure(AgentStopped()))
                             throw error

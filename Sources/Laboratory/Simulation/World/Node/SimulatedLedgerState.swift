@@ -121,6 +121,12 @@ extension SimulatedLedgerState {
 
     func measure(of sku: SKU) -> Measure { rows.measure(of: sku) }
 
+    var renames: Renames { rows.renames }
+
+    func journalRows(moving level: LevelKey, limit: Int) -> [JournalRow] {
+        rows.journalRows(moving: level, limit: limit)
+    }
+
     func hasLevels(item: ItemKey) -> Bool { rows.hasLevels(item: item) }
 
     func openDocuments() -> OpenDocuments { rows.openDocuments() }

@@ -107,16 +107,20 @@ extension FieldOwner {
 }
 
 extension Entity where Self: LedgerRecord {
-    fileprivate func writeRecord(to bytes: inout [UInt8]) {
+    fileprivate func writeRecord(_ numbered: NumberedFields? = nil, to bytes: inout [UInt8]) {
         let later = laterBits
         bytes.append(later == 0 ? 1 : 2)
+        numbered?.writeAsPrefix(to: &bytes)
         writeFirst(to: &bytes)
         bytes.append(varint: version)
         if later != 0 { writeLater(later, to: &bytes) }
     }
 
-    fileprivate static func readRecord(_ bytes: RawSpan) throws(LedgerCodecError) -> Self {
-        var cursor = try ByteCursor(Self.self, bytes)
+    /// Reads the rest of a record, whose cursor is at the identifier.
+    fileprivate static func readRecord(
+        _ cursor: inout ByteCursor,
+        _ bytes: RawSpan
+    ) throws(LedgerCodecError) -> Self {
         var entity = try Self(first: &cursor, bytes)
         entity.version = try cursor.varint(bytes)
         if bytes.unsafeLoad(as: UInt8.self) == 2 { try entity.readLater(&cursor, bytes) }
@@ -128,9 +132,18 @@ extension Entity where Self: LedgerRecord {
 extension Item: LedgerRecord {
     /// Format 2 adds the fields that were introduced after the first feature version.
     public static var newestFormat: UInt8 { 2 }
-    public func encode(into bytes: inout [UInt8]) { writeRecord(to: &bytes) }
+    public func encode(into bytes: inout [UInt8]) {
+        writeRecord(isRenamed ? numberedFields : nil, to: &bytes)
+    }
+
     public static func decode(_ bytes: RawSpan) throws(LedgerCodecError) -> Self {
-        try readRecord(bytes)
+        var cursor = try ByteCursor(Self.self, bytes)
+        let numbered = try NumberedFields(prefixAt: &cursor, bytes)
+        var item = try readRecord(&cursor, bytes)
+        guard !numbered.isEmpty else { return item }
+        try item.load(numbered)
+        guard item.isRenamed else { throw .notCanonical }
+        return item
     }
 }
 
@@ -139,7 +152,8 @@ extension Location: LedgerRecord {
     public static var newestFormat: UInt8 { 2 }
     public func encode(into bytes: inout [UInt8]) { writeRecord(to: &bytes) }
     public static func decode(_ bytes: RawSpan) throws(LedgerCodecError) -> Self {
-        try readRecord(bytes)
+        var cursor = try ByteCursor(Self.self, bytes)
+        return try readRecord(&cursor, bytes)
     }
 }
 

@@ -4,6 +4,8 @@ import Bytes
 private let paidFlag: UInt64 = 1 << 32
 /// The bit that is set there for ``Fact/handlesMeasured``, in which case the totals come last.
 private let measuredFlag: UInt64 = 1 << 33
+/// The bit that is set there if the fact ends with numbered fields; a prefix would be taken for its command's.
+private let numberedFlag: UInt64 = 1 << 34
 /// The bit that is set above a trace's 16-bit fate when the totals follow.
 private let totalsFlag: UInt64 = 1 << 16
 
@@ -53,11 +55,13 @@ extension [UInt8] {
         append(
             varint: UInt64(fact.rightsEpoch) | (fact.payment == nil ? 0 : paidFlag)
                 | (fact.handlesMeasured ? measuredFlag : 0)
+                | (fact.decimals.isEmpty ? 0 : numberedFlag)
         )
         append(signedList: fact.rights)
         append(prices: fact.prices)
         if let payment = fact.payment { append(payment: payment) }
         if fact.handlesMeasured { append(signedList: fact.totals) }
+        if !fact.decimals.isEmpty { fact.numberedFields.write(to: &self) }
     }
 
     mutating func append(submitted fact: SubmittedFact) {
@@ -151,9 +155,8 @@ extension ByteCursor {
         let command = try Command.read(&self, bytes, isNested: true)
         guard command.isPhysical else { throw .unknownKind(command.kind.rawValue) }
         let flagged = try varint(bytes)
-        guard let rightsEpoch = UInt32(exactly: flagged & ~(paidFlag | measuredFlag)) else {
-            throw .outOfRange
-        }
+        let flags = paidFlag | measuredFlag | numberedFlag
+        guard let rightsEpoch = UInt32(exactly: flagged & ~flags) else { throw .outOfRange }
         var fact = Fact(
             command: command,
             rightsEpoch: rightsEpoch,
@@ -163,6 +166,9 @@ extension ByteCursor {
         )
         fact.handlesMeasured = flagged & measuredFlag != 0
         if fact.handlesMeasured { fact.totals = try signedList(bytes) }
+        guard flagged & numberedFlag != 0 else { return fact }
+        try fact.load(NumberedFields(&self, bytes))
+        guard !fact.decimals.isEmpty else { throw .notCanonical }
         return fact
     }
 

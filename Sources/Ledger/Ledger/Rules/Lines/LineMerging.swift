@@ -89,13 +89,13 @@ extension LedgerRules {
         try levelKey(line.sku, line.location, &state)
     }
 
-    /// Returns the SKU and the location id of an existing level.
+    /// Returns the first SKU and the location id of an existing level.
     static func names<State: LedgerRows>(
         of key: LevelKey,
         _ state: inout State
     ) throws(State.Failure) -> (sku: SKU, location: LocationID) {
         guard let location = try state.location(key.location)?.id,
-            let sku = try state.item(key.item)?.sku
+            let sku = try state.item(key.item)?.firstSKU
         else { preconditionFailure("items and locations are never deleted") }
         return (sku, location)
     }
