@@ -49,6 +49,8 @@ struct LedgerCheck: VerifyVisitor {
     private var goods: Int128 = 0
     /// The sum of hashes over the orders that can become overdue, less the same sum over the table that lists them.
     private var unpaid: UInt64 = 0
+    /// The same for the orders that have money to settle.
+    private var unsettled: UInt64 = 0
     private var batch: (id: RequestID, count: Int)?
 
     init(
@@ -106,6 +108,9 @@ struct LedgerCheck: VerifyVisitor {
             )
         }
         if unpaid != 0 { fault(10, "the list of unpaid orders doesn't match the orders") }
+        if unsettled != 0 {
+            fault(13, "the list of orders with money due or owed doesn't match the orders")
+        }
         if let last, last.position > header.position || last.logTime > header.logTime {
             fault(9, "the journal ends after the header")
         }
@@ -317,6 +322,13 @@ struct LedgerCheck: VerifyVisitor {
         switch now.document {
         case .reservation(let reservation):
             check(reservation, isCarried: now.carrier != nil)
+            if let amounts = reservation.unsettled, !amounts.isEmpty {
+                unsettled &+= Self.hash(
+                    unsettled: now.key,
+                    isDue: amounts.contains { $0.amount > 0 },
+                    isOwed: amounts.contains { $0.amount < 0 }
+                )
+            }
             guard isKnown else { return }
             report.reservations += 1
             digester.visit(reservation)
@@ -360,6 +372,16 @@ struct LedgerCheck: VerifyVisitor {
     /// Receives a row of the table of unpaid orders.
     mutating func visit(unpaid order: ReservationID, payBy time: LogTime) {
         unpaid &-= BalanceHash.of(hasher.hash(order), time.microseconds)
+    }
+
+    /// Receives a row of the table of unsettled orders.
+    mutating func visit(unsettled key: UInt64, isDue: Bool, isOwed: Bool) {
+        unsettled &-= Self.hash(unsettled: key, isDue: isDue, isOwed: isOwed)
+    }
+
+    private static func hash(unsettled key: UInt64, isDue: Bool, isOwed: Bool) -> UInt64 {
+        let flags: UInt64 = (isDue ? 1 : 0) | (isOwed ? 2 : 0)
+        return BalanceHash.of(key, flags)
     }
 
     /// Checks that a reservation whose state is in no journal row was replaced; call it after the whole journal.

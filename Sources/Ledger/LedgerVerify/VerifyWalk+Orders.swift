@@ -2,7 +2,7 @@ import Ledger
 import LedgerDatabase
 import SQLiteSupport
 
-/// Checks the tables of recipients and unpaid orders, which the digest doesn't cover.
+/// Checks the tables of recipients, unpaid orders and unsettled orders, which the digest doesn't cover.
 extension VerifyWalk {
     func checkOrderTables(_ check: inout LedgerCheck) throws(DatabaseError) {
         beginPhase()
@@ -12,6 +12,15 @@ extension VerifyWalk {
             check.visit(
                 unpaid: ReservationID(unchecked: unpaid.text(0)),
                 payBy: LogTime(microseconds: unpaid.unsigned(1))
+            )
+        }
+        let unsettled = try connection.prepare("SELECT key, is_due, is_owed FROM unsettled_order")
+        while try unsettled.step() {
+            try step("orders", of: 0)
+            check.visit(
+                unsettled: unsettled.unsigned(0),
+                isDue: unsettled.integer(1) != 0,
+                isOwed: unsettled.integer(2) != 0
             )
         }
         try checkSlots(&check)

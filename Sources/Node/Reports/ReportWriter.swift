@@ -13,6 +13,7 @@ struct ReportWriter {
     private var costs = CostWriter()
     /// The measures of the items that are not sold by the piece, as of the current batch.
     private var measures: [ItemKey: Measure] = [:]
+    private let returns: ReturnWriter
     private let addSale: Statement
     private let addStoreSale: Statement
     private let addRefusal: Statement
@@ -32,6 +33,7 @@ struct ReportWriter {
             discounts = discounts + ?9, refunds = refunds + ?10, quantity = quantity + ?11,
             returned_quantity = returned_quantity + ?12
             """
+        returns = try ReturnWriter(connection, ledger, stores)
         addSale = try connection.prepare("INSERT INTO sale \(sums)")
         addStoreSale = try connection.prepare("INSERT INTO store_sale \(sums)")
         addRefusal = try connection.prepare(
@@ -166,7 +168,14 @@ struct ReportWriter {
                 try add(takings, day, LevelKey(location: location, item: .all), with: addStoreSale)
             }
         }
+        try returns.add(row, trade: trade)
         try add(row.refusedDemand, at: time)
+        if row.movements.allSatisfy({ $0.onHand == 0 }) {
+            for line in trade {
+                let day = try day(of: row.logTime, at: line.key.location)
+                try costs.add(adjustment: line, on: day, ledger, database.connection)
+            }
+        }
         guard !row.values.isEmpty else { return }
         var days: [Day] = []
         for change in row.values { days.append(try day(of: row.logTime, at: change.key.location)) }

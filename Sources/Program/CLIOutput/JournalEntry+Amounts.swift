@@ -50,10 +50,28 @@ extension JournalEntry {
                 Money(amount: isRefund ? -amount.amount : amount.amount, currency: amount.currency)
             ]
         }
+        return orderPayment + orderRefund.map { Money(amount: -$0.amount, currency: $0.currency) }
+    }
+
+    /// The amounts that the entry recorded as paid for its order, one for each currency.
+    package var orderPayment: [Money] {
+        guard var order else { return [] }
+        if kind == JournalRow.Kind.fulfill.word { return fact?.payment.map { [$0.amount] } ?? [] }
         let payingKinds = [JournalRow.Kind.markPaid.word, JournalRow.Kind.bookPaidOrder.word]
-        guard var unpaid = order, payingKinds.contains(kind) else { return [] }
-        unpaid.payment = nil
-        return unpaid.amountDue
+        guard payingKinds.contains(kind), let last = order.payments.last else { return [] }
+        guard last.amount == nil else {
+            return order.payments.filter { $0.reference == last.reference }.compactMap(\.amount)
+        }
+        // A payment without an amount was for all that was due.
+        order.payment = nil
+        return order.amountDue
+    }
+
+    /// The amounts that the entry recorded as refunded for its order, with or without goods.
+    package var orderRefund: [Money] {
+        let refundingKinds = [JournalRow.Kind.returnGoods.word, JournalRow.Kind.refundOrder.word]
+        guard let order, refundingKinds.contains(kind) else { return [] }
+        return order.refunds.filter { $0.version == order.version }.compactMap(\.amount)
     }
 
     /// The unit price for each movement.

@@ -47,7 +47,9 @@ extension TillResponder {
         case .sale(let number):
             body.writeBasket(try await basket(numbered: number), measures)
         case .locations:
-            body.writeList("{\"locations\":", try await locations()) { $0.writeJSONString($1.text) }
+            let found = try await locations()
+            body.writeList("{\"locations\":", found) { $0.writeJSONString($1.id.text) }
+            body.writeList(",\"names\":", found) { $0.writeJSONString($1.name) }
             body.writeStaticString("}")
         case .day(let text):
             body.writeTakings(try await agent.takings(of: TillBody.day(text, "day")))
@@ -93,7 +95,8 @@ extension TillResponder {
                 )
             )
         case .live: body.writeStaticString("{\"live\":true}")
-        case .write, .codes, .exchange, .refundQuote, .session, .file, .changes, .other:
+        case .write, .codes, .exchange, .refundQuote, .pickUpQuote, .session, .file, .changes,
+            .other:
             throw HTTPProblem.notFound
         }
         body.writeStaticString("\n")

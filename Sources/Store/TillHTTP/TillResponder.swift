@@ -69,7 +69,7 @@ final class TillResponder: HTTPResponder {
             throw HTTPProblem.methodNotAllowed(allow: route.allow)
         }
         switch route {
-        case .write, .codes, .exchange, .refundQuote:
+        case .write, .codes, .exchange, .refundQuote, .pickUpQuote:
             guard QueryParameters(query).allSatisfy({ $0.name == Parameter.measured }) else {
                 throw HTTPProblem.invalidQuery("this route accepts no query parameters")
             }
@@ -103,13 +103,19 @@ final class TillResponder: HTTPResponder {
     private func write(to route: TillRoute, _ request: HTTPRequest) async throws -> Reply {
         try request.checkSendsJSON()
         let id: RequestID? =
-            if case .refundQuote = route { nil } else { try request.idempotencyKey() }
+            switch route {
+            case .refundQuote, .pickUpQuote: nil
+            default: try request.idempotencyKey()
+            }
         let held = writes.add(1, ordering: .relaxed).newValue
         defer { writes.subtract(1, ordering: .relaxed) }
         guard held <= limits.writesMax else {
             throw HTTPProblem(.overloaded, detail: "too many requests are in flight; retry shortly")
         }
         let value = try BodyValue.read(try await request.body(upTo: limits.bodyBytesMax))
+        if case .pickUpQuote(let order) = route {
+            return try await quotePickUp(of: order, value, measures)
+        }
         guard let id else { return try await quoteRefund(value, measures) }
         let tillRequest: TillRequest
         switch route {

@@ -12,6 +12,8 @@ enum TillRoute {
     case exchange
     /// Works out a refund, without changing anything.
     case refundQuote
+    /// Works out what is due if units of an order are handed over, without changing anything.
+    case pickUpQuote(subject: String)
     case sale(Reference)
     case locations
     /// The takings of a day.
@@ -91,6 +93,7 @@ enum TillRoute {
     private static func action(_ collection: String, _ id: String, _ verb: String) -> TillRoute {
         switch (collection, verb) {
         case ("pickups", "fulfill") where ReservationID(id) != nil: .write(.pickUp, subject: id)
+        case ("pickups", "quote") where ReservationID(id) != nil: .pickUpQuote(subject: id)
         case ("pickups", "report-missing") where ReservationID(id) != nil:
             .write(.missing, subject: id)
         case ("transfers", "ship") where TransferID(id) != nil: .write(.shipment, subject: id)
@@ -104,7 +107,7 @@ enum TillRoute {
     /// The methods that the route supports, as the `Allow` header lists them.
     var allow: String {
         switch self {
-        case .write, .codes, .exchange, .refundQuote, .session: "POST"
+        case .write, .codes, .exchange, .refundQuote, .pickUpQuote, .session: "POST"
         default: "GET, HEAD"
         }
     }
@@ -115,7 +118,7 @@ enum TillRoute {
         case .write, .codes, .exchange: .shop
         case .items, .item, .scan, .locations: .goods
         case .pickUps, .transfers, .purchaseOrders, .status, .changes, .sale, .refundQuote, .day,
-            .openCount:
+            .openCount, .pickUpQuote:
             .books
         case .metrics: .operations
         // The page is static and fetches its data separately, and health probes have no credentials.

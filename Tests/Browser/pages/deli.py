@@ -150,6 +150,18 @@ def a_deli_counter_sells_refunds_and_hands_over_by_weight_to_the_cent(shop):
         assert (handed["state"], handed["lines"][0]["fulfilled"]) == ("FULFILLED", 520), handed
         assert handed["currentTotal"][0]["amount"] == 1295 and not any(due["amount"] for due in handed["amountDue"]), handed
         assert (deli.on_hand(page, deli.ham), deli.on_hand(page, deli.cheese)) == (3976, 4612)
+
+        order, number = deli.order(500)
+        asking.ask(deli.node, "MarkPaid", reservation_id=order, payment_reference="pix-1")
+        card_of(page, number).get_by_role("button", name="Weigh and hand over").click()
+        scanner.read(deli.weight_label(deli.ham, 550))
+        page.locator("#do").click()
+        expect(page.get_by_role("dialog")).to_contain_text("€1.25 is due")
+        page.get_by_role("dialog").get_by_role("button", name="Apply").click()
+        expect(page.locator("#due")).to_have_text("€1.25")
+        press_large_button(page, "Order handed over")
+        [balance] = deli.read(page, f"/v1/reservations/{order}")["balance"]
+        assert (balance["paid"], balance["due"], balance["owed"]) == (1370, 0, 0), balance
         assert page.request.get(f"{page.url}v1/status").json()["sinceStart"]["conflicts"] == 0
 
 

@@ -105,17 +105,16 @@ def an_order_is_not_placed_at_a_price_that_the_cart_could_not_show(shop):
 
 
 @check
-def an_item_without_a_price_can_be_ordered_and_is_not_shown_as_free(shop):
-    sku, place = shop.item("Last teapot", price=2000, Lisboa=9)
+def an_item_without_a_price_is_shown_but_not_sold(shop):
+    _, place = shop.item("Last teapot", price=2000, Lisboa=9)
     unpriced = asking.new_item(shop.node, title="Custom shelf", price=0, currency="")
     asking.ask(shop.node, "Receive", lines=[asking.line(unpriced, place, 1)])
-    set_price(shop, sku, place, 1800)
     with shop.visitor() as visitor:
-        to_cart(visitor, unpriced)
-        page = to_cart(visitor, sku)
-        check_out(page)
-        expect(page.locator(".line-price")).to_have_text(["", "€18.00"])
-        expect(page.locator(".unpriced")).to_contain_text("Some items have no recorded price.")
+        page = ready(visitor.go(f"/item/{unpriced}"))
+        expect(page.locator(".product-price")).to_have_text("Price on request")
+        expect(page.get_by_role("button", name="Not sold online")).to_have_attribute("aria-disabled", "true")
+        set_price(shop, unpriced, place, 1800)
+        expect(page.get_by_role("button", name="Add to cart")).to_have_attribute("aria-disabled", "false")
 
 
 @check
@@ -144,10 +143,16 @@ def an_orders_page_shows_what_is_paid_cancelled_and_refunded(shop):
         expect(heading(page)).to_have_text("Order partly picked up")
         expect(page.locator(".total, .subtotal")).to_have_text(["Total€7.00", "Total before cancellations€10.50", "Refunded€3.50"])
         expect(page.locator(".other-lines")).to_have_text(["Cancelled items", "Returned items"])
+        expect(page.locator(".payment-state")).to_have_text("We owe you €3.50")
         narrow_enough(page, "a partly cancelled order")
 
         post("orders", source="market", number="M-1", payment="pay-2",
+             shipping={"amount": 490, "currency": "EUR"}, discount={"amount": 500, "currency": "EUR"},
              lines=[{"sku": "tea", "location": "lisbon", "quantity": 20, "price": {"amount": 300, "currency": "EUR"}}])
+        booked = visitor.context.request.get(f"http://{node.staff}/v1/reservations/market:M-1").json()
+        page.route("**/v1/reservations/booked*", lambda route: route.fulfill(json=booked))
+        page = visitor.go("/order/booked")
+        expect(page.locator(".total, .subtotal")).to_have_text(["Shipping€4.90", "Discount-€5.00", "Total€59.90"])
         post("customers:export", contact="ana@example.com")
         post("customers:erase", contact="ana@example.com")
         log = (node.directory / "log").read_text()

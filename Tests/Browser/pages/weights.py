@@ -76,7 +76,7 @@ def weighed_goods_are_ordered_by_the_gram_and_charged_as_handed_over(shop):
 
             order = hand_over(desk, page, cheese=520, olives=430, mug=1)
             assert order["currentTotal"] == [{"amount": 1295 + 387 + 1200, "currency": "EUR"}], order
-            assert {line["sku"]: line["total"]["amount"] for line in order["lines"] if "total" in line} == {"cheese": 1295, "olives": 387}
+            assert {line["sku"]: line["total"]["amount"] for line in order["lines"]} == {"cheese": 1295, "olives": 387, "mug": 1200}
             expect(page.get_by_role("heading", level=1)).to_have_text("Order picked up")
             expect(page.locator(".line", has_text="cheese").locator(".line-amounts > *")).to_have_text(["520 g", "€12.95"])
             expect(page.locator(".total strong")).to_have_text("€28.82")

@@ -90,7 +90,7 @@ def an_order_keeps_its_price_through_payment_and_refund_on_the_command_line(clus
 
     assert refund("25.60", "re_1")["reservation"]["refunds"] == [{"id": "re_1", "receipt": "re_1", "amount": euros(2560)}]
     assert "RETURN_EXISTS" in refund("25.60", "re_1", code=1)
-    assert "EXCEEDS_PAYMENT: the refund exceeds what remains of the payment: 25.60 EUR" in refund("25.61", "re_2", code=1)
+    assert "EXCEEDS_PAYMENT: the refund exceeds what remains of the payment: 51.20 EUR" in refund("51.21", "re_2", code=1)
 
     rows = estoque.journal(confirmed["logTime"], "order", number)
     assert [(row["kind"], row["price"], row["paid"]) for row in rows] == [

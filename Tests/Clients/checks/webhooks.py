@@ -133,6 +133,11 @@ def webhooks_report_stock_orders_and_prices_to_the_endpoints_that_select_them(cl
         assert "accepted" in connector.run("webhook", "test", "north") and north.accepted[-1]["type"] == "webhook.test"
         assert connector.get("/healthz")[0] == 200 and "FAILED" not in connector.run("check")
         assert 'estoque_connect_webhook_delivered_total{webhook="north"} 3' in connector.get("/metrics")[1]
+
+        assert events[4]["data"]["amounts"] == events[4]["data"]["order"]["agreedTotal"]
+        ledger.run("order", "refund", first, "--refund-id", "r-1", "--amount", "1.50")
+        refund = orders.events(6)[5]
+        assert (refund["type"], [part["amount"] for part in refund["data"]["amounts"]]) == ("order.refunded", [150]), refund
         connector.stop()
 
 

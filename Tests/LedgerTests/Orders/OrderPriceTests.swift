@@ -21,10 +21,11 @@ import Testing
     }
 
     @Test
-    func `an item without a price has none in the order, and each currency has its own total`()
+    func `an old order may have a line without a price, and each currency has its own total`()
         throws
     {
         var scene = Scene.shop()
+        scene.featureVersion = .thirdRelease
         scene.run(
             .price(0, currency: "", of: .late),
             .price(30, currency: "USD", of: .pear),

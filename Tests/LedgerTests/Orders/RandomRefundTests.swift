@@ -106,7 +106,10 @@ private struct TradingDay {
             .reserve(Reserve(reservation: id, owner: .ann, lines: lines, ttl: Milliseconds(1_000))),
             .confirm(id)
         )
-        if account.isPrepaid { scene.run(.markPaid(id)) }
+        if account.isPrepaid {
+            scene.run(.markPaid(id))
+            account.paid = lines.reduce(0) { $0 + $1.quantity * (account.prices[$1.sku] ?? 0) }
+        }
         accounts.append(account)
     }
 
@@ -128,9 +131,9 @@ private struct TradingDay {
             payment: isPaidNow ? .cash(units * price) : nil
         )
         report(fact, at: line.location)
-        if isPaidNow || accounts[index].isPrepaid {
+        if isPaidNow {
             accounts[index].paid += units * price
-        } else {
+        } else if !accounts[index].isPrepaid {
             accounts[index].isRegular = false
         }
     }
@@ -183,7 +186,14 @@ private struct TradingDay {
             guard account.isRegular, account.paid > 0,
                 basket.lines.allSatisfy({ $0.returned == $0.units })
             else { continue }
-            #expect(account.refunded == account.paid, "\(account)")
+            var kept: Int64 = 0
+            if account.isPrepaid, case .reservation(let id) = account.origin {
+                // The money for units that never left goes back without goods.
+                kept = try day.scene.reservation(id).lines.reduce(0) {
+                    $0 + ($1.requested - $1.fulfilled) * (account.prices[$1.sku] ?? 0)
+                }
+            }
+            #expect(account.refunded == account.paid - kept, "\(account)")
             refundedInFull += 1
         }
         let journaled = day.scene.state.journal.reduce(0) { $0 + ($1.refund?.amount?.amount ?? 0) }

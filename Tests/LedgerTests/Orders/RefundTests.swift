@@ -110,7 +110,7 @@ import Testing
             scene.send(refund).outcome == .refused(.exceedsPayment(remaining: .euros(cents: 0)))
         )
         scene.run(.markPaid(.first), refund)
-        #expect(try scene.reservation(.first).basket.refundable(in: "EUR") == .euros(cents: 0))
+        #expect(try scene.reservation(.first).basket.refundable(in: "EUR") == .euros(cents: 100))
         try scene.expectSoundJournal()
     }
 

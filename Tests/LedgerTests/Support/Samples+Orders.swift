@@ -47,6 +47,22 @@ extension Samples {
         }
     }
 
+    private mutating func addMoney(to order: inout Reservation) {
+        let quantities = order.lines.map { _ in random.pick([0, 3] as [Quantity]) }
+        order.terms?.lineTotals = quantities.map { $0 > 0 ? 1_000 : nil }
+        order.terms?.lineQuantities = quantities
+        order.terms?.shipping = maybe { $0.amount() }
+        order.terms?.discount = maybe { $0.amount() }
+        order.payment?.amount = maybe { $0.amount() }
+        order.payments = many {
+            OrderPayment(reference: $0.identifier(), time: $0.time(), amount: $0.amount())
+        }
+        order.adjustments = many {
+            OrderAdjustment(kind: .waived, amount: $0.amount(), version: $0.number())
+        }
+        order.unsettled = maybe { $0.many { $0.amount() } }
+    }
+
     /// Gives a reservation random prices, payments, refunds and a recipient.
     mutating func makeOrder(_ order: inout Reservation) {
         order.recipient = maybe { $0.recipient() }
@@ -74,6 +90,7 @@ extension Samples {
                 ]
             } ?? []
         order.refunds = refunds()
+        if random.once(in: 2) { addMoney(to: &order) }
         guard random.once(in: 3) else { return }
         if !order.lines.isEmpty { order.lines[0].waiting = order.lines[0].open / 2 }
         order.routing = OrderRouting(lastStep: random.pick([.requested, .moved, .notFound]))
@@ -91,7 +108,7 @@ extension Samples {
 
     /// Returns a command that uses the fields for orders and refunds.
     mutating func orderCommand() -> Command {
-        switch Int.random(in: 0..<11, using: &random) {
+        switch Int.random(in: 0..<13, using: &random) {
         case 8:
             .moveOrder(
                 MoveOrder(
@@ -109,7 +126,11 @@ extension Samples {
                 Confirm(
                     reservation: identifier(),
                     recipient: maybe { $0.recipient() },
-                    expectedPrices: linePrices()
+                    expectedPrices: linePrices(),
+                    lineTotals: many {
+                        LineTotal(sku: .apple, location: .north, total: $0.amount())
+                    },
+                    shipping: maybe { $0.amount() }
                 )
             )
         case 1:
@@ -117,7 +138,27 @@ extension Samples {
                 Fulfill(reservation: identifier(), lines: many { $0.line() }, releasesRest: true)
             )
         case 2: .release(Release(reservation: identifier(), ifOverdue: true))
-        case 3: .markPaid(MarkPaid(reservation: identifier(), payment: identifier()))
+        case 3:
+            .markPaid(
+                MarkPaid(
+                    reservation: identifier(),
+                    payment: identifier(),
+                    amount: maybe { $0.amount() }
+                )
+            )
+        case 11:
+            .refundOrder(
+                RefundOrder(
+                    reservation: identifier(),
+                    refundID: identifier(),
+                    amount: maybe { $0.amount() },
+                    reason: maybe { $0.identifier() }
+                )
+            )
+        case 12:
+            .waiveBalance(
+                WaiveBalance(reservation: identifier(), reason: maybe { $0.identifier() })
+            )
         case 4:
             .returnGoods(
                 ReturnGoods(

@@ -28,7 +28,9 @@ extension JournalEntry {
                 ?? movements.contains { $0.change.reserved < $0.change.onHand }
             return (fact?.payment == nil ? [] : [.orderPaid]) + [.orderFulfilled]
                 + (cancelsRest ? [.orderCancelled] : [])
-        case "RETURN": return [.orderReturned]
+        case "RETURN": return [.orderReturned] + (orderRefund.isEmpty ? [] : [.orderRefunded])
+        case "REFUND_ORDER": return [.orderRefunded]
+        case "WAIVE_BALANCE": return [.orderUpdated]
         // An emptied cart is released too, but it never was an order.
         case "RELEASE" where steps == nil: return order.wasConfirmed ? [.orderCancelled] : []
         default: return steps.map { $0.isEmpty ? [.orderUpdated] : $0 } ?? []

@@ -16,6 +16,7 @@ enum EventType: String, CaseIterable, Sendable {
     case orderFulfilled = "order.fulfilled"
     case orderCancelled = "order.cancelled"
     case orderReturned = "order.returned"
+    case orderRefunded = "order.refunded"
     case priceUpdated = "price.updated"
     case conflictOpened = "conflict.opened"
     case conflictClosed = "conflict.closed"

@@ -172,8 +172,13 @@ extension Item {
         set { (unit, decimals) = (newValue.unit, Int32(newValue.decimals)) }
     }
 
+    /// The percentage by which a hand-over may differ from an order; nobody cuts an exact weight, so 0 means 10 there.
+    public var effectiveTolerance: Int32 {
+        tolerance == 0 && ["kg", "g", "lb", "oz"].contains(unit) ? 10 : tolerance
+    }
+
     /// Returns the most by which a hand-over may differ from an ordered quantity, rounded down.
     public func allowance(for ordered: Quantity) -> Quantity {
-        unit.isEmpty ? 0 : ordered.share(Int64(tolerance), of: 100, rounding: .towardZero)
+        unit.isEmpty ? 0 : ordered.share(Int64(effectiveTolerance), of: 100, rounding: .towardZero)
     }
 }

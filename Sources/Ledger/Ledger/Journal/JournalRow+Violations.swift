@@ -26,13 +26,18 @@ extension JournalRow {
         return found + orderViolations()
     }
 
-    /// Checks the row's refund against the payment, and that an order with recorded prices has no recipient's text.
+    /// Checks the row's refund and its order's money, and that an order with recorded prices has no recipient's text.
     func orderViolations() -> [LedgerViolation] {
         var found: [LedgerViolation] = []
         if let order = reservation, order.terms != nil, order.recipient?.isRedacted == false {
             found.append(
                 LedgerViolation(invariant: 14, detail: "the row has the recipient of \(order.id)")
             )
+        }
+        if let order = reservation, kind != .reopen {
+            found += OrderMoneyAudit(order).faults(in: self).map {
+                LedgerViolation(invariant: 13, detail: "order \(order.id): \($0)")
+            }
         }
         guard let refund, var before = changedSale?.basket ?? reservation?.basket else {
             return found
@@ -44,9 +49,15 @@ extension JournalRow {
             )
         }
         if trace?.fate.contains(.unmatched) == true { return found }
-        if let amount = refund.amount, let left = before.refundable(in: amount.currency),
-            amount.amount > left.amount
-        {
+        guard let amount = refund.amount, var left = before.refundable(in: amount.currency) else {
+            return found
+        }
+        if let order = reservation, !order.knowsAmounts {
+            // The row may be of an older release, which allowed the worth of a heavier hand-over.
+            before.paid = order.thirdReleasePaid
+            left.amount = max(left.amount, before.refundable(in: amount.currency)?.amount ?? .max)
+        }
+        if amount.amount > left.amount {
             found.append(
                 LedgerViolation(
                     invariant: 13,

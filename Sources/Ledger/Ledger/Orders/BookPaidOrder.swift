@@ -10,19 +10,31 @@ public struct BookPaidOrder: Equatable, Sendable {
     /// The payment's identifier in the system that took the money.
     public var payment: Reference
     public var recipient: Recipient?
+    /// The totals of the lines that don't cost their unit price times their quantity.
+    public var lineTotals: [LineTotal] = []
+    /// The charge for shipping.
+    public var shipping: Money?
+    /// The amount that is taken off the goods of the whole order.
+    public var discount: Money?
 
     public init(
         source: Reference,
         number: Reference,
         lines: [OrderLine],
         payment: Reference,
-        recipient: Recipient? = nil
+        recipient: Recipient? = nil,
+        lineTotals: [LineTotal] = [],
+        shipping: Money? = nil,
+        discount: Money? = nil
     ) {
         self.source = source
         self.number = number
         self.lines = lines
         self.payment = payment
         self.recipient = recipient
+        self.lineTotals = lineTotals
+        self.shipping = shipping
+        self.discount = discount
     }
 
     /// The id of the order's reservation, `source:number`, which is why an order can't be booked twice.
@@ -50,7 +62,7 @@ public struct OrderLine: Equatable, Sendable {
     }
 }
 
-extension BookPaidOrder: LedgerCommand {
+extension BookPaidOrder: LedgerCommand, PricingCommand {
     static var journalKind: JournalRow.Kind { .bookPaidOrder }
     static var scope: CommandScope { .alone }
 
@@ -61,7 +73,12 @@ extension BookPaidOrder: LedgerCommand {
 
     static func allows(_ move: Movement) -> Bool { Confirm.allows(move) }
 
+    static let numbered: [NumberedField<Self>] = [
+        .init(1, \.lineTotals, default: []), .init(2, \.shipping), .init(3, \.discount),
+    ]
+
     func validate(_ validation: inout Validation) {
+        validation.check(amountsOf: self)
         validation.require(!source.text.contains(":"), "source", "must not contain a colon")
         validation.require(
             ReservationID(reservation.text) != nil,

@@ -31,13 +31,19 @@ extension LedgerRules {
         let prices = Dictionary(
             command.lines.map { (LineName(sku: $0.sku, location: $0.location), $0.price) }
         ) { first, _ in first }
-        order.agree(
-            on: order.lineNames.map { prices[$0] },
-            decimals: decimals(of: order, state),
-            payBy: nil
-        )
-        if let refusal = refusal(ofTotalOf: order, origin) { return .refused(refusal) }
-        order.payment = OrderPayment(reference: command.payment, time: now)
+        let decimals = decimals(of: order, state)
+        let agreed = order.lineNames.map { prices[$0] }
+        order.agree(on: agreed, decimals: decimals, payBy: nil, origin.featureVersion)
+        if let refusal = order.agree(onAmountsOf: command, decimals: decimals)
+            ?? refusal(ofTotalOf: order, origin)
+        {
+            return .refused(refusal)
+        }
+        if origin.featureVersion >= .fourthRelease {
+            order.pay(order.agreedTotal, as: command.payment, at: now)
+        } else {
+            order.payment = OrderPayment(reference: command.payment, time: now)
+        }
         order.recipient = command.recipient
         return store(order, previous: nil, origin, &state, &changes)
     }

@@ -1,4 +1,4 @@
-/// The rules that give an order its number and its prices, and record what tills take for it.
+/// The rules that give an order its number and its prices, and store it.
 extension LedgerRules {
     /// Returns the number for the order that the next journal row confirms.
     ///
@@ -25,10 +25,11 @@ extension LedgerRules {
     /// Records the current prices in an order that is being confirmed, unless the customer expected other prices.
     static func agreeOnPrices<State: LedgerRows>(
         of order: inout Reservation,
-        expecting expected: [LinePrice],
+        for command: Confirm,
         _ origin: CommandOrigin,
         _ state: inout State
     ) throws(State.Failure) -> Refusal? {
+        let expected = command.expectedPrices
         var prices: [Money?] = []
         // A till that has handed over a part of a hold has fixed that line's price.
         let fixed = origin.featureVersion >= .fourthRelease ? order.terms?.prices : nil
@@ -45,13 +46,23 @@ extension LedgerRules {
             }
             guard changed.isEmpty else { return .priceChanged(order.id, changed) }
         }
-        order.agree(
-            on: prices,
-            decimals: decimals(of: order, state),
-            payBy: try orderPolicy(for: order, origin, &state)
-                .payBy(confirmedAt: state.header.logTime)
-        )
-        return nil
+        let decimals = decimals(of: order, state)
+        let policy = try orderPolicy(for: order, origin, &state)
+        let payBy = policy.payBy(confirmedAt: state.header.logTime)
+        order.agree(on: prices, decimals: decimals, payBy: payBy, origin.featureVersion)
+        guard origin.featureVersion >= .fourthRelease else { return nil }
+        guard !command.hasAmounts || !origin.actor.isVisitor else {
+            return .malformed(
+                "line_totals",
+                "must be left out by a visitor, as must shipping and discount; confirm the order from your server"
+            )
+        }
+        if let refusal = order.agree(onAmountsOf: command, decimals: decimals) { return refusal }
+        // A store that sets stock aside buys nothing, and a shop without any prices charges in its own system.
+        guard order.owner.kind != .store, let sku = order.unpricedItem,
+            origin.actor.isVisitor || !order.agreedTotal.isEmpty
+        else { return nil }
+        return .itemNotPriced(sku)
     }
 
     /// Returns the policy that gives an order its time for payment.
@@ -105,12 +116,14 @@ extension LedgerRules {
     /// From ``FeatureVersion/thirdRelease`` on, the recipient's text goes to the state separately, where it can be
     /// erased, and the order keeps only the redacted recipient.
     static func store<State: LedgerRows>(
-        _ order: Reservation,
+        _ changed: consuming Reservation,
         previous: Reservation?,
         _ origin: CommandOrigin,
         _ state: inout State,
         _ changes: inout LedgerChanges
     ) -> Outcome {
+        if origin.featureVersion >= .fourthRelease { changed.noteUnsettled() }
+        let order = changed
         guard origin.featureVersion >= .thirdRelease, let recipient = order.recipient else {
             state.setReservation(order, previous: previous)
             return .reservation(order)
@@ -132,52 +145,6 @@ extension LedgerRules {
 
 extension Reservation {
     var lineNames: [LineName] { lines.map { LineName(sku: $0.sku, location: $0.location) } }
-
-    /// Records a till's payment for the units that it has handed over; `prices` has the till's price for each of `handed`.
-    ///
-    /// A line without an agreed price takes the till's, because refunds are calculated from it.
-    mutating func record(
-        _ payment: Payment,
-        for handed: [StockLine],
-        at prices: [Money],
-        decimals: [Int]
-    ) {
-        var agreed = terms?.prices ?? lines.map { _ in nil }
-        var taken: [(index: Int, quantity: Quantity)] = []
-        let names = lineNames
-        var table = SlotTable<LineName>()
-        for (line, price) in zip(handed, prices) {
-            let name = LineName(sku: line.sku, location: line.location)
-            guard let index = table.slot(of: name, in: names, by: \.self) else { continue }
-            taken.append((index, line.quantity))
-            agreed[index] = agreed[index] ?? price
-        }
-        if agreed != terms?.prices { agree(on: agreed, decimals: decimals, payBy: terms?.payBy) }
-        // A line is rounded once, so a part of it is worth the amount by which it raised the line's value.
-        var listed = MoneySums()
-        for (index, quantity) in taken {
-            let fulfilled = lines[index].fulfilled
-            guard let now = terms?.value(ofLine: index, quantity: fulfilled),
-                let before = terms?.value(ofLine: index, quantity: fulfilled - quantity)
-            else { continue }
-            listed.add(now.amount - before.amount, in: now.currency)
-        }
-        tillPayments.append(
-            TillPayment(
-                receipt: payment.receipt,
-                amount: payment.amount,
-                listAmount: Int64(clamping: listed[payment.currency])
-            )
-        )
-    }
-
-    /// Marks a closed order as paid if tills took payment for every unit that was handed over.
-    mutating func markPaidIfSettled(at time: LogTime) {
-        guard !isOpen, let last = tillPayments.last, payment == nil,
-            amountDue.allSatisfy({ $0.amount == 0 })
-        else { return }
-        payment = OrderPayment(reference: last.receipt, time: time)
-    }
 }
 
 extension Position {

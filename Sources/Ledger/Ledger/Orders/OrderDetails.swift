@@ -1,41 +1,16 @@
-/// The prices that were agreed when an order was confirmed, which later price changes don't affect.
-public struct OrderTerms: Equatable, Sendable {
-    /// The unit price of each line of the reservation, or nil for a line whose item had no price.
-    public var prices: [Money?]
-    /// The total of the confirmed units, with one amount for each currency.
-    public var total: [Money]
-    /// The time from which the order may be cancelled if it is still unpaid, or nil if it never expires.
-    public var payBy: LogTime?
-    /// Whether the order was cancelled because it was not paid in time.
-    public var isExpired: Bool
-    /// The decimal places of each line's quantities, or an empty list if no line has any.
-    public var decimals: [Int] = []
-
-    public init(prices: [Money?], total: [Money], payBy: LogTime? = nil, isExpired: Bool = false) {
-        self.prices = prices
-        self.total = total
-        self.payBy = payBy
-        self.isExpired = isExpired
-    }
-
-    /// Returns the value of a quantity of one line at its agreed price, or nil if the line has no price.
-    func value(ofLine index: Int, quantity: Quantity) -> (amount: Int128, currency: String)? {
-        guard index < prices.count, let price = prices[index] else { return nil }
-        let measure = Measure(unit: "", decimals: index < decimals.count ? decimals[index] : 0)
-        return (measure.exactTotal(of: quantity, at: price.amount), price.currency)
-    }
-}
-
-/// The record that an order was paid in full; the ledger itself takes no money.
+/// A payment for an order that another system took; the ledger itself takes no money.
 public struct OrderPayment: Equatable, Sendable {
-    /// The payment's identifier in the system that took the money, or the number of the till's last receipt.
+    /// The payment's identifier in the system that took the money, or the number of a till's receipt.
     public var reference: Reference
-    /// The log time at which the order was marked as paid.
+    /// The log time at which the payment was recorded.
     public var time: LogTime
+    /// The amount, or nil if release 0.3.0 recorded the payment, or the order lacks a price.
+    public var amount: Money?
 
-    public init(reference: Reference, time: LogTime) {
+    public init(reference: Reference, time: LogTime, amount: Money? = nil) {
         self.reference = reference
         self.time = time
+        self.amount = amount
     }
 }
 
@@ -44,7 +19,7 @@ public struct TillPayment: Equatable, Sendable {
     public var receipt: Reference
     /// The amount that the customer paid, after discounts.
     public var amount: Money
-    /// The value of those units at the agreed prices, in the currency of `amount`.
+    /// The amount that the till charged before its own discounts, in the currency of `amount`.
     public var listAmount: Int64
 
     public init(receipt: Reference, amount: Money, listAmount: Int64) {
@@ -52,6 +27,9 @@ public struct TillPayment: Equatable, Sendable {
         self.amount = amount
         self.listAmount = listAmount
     }
+
+    /// The till's own discounts, which lower the order's total.
+    package var discount: Int128 { Int128(listAmount) - Int128(amount.amount) }
 }
 
 /// The parts of a reservation that only orders have.
@@ -63,7 +41,10 @@ struct OrderDetails: Equatable, Sendable {
 
     var terms: OrderTerms?
     var payment: OrderPayment?
+    var payments: [OrderPayment] = []
     var tillPayments: [TillPayment] = []
+    var adjustments: [OrderAdjustment] = []
+    var unsettled: [Money]?
     var refunds: [Refund] = []
     var costs: [CostedUnits] = []
     var routing: OrderRouting?
@@ -81,10 +62,39 @@ extension Reservation {
         set { details.terms = newValue }
     }
 
-    /// The order's payment, or nil until the whole order is paid.
+    /// The payment after which nothing was due for the first time, or nil until then.
     public var payment: OrderPayment? {
         get { box == nil ? nil : details.payment }
         set { details.payment = newValue }
+    }
+
+    /// The payments that no till took, oldest first, with one entry for each currency of a payment.
+    public var payments: [OrderPayment] {
+        get {
+            guard box != nil else { return [] }
+            let details = details
+            // A payment without an amount is stored only as the mark that the order is paid.
+            guard let mark = details.payment, mark.amount == nil,
+                !details.tillPayments.contains(where: { $0.receipt == mark.reference })
+            else { return details.payments }
+            return details.payments + [mark]
+        }
+        set { details.payments = newValue.filter { $0.amount != nil } }
+    }
+
+    /// The changes of the total that don't follow from the lines, oldest first.
+    public var adjustments: [OrderAdjustment] {
+        get { box == nil ? [] : details.adjustments }
+        set { details.adjustments = newValue }
+    }
+
+    /// The amounts that staff must settle: those due for goods that have left, and with a minus those owed.
+    ///
+    /// It is nil unless the ledger follows the order's money. It is stored because it keeps the order from retiring,
+    /// which must not change for the orders of older releases. Clients don't get it.
+    package var unsettled: [Money]? {
+        get { box == nil ? nil : details.unsettled }
+        set { details.unsettled = newValue }
     }
 
     /// The payments that tills took, one for each part that they handed over.
@@ -93,65 +103,18 @@ extension Reservation {
         set { details.tillPayments = newValue }
     }
 
-    /// The returns that had an id or a refund, oldest first.
+    /// The refunds, and the returns that had an id, oldest first.
     public var refunds: [Refund] {
         get { box == nil ? [] : details.refunds }
         set { details.refunds = newValue }
     }
 
-    /// Whether the whole order is paid.
+    /// Whether the whole order was paid; a heavier hand-over can make more money due afterwards.
     public var isPaid: Bool { payment != nil }
-
-    /// The total that was agreed, with one amount for each currency.
-    public var agreedTotal: [Money] { terms?.total ?? [] }
-
-    /// The value of the units that were not cancelled, with one amount for each currency.
-    public var currentTotal: [Money] { value { $0.requested - $0.released }.amounts }
-
-    /// The amounts that the customer still owes, or an empty list if the order is paid, not promised or without prices.
-    public var amountDue: [Money] {
-        guard payment == nil, state != .requested || isPromised else { return [] }
-        return notPaidAtTills { $0.requested - $0.released }.amounts
-    }
 
     /// Whether the order is unpaid after its deadline, and none of it has been handed over.
     public func isOverdue(at time: LogTime) -> Bool {
         guard state == .confirmed, payment == nil, let payBy = terms?.payBy else { return false }
         return payBy <= time && lines.allSatisfy { $0.fulfilled == 0 }
-    }
-
-    /// Returns the value of some units of each line at the agreed prices.
-    func value(of units: (ReservationLine) -> Quantity) -> MoneySums {
-        var sums = MoneySums()
-        guard let terms else { return sums }
-        for (index, line) in lines.enumerated() {
-            guard let value = terms.value(ofLine: index, quantity: units(line)) else { continue }
-            sums.add(value.amount, in: value.currency)
-        }
-        return sums
-    }
-
-    /// Returns the value of a quantity of one line at its agreed price, or nil if the line has no price.
-    public func total(ofLine index: Int, quantity: Quantity) -> Money? {
-        terms?.value(ofLine: index, quantity: quantity).map {
-            Money(amount: Int64(clamping: $0.amount), currency: $0.currency)
-        }
-    }
-
-    /// Returns the value of some units of each line, less the value of the units that tills took payment for.
-    func notPaidAtTills(_ units: (ReservationLine) -> Quantity) -> MoneySums {
-        var sums = value(of: units)
-        for paid in tillPayments {
-            sums.add(Money(amount: paid.listAmount, currency: paid.amount.currency), times: -1)
-        }
-        return sums
-    }
-
-    /// Records the unit prices, and the total of the units that are not cancelled.
-    mutating func agree(on prices: [Money?], decimals: [Int] = [], payBy: LogTime?) {
-        terms = OrderTerms(prices: prices, total: [], payBy: payBy)
-        if decimals.contains(where: { $0 > 0 }) { terms?.decimals = decimals }
-        let total = currentTotal
-        terms?.total = total
     }
 }

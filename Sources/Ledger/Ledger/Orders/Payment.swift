@@ -13,6 +13,8 @@ public struct Payment: Equatable, Sendable {
 
     /// The label of a cash tender, the only kind from which change can be given.
     public static let cash = Reference(unchecked: "CASH")
+    /// The label of the tender for money that another system paid.
+    public static let external = Reference(unchecked: "EXTERNAL")
     /// The maximum number of tenders in one payment, and also the maximum number of discounts.
     public static let partsMax = 8
 
@@ -47,4 +49,7 @@ extension Payment {
         let tendered = tenders.reduce(Int128(0)) { $0 + Int128($1.amount) }
         return Money(amount: Int64(clamping: tendered - Int128(change)), currency: currency)
     }
+
+    /// The sum of the discounts.
+    package var discount: Int128 { discounts.reduce(0) { $0 + Int128($1.amount) } }
 }

@@ -79,7 +79,7 @@ extension JournalRow.Kind {
     var mayHaveRecipient: Bool {
         switch self {
         case .confirm, .fulfill, .release, .markPaid, .returnGoods, .reopen, .batch, .bookPaidOrder,
-            .moveOrder, .decideOrder, .reportMissing:
+            .moveOrder, .decideOrder, .reportMissing, .refundOrder, .waiveBalance:
             true
         default: false
         }

@@ -7,17 +7,29 @@ public struct Confirm: Equatable, Sendable {
     public var recipient: Recipient?
     /// The prices that the customer saw; if one differs from the current price, the hold is not confirmed.
     public var expectedPrices: [LinePrice]
+    /// The totals of the lines that don't cost their unit price times their quantity.
+    public var lineTotals: [LineTotal] = []
+    /// The charge for shipping.
+    public var shipping: Money?
+    /// The amount that is taken off the goods of the whole order.
+    public var discount: Money?
 
     public init(
         reservation: ReservationID,
         order: Reference? = nil,
         recipient: Recipient? = nil,
-        expectedPrices: [LinePrice] = []
+        expectedPrices: [LinePrice] = [],
+        lineTotals: [LineTotal] = [],
+        shipping: Money? = nil,
+        discount: Money? = nil
     ) {
         self.reservation = reservation
         self.order = order
         self.recipient = recipient
         self.expectedPrices = expectedPrices
+        self.lineTotals = lineTotals
+        self.shipping = shipping
+        self.discount = discount
     }
 }
 
@@ -35,7 +47,7 @@ public struct LinePrice: Equatable, Sendable {
     }
 }
 
-extension Confirm: LedgerCommand {
+extension Confirm: LedgerCommand, PricingCommand {
     static var journalKind: JournalRow.Kind { .confirm }
     static var scope: CommandScope { .batchable }
     package var command: Command { .confirm(self) }
@@ -47,7 +59,12 @@ extension Confirm: LedgerCommand {
         move.isOfPromises && move.onHand == 0 && move.promised > 0
     }
 
+    static let numbered: [NumberedField<Self>] = [
+        .init(1, \.lineTotals, default: []), .init(2, \.shipping), .init(3, \.discount),
+    ]
+
     func validate(_ validation: inout Validation) {
+        validation.check(amountsOf: self)
         if let recipient { validation.check(recipient) }
         guard validation.fits(expectedPrices, "expected_prices") else { return }
         for (index, line) in expectedPrices.enumerated() {

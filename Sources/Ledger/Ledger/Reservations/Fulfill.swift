@@ -23,7 +23,8 @@ extension Fulfill: FactCommand {
 
     static func allows(_ move: Movement) -> Bool {
         // With `releasesRest`, more units stop being promised than leave the shelf, and with a weighed line fewer may.
-        move.isOfPromises && move.onHand <= 0 && move.promised < 0
+        // Units that a till hands over after their cancellation were no longer promised.
+        move.isOfPromises && move.onHand <= 0 && move.promised <= 0 && move.changes
     }
 
     func validate(_ validation: inout Validation) { validation.check(any: lines) }

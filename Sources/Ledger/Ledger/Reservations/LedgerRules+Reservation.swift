@@ -54,12 +54,7 @@ extension LedgerRules {
             confirmed.orderReference = try freeOrderNumber(origin, &state)
         }
         if origin.featureVersion >= .thirdRelease,
-            let refusal = try agreeOnPrices(
-                of: &confirmed,
-                expecting: command.expectedPrices,
-                origin,
-                &state
-            )
+            let refusal = try agreeOnPrices(of: &confirmed, for: command, origin, &state)
         {
             return .refused(refusal)
         }
@@ -132,15 +127,28 @@ extension LedgerRules {
     ) throws(State.Failure) -> Outcome {
         var allowances: [Quantity?] = []
         if state.hasMeasuredItems, let order = try current(command.reservation, &state, &changes) {
-            allowances = try Self.allowances(of: order, &state)
+            allowances = try Self.allowances(of: order, origin, &state)
         }
         // The goods of a fact have left the store, however much they weighed.
         let extras = allowances.map {
             $0.map { pending.isFact ? LedgerLimits.quantityMax : $0 } ?? 0
         }
+        let handOver: (previous: Reservation, order: Reservation, quantities: [Quantity])
         switch try openLines(command.lines, of: command.reservation, plus: extras, &state, &changes)
         {
-        case .refused(let refusal): return .refused(refusal)
+        case .refused(let refusal):
+            guard pending.isFact, origin.featureVersion >= .fourthRelease,
+                let order = try state.reservation(command.reservation),
+                let restored = try restoring(command.lines, to: order, origin, &state)
+            else { return .refused(refusal) }
+            // The order must show the goods that its customer has, and the money; the conflict tells staff.
+            pending.mismatch = refusal.reason
+            if let refusal = try rebook(restored, since: order, &state, &pending) {
+                return .refused(refusal)
+            }
+            let quantities = LineSums(command.lines, known: order.lineNames).quantities
+            allowances = try Self.allowances(of: restored, origin, &state)
+            handOver = (order, restored, quantities)
         case .taken(let previous, let quantities):
             // Staff hand over only what the customer was promised, and a request has no promise of these lines.
             guard previous.state != .requested, previous.state != .held || !previous.isRouted
@@ -156,51 +164,85 @@ extension LedgerRules {
                 }
                 return .refused(.exceedsOpenQuantity(waiting))
             }
-            var order = previous
-            if !allowances.isEmpty,
-                let refusal = try grow(
-                    &order,
-                    toCover: quantities,
-                    within: allowances,
-                    &state,
-                    &pending
-                )
-            {
-                return .refused(refusal)
-            }
-            if let refusal = try settle(&order, quantities, as: .handedOver, &state, &pending) {
-                return .refused(refusal)
-            }
-            try recordCosts(in: &order, since: previous, &state)
-            if let receipt, let payment = receipt.payment {
-                if order.payment != nil { pending.mismatch = .alreadyPaid }
-                order.record(
-                    payment,
-                    for: command.lines,
-                    at: receipt.prices,
-                    decimals: decimals(of: order, state)
-                )
-            }
-            // A line that is short by no more than its allowance is complete.
-            let remainders = allowances.indices.map { index in
-                let open = order.lines[index].open
-                return quantities[index] > 0 && open <= allowances[index] ?? 0 ? open : 0
-            }
-            if let refusal = try settle(&order, remainders, as: .givenBack, &state, &pending) {
-                return .refused(refusal)
-            }
-            if command.releasesRest || order.wait != nil {
-                let before = order
-                let store = pending.cause?.location
-                let rest = order.lines.filter { store ?? $0.location == $0.location }
-                if command.releasesRest { order.cancel(rest.map { $0.units($0.outstanding) }) }
-                order.trimWait(at: state.header.logTime)
-                if let refusal = try rebook(order, since: before, &state, &pending) {
-                    return .refused(refusal)
-                }
-            }
-            return try finish(order, previous: previous, origin, &state, &changes)
+            handOver = (previous, previous, quantities)
         }
+        let (previous, quantities) = (handOver.previous, handOver.quantities)
+        var order = handOver.order
+        if !allowances.isEmpty,
+            let refusal = try grow(
+                &order,
+                toCover: quantities,
+                within: allowances,
+                &state,
+                &pending
+            )
+        {
+            return .refused(refusal)
+        }
+        if let refusal = try settle(&order, quantities, as: .handedOver, &state, &pending) {
+            return .refused(refusal)
+        }
+        try recordCosts(in: &order, since: previous, &state)
+        if let receipt, let payment = receipt.payment {
+            let decimals = decimals(of: order, state)
+            order.adopt(
+                receipt.prices,
+                for: command.lines,
+                decimals: decimals,
+                origin.featureVersion
+            )
+            if origin.featureVersion >= .fourthRelease {
+                if order.record(payment, for: command.lines) { pending.mismatch = .alreadyPaid }
+            } else {
+                if order.isPaid { pending.mismatch = .alreadyPaid }
+                order.recordByThirdRelease(payment, for: command.lines)
+            }
+        }
+        // A line that is short by no more than its allowance is complete.
+        let remainders = allowances.indices.map { index in
+            let open = order.lines[index].open
+            return quantities[index] > 0 && open <= allowances[index] ?? 0 ? open : 0
+        }
+        if let refusal = try settle(&order, remainders, as: .givenBack, &state, &pending) {
+            return .refused(refusal)
+        }
+        if command.releasesRest || order.wait != nil {
+            let before = order
+            let store = pending.cause?.location
+            let rest = order.lines.filter { store ?? $0.location == $0.location }
+            if command.releasesRest { order.cancel(rest.map { $0.units($0.outstanding) }) }
+            order.trimWait(at: state.header.logTime)
+            if let refusal = try rebook(order, since: before, &state, &pending) {
+                return .refused(refusal)
+            }
+        }
+        return try finish(order, previous: previous, origin, &state, &changes)
+    }
+
+    /// Returns an order with the cancelled units open again that a till has handed over all the same.
+    ///
+    /// It returns nil unless the order then has all of these units, or weights within their tolerance.
+    private static func restoring<State: LedgerRows>(
+        _ handed: [StockLine],
+        to order: Reservation,
+        _ origin: CommandOrigin,
+        _ state: inout State
+    ) throws(State.Failure) -> Reservation? {
+        guard order.terms != nil, order.state != .held, order.state != .expired,
+            order.state != .requested
+        else { return nil }
+        let sums = LineSums(handed, known: order.lineNames)
+        var restored = order
+        for (index, line) in order.lines.enumerated() {
+            let lacking = max(0, sums.quantities[index] - line.open)
+            restored.lines[index].released -= min(lacking, line.released)
+        }
+        let allowances = try allowances(of: restored, origin, &state)
+        let limits = zip(restored.lines, allowances).map { $0.open + ($1 ?? 0) }
+        guard restored != order, sums.excesses(over: limits).isEmpty else { return nil }
+        restored.terms?.isExpired = false
+        if restored.routing?.lastStep == .cancelled { restored.note(.unchanged) }
+        return restored
     }
 
     /// The two ways in which a reservation's open units are closed: fulfilled or released.

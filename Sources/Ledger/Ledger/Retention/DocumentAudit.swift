@@ -89,10 +89,13 @@ struct DocumentAudit {
             }
             return sum(order) - (before.map(sum) ?? 0)
         }
+        // An invoice's new order may take over goods that are on hand, and any returned goods may be damaged.
+        let adopted = row.kind == .bookInvoice && before == nil ? delta { $1.kept } : 0
+        let isReturn = delta { $1.returned } > 0
         let isBooked =
             row.sum(\.incoming) == delta { $0.incoming($1) }
-            && row.sum(\.onHand) == delta { $1.arrived }
-            && row.sum(\.unavailable) == delta { $1.rejected }
+            && row.sum(\.onHand) == delta { $1.kept } - adopted
+            && (isReturn || row.sum(\.unavailable) == delta { $1.rejected })
             && order.version == (before?.version ?? 0) + 1
         return isBooked
             ? [] : [LedgerViolation(invariant: 16, detail: "the movements don't match \(order.id)")]
@@ -146,8 +149,14 @@ extension Reservation {
     fileprivate func keepsPrices(of before: Reservation) -> Bool {
         guard let agreed = before.terms else { return true }
         guard let terms, terms.decimals.isEmpty == agreed.decimals.isEmpty else { return false }
+        guard
+            !agreed.hasAmounts
+                || (terms.shipping, terms.discount) == (agreed.shipping, agreed.discount)
+        else { return false }
         func isKept(_ index: Int, from old: Int) -> Bool {
             (agreed.prices[old] ?? terms.prices[index]) == terms.prices[index]
+                && (agreed.lineTotals.isEmpty
+                    || agreed.rate(ofLine: old) == terms.rate(ofLine: index))
                 && (agreed.decimals.isEmpty || agreed.decimals[old] == terms.decimals[index])
         }
         if lineNames == before.lineNames {

@@ -41,7 +41,11 @@ extension LedgerRules {
     ) throws(State.Failure) -> Outcome {
         changed.version += 1
         changed.closeIfDone()
-        changed.markPaidIfSettled(at: state.header.logTime)
+        if origin.featureVersion >= .fourthRelease {
+            changed.settle(since: previous, at: state.header.logTime)
+        } else {
+            changed.settleByThirdRelease(at: state.header.logTime)
+        }
         let order = changed
         if order.isRouted || previous.isRouted {
             try noteLevels(of: order, since: previous, &state)

@@ -165,33 +165,3 @@ extension OrderWait: NumberedRecord {
 
 extension OrderRouting.Step: FieldValue {}
 extension OrderWait.Kind: FieldValue {}
-
-/// The parts of a reservation that are stored as numbered fields, in front of its frozen layout.
-struct ReservationFields: HasNumberedFields {
-    /// The waiting units of each line, or an empty list if no line has any.
-    var waiting: [Quantity] = []
-    var routing: OrderRouting?
-
-    static let numbered: [NumberedField<Self>] = [
-        .init(1, \.waiting, default: []), .init(2, \.routing),
-    ]
-
-    init() {}
-
-    init(_ reservation: Reservation) {
-        let waiting = reservation.lines.map { $0.waiting }
-        if waiting.contains(where: { $0 != 0 }) { self.waiting = waiting }
-        routing = reservation.routing
-    }
-
-    /// Completes a reservation that was decoded from the frozen layout.
-    func add(to reservation: inout Reservation) throws(LedgerCodecError) {
-        guard [0, reservation.lines.count].contains(waiting.count) else { throw .outOfRange }
-        for (index, units) in waiting.enumerated() {
-            guard (0...reservation.lines[index].open).contains(units) else { throw .outOfRange }
-            reservation.lines[index].waiting = units
-        }
-        reservation.routing = routing
-        guard ReservationFields(reservation).waiting == waiting else { throw .notCanonical }
-    }
-}

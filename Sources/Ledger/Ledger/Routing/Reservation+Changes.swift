@@ -24,15 +24,17 @@ extension Reservation {
         }
     }
 
-    /// Whether units can share one line at the destination, which they can't if their agreed prices differ.
+    /// Whether units can share one line at the destination, which they can't if their prices or totals differ.
     func canMerge(_ units: [StockLine], at destination: LocationID) -> Bool {
-        guard let prices = terms?.prices else { return true }
-        var agreed: [SKU: Money?] = [:]
+        guard let terms else { return true }
+        var models: [SKU: Int] = [:]
         for part in units {
             for location in [part.location, destination] {
                 guard let index = index(of: part.sku, at: location) else { continue }
-                guard agreed[part.sku] ?? prices[index] == prices[index] else { return false }
-                agreed[part.sku] = .some(prices[index])
+                guard let other = models.updateValue(index, forKey: part.sku) else { continue }
+                guard terms.prices[other] == terms.prices[index],
+                    terms.rate(ofLine: other) == terms.rate(ofLine: index)
+                else { return false }
             }
         }
         return true
@@ -62,6 +64,10 @@ extension Reservation {
         if var terms {
             terms.prices.append(terms.prices[model])
             if !terms.decimals.isEmpty { terms.decimals.append(terms.decimals[model]) }
+            if !terms.lineTotals.isEmpty {
+                terms.lineTotals.append(terms.lineTotals[model])
+                terms.lineQuantities.append(terms.lineQuantities[model])
+            }
             self.terms = terms
         }
         if !costs.isEmpty { costs.append(CostedUnits()) }
@@ -73,6 +79,10 @@ extension Reservation {
         let location = lines.remove(at: index).location
         terms?.prices.remove(at: index)
         if terms?.decimals.isEmpty == false { terms?.decimals.remove(at: index) }
+        if terms?.lineTotals.isEmpty == false {
+            terms?.lineTotals.remove(at: index)
+            terms?.lineQuantities.remove(at: index)
+        }
         if !costs.isEmpty { costs.remove(at: index) }
         if !concerns(location) { routing?.formerLocations.append(location) }
     }

@@ -1,4 +1,4 @@
-/// One return to a sale or an order, with the money that was paid back.
+/// One return to a sale or an order with the money that was paid back, or a refund for an order without goods.
 public struct Refund: Equatable, Sendable {
     /// The id that the till gave the return, if any.
     public var id: Reference?
@@ -59,6 +59,8 @@ public struct Basket: Equatable, Sendable {
     /// The amounts that were paid after discounts, or nil if the ledger doesn't know them.
     public var paid: [Money]?
     public var refunds: [Refund]
+    /// The order whose balance decides the refunds, if it records the amounts of its payments.
+    fileprivate var order: Reservation?
 
     public init(lines: [Line], paid: [Money]?, refunds: [Refund]) {
         self.lines = lines
@@ -82,6 +84,18 @@ public struct Basket: Equatable, Sendable {
     /// bought, or are already returned, count for nothing.
     public func refund(for returning: [ReturnLine]) -> [Money] {
         let requested = LineSums(returning.map(\.asSold), known: names).quantities
+        if var order {
+            // An agent adds the returns that it has yet to report.
+            let unreported = zip(lines, order.lines).map {
+                min($0.returned, $0.units) - $1.returned
+            }
+            _ = order.takeBack(unreported)
+            let quantities = zip(order.lines, requested).map { min($1, $0.fulfilled - $0.returned) }
+            return order.refund(for: quantities).map { amount in
+                let limit = refundable(in: amount.currency)?.amount ?? .max
+                return Money(amount: min(amount.amount, limit), currency: amount.currency)
+            }
+        }
         // A payment without prices is shared equally among the units.
         let isUnpriced = lines.allSatisfy { $0.price == nil }
         let equalWeight =
@@ -135,29 +149,41 @@ extension Sale {
 }
 
 extension Reservation {
-    /// The units that were handed over, and the money that was paid for them.
+    /// The units that were handed over, and the money that was paid for the order.
     public var basket: Basket {
         let prices = terms?.prices ?? []
-        let isRounded = terms?.decimals.isEmpty == false
+        let hasTotals = terms?.decimals.isEmpty == false || terms?.lineTotals.isEmpty == false
+        let totals = hasTotals ? worths(of: lines.map(\.fulfilled)) : []
         let taken = lines.enumerated().map { index, line in
-            Basket.Line(
+            let price = index < prices.count ? prices[index] : nil
+            return Basket.Line(
                 sku: line.sku,
                 location: line.location,
                 units: line.fulfilled,
                 returned: line.returned,
-                price: index < prices.count ? prices[index] : nil,
-                total: isRounded ? total(ofLine: index, quantity: line.fulfilled)?.amount : nil
+                price: price,
+                total: hasTotals && price != nil ? Int64(clamping: totals[index]) : nil
             )
         }
-        var paid = MoneySums()
-        for part in tillPayments { paid.add(part.amount) }
-        if payment != nil {
-            for amount in notPaidAtTills(\.fulfilled).amounts { paid.add(amount) }
+        let paid = accounts.filter { $0.paid > 0 || isPaid }.map {
+            Money(amount: Int64(clamping: $0.paid), currency: $0.currency)
         }
-        // A shop's own system may have charged any amount for a line that has no recorded price.
-        let lacksPrice = taken.contains { $0.units > 0 && $0.price == nil }
-        let isKnown = terms != nil && (payment == nil || !lacksPrice)
-        return Basket(lines: taken, paid: isKnown ? paid.amounts : nil, refunds: refunds)
+        var basket = Basket(lines: taken, paid: knowsWhatWasPaid ? paid : nil, refunds: refunds)
+        if terms != nil, knowsAmounts { basket.order = self }
+        return basket
+    }
+
+    /// Returns what a return of these units of each line credits, less what is due for goods that have left.
+    fileprivate func refund(for quantities: [Quantity]) -> [Money] {
+        var after = self
+        let (credit, due) = (after.takeBack(quantities), dueForHandedOver)
+        let currencies = zip(terms?.prices ?? [], quantities).compactMap {
+            $1 > 0 ? $0?.currency : nil
+        }
+        return currencies.withoutRepeats.map { currency in
+            let amount = max(0, credit[currency] - Int128(due.amount(in: currency)))
+            return Money(amount: Int64(clamping: amount), currency: currency)
+        }
     }
 }
 

@@ -34,10 +34,11 @@ extension LedgerRules {
             guard let previous = try current(id, &state, &changes) else {
                 return .refused(.reservationNotFound(id))
             }
-            var changed = previous
+            var (changed, basket) = (previous, previous.basket)
+            if origin.featureVersion < .fourthRelease { basket.paid = previous.thirdReleasePaid }
             switch try bringBack(
                 command,
-                of: previous.basket,
+                of: basket,
                 &changed.costs,
                 origin,
                 &state,
@@ -45,10 +46,16 @@ extension LedgerRules {
             ) {
             case .refused(let refusal): return .refused(refusal)
             case .quantities(let quantities):
-                for (index, quantity) in quantities.enumerated() {
-                    changed.lines[index].returned += quantity
-                }
                 changed.version += 1
+                if origin.featureVersion >= .fourthRelease, changed.terms != nil,
+                    changed.knowsAmounts
+                {
+                    changed.book(returnOf: quantities, refunding: command.refund?.amount)
+                } else {
+                    for (index, quantity) in quantities.enumerated() {
+                        changed.lines[index].returned += quantity
+                    }
+                }
                 changed.refunds += command.refunds(at: changed.version)
                 return store(changed, previous: previous, origin, &state, &changes)
             }

@@ -22,6 +22,7 @@ import Ledger
 /// location_text     the same for locations' texts
 /// recipient, …      the text of orders' recipients: see ``RecipientTables``
 /// unpaid_order      the orders that have a deadline: for their payment, or for the decision of a request
+/// unsettled_order   the orders with money owed, or due for goods that have left
 /// old_rows, …       the rows from before feature version 9: see ``OldRows``
 /// item_search       the FTS5 index of item titles, maintained by triggers
 /// trace             the journal index: the rows that concern each level, location or identifier. It is

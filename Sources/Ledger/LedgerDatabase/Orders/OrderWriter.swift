@@ -14,6 +14,8 @@ struct OrderChange: Sendable {
         case erase
         /// The order has this ``Reservation/dueTime``.
         case due(at: LogTime?)
+        /// The order, which journal row `key` created, has these ``Reservation/unsettled`` amounts.
+        case unsettled([Money], key: UInt64)
     }
 
     var kind: Kind
@@ -22,7 +24,7 @@ struct OrderChange: Sendable {
     var row: UInt64
 }
 
-/// Writes the ``RecipientTables`` and the table of unpaid orders, within a transaction of the writer.
+/// Writes the ``RecipientTables`` and the tables of unpaid and unsettled orders, within a transaction of the writer.
 final class OrderWriter {
     static let schema = """
         \(RecipientTables.schema)
@@ -31,6 +33,11 @@ final class OrderWriter {
             pay_by INTEGER NOT NULL
         ) STRICT, WITHOUT ROWID;
         CREATE INDEX IF NOT EXISTS unpaid_order_pay_by ON unpaid_order (pay_by);
+        CREATE TABLE IF NOT EXISTS unsettled_order (
+            key INTEGER PRIMARY KEY,
+            is_due INTEGER NOT NULL,
+            is_owed INTEGER NOT NULL
+        ) STRICT;
         """
 
     /// The number of slots that were overwritten with zeros, whose text may remain in the write-ahead log.
@@ -44,6 +51,8 @@ final class OrderWriter {
     private let freeTake: Statement
     private let unpaidReplace: Statement
     private let unpaidDelete: Statement
+    private let unsettledReplace: Statement
+    private let unsettledDelete: Statement
 
     init(_ rows: RowReader) throws(DatabaseError) {
         tables = rows.recipients
@@ -62,6 +71,10 @@ final class OrderWriter {
         )
         unpaidReplace = try connection.prepare("REPLACE INTO unpaid_order VALUES (?1, ?2)")
         unpaidDelete = try connection.prepare("DELETE FROM unpaid_order WHERE reservation = ?1")
+        unsettledReplace = try connection.prepare(
+            "REPLACE INTO unsettled_order VALUES (?1, ?2, ?3)"
+        )
+        unsettledDelete = try connection.prepare("DELETE FROM unsettled_order WHERE key = ?1")
     }
 
     func write(_ change: OrderChange) throws(DatabaseError) {
@@ -77,6 +90,7 @@ final class OrderWriter {
             entry.isErased = true
             return try save(entry, of: change.order)
         case .due(let time): return try setDueTime(of: change.order, to: time)
+        case .unsettled(let amounts, let key): return try setUnsettled(amounts, key: key)
         }
         entry.lastRow = max(entry.lastRow, change.row)
         try save(entry, of: change.order)
@@ -154,6 +168,13 @@ final class OrderWriter {
         let (isErased, closedAt) = (entry.isErased ? 1 : 0, entry.closedAt?.microseconds)
         try entryReplace.bind(values: order.text, entry.slot, isErased, closedAt, entry.lastRow)
             .run()
+    }
+
+    private func setUnsettled(_ amounts: [Money], key: UInt64) throws(DatabaseError) {
+        guard !amounts.isEmpty else { return try unsettledDelete.bind(values: key).run() }
+        let isDue = amounts.contains { $0.amount > 0 } ? 1 : 0
+        let isOwed = amounts.contains { $0.amount < 0 } ? 1 : 0
+        try unsettledReplace.bind(values: key, isDue, isOwed).run()
     }
 
     private func setDueTime(of order: ReservationID, to time: LogTime?) throws(DatabaseError) {

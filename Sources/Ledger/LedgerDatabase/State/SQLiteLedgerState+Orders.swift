@@ -34,6 +34,12 @@ extension SQLiteLedgerState {
         )
     }
 
+    /// Lists an order that has money to settle under its key, or takes it off that list.
+    mutating func noteUnsettled(_ order: Reservation, previous: Reservation?, key: UInt64) {
+        guard order.isUnsettled || previous?.isUnsettled == true else { return }
+        change(order.id, .unsettled(order.unsettled ?? [], key: key))
+    }
+
     private mutating func change(_ order: ReservationID, _ kind: OrderChange.Kind) {
         open.orders.append(OrderChange(kind: kind, order: order, row: header.journalSequence + 1))
     }

@@ -12,7 +12,9 @@ extension SQLiteLedgerState {
     ) throws(DatabaseError) -> Reservation? {
         if let created, created.reservation.id == id { return created.reservation }
         guard let found = try newest(id) else { return nil }
-        guard !found.isOpen, let changed = changeTime(ofReservation: id) else { return found }
+        guard !found.isOpen, !found.isUnsettled, let changed = changeTime(ofReservation: id) else {
+            return found
+        }
         return changed < (try retention().horizon) ? nil : found
     }
 
@@ -98,6 +100,7 @@ extension SQLiteLedgerState {
             write(CachedReservation(reservation: reservation, carrier: nil), key)
         }
         holds.update(reservation, previous: previous, key: key)
+        noteUnsettled(reservation, previous: previous, key: key)
     }
 
     private mutating func write(_ cached: CachedReservation, _ key: UInt64) {

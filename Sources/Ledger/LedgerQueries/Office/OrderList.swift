@@ -9,7 +9,7 @@ package struct OrderList: ListQuery {
     package enum Selection: Sendable {
         /// The orders with units that are still to be handed over at the list's locations, oldest first.
         case open
-        /// The open orders that pass a filter, oldest first.
+        /// The orders that pass a filter, oldest first; only the filters about money include closed ones.
         case only(Filter)
         /// The orders that have ended and are not archived yet, newest first.
         case closed
@@ -23,6 +23,10 @@ package struct OrderList: ListQuery {
         case waiting
         /// Confirmed pick-ups with goods that must still be sent to the customer's store.
         case toSend = "to_send"
+        /// Orders with money due for goods that have left.
+        case due
+        /// Orders whose customer is to get money back.
+        case owed
     }
 
     package struct Row: Equatable, Sendable {
@@ -47,6 +51,8 @@ package struct OrderList: ListQuery {
     package func page(in context: ListContext) throws -> ListPage<Row> {
         switch selection {
         case .open: return try open(nil, context)
+        case .only(.due): return try unsettled("is_due", context)
+        case .only(.owed): return try unsettled("is_owed", context)
         case .only(let filter): return try open(filter, context)
         case .closed: return try closed(context)
         case .numbered(let number):
@@ -85,6 +91,25 @@ package struct OrderList: ListQuery {
                     try filter?.matches(order, context.reader) ?? true,
                     let row = try Row(order, times, context)
                 else { continue }
+                rows.append(row)
+            }
+        }
+        return context.page(rows)
+    }
+
+    private func unsettled(_ column: String, _ context: ListContext) throws -> ListPage<Row> {
+        let statement = try context.reader.prepare(
+            "SELECT key FROM unsettled_order WHERE key >= ?1 AND \(column) ORDER BY key"
+        )
+        statement.bind(1, try context.cursor()?[0] ?? 0)
+        var rows: [Row] = []
+        while try statement.step() {
+            let key = statement.unsigned(0)
+            guard !context.isFull(rows) else { return context.page(rows, next: [key]) }
+            context.scansLeft -= 1
+            if let (order, times) = try order(createdBy: key, context),
+                let row = try Row(order, times, context)
+            {
                 rows.append(row)
             }
         }
@@ -150,6 +175,7 @@ extension OrderList.Filter {
         switch self {
         case .atRisk: return try reader.isAtRisk(order)
         case .waiting: return order.wait != nil
+        case .due, .owed: preconditionFailure("these filters have a table of their own")
         case .toSend:
             guard order.state == .confirmed, let store = order.routing?.pickUp else { return false }
             return order.lines.contains { $0.open > 0 && $0.location != store }

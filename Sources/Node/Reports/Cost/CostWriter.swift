@@ -65,11 +65,18 @@ struct CostSums: Equatable {
 /// cost         the changes and flows of value by day, location and item, from the ledger's first cost on
 /// store_cost   the same for all items together, as item 0
 /// level_value  each stock level's costed units and value
+/// item_sales   each item's cost of sales so far, and the part of it that had no price
 /// ```
 struct CostWriter {
     private struct Slot: Hashable {
         let day: Day
         let key: LevelKey
+    }
+
+    /// The cost of an item's sales, which says how much of a correction belongs to sales that the margin leaves out.
+    private struct ItemSales {
+        var cost: Int64 = 0
+        var unpriced: Int64 = 0
     }
 
     private static let columns = CostSums.Column.allCases.map { "\($0)" }
@@ -81,11 +88,16 @@ struct CostWriter {
         CREATE TABLE cost \(costColumns);
         CREATE TABLE store_cost \(costColumns);
         CREATE TABLE level_value (key INTEGER PRIMARY KEY, units INTEGER, amount INTEGER, in_transit INTEGER);
+        CREATE TABLE item_sales (item INTEGER PRIMARY KEY, cost INTEGER, unpriced INTEGER);
         """
 
     private var sums: [Slot: CostSums] = [:]
     private var values: [LevelKey: StockValue] = [:]
     private var currency: String?
+    /// The sales since the last flush.
+    private var itemSales: [ItemKey: ItemSales] = [:]
+    /// The corrections of the cost of sales since the last flush, each with the item's sales up to it.
+    private var corrections: [(slot: Slot, amount: Int64, sales: ItemSales)] = []
 
     /// Adds a row that has changes of value; `days` has the row's day at the location of each change.
     mutating func add(
@@ -102,23 +114,84 @@ struct CostWriter {
             var added = CostSums(change)
             added[.onHand] = moves[change.key] ?? 0
             added[flow] = change.flow.amount
-            if flow == .sales, let sold = takings[change.key], sold.currency == currency {
-                added[.revenue] = sold.net.share(abs(change.flow.units), of: abs(added[.onHand]))
-                added[.uncostedRevenue] = sold.net.minus(added[.revenue])
-            } else if flow == .sales {
-                added[.unpricedCost] = -change.flow.amount
+            if flow == .sales {
+                let sold = takings[change.key].flatMap { $0.currency == currency ? $0.net : nil }
+                if let sold, !row.returnsUnpricedSale {
+                    added[.revenue] = sold.share(abs(change.flow.units), of: abs(added[.onHand]))
+                } else {
+                    added[.unpricedCost] = -change.flow.amount
+                }
+                added[.uncostedRevenue] = (sold ?? 0).minus(added[.revenue])
+                itemSales[change.key.item, default: ItemSales()].cost.add(-change.flow.amount)
+                itemSales[change.key.item]?.unpriced.add(added[.unpricedCost])
             }
-            for item in [change.key.item, .all] {
-                let key = LevelKey(location: change.key.location, item: item)
-                sums[Slot(day: day, key: key), default: CostSums()].add(added)
+            added[.sales] += change.sales
+            added[.adjustments] += change.losses
+            let slot = Slot(day: day, key: change.key)
+            add(added, to: slot)
+            if change.sales != 0 {
+                corrections.append((slot, change.sales, itemSales[change.key.item] ?? ItemSales()))
             }
             if change.after != change.before { values[change.key] = change.after }
         }
     }
 
+    /// Adds goodwill or a waiver to the revenue, which the margin counts if the level has had a value.
+    mutating func add(
+        adjustment line: TradeLine,
+        on day: Day,
+        _ ledger: DatabaseReader,
+        _ connection: Connection
+    ) throws(DatabaseError) {
+        if currency == nil { currency = try ledger.costCurrency() }
+        guard line.takings.currency == currency else { return }
+        func isStored(_ condition: String) throws(DatabaseError) -> Bool {
+            try connection.integer("SELECT EXISTS (SELECT 1 FROM level_value \(condition))") != 0
+        }
+        // The sales from before the first cost are in no figure of these tables.
+        if values.isEmpty, try !isStored("") { return }
+        let wasStored = try isStored("WHERE key = \(line.key.rawValue)")
+        var added = CostSums()
+        added[wasStored || values[line.key] != nil ? .revenue : .uncostedRevenue] = line.takings.net
+        add(added, to: Slot(day: day, key: line.key))
+    }
+
+    private mutating func add(_ added: CostSums, to slot: Slot) {
+        for item in [slot.key.item, .all] {
+            let key = LevelKey(location: slot.key.location, item: item)
+            sums[Slot(day: slot.day, key: key), default: CostSums()].add(added)
+        }
+    }
+
+    /// Leaves the part of each correction out of the margin that belongs to sales without a price.
+    private mutating func flushSales(to connection: Connection) throws(DatabaseError) {
+        for (slot, amount, recent) in corrections {
+            var sales = recent
+            let stored = try connection.prepare("SELECT cost, unpriced FROM item_sales WHERE item = \(slot.key.item.rawValue)")
+            if try stored.step() {
+                sales.cost.add(stored.integer(0))
+                sales.unpriced.add(stored.integer(1))
+            }
+            var added = CostSums()
+            added[.unpricedCost] = -amount.share(max(0, min(sales.unpriced, sales.cost)), of: sales.cost)
+            add(added, to: slot)
+        }
+        let addSales = try connection.prepare(
+            "INSERT INTO item_sales VALUES (?1, ?2, ?3) ON CONFLICT DO UPDATE SET cost = cost + ?2, unpriced = unpriced + ?3"
+        )
+        for (item, sales) in itemSales {
+            addSales.bind(1, item.rawValue)
+            addSales.bind(2, sales.cost)
+            addSales.bind(3, sales.unpriced)
+            try addSales.run()
+        }
+        (itemSales, corrections) = ([:], [])
+    }
+
     /// Writes what was added since the last call.
     mutating func flush(to connection: Connection) throws(DatabaseError) {
         guard !sums.isEmpty else { return }
+        try flushSales(to: connection)
         // As with `plus`, a sum that is too large stays so.
         let most = LedgerLimits.totalMax
         let update = Self.columns.map {
@@ -181,5 +254,13 @@ extension DatabaseReader {
             return nil
         }
         return totals.currency
+    }
+}
+
+extension JournalRow {
+    /// Whether the row takes back goods whose sale had no price, so that the margin never counted them.
+    fileprivate var returnsUnpricedSale: Bool {
+        guard kind == .returnGoods, let basket = changedSale?.basket ?? reservation?.basket else { return false }
+        return basket.paid == nil && basket.lines.allSatisfy { $0.price == nil }
     }
 }

@@ -59,7 +59,12 @@ extension AgentCore {
         )
         if case .handOver(_, let number)? = last.detail { found.orderNumber = number }
         let payments = receipts.compactMap(\.payment)
-        if var sum = payments.first, payments.count == receipts.count,
+        // The payment for an order that was partly paid elsewhere is not the limit of its refunds.
+        let charged = payments.reduce(0) { $0 + Int128($1.amount.amount) + $1.discount }
+        let worth = lines.reduce(Int128(0)) { sum, line in
+            sum + (line.price.map { line.value(of: line.units, at: $0) } ?? 0)
+        }
+        if var sum = payments.first, payments.count == receipts.count, charged >= worth,
             payments.allSatisfy({ $0.currency == sum.currency })
         {
             let paid = payments.reduce(Int64(0)) { $0.clampedSum($1.amount.amount) }

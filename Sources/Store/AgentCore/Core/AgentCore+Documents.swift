@@ -52,11 +52,7 @@ extension AgentCore {
             plan.released = reservation.lines.filter { $0.outstanding > 0 }.map(\.sku)
             plan.released += reservation.wait?.lines.map(\.sku) ?? []
         }
-        guard request.payment != nil else { return .accept(plan) }
-        if let earlier = reservation.payment {
-            return .refuse(.alreadyPaid(reservation.id, earlier.reference))
-        }
-        for line in plan.lines {
+        for line in plan.lines where request.payment != nil {
             let entered = request.prices.first { $0.sku == line.sku }?.price
             let onShelf = try price(line.sku)
             guard let price = line.price ?? entered ?? onShelf else {
@@ -66,7 +62,45 @@ extension AgentCore {
             }
             plan.prices.append(price)
         }
+        let after = reservation.handingOver(
+            normalized.lines,
+            prices: zip(plan.lines, plan.prices).map { ItemPrice(sku: $0.sku, price: $1) }
+        ) { measures[$0] }
+        if let earlier = after.payment, request.payment != nil, after.dueForHandedOver.isEmpty {
+            return .refuse(.alreadyPaid(reservation.id, earlier.reference))
+        }
+        addAmounts(of: after, since: reservation, paidWith: request.payment, to: &plan)
         return .accept(plan)
+    }
+
+    /// Adds the worth of each line to the plan of a hand-over, and what is due if that isn't the unit prices.
+    private func addAmounts(
+        of order: Reservation,
+        since before: Reservation,
+        paidWith payment: Payment?,
+        to plan: inout FactPlan
+    ) {
+        let handed = zip(order.lines, before.lines).map { $0.fulfilled - $1.fulfilled }
+        let parts = order.worths(ofLast: handed, of: order.lines.map(\.fulfilled))
+        let worths = plan.lines.map { line in
+            order.lines.firstIndex { $0.sku == line.sku && $0.location == head.location }
+                .map { parts[$0].net } ?? 0
+        }
+        func showWorths() {
+            for (index, worth) in worths.enumerated() {
+                plan.lines[index].worth = Int64(clamping: worth)
+            }
+        }
+        if order.terms?.hasAmounts == true { showWorths() }
+        guard let payment else { return }
+        let due = Int128(order.dueForHandedOver.amount(in: payment.currency))
+        let listed = totals(of: plan).reduce(0) { $0 + Int128($1) }
+        let charged = Int128(payment.amount.amount) + payment.discount
+        // A till may also charge for just these units of a plain order, and leave earlier ones due.
+        guard due != listed, !(order.isPlain && charged == listed) else { return }
+        showWorths()
+        plan.totals = due.split(by: worths.contains { $0 > 0 } ? worths : worths.map { _ in 1 })
+            .map { Int64(clamping: $0) }
     }
 
     mutating func plan(_ command: ShipTransfer) throws(Rows.Failure) -> Planned {

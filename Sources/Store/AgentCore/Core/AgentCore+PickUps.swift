@@ -80,6 +80,14 @@ extension AgentCore {
             if releasesRest { (line.released, line.waiting) = (line.released + line.waiting, 0) }
             order.lines[index] = line
         }
+        for fact in pending.payments(for: order.id) {
+            guard case .fulfill(let handOver) = fact.command, let payment = fact.payment else {
+                continue
+            }
+            let decimals = order.lines.map { measures[$0.sku].decimals }
+            order.adopt(fact.prices, for: handOver.lines, decimals: decimals, .fourthRelease)
+            _ = order.record(payment, for: handOver.lines)
+        }
         // The mirror also keeps an order that has nothing left here, if the store still owes it an answer.
         guard mirrored.hasUnits(at: head.location) else { return nil }
         return hasWithheld && !order.hasUnits(at: head.location) ? nil : order

@@ -127,6 +127,8 @@ extension AgentCore {
                 prices.append(ledgerRequest)
             } else if let price = try price(sku) {
                 prices.append(price)
+            } else if request.payment != nil {
+                return .refuse(.itemNotPriced(sku))
             }
         }
         let sale = command.sale ?? AgentNames.sale(head, run)

@@ -10,13 +10,15 @@ struct FactPlan: Sendable {
         var allotmentUsed: Quantity = 0
         /// The unit price that only the receipt shows, because the fact has no prices.
         var price: Money?
+        /// The amount that the receipt shows for a line of an order, if that isn't what the fact charges for it.
+        var worth: Int64?
     }
 
     var command: Command
     var lines: [Line]
     /// The unit price of each line, or an empty array if any line has no price.
     var prices: [Money] = []
-    /// The total of each line if a sale has worked them out, or else an empty array.
+    /// The total of each line if a sale or a hand-over has worked them out, or else an empty array.
     var totals: [Int64] = []
     /// The items of an order whose rest the fact cancels.
     var released: [SKU] = []

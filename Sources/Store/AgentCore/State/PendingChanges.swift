@@ -32,12 +32,15 @@ struct FactEffect: Equatable, Sendable {
     var releasesRest = false
     /// The fact's command, if it is a delivery against a purchase order.
     var delivery: ReceivePurchase?
+    /// The fact itself, if it hands over an order and takes money for it.
+    var paidHandOver: Fact?
     /// The epoch of the allotments that the lines used.
     var epoch: UInt32 = 0
 
     init(_ fact: Fact) {
         self.init(fact.command)
         epoch = fact.rightsEpoch
+        if case .fulfill = fact.command, fact.payment != nil { paidHandOver = fact }
         for index in lines.indices {
             lines[index].used =
                 fact.rights.indices.contains(index) ? fact.rights[index] : lines[index].givenBack
@@ -134,6 +137,7 @@ struct PendingChanges: Sendable {
     private var ofDocuments: [DocumentLine: Quantity] = [:]
     private var releases: [FactEffect.Document: Quantity] = [:]
     private var deliveries: [ReceivePurchase] = []
+    private var paidHandOvers: [FactEffect.Document: [Fact]] = [:]
 
     /// Creates an empty set of changes, whose first fact will be `known + 1`.
     init(after known: UInt64) { first = known + 1 }
@@ -155,6 +159,9 @@ struct PendingChanges: Sendable {
 
     /// Whether a pending fact cancels the rest of an order.
     func releasesRest(of order: ReservationID) -> Bool { releases[.reservation(order)] != nil }
+
+    /// Returns the pending facts that took money for an order, oldest first.
+    func payments(for order: ReservationID) -> [Fact] { paidHandOvers[.reservation(order)] ?? [] }
 
     /// Returns the pending deliveries against a purchase order, oldest first.
     func deliveries(against order: PurchaseOrderID) -> [ReceivePurchase] {
@@ -180,6 +187,11 @@ struct PendingChanges: Sendable {
     }
 
     private mutating func count(_ effect: FactEffect, _ sign: Quantity) {
+        if let fact = effect.paidHandOver, let order = effect.document {
+            let known = paidHandOvers[order] ?? []
+            let facts = sign > 0 ? known + [fact] : Array(known.dropFirst())
+            paidHandOvers[order] = facts.isEmpty ? nil : facts
+        }
         if effect.releasesRest, let order = effect.document { Self.add(sign, to: &releases, order) }
         for line in effect.lines {
             Self.add(sign * line.onHand, to: &onHand, line.sku)

@@ -12,11 +12,10 @@ private let redactedAddress = "*"
 /// Encodes reservations, with times stored as offsets because offsets take fewer bytes than timestamps.
 extension [UInt8] {
     mutating func append(reservation: Reservation, at time: LogTime) {
-        guard reservation.isRouted else { return append(frozen: reservation, at: time) }
-        ReservationFields(reservation).numberedFields.writeAsPrefix(to: &self)
-        var frozen = reservation
-        frozen.routing = nil
-        append(frozen: frozen, at: time)
+        let fields = ReservationFields(reservation)
+        guard fields != ReservationFields() else { return append(frozen: reservation, at: time) }
+        fields.numberedFields.writeAsPrefix(to: &self)
+        append(frozen: reservation.frozen, at: time)
     }
 
     private mutating func append(frozen reservation: Reservation, at time: LogTime) {

@@ -73,7 +73,7 @@ function confirmChange(order, onChange, { title, lead, submit, action, members =
  * @returns {void}
  */
 function cancel(order, onChange) {
-  const lead = [t("cancelHint"), (order.payment || order.tillPayments) && t("cancelPaidHint")].filter(Boolean).join(" ");
+  const lead = [t("cancelHint"), (order.payment || order.payments?.length > 0 || order.tillPayments) && t("cancelPaidHint")].filter(Boolean).join(" ");
   confirmChange(order, onChange, { title: t("cancelQuestion", { order: order.order }), lead, submit: t("cancelConfirm"), action: "release" });
 }
 

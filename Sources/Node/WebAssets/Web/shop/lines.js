@@ -3,13 +3,13 @@ import { amount, unitPrice } from "../shared/amounts.js";
 import { get, segment } from "../shared/api.js";
 import { h } from "../shared/dom.js";
 import { openingHours } from "./hours.js";
-import { isMeasured, linePrice } from "../shared/measure.js";
+import { isMeasured, linePrice, toleranceOf as itemTolerance } from "../shared/measure.js";
 import { picture } from "../shared/picture.js";
 import { money, t, total } from "../shared/text.js";
 import { optionsText } from "./variants.js";
 
 /** @typedef {{ sku: string, location: string, unit?: string, decimals?: number }} Place The item and the location of a line. */
-/** @typedef {Place & { quantity: number, waiting?: number, price?: API.Price, note?: string | false }} Line */
+/** @typedef {Place & { quantity: number, waiting?: number, price?: API.Price, total?: API.Price | null, note?: string | false }} Line */
 
 /** Items and places by their ids; asked for once. */
 const items = new Map();
@@ -41,7 +41,7 @@ export const titleOf = (sku) => itemOf(sku).title || sku;
  *
  * @param {Place} line
  */
-export const toleranceOf = (line) => (isMeasured(line) && itemOf(line.sku).tolerance) || 0;
+export const toleranceOf = (line) => (isMeasured(line) && itemTolerance(itemOf(line.sku))) || 0;
 /** @param {{ location: string }[]} lines */
 export const placesOf = (lines) => [...new Set(lines.map((line) => places.get(line.location)?.name || line.location))].join(" + ");
 
@@ -70,7 +70,7 @@ export function storeCard(id) {
 }
 
 /**
- * Lists lines at their own `price`, and with their `note`.
+ * Lists lines at their own `total` or `price`, and with their `note`.
  *
  * @param {Line[]} lines
  * @param {(line: Line) => Node[]} [controls] Returns what stands before and behind the price.
@@ -84,7 +84,7 @@ export function lineList(lines, controls = (line) => [h("span", { class: "number
       h("div", { class: "line-text" }, h("a", { href: `/item/${segment(line.sku)}`, class: "line-title" }, titleOf(line.sku)),
         h("p", { class: "muted small" }, [optionsText(item), t("fromPlace", { place: placesOf([line]) }), each].filter(Boolean).join(" · ")),
         line.note && h("p", { class: "small line-note" }, line.note)),
-      h("div", { class: "line-amounts" }, before, h("p", { class: "number line-price" }, money(linePrice(line.price, line.quantity, line))), behind));
+      h("div", { class: "line-amounts" }, before, h("p", { class: "number line-price" }, money(line.total ?? linePrice(line.price, line.quantity, line))), behind));
   }));
 }
 

@@ -4,7 +4,7 @@ import { cart } from "./cart.js";
 import { orderChanges } from "./changes.js";
 import { announce, h, say } from "../shared/dom.js";
 import { showFreshness } from "./freshness.js";
-import { learn, lineList, storeCard, sum, toleranceNote } from "./lines.js";
+import { learn, lineList, storeCard, toleranceNote } from "./lines.js";
 import { OfflineNotice } from "./offline.js";
 import { settings } from "../shared/settings.js";
 import { cancelledOf, isMissing, isPromised, openLines, routedPlaces, standing } from "./standing.js";
@@ -39,43 +39,76 @@ function recipientOf(id) {
 const isPayable = (hold) => isPromised(hold) && hold.routing?.wait?.kind !== "CANCELLATION";
 
 /**
- * Says whether the order is paid, and what is due by when. A closed order without a recorded payment says nothing.
+ * Returns one figure of the order's balance, in each currency in which it isn't 0.
+ *
+ * @param {Order} hold
+ * @param {"total" | "paid" | "refunded" | "due" | "owed"} figure
+ * @returns {API.Price[]}
+ */
+const balance = (hold, figure) => (hold.balance ?? []).map((one) => ({ amount: one[figure], currency: one.currency })).filter(({ amount }) => amount !== 0);
+
+/** @param {Order} hold */
+const hasPayments = (hold) => Boolean(hold.payment || hold.payments?.length || hold.tillPayments);
+
+/**
+ * Says whether the order is paid, and what is owed, or due by when. A closed order without a recorded payment says nothing.
  *
  * @param {Order} hold
  */
 function paymentState(hold) {
   /** @type {(state: string, text: string) => HTMLElement} */
   const line = (state, text) => h("p", { class: "payment-state", "data-payment": state }, text);
-  if (hold.payment) return line("paid", t("orderPaid"));
+  const [due, owed] = [balance(hold, "due"), balance(hold, "owed")];
+  if (owed.length > 0) return line("owed", t("orderOwed", { owed: amounts(owed) }));
+  if (hold.payment && due.length === 0) return line("paid", t("orderPaid"));
+  if (hasPayments(hold) && due.length > 0 && hold.state === "FULFILLED") return line("partly", t("orderPartlyPaidDue", { due: amounts(due) }));
   if (hold.state === "REQUESTED" && !isPromised(hold)) return line("none", t("nothingDue"));
   if (!isPayable(hold)) return null;
   const isPriced = openLines(hold).every(({ price }) => price);
-  if (hold.tillPayments) return line("partly", isPriced ? t("orderPartlyPaidDue", { due: amounts(hold.amountDue) }) : t("orderPartlyPaid"));
-  const expires = hold.payBy && hold.lines.every(({ fulfilled }) => fulfilled === 0);
+  const state = hasPayments(hold)
+    ? line("partly", isPriced ? t("orderPartlyPaidDue", { due: amounts(hold.amountDue) }) : t("orderPartlyPaid")) : line("unpaid", t("orderUnpaid"));
+  const expires = hold.payBy && !hold.payment && hold.lines.every(({ fulfilled }) => fulfilled === 0);
   const deadline = expires && new Date(hold.payBy);
-  return [line("unpaid", t("orderUnpaid")), expires && h("p", { class: "pay-by" }, t("payBy", { day: calendarDay(deadline), time: time(deadline) }))];
+  return [state, expires && h("p", { class: "pay-by" }, t("payBy", { day: calendarDay(deadline), time: time(deadline) }))];
 }
 
 /** @param {API.Price[]} prices */
 const amounts = (prices) => total(prices.map((price) => [price, 1]));
 
 /**
- * The total at the agreed prices, and what a till has taken or refunded if that says more.
+ * Returns the part of the order's discount that its remaining lines have, as a negative amount.
+ *
+ * @param {Order} hold
+ * @returns {API.Price[]}
+ */
+function discountOf({ discount, shipping, lines, currentTotal }) {
+  if (!discount) return [];
+  /** @type {(prices: (API.Price | null | undefined)[]) => number} */
+  const sum = (prices) => prices.reduce((all, price) => all + (price?.currency === discount.currency ? price.amount : 0), 0);
+  return [{ ...discount, amount: sum(currentTotal) - sum([shipping, ...lines.map((line) => line.total)]) }];
+}
+
+/**
+ * The total at the agreed prices with its shipping and discount, and what was paid or refunded if that says more.
  *
  * @param {Order} hold
  * @param {Line[]} kept
  */
 function totals(hold, kept) {
-  if (kept.length === 0) return null;
   /** @type {(key: string, prices: API.Price[]) => HTMLElement | false} */
   const row = (key, prices) => prices.length > 0 && h("p", { class: "subtotal" }, h("span", {}, t(key)), h("span", { class: "number" }, amounts(prices)));
   /** @param {{ amount: API.Price }[]} entries */
   const amountsOf = (entries = []) => entries.map(({ amount }) => amount).filter(Boolean);
+  const refunded = row("refundedTotal", balance(hold, "refunded").length > 0 ? balance(hold, "refunded") : amountsOf(hold.refunds));
+  if (kept.length === 0) return refunded;
   const isChanged = hold.lines.every(({ price }) => price) && amounts(hold.agreedTotal) !== amounts(hold.currentTotal);
   return [
-    sum(kept) ?? h("p", { class: "unpriced muted" }, t(hold.agreedTotal ? "somePricesOnRequest" : "noRecordedPrice")),
+    row("shipping", hold.shipping ? [hold.shipping] : []), row("discount", discountOf(hold)),
+    kept.every(({ price }) => price)
+      ? h("p", { class: "total" }, h("span", {}, t("total")), h("strong", { class: "number" }, amounts(hold.currentTotal)))
+      : h("p", { class: "unpriced muted" }, t(hold.agreedTotal ? "somePricesOnRequest" : "noRecordedPrice")),
     toleranceNote(openLines(hold)), isChanged && row(hold.lines.some(cancelledOf) ? "totalAsOrdered" : "totalBeforeWeighing", hold.agreedTotal),
-    row("paidAtTill", amountsOf(hold.tillPayments)), row("refundedTotal", amountsOf(hold.refunds)),
+    row("paidAtTill", amountsOf(hold.tillPayments)), refunded,
   ];
 }
 
@@ -85,14 +118,20 @@ function totals(hold, kept) {
  * @param {(order: Order) => void} onChange
  */
 function details(hold, { texts, isUnsettled, stores = [] }, onChange) {
+  /**
+   * A line's total is for its units that aren't cancelled. Other quantities are shown at the unit price.
+   *
+   * @type {(line: Order["lines"][number], quantity: number) => API.Price | null | undefined}
+   */
+  const totalOf = (line, quantity) => (quantity === line.requested - line.released ? line.total : undefined);
   /** @param {(line: Order["lines"][number]) => number} count */
-  const lines = (count) => hold.lines.map((line) => ({ ...line, quantity: count(line) })).filter((line) => line.quantity > 0);
+  const lines = (count) => hold.lines.map((line) => ({ ...line, quantity: count(line), total: totalOf(line, count(line)) })).filter((line) => line.quantity > 0);
   const [kept, cancelled, returned] = [lines((line) => line.requested - line.released), lines(cancelledOf), lines((line) => line.returned)];
   const noted = kept.map((line) => ({ ...line, note: line.waiting > 0 && t(isMissing(line, hold) ? "lineMissing" : "onRequest") }));
   /** @type {(key: string, some: Line[]) => HTMLElement[] | false} */
   const section = (key, some) => some.length > 0 && [h("h2", { class: "other-lines" }, t(key)), lineList(some)];
   const recipient = recipientOf(hold.reservation);
-  const isUnpaid = isPayable(hold) && !hold.payment && !hold.tillPayments;
+  const isUnpaid = isPayable(hold) && !hasPayments(hold);
   const payment = isUnpaid && settings.paymentUrl?.replace(/\{(order|reservation)\}/g, (/** @type {string} */ _, /** @type {string} */ name) => segment(name === "order" ? hold.order : hold.reservation));
   return h("div", {},
     h("section", { class: isUnsettled ? "panel done unsettled" : "panel done", "data-state": hold.state },

@@ -163,6 +163,7 @@ function orderForm(item, price, onPlace) {
     const isRequest = ["offline", "partly"].includes(kind) && quantity.value > reservable(chosen());
     stock.show(chosen(), isLive);
     const text = priceText(known.item, known.locations, place);
+    const isUnpriced = text === t("noPrice");
     if (isLive && text !== price.textContent) glow(price);
     say(price, text);
     if (estimate) {
@@ -171,11 +172,11 @@ function orderForm(item, price, onPlace) {
       say(estimate, one ? t("estimate", { amount: amount(quantity.value, item), total: money(linePrice(one, quantity.value, item)) }) : "");
     }
     // Not `disabled`, which would drop the focus of whoever has just taken the last one.
-    button.setAttribute("aria-disabled", String(isHolding || isOffline || kind === "out"));
-    say(button, t(isHolding ? "holding" : isOffline ? "cannotReserve" : kind !== "out" ? "hold" : place ? "outOfStockHere" : key));
+    button.setAttribute("aria-disabled", String(isHolding || isOffline || isUnpriced || kind === "out"));
+    say(button, t(isHolding ? "holding" : isOffline ? "cannotReserve" : kind !== "out" ? (isUnpriced ? "notSoldOnline" : "hold") : place ? "outOfStockHere" : key));
     const next = isOffline || key === "outOfStock"
       ? prospects(known.item, known.locations, isOffline, (id) => { where.select(id); button.focus(); })
-      : h("p", { class: "muted small" }, kind !== "out" && t(isRequest ? "requestNote" : "holdNote"));
+      : h("p", { class: "muted small" }, kind !== "out" && t(isUnpriced ? "askForPrice" : isRequest ? "requestNote" : "holdNote"));
     if (next.textContent !== note.textContent) { note.replaceWith(next); note = next; }
   }
 

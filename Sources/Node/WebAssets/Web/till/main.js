@@ -2,12 +2,13 @@
 import { offerSignOut } from "../shared/signin.js";
 import { onLanguage, startLanguage, t } from "../shared/text.js";
 import { dismiss, home } from "./ask.js";
-import { askStores, take, takeDocument, takeUnknown } from "./codes.js";
+import { take, takeDocument, takeUnknown } from "./codes.js";
 import { askCount } from "./count.js";
 import { addItem } from "./goods.js";
 import { look } from "./items.js";
 import { startKeys } from "./keys.js";
 import { drawLines } from "./lines.js";
+import { askDue } from "./order.js";
 import { askRefund } from "./return.js";
 import { startScanner } from "./scanner.js";
 import { inTurn, settled, unknownView } from "./send.js";
@@ -15,6 +16,7 @@ import { startShelf } from "./shelf.js";
 import { isLocked, isTransferOpen, onChange, slip, tell } from "./state.js";
 import { drawStatus, onStatus, startStatus } from "./status.js";
 import { shelfNotes } from "./stock.js";
+import { askStores } from "./stores.js";
 import { draw } from "./view.js";
 import { askWaiting, startWaiting } from "./waiting.js";
 
@@ -35,6 +37,7 @@ onChange(() => {
   draw();
   // The large button reports a failure, and asks again.
   askRefund().catch(() => {});
+  askDue().catch(() => {});
 });
 startWaiting(draw);
 startKeys();
@@ -42,7 +45,7 @@ tell(isLocked() ? unknownView : null);
 if (slip.mode === "count") askCount();
 startStatus();
 offerSignOut();
-askStores();
+askStores().then(() => askWaiting());
 startScanner((code) => {
   const isInDocument = document.activeElement.id === "document";
   dismiss();

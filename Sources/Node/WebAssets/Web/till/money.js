@@ -3,7 +3,7 @@ import { h } from "../shared/dom.js";
 import { money, t, todayIn } from "../shared/text.js";
 import { field, question } from "./ask.js";
 import { worthOf } from "./measure.js";
-import { change, exchanged, filled, isPaying, refundOf, slip, soldLine } from "./state.js";
+import { change, dueForOrder, exchanged, filled, isPaying, refundOf, slip, soldLine } from "./state.js";
 import { agent } from "./status.js";
 
 /** What the ledger is told, and how it is called here. */
@@ -31,6 +31,7 @@ export const priceOf = (line) => (slip.mode === "sell" || slip.order ? line.pric
 
 /**
  * Null where no money changes hands. `credit` is the refund that an exchange deducts, so `due` can be negative.
+ * `other` is what an order's shipping, discounts and earlier payments add to the lines.
  * `back` is the change, and NaN when the cash that was typed can't be right.
  */
 export function bill() {
@@ -41,13 +42,15 @@ export function bill() {
   const currency = (returned ?? priced[0]?.price)?.currency;
   if (!currency) return null;
   const isMixed = priced.some((line) => priceOf(line).currency !== currency);
-  const worth = sum(priced, (line) => worthOf(line, priceOf(line)).amount);
+  const listed = sum(priced, (line) => worthOf(line, priceOf(line)).amount);
+  const quoted = dueForOrder();
+  const worth = quoted ? sum(quoted.filter((part) => part.currency === currency)) : listed;
   const { percent = 0, amount = 0 } = slip.discount ?? {};
   const off = Math.min(worth, amount + Math.round((worth * percent) / 100));
   const credit = returned?.amount ?? 0;
   const due = worth - off - credit;
   const back = slip.method === "CASH" && slip.cash.trim() && due > 0 ? amountOf(slip.cash, currency) - due : 0;
-  return { currency, isMixed, worth, off, credit, due, back: back >= 0 && back <= Math.max(100_000, due * 1000) ? back : NaN };
+  return { currency, isMixed, worth, other: worth - listed, off, credit, due, back: back >= 0 && back <= Math.max(100_000, due * 1000) ? back : NaN };
 }
 
 /** Returns the tenders of one side of the bill. Only an exchange has two sides, and the larger one gets the difference. */

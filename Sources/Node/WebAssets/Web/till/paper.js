@@ -40,7 +40,9 @@ export function paidRows(receipt) {
   const shown = (amount) => money({ amount, currency });
   const refunds = returned?.payment.tenders ?? [];
   const due = sum(tenders) - change - sum(refunds);
+  const other = kind === "HAND_OVER" ? due + sum(discounts) - sum(receipt.lines, (line) => worthOf(line)?.amount ?? 0) : 0;
   return [
+    other ? row(t("tillOtherAmounts"), shown(other)) : null,
     discounts.map((part) => row(`${t("tillDiscount")}: ${labelled(part.label)}`, shown(-part.amount))),
     returned && [row(t("tillNewProducts"), shown(due + sum(refunds))), row(t("tillReturnedProducts"), shown(-sum(refunds) || 0))],
     row(t(kind === "RETURN" || due < 0 ? "tillRefund" : "tillTotal"), shown(Math.abs(due)), "large"),

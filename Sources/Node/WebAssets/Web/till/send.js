@@ -4,11 +4,12 @@ import { announce } from "../shared/dom.js";
 import { t } from "../shared/text.js";
 import { complain, done, failed, offer, refuse, staysUnknown } from "./answer.js";
 import { areMeant } from "./ask.js";
+import { costOf } from "./costs.js";
 import { askCount, bookCount, counted } from "./count.js";
 import { lookAll } from "./items.js";
 import { reportedView } from "./missing.js";
 import { askPrice, bill, exchangePayments, payment } from "./money.js";
-import { askHandOver, handedOverLines, restOfOrder } from "./order.js";
+import { askHandOver, handedOverLines, restOfOrder, settleDue } from "./order.js";
 import { refusedField } from "./quantity.js";
 import { openSale, returnBody, settleRefund } from "./return.js";
 import { beep } from "./scanner.js";
@@ -60,7 +61,8 @@ function body(more) {
     case "return": return { ...returnBody(slip), payment: payment() };
     case "pickups": return slip.order.isMissing ? { lines } : { lines: handedOverLines(), payment: payment(), ...more };
     case "count": return { lines: filled().map(({ sku, quantity, damaged, book }) => ({ sku, counted: quantity + damaged, damaged, book })), step: "PART" };
-    case "receive": return { lines, document: documentNumber() || undefined, really: true };
+    case "receive": return {
+      lines: filled().map((line) => ({ sku: line.sku, quantity: line.quantity, cost: costOf(line) })), document: documentNumber() || undefined, really: true };
     default: return { lines, reason: slip.reason };
   }
 }
@@ -122,6 +124,7 @@ function start(more) { if (!now.isSending) sending = isTransferOpen() ? sendStep
 export const unknownView = () => failed({ isUncertain: true }, () => start());
 
 async function checkAndDeliver() {
+  if (slip.order && !slip.order.isMissing && !await settleDue()) return;
   const { isMixed, back } = bill() ?? {};
   const unpriced = isPaying() && bill() && filled().find((line) => !line.price);
   if (isReviewing()) await bookCount();

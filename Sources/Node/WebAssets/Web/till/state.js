@@ -16,7 +16,8 @@ export const MODES = {
 /** @typedef {import("./return.js").Money} Money */
 /**
  * @typedef {{sku: string, title: string, price: Money | null, book: number, quantity: number, damaged: number,
- *   unit?: string, decimals?: number, total?: number, isWeighed?: boolean}} Line `total` is the price that a scale printed.
+ *   unit?: string, decimals?: number, total?: number, isWeighed?: boolean, cost?: {unitCost: number, currency: string}}} Line
+ *   `total` is the price that a scale printed.
  */
 
 /**
@@ -116,6 +117,15 @@ export const returnedLines = (basket) => basket.lines.filter((line) => line.quan
  * @returns {Money | null}
  */
 export const refundOf = (basket) => (basket.quote?.units === JSON.stringify(returnedLines(basket)) ? basket.quote.refund : null);
+
+/** The basket's units and prices as one text, by which a quote is matched with them. */
+export const basketText = () => JSON.stringify(filled().map(({ sku, quantity, price }) => ({ sku, quantity, price })));
+
+/**
+ * Returns what is due if exactly the basket's units of the open order are handed over, or null if that isn't known.
+ * @returns {Money[] | null}
+ */
+export const dueForOrder = () => (slip.order?.quote?.units === basketText() ? slip.order.quote.due : null);
 
 /**
  * Returns the return that the open sale is an exchange for, or null.

@@ -100,7 +100,7 @@ function action() {
 }
 
 function drawEnd() {
-  const { currency, due, off, credit, back, isMixed } = bill() ?? {};
+  const { currency, due, other, off, credit, back, isMixed } = bill() ?? {};
   const amount = (minor) => money({ amount: minor, currency });
   const isSale = slip.mode === "sell";
   const act = isTransferOpen() ? slip.transfer.act : null;
@@ -115,6 +115,7 @@ function drawEnd() {
   part("discount").disabled = !currency;
   say(part("total-name"), t(isReturn || due < 0 ? "tillRefund" : "tillTotal"));
   const notes = [["tillDiscount", off], ["tillLessReturned", credit], ["tillChange", back]].filter(([, minor]) => minor > 0);
+  if (other) notes.unshift(["tillOtherAmounts", other]);
   say(part("total-note"), notes.map(([key, minor]) => `${t(key)} ${amount(minor)}`).join("\n"));
   say(part("due"), isMixed ? totalText(slip.lines) : currency ? amount(Math.abs(due)) : "–");
   say(part("do"), t(action()));
@@ -127,6 +128,7 @@ export function draw() {
   part("fields").disabled = part("end").disabled = isLocked();
   part("receipt").parentNode.hidden = slip.mode !== "return";
   part("document").parentNode.hidden = slip.mode !== "receive" || isTransferOpen() || !hasLines;
+  part("costs").hidden = part("document").parentNode.hidden || slip.lines.length === 0;
   part("order-query").parentNode.hidden = slip.mode !== "pickups" || hasLines || (waitingCount("pickups") === 0 && !part("order-query").value);
   part("reason").parentNode.hidden = slip.mode !== "damage";
   part("condition").parentNode.hidden = slip.mode !== "count" && !(isTransferOpen() && slip.transfer.act !== "ship");

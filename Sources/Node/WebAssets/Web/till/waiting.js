@@ -1,11 +1,12 @@
 // What waits at the store: orders to hand over, goods that come from or go to other stores, and purchase orders.
 import { get, segment } from "../shared/api.js";
-import { measureOf } from "../shared/measure.js";
+import { linePrice, measureOf } from "../shared/measure.js";
 import { known, look, lookAll } from "./items.js";
 import { tellOrders } from "./news.js";
 import { receivableLines } from "./purchase.js";
 import { slip } from "./state.js";
 import { agent } from "./status.js";
+import { storeName } from "./stores.js";
 
 /** @typedef {import("./transfer.js").OpenLine} OpenLine */
 /** @typedef {import("./transfer.js").Draft["act"]} Act */
@@ -59,10 +60,13 @@ function pickUp(found, place) {
     sku: line.sku, quantity: line.requested - line.fulfilled - line.released - (line.waiting ?? 0), requested: line.requested - line.released,
     price: line.price ?? null, ...measureOf(line),
   })));
+  const isAllHere = found.lines.every((line) => line.price && !line.waiting && (line.location === place || line.requested === line.fulfilled + line.released));
+  const hasTotals = found.lines.some((line) => line.total && line.total.amount !== linePrice(line.price, line.requested - line.released, line).amount);
   const collectedAt = found.routing?.pickUp;
   return {
     act: "handOver", id: found.reservation, title: found.order ?? found.owner.reference, about: "tillOrder", lines,
-    recipient: found.recipient, isPaid: found.paid, isDelivery: found.handover === "DELIVERY", isAtRisk: Boolean(found.atRisk),
+    isPaid: found.paid && !found.amountDue?.length, due: isAllHere ? found.amountDue : null, hasAmounts: hasTotals || Boolean(found.discount),
+    recipient: found.recipient, isDelivery: found.handover === "DELIVERY", isAtRisk: Boolean(found.atRisk),
     missing: filled(here.map((line) => ({ sku: line.sku, quantity: line.waiting ?? 0, ...measureOf(line) }))),
     sendTo: collectedAt === place ? undefined : collectedAt, awaitsGoods: collectedAt === place,
   };
@@ -109,7 +113,7 @@ const expectedLines = (open) => filled(open.map((line) => ({ ...line, quantity: 
  */
 function delivery(found, place) {
   /** @type {[TransferCard["act"], string, string]} */
-  const [act, title, about] = found.to === place ? ["arrive", found.from, "tillFrom"] : ["ship", found.to, "tillTo"];
+  const [act, title, about] = found.to === place ? ["arrive", storeName(found.from), "tillFrom"] : ["ship", storeName(found.to), "tillTo"];
   const open = openLines(found, act);
   return { act, id: found.transfer, title, about, open, lines: expectedLines(open) };
 }
