@@ -257,6 +257,37 @@ extension ValueFormat<Int64?> {
     )
 }
 
+extension ValueFormat<Int128?> {
+    /// A cost in ten-thousandths of a minor unit of the record's currency, which is decimal text even in JSON.
+    static let exactCost = exact(OpenAPI.optionalText) { cost, style in
+        .text(cost.map { MinorUnits.number(exactCost: $0, currency: style.currency) })
+    }
+
+    /// Like ``exactCost``, but rounded to minor units in JSON.
+    static let roundedInJSON = exact(OpenAPI.cost) { cost, _ in
+        cost.map { JSONValue.integer(SupplierItem.split(exactCost: $0).packCost) } ?? JSONValue.null
+    }
+
+    private static func exact(
+        _ schema: JSONValue,
+        json: @escaping @Sendable (Int128?, Presentation) -> JSONValue
+    ) -> Self {
+        Self(
+            schema,
+            isNumber: true,
+            json: { json($0, $1) },
+            label: { cost, style in
+                guard let cost else { return "" }
+                return MinorUnits.number(exactCost: cost, currency: style.currency) + " "
+                    + style.currency
+            },
+            cells: { cost, style in
+                [cost.map { MinorUnits.number(exactCost: $0, currency: style.currency) } ?? ""]
+            }
+        )
+    }
+}
+
 extension ValueFormat<Money?> {
     /// An amount in minor units in JSON, and as a decimal number beside its currency in a file.
     package static let price = money(

@@ -51,6 +51,16 @@ package enum CartRules {
                     "must be omitted by a visitor, and with a recipient, because the ledger assigns the order number"
                 )
             }
+            let amounts = [
+                ("line_totals", !confirm.lineTotals.isEmpty), ("shipping", confirm.shipping != nil),
+                ("discount", confirm.discount != nil),
+            ]
+            for (field, isGiven) in amounts where isGiven && isVisitor {
+                throw .invalid(
+                    field: field,
+                    "must be omitted by a visitor, because only the shop sets amounts"
+                )
+            }
             changed = confirm.reservation
         case .release(var release):
             guard release.lines.isEmpty else {

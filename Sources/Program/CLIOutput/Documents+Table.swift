@@ -52,7 +52,8 @@ extension Table {
             [("ON HAND", \.onHand), ("RESERVED", \.reserved)]
             + optional.filter { bucket in changes.contains { $0[keyPath: bucket.units] != 0 } }
         var columns: [(String, Alignment)] = [
-            ("TIME", .left), ("POSITION", .right), ("WHAT", .left), ("SKU", .left),
+            ("TIME", .left), ("POSITION", .right), ("ENTRY", .right), ("WHAT", .left),
+            ("SKU", .left),
             ("LOCATION", .left),
         ]
         columns += buckets.map { ($0.title, .right) }
@@ -63,7 +64,8 @@ extension Table {
             for line in lines {
                 let movement = line.movement
                 var row: [Cell] = [
-                    Cell(entry.logTime.text), Cell("\(entry.position.rawValue)"), entry.whatCell,
+                    Cell(entry.logTime.text), Cell("\(entry.position.rawValue)"),
+                    Cell("\(entry.sequence)"), entry.whatCell,
                     Cell(movement?.sku.text ?? ""), Cell(movement?.location.text ?? ""),
                 ]
                 let measure = movement.map { entry.measures[$0.sku] } ?? .piece

@@ -20,7 +20,10 @@ extension Reservation {
     package func json(_ measures: Measures) -> JSONValue {
         let lines = lines.enumerated().map { index, line -> JSONValue in
             let json = line.json(measures[line.sku])
-            return terms == nil ? json : json + ["price": price(at: index)?.json ?? .null]
+            guard terms != nil else { return json }
+            return json + [
+                "price": price(at: index)?.json ?? .null, "total": lineTotal(index)?.json ?? .null,
+            ]
         }
         let json: JSONValue = [
             "id": .string(id.text),

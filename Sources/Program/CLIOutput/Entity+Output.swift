@@ -4,9 +4,10 @@ import Shapes
 
 extension Entity {
     package var json: JSONValue {
-        [Self.identityNames.column: .string(identity.text)] + members + [
-            "version": .number(version)
-        ]
+        let name: JSONValue = [Self.identityNames.column: .string(identity.text)]
+        let aliases: JSONValue =
+            (self as? Item).map { Item.aliasShape.json($0, .commandLine()) } ?? [:]
+        return name + members + aliases + ["version": .number(version)]
     }
 }
 
@@ -73,7 +74,12 @@ extension Field {
 extension Table {
     package static func whole<Thing: Entity>(_ thing: Thing) -> Table {
         let version: Column<Thing> = .right("VERSION") { "\($0.version)" }
-        let others = thing.presentFields.filter { !$0.isBrief }.map(column)
+        var others: [Column<Thing>] = thing.presentFields.filter { !$0.isBrief }.map(column)
+        if let aliases = (thing as? Item)?.aliases, !aliases.isEmpty {
+            others.append(
+                .left("ALIASES") { _ in Cell(aliases.map(\.text).joined(separator: " ")) }
+            )
+        }
         return list([thing], more: [version] + others)
     }
 

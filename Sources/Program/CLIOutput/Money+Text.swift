@@ -68,6 +68,11 @@ extension Money {
     /// The price without its currency, such as `2.50`, or empty if there is no price.
     package var number: String { String(text.prefix { $0 != " " }) }
 
+    /// Returns a cost in ten-thousandths of a minor unit as a decimal number, such as `0.0149`.
+    package static func number(exactCost cost: Int128, currency: String) -> String {
+        currency.isEmpty ? "" : MinorUnits.number(exactCost: cost, currency: currency)
+    }
+
     /// The amount as `{"amount":250,"currency":"GBP"}`, in minor units.
     package var json: JSONValue { ["amount": .integer(amount), "currency": .string(currency)] }
 

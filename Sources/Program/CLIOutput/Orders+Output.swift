@@ -1,6 +1,7 @@
 package import JSON
 package import Ledger
 import LedgerAPI
+import Shapes
 
 /// JSON output for the prices, payments, refunds and recipients of orders and sales.
 extension Reservation {
@@ -29,7 +30,7 @@ extension Reservation {
             }
             json += ["tillPayments": .array(values)]
         }
-        return json + refunds.json
+        return json + Self.moneyShape.json(self, .commandLine()) + refunds.json
     }
 
     /// Returns the agreed unit price of the line at `index`, or nil if none is recorded.
@@ -82,8 +83,15 @@ extension Table {
         var tables: [Table] = [.reservations([order]), .lines(of: order, measures)]
         tables += routing(of: order, measures)
         if order.terms != nil { tables.append(.totals(order)) }
-        let paid = order.tillPayments.map { (what: "PAID", receipt: $0.receipt, amount: $0.amount) }
-        tables += money(paid, order.refunds)
+        if order.balance.contains(where: { $0.paid != 0 }) || !order.adjustments.isEmpty {
+            tables.append(.balance(order.balance))
+        }
+        var rows: [MoneyRow] = order.payments.compactMap { payment in
+            payment.amount.map { ("PAID", payment.reference, $0) }
+        }
+        rows += order.tillPayments.map { ("PAID", $0.receipt, $0.amount) }
+        rows += order.adjustments.map { ($0.kind.word, nil, $0.amount) }
+        tables += money(rows, order.refunds)
         if order.recipient != nil { tables.append(.recipients(of: [order])) }
         return tables
     }
@@ -179,14 +187,25 @@ extension Table {
                 }
             )
         }
+        if order.terms != nil {
+            columns.append(.right("TOTAL") { Cell(order.lineTotal($0)?.text ?? "") })
+        }
         return Table(of: Array(lines.indices), columns: columns)
     }
 
     private static func totals(_ order: Reservation) -> Table {
-        var columns: [Column<Reservation>] = [
+        var columns: [Column<Reservation>] = []
+        for (title, amount) in [
+            ("SHIPPING", order.terms?.shipping), ("DISCOUNT", order.terms?.discount),
+        ] {
+            if let amount { columns.append(.right(title) { _ in Cell(amount.text) }) }
+        }
+        columns += [
             .right("AGREED TOTAL") { Cell($0.agreedTotal.text) },
             .right("CURRENT TOTAL") { Cell($0.currentTotal.text) },
-            .right("TO PAY") { $0.payment == nil ? Cell($0.amountDue.text, .warning) : "paid" },
+            .right("TO PAY") {
+                $0.isPaid && $0.amountDue.isEmpty ? "paid" : Cell($0.amountDue.text, .warning)
+            },
         ]
         if let terms = order.terms, let payBy = terms.payBy, order.payment == nil {
             columns.append(
@@ -196,19 +215,56 @@ extension Table {
         return Table(of: [order], columns: columns)
     }
 
-    private typealias MoneyRow = (what: String, receipt: Reference, amount: Money)
+    private static func balance(_ balance: [OrderBalance]) -> Table {
+        Table(
+            of: balance,
+            .right("TOTAL") { $0.cell(\.total) },
+            .right("PAID") { $0.cell(\.paid) },
+            .right("REFUNDED") { $0.cell(\.refunded) },
+            .right("DUE") { $0.cell(\.due, $0.due > 0 ? .warning : .plain) },
+            .right("OWED") { $0.cell(\.owed, $0.owed > 0 ? .warning : .plain) }
+        )
+    }
+
+    /// Returns a list of orders with what their customers have yet to pay or to get back.
+    package static func balances(of orders: [Reservation]) -> Table {
+        func amounts(_ order: Reservation, _ part: KeyPath<OrderBalance, Int64>) -> Cell {
+            let open = order.balance.filter { $0[keyPath: part] > 0 }
+            return Cell(
+                open.map { Money(amount: $0[keyPath: part], currency: $0.currency) }.text,
+                .warning
+            )
+        }
+        return Table(
+            of: orders,
+            .left("ORDER") { Cell($0.orderReference?.text ?? $0.id.text) },
+            .right("DUE") { amounts($0, \.due) },
+            .right("OWED") { amounts($0, \.owed) }
+        )
+    }
+
+    private typealias MoneyRow = (what: String, receipt: Reference?, amount: Money)
 
     /// Returns a table of the payments and refunds, or no table if there are none.
     private static func money(_ paid: [MoneyRow], _ refunds: [Refund]) -> [Table] {
-        let rows = paid + refunds.compactMap(\.payment).map { ("REFUNDED", $0.receipt, $0.amount) }
+        let refunded: [MoneyRow] = refunds.compactMap(\.payment).map {
+            ("REFUNDED", $0.receipt, $0.amount)
+        }
+        let rows = paid + refunded
         guard !rows.isEmpty else { return [] }
         return [
             Table(
                 of: rows,
-                .left("RECEIPT") { Cell($0.receipt.text) },
+                .left("RECEIPT") { Cell($0.receipt?.text ?? "") },
                 .left("WHAT") { Cell($0.what) },
                 .right("AMOUNT") { Cell($0.amount.text) }
             )
         ]
+    }
+}
+
+extension OrderBalance {
+    fileprivate func cell(_ part: KeyPath<Self, Int64>, _ tone: Table.Tone = .plain) -> Table.Cell {
+        Table.Cell(Money(amount: self[keyPath: part], currency: currency).text, tone)
     }
 }

@@ -32,21 +32,32 @@ extension Table {
     }
 
     package static func details(_ order: PurchaseOrder) -> [Table] {
+        var columns: [Selection<PurchaseOrderLine>] = [
+            "sku", "ordered", "invoiced", "received",
+            .property("rejected") { $0.rejected > 0 ? .warning : .plain },
+        ]
+        if order.lines.contains(where: { $0.returned > 0 }) { columns.append("returned") }
+        columns += ["cancelled", "surplus", "open", "unitCost", "cost"]
+        if order.lines.contains(where: { $0.invoicedCost > 0 }) {
+            columns.append("invoicedUnitCost")
+        }
         let lines = Table(
             of: order.lines,
             as: PurchaseOrderLine.shape,
             .commandLine(currency: order.currency),
-            showing: [
-                "sku", "ordered", "invoiced", "received",
-                .property("rejected") { $0.rejected > 0 ? .warning : .plain },
-                "cancelled", "surplus", "open", "cost",
-            ]
+            showing: columns
         )
         return [.purchaseOrders([order]), lines]
     }
 
     package static func invoices(_ invoices: [Invoice]) -> Table {
-        Table(of: invoices, showing: ["key", "number", "supplier", "order", "issued", "total"])
+        var columns: [Selection<Invoice>] = [
+            "key", "number", "supplier", "order", "issued", "total",
+        ]
+        if invoices.contains(where: { $0.takenBack != nil }) {
+            columns.append(.property("takenBack") { _ in .warning })
+        }
+        return Table(of: invoices, showing: columns)
     }
 
     package static func reorderPoints(_ rows: [ListedReorderPoint]) -> Table {

@@ -106,6 +106,8 @@ extension Table {
         let name: String
         switch command {
         case .upsertItem(let item): name = item.sku.text
+        case .renameItem(let rename): name = rename.newSKU.text
+        case .changeUnit(let change): name = change.sku.text
         case .upsertLocation(let location): name = location.id.text
         default: name = ""
         }

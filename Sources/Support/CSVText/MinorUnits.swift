@@ -20,4 +20,15 @@ package enum MinorUnits {
         while digits.count <= decimals { digits = "0" + digits }
         return "\(amount < 0 ? "-" : "")\(digits.dropLast(decimals)).\(digits.suffix(decimals))"
     }
+
+    /// Returns a cost in ten-thousandths of a minor unit as a decimal number, such as `2.50` or `0.0149`.
+    package static func number(exactCost cost: Int128, currency: String) -> String {
+        let (whole, fraction) = cost.quotientAndRemainder(dividingBy: 10_000)
+        var text = number(Int64(clamping: whole), currency: currency)
+        guard fraction > 0 else { return text }
+        text += (decimals(of: currency) > 0 ? "" : ".") + "\(10_000 + fraction)".dropFirst()
+        while text.last == "0" { text.removeLast() }
+        // With three decimal places, the point could be taken for a thousands separator.
+        return text.dropLast(3).last == "." ? text + "0" : text
+    }
 }

@@ -87,6 +87,10 @@ METHODS = {
     "Fulfill": (SHOP, lambda p: tried("Fulfill", reservation_id=p.hold)),
     "Release": (CARTS, lambda p: tried("Release", reservation_id=p.hold)),
     "MarkPaid": (SHOP, lambda p: tried("MarkPaid", reservation_id=p.hold, payment_reference="pi_1")),
+    "RefundOrder": (SHOP, lambda p: tried("RefundOrder", reservation_id=p.hold, refund_id="re_1")),
+    "WaiveBalance": (SHOP, lambda p: tried("WaiveBalance", reservation_id=p.hold)),
+    "RenameItem": (MANAGERS, lambda p: tried("RenameItem", sku="none", new_sku="other")),
+    "ChangeUnit": (MANAGERS, lambda p: tried("ChangeUnit", sku="none", unit="kg", decimals=3)),
     "MoveOrder": (MANAGERS, lambda p: tried("MoveOrder", reservation_id=p.hold, destination_location_id=p.neighbour)),
     "ReportMissing": (SHOP, lambda p: tried("ReportMissing", reservation_id=p.hold, lines=lines(p))),
     "MarkUnavailable": (SHOP, lambda p: tried("MarkUnavailable", lines=lines(p), reason="torn")),
@@ -115,6 +119,10 @@ METHODS = {
     "BookInvoice": (MANAGERS, lambda p: tried_purchasing(
         "BookInvoice", key="k", supplier_id="none", location_id=p.location, currency="EUR",
         lines=[{"sku": p.sku, "quantity": 1, "pack_size": 1}])),
+    "ReverseDelivery": (SHOP, lambda p: tried_purchasing("ReverseDelivery", order="PO1", location_id=p.location)),
+    "CorrectCost": (MANAGERS, lambda p: tried_purchasing(
+        "CorrectCost", order="PO1", location_id=p.location, currency="EUR", lines=[{"sku": p.sku, "quantity": 1, "cost": 1}])),
+    "TakeBackInvoice": (MANAGERS, lambda p: tried_purchasing("TakeBackInvoice", key="k")),
     "SetReorderPoints": (SHOP, lambda p: tried_purchasing("SetReorderPoints", points=[{"sku": p.sku, "location_id": p.location}])),
     "ListSuppliers": (BOOKS, lambda p: purchasing_pb2.ListSuppliersRequest()),
     "ListSupplierItems": (BOOKS, lambda p: purchasing_pb2.ListSupplierItemsRequest()),
@@ -222,6 +230,10 @@ WRITES = {
     "/v1/adjustments": (SHOP, lambda p: shelf(p, reason="found")),
     "/v1/prices": (SHOP, lambda p: {"location": p.location, "sku": p.sku, "price": None}),
     "/v1/reservations/{hold}/mark-paid": (SHOP, lambda p: {"payment": "pi_1"}),
+    "/v1/reservations/{hold}/confirm": (SHOP, lambda p: {"lineTotals": [
+        {"sku": "none", "location": p.location, "total": {"amount": 1, "currency": "EUR"}}]}),
+    "/v1/reservations/{hold}/refund": (SHOP, lambda p: {"refundId": "re_1"}),
+    "/v1/reservations/{hold}/waive": (SHOP, lambda p: {}),
     "/v1/reservations/{hold}/move": (MANAGERS, lambda p: {"destination": p.neighbour}),
     "/v1/reservations/{hold}/decide": (MANAGERS, lambda p: {}),
     "/v1/reservations/{hold}/report-missing": (SHOP, lambda p: {"lines": [{"sku": p.sku, "location": p.location, "quantity": 1}]}),
@@ -246,6 +258,12 @@ WRITES = {
     "/v1/purchase-orders/PO1/receive": (SHOP, lambda p: {"location": p.location}),
     "/v1/invoices": (MANAGERS, lambda p: {
         "key": "k", "supplier": "none", "location": p.location, "currency": "EUR", "lines": [{"sku": p.sku, "quantity": 1, "cost": 1}]}),
+    "/v1/deliveries:reverse": (SHOP, lambda p: {"order": "PO1", "location": p.location}),
+    "/v1/deliveries:correct-cost": (MANAGERS, lambda p: {
+        "order": "PO1", "location": p.location, "currency": "EUR", "lines": [{"sku": p.sku, "quantity": 1, "cost": 1}]}),
+    "/v1/invoices:take-back": (MANAGERS, lambda p: {"key": "k"}),
+    "/v1/items:rename": (MANAGERS, lambda p: {"sku": "none", "newSku": "other"}),
+    "/v1/items:change-unit": (MANAGERS, lambda p: {"sku": "none", "unit": "kg"}),
     "/v1/invoices:check": (MANAGERS, lambda p: {"xml": "PGEvPg=="}),
     "/v1/invoices:import": (MANAGERS, lambda p: {"xml": "PGEvPg=="}),
     "/v1/reorder-points": (SHOP, lambda p: {"points": [{"sku": p.sku, "location": p.location, "minimum": 0, "maximum": 0}]}),

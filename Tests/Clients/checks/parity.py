@@ -45,8 +45,11 @@ TWINS = {
     "/v1/purchase-orders?state=all": "ListPurchaseOrders", "/v1/invoices?key=k": "ListInvoices",
     "/v1/reorder-points?sku={sku}": "ListReorderPoints",
     "/v1/opening-costs": "SetOpeningCost", "/v1/reports/stock-value": "GetStockValue", "/v1/reports/costs": "GetCosts",
-    # Unlike Release, this route is for staff only, as Fulfill is.
-    "/v1/reservations/{hold}/cancel": "Fulfill",
+    "/v1/deliveries:reverse": "ReverseDelivery", "/v1/deliveries:correct-cost": "CorrectCost", "/v1/invoices:take-back": "TakeBackInvoice",
+    "/v1/items:rename": "RenameItem", "/v1/items:change-unit": "ChangeUnit",
+    "/v1/reservations/{hold}/refund": "RefundOrder", "/v1/reservations/{hold}/waive": "WaiveBalance",
+    # Unlike Release and Confirm, these routes are for staff only, as Fulfill is.
+    "/v1/reservations/{hold}/cancel": "Fulfill", "/v1/reservations/{hold}/confirm": "Fulfill",
     "/v1/conflicts/5-100000001-0-0/resolve": "ResolveConflict",
     "/v1/access": "ListAccess", "/v1/access:grant": "SetAccess", "/v1/access:revoke": "SetAccess",
 }

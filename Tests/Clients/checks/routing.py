@@ -188,5 +188,5 @@ def a_delivery_that_is_not_found_moves_into_another_stores_allotment_and_a_pick_
         assert {pick_up["id"], delivery["id"]} <= {one["id"] for one in shop("order", "find", "lovelace")["orders"]}
         assert "atRisk" not in shop("order", "move", pick_up["id"], "--to", second)["reservation"]
         assert shop.reserved(sku, first, second) == [0, 2]
-        assert "SALE_NOT_FOUND" in shop("order", "move", new_name("W"), "--to", second, code=1)
+        assert "RESERVATION_NOT_FOUND" in shop("order", "move", new_name("W"), "--to", second, code=1)
     shop.verify()

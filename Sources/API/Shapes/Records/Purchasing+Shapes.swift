@@ -15,6 +15,9 @@ extension Supplier: Shaped {
 }
 
 extension ListedSupplierItem: Shaped {
+    package static let aboutFraction =
+        "The ten-thousandths of a minor unit, from -5,000 to 5,000, to add to `packCost`. A cost of 0 is unknown."
+
     package static let shape = Shape<Self>(measure: \.measure, currency: \.currency) {
         Property("supplier", .identifier) { $0.supplier }
         Property("sku", .identifier) { $0.item.sku }
@@ -22,7 +25,9 @@ extension ListedSupplierItem: Shaped {
         Property("code", .text) { $0.item.code }
         Property("packSize", .units) { $0.item.packSize }
         Property("packUnit", .text) { $0.item.packUnit }
-        Property("packCost", .cost) { $0.item.packCost }
+        Property("packCost", .roundedInJSON) { $0.item.exactPackCost }
+        Property("packCostFraction", .integer) { $0.item.packCostFraction }
+            .about(Self.aboutFraction).onlyInJSON
         Property("currency", .text) { $0.currency }
         Property.measureColumns
     }
@@ -61,11 +66,28 @@ extension PurchaseOrderLine: Shaped {
         Property("invoiced", .units) { $0.invoiced }
         Property("cost", .cost) { $0.cost }
         Property("invoicedCost", .cost) { $0.invoicedCost }
+        Property("returned", .units) { $0.returned }
+            .about("The part of `received` and `rejected` that went back to the supplier.")
+        Property("unitCost", .exactCost) { $0.unitCost(of: $0.ordered, costing: $0.cost ?? 0) }
+            .about("The ordered cost of one whole unit, as a decimal number such as `0.0149`.")
+        Property("invoicedUnitCost", .exactCost) {
+            $0.unitCost(of: $0.invoiced, costing: $0.invoicedCost)
+        }.about("The average cost of one whole unit on the invoices, in the form of `unitCost`.")
         Property.measure(onCommandLine: true)
+    }
+
+    /// Returns the cost of one whole unit in ten-thousandths of a minor unit, or nil if there is none.
+    private func unitCost(of quantity: Quantity, costing total: Int64) -> Int128? {
+        guard quantity > 0, total > 0 else { return nil }
+        let exact = Int128(total) * Int128(SupplierItem.fractionsPerMinorUnit)
+        return exact.share(Int128(measure.one), of: Int128(quantity), rounding: .nearest)
     }
 }
 
 extension Invoice: Shaped {
+    package static let aboutEntries =
+        "The `sequence` numbers of the deliveries without an order that brought the invoice's goods."
+
     package static let shape = Shape<Self>(currency: \.total.currency) {
         Property("key", .identifier) { $0.key }
         Property("supplier", .identifier) { $0.supplier }
@@ -76,6 +98,9 @@ extension Invoice: Shaped {
         Property("total", .cost) { $0.total.amount }
         Property("currency", .text) { $0.total.currency }
         Property("booked", .time) { $0.booked }
+        Property("takenBack", .optional(.time)) { $0.takenBack }
+        Property("entries", .list(of: .integer)) { $0.entries }
+            .about(Self.aboutEntries)
     }
 }
 

@@ -60,11 +60,19 @@ extension ReorderSuggestion: Shaped {
             .about(
                 "The units that drafts and unshipped transfers will bring, less those that they will take away."
             )
+        Property("overdue", .units) { $0.overdue }
+            .about("The part of `incoming` whose purchase orders are overdue, which isn't counted.")
+        Property("distant", .units) { $0.distant }
+            .about(
+                "The part of `incoming` and `drafted` that is due over a week later than a new order, which isn't counted."
+            )
         Property("stored", bounds) { $0.stored }
         Property("suggested", bounds) { $0.suggested }
         Property("sold", .units) { $0.sold }
-            .about("The units that were sold in `daysInStock` days with stock.")
+            .about("The units that were sold in `daysInStock` days with stock, and not returned.")
         Property("daysInStock", .integer) { $0.daysInStock }
+        Property("forecastDays", .integer) { $0.forecastDays }
+            .about("The days over which `sold` is spread: `daysInStock`, or more after few sales.")
         Property("leadDays", .integer) { $0.leadDays }
         Property("transfers", .list(of: .object(transfer))) { $0.transfers }
         Property("purchase", .units) { $0.purchase }
@@ -72,7 +80,7 @@ extension ReorderSuggestion: Shaped {
         Property("supplier", .optional(.identifier)) { $0.supplier }
         Property("packSize", .steps()) { $0.packSize }
         Property("reason", .text) { $0.reason }
-            .about("Why, in one English sentence.")
+            .about("Why, in English.")
         Property("unit", .ifAny(.text)) { $0.measure.isMeasured ? $0.measure.unit : nil }
         Property("decimals", .ifAny(.integer)) {
             $0.measure.isMeasured ? $0.measure.decimals : Int?.none
@@ -89,5 +97,13 @@ extension ReorderSuggestion.Bounds {
     package static let shape = Shape<Self> {
         Property("minimum", .steps()) { $0.minimum }
         Property("maximum", .steps()) { $0.maximum }
+    }
+}
+
+extension Item {
+    /// The member that an item has besides its fields once it was renamed.
+    package static let aliasShape = Shape<Self> {
+        Property("aliases", .unlessEmpty(.identifier)) { $0.aliases }
+            .about("The item's former SKUs, which still name it.").onlyInJSON
     }
 }

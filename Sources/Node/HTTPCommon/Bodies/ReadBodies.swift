@@ -82,6 +82,9 @@ extension ByteBuffer {
     /// Writes a catalogue item as a JSON object, without a final newline.
     package mutating func writeEntry(_ item: Item) {
         writeFields(of: item)
+        if !item.aliases.isEmpty {
+            writeList(",\"aliases\":", item.aliases) { $0.writeJSONString($1.text) }
+        }
         writeVersion(item.version)
     }
 

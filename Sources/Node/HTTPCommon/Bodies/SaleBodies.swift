@@ -1,4 +1,5 @@
 import HTTPSupport
+import JSON
 package import Ledger
 import LedgerAPI
 import NIOCore
@@ -28,10 +29,7 @@ extension ByteBuffer {
             body.writeNumber("returned", line.returned)
             if line.waiting != 0 { body.writeNumber("waiting", line.waiting) }
             if index < prices.count { body.writeLinePrice(prices[index]) }
-            if measures[line.sku].isMeasured {
-                let kept = line.requested - line.released
-                body.writeLineTotal(reservation.total(ofLine: index, quantity: kept))
-            }
+            body.writeLineTotal(reservation.lineTotal(index))
             body.writeStaticString("}")
         }
         writeText(",\"expireTime\":", reservation.expireTime.rfc3339)
@@ -48,6 +46,7 @@ extension ByteBuffer {
         }
         writeTerms(of: reservation)
         writePayments(of: reservation)
+        writeMoney(of: reservation)
         writeRefunds(reservation.refunds)
         if reservation.isAtRisk { writeStaticString(",\"atRisk\":true") }
         if let routing = reservation.routing { write(",\"routing\":", routing, .http(measures)) }
@@ -87,7 +86,7 @@ extension ByteBuffer {
         writePrice(price)
     }
 
-    /// Writes what a measured line comes to, which a scale's label may have set apart from price and quantity.
+    /// Writes what a line comes to, which an agreed total or a scale's label may have set apart from price and quantity.
     private mutating func writeLineTotal(_ total: Money?) {
         guard let total else { return }
         writeStaticString(",\"total\":")
@@ -115,6 +114,16 @@ extension ByteBuffer {
             body.writeStaticString(",\"amount\":")
             body.writePrice(payment.amount)
             body.writeStaticString("}")
+        }
+    }
+
+    private mutating func writeMoney(of order: Reservation) {
+        // Holds are the hot path, and have no money.
+        guard order.terms != nil || !order.payments.isEmpty else { return }
+        for member in Reservation.moneyShape.json(order, .http).members {
+            writeText(",", member.name)
+            writeStaticString(":")
+            writeJSON(member.value)
         }
     }
 

@@ -69,7 +69,7 @@ extension HTTPProblem {
     private static let facts = [
         (MetadataName.sku, "sku"), (MetadataName.location, "location"),
         (MetadataName.reservation, "reservation"), (MetadataName.state, "state"),
-        (MetadataName.limit, "limit"),
+        (MetadataName.limit, "limit"), (MetadataName.obstacle, "obstacle"),
     ]
 
     /// Translates a protobuf field path to the name of the JSON member.
@@ -80,13 +80,14 @@ extension HTTPProblem {
             "releases_rest": "releasesRest", "safety_stock": "safetyStock",
             "backorder_limit": "backorderLimit", "location_ids": "locations",
             "unpaid_minutes": "unpaidMinutes", "recipient_days": "recipientDays",
+            "refund_id": "refundId", "new_sku": "newSku",
         ]
         if let name = names[path] { return name }
-        let expected = "expected_prices"
-        let path =
-            path.hasPrefix(expected) ? "expectedPrices" + path.dropFirst(expected.count) : path
-        let suffix = ".location_id"
-        return path.hasSuffix(suffix) ? path.dropLast(suffix.count) + ".location" : path
+        let parts = [
+            ("expected_prices", "expectedPrices"), ("line_totals", "lineTotals"),
+            (".location_id", ".location"), (".pack_cost_fraction", ".packCostFraction"),
+        ]
+        return parts.reduce(path) { $0.replacing($1.0, with: $1.1) }
     }
 }
 

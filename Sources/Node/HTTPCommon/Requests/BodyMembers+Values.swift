@@ -85,3 +85,31 @@ extension BodyMembers {
         )
     }
 }
+
+/// Parses the members with which an order is made.
+extension BodyMembers {
+    package func expectedPrices() -> [LinePrice] {
+        let about = "The unit prices that the customer has seen."
+        return (objects(ifAny: "expectedPrices", OpenAPI.typed("array", about)) ?? []).map { line in
+            let (sku, location): (SKU, LocationID) = (
+                line.identifier("sku"), line.identifier("location")
+            )
+            line.require("price", isGiven: line.has("price"))
+            return LinePrice(sku: sku, location: location, price: line.price(ifAny: "price"))
+        }
+    }
+
+    /// Parses the amounts that don't follow from the unit prices.
+    package func orderAmounts() -> (lineTotals: [LineTotal], shipping: Money?, discount: Money?) {
+        let about =
+            "The totals of the lines that don't cost their price times their quantity, as in 3 for 10.00."
+        let totals = objects(ifAny: "lineTotals", OpenAPI.typed("array", about))?.map { line in
+            LineTotal(
+                sku: line.identifier("sku"),
+                location: line.identifier("location"),
+                total: line.price("total")
+            )
+        }
+        return (totals ?? [], price(ifAny: "shipping"), price(ifAny: "discount"))
+    }
+}

@@ -15,7 +15,7 @@ extension RequestBody<Command> {
     package static let receipt = Self("ReceiptRequest") { body in
         let lines = body.stockLines()
         let cost = OpenAPI.ref("Price") + ["description": "The total cost of the line's units."]
-        let costs = body.lines().map { body.store == nil ? $0.price(ifAny: "cost", cost) : nil }
+        let costs = body.lines().map { $0.price(ifAny: "cost", cost) }
         return .receive(
             Receive(lines: lines, document: body.document(), really: body.really(), costs: costs)
         )
@@ -165,21 +165,12 @@ extension RequestBody<Command> {
 
     package static let delivery = Self("DeliveryRequest") { body in
         let location = body.location()
-        let lines = body.objects(ifAny: "lines")?.map { line in
-            DeliveryLine(
-                sku: line.identifier("sku"),
-                ok: line.integer("ok"),
-                rejected: line.integer(ifAny: "rejected") ?? 0
-            )
-        }
-        // The command reads an empty list as "everything", which a client with an empty selection doesn't mean.
-        let remedy = "omit it to receive everything that is open"
-        body.check(lines?.isEmpty != true, "lines", "must not be empty; \(remedy)")
+        let lines = body.deliveryLines(orElse: "receive everything that is open")
         return .receivePurchase(
             ReceivePurchase(
                 order: body.purchaseOrder(),
                 location: location,
-                lines: lines ?? [],
+                lines: lines,
                 closes: body.flag("closes")
             )
         )
@@ -192,6 +183,20 @@ extension BodyMembers {
         if !isOptional { require("lines", isGiven: lines != nil) }
         let counts = (isOptional ? 0 : 1)...LedgerLimits.factLinesMax
         check(counts.contains(lines?.count ?? 0), "lines", "must be 1 to \(counts.upperBound)")
+        return lines ?? []
+    }
+
+    /// Parses the lines of a delivery; `effect` says what the command does without any.
+    package func deliveryLines(orElse effect: String) -> [DeliveryLine] {
+        let lines = objects(ifAny: "lines")?.map { line in
+            DeliveryLine(
+                sku: line.identifier("sku"),
+                ok: line.integer("ok"),
+                rejected: line.integer(ifAny: "rejected") ?? 0
+            )
+        }
+        // The command reads an empty list as "everything", which a client with an empty selection doesn't mean.
+        check(lines?.isEmpty != true, "lines", "must not be empty; omit it to \(effect)")
         return lines ?? []
     }
 

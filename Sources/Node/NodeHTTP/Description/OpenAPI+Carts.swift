@@ -1,4 +1,6 @@
+import HTTPCommon
 import JSON
+import Ledger
 import NodeRoutes
 import Shapes
 
@@ -36,19 +38,8 @@ extension OpenAPI {
             optional: ["reservation", "replaces", "ttlMs", "mayRequest"]
         ),
         "HoldChange": closed(
-            [
-                "requestId": uuid, "cart": secret, "ttlMs": ttl, "order": ref("Identifier"),
-                "recipient": ref("Recipient"),
-                "expectedPrices": [
-                    "type": "array",
-                    "items": closed([
-                        "sku": ref("SKU"), "location": ref("Identifier"), "price": ref("Price"),
-                    ]),
-                    "description": "The unit prices that the customer has seen.",
-                ],
-                "location": ref("Identifier"),
-            ],
-            optional: ["ttlMs", "order", "recipient", "expectedPrices", "location"]
+            holdChange + confirmation,
+            optional: ["ttlMs", "order", "recipient", "location"] + confirmation.members.map(\.name)
         ),
         "HoldAnswer": answer,
         "SessionRequest": closed([
@@ -56,6 +47,17 @@ extension OpenAPI {
         ]),
         "Session": closed(["name": optionalText, "role": optionalText]),
     ]
+
+    private static let holdChange: JSONValue = [
+        "requestId": uuid, "cart": secret, "ttlMs": ttl, "order": ref("Identifier"),
+        "recipient": ref("Recipient"), "location": ref("Identifier"),
+    ]
+
+    private static let confirmation: JSONValue =
+        RequestBody<Void>("") { body in
+            _ = body.expectedPrices()
+            _ = body.orderAmounts()
+        }.schema["properties"] ?? [:]
 
     private static let history: JSONValue = [
         "ClusterHistory": closed(["points": list(of: "Vitals")]),

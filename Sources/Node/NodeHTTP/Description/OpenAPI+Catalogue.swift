@@ -18,7 +18,7 @@ extension OpenAPI {
                 "type": "array", "items": ref("SKU"), "minItems": 1, "maxItems": 1_000,
             ]
         ]),
-        "Item": shown(Item.self),
+        "Item": shown(Item.self, more: Item.aliasShape.schema["properties"] ?? [:]),
         "ItemList": closed(
             [
                 "items": list(of: "Item"),

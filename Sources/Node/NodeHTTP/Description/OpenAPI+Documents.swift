@@ -14,56 +14,13 @@ extension OpenAPI {
             closed(locationFields.adding(members(Offer.self)) + ["version": ref("Version")])
         ),
         "Reservation": closed(
-            [
-                "reservation": ref("Identifier"),
-                "owner": closed([
-                    "kind": oneOf(["CUSTOMER", "STORE", "ORDER"]), "reference": ref("Identifier"),
-                ]),
-                "state": oneOf([
-                    "HELD", "REQUESTED", "CONFIRMED", "FULFILLED", "RELEASED", "EXPIRED",
-                ]),
-                "lines": [
-                    "type": "array",
-                    "items": pricedLine(
-                        ["requested", "fulfilled", "released", "returned"],
-                        more: waiting
-                    ),
-                ],
-                "expireTime": ref("Time"),
-                "maxExpireTime": ref("Time"),
-                "order": optionalText,
-                "handover": oneOf(["PICKUP", "DELIVERY"]),
-                "recipient": ref("Recipient"),
-                "agreedTotal": totals(
-                    "The total as agreed, for each currency. Absent if the order has no recorded price."
-                ),
-                "currentTotal": totals("The total without the cancelled units."),
-                "amountDue": totals("What is still to be paid."),
-                "payBy": ref("Time"),
-                "expired": typed(
-                    "boolean",
-                    "Whether the order was cancelled because it wasn't paid by `payBy`."
-                ),
-                "payment": closed(["reference": ref("Identifier"), "time": ref("Time")])
-                    + ["description": "Present once the whole order is paid."],
-                "tillPayments": [
-                    "type": "array",
-                    "items": closed(["receipt": ref("Identifier"), "amount": ref("Price")]),
-                    "description": "What stores' tills have taken for the order, after discounts.",
-                ],
-                "refunds": list(of: "Refund"),
-                "atRisk": typed(
-                    "boolean",
-                    "Whether the order may not be filled. Only a lookup of the order says so."
-                ),
-                "routing": ref("OrderRouting"),
-                "version": ref("Version"),
-            ],
-            optional: [
+            reservation + (Reservation.moneyShape.schema["properties"] ?? [:]),
+            optional: Reservation.moneyShape.optionalNames + [
                 "handover", "recipient", "agreedTotal", "currentTotal", "amountDue", "payBy",
                 "expired", "payment", "tillPayments", "refunds", "atRisk", "routing",
             ]
         ),
+        "OrderBalance": OrderBalance.shape.schema,
         "OrderRouting": OrderRouting.shape.schema,
         "Transfer": Transfer.shape.schema,
         "Sale": closed(
@@ -76,6 +33,56 @@ extension OpenAPI {
             ],
             optional: ["payment", "refunds"]
         ),
+    ]
+
+    /// The properties of a reservation that are written by hand.
+    private static let reservation: JSONValue = [
+        "reservation": ref("Identifier"),
+        "owner": closed([
+            "kind": oneOf(["CUSTOMER", "STORE", "ORDER"]), "reference": ref("Identifier"),
+        ]),
+        "state": oneOf([
+            "HELD", "REQUESTED", "CONFIRMED", "FULFILLED", "RELEASED", "EXPIRED",
+        ]),
+        "lines": [
+            "type": "array",
+            "items": pricedLine(
+                ["requested", "fulfilled", "released", "returned"],
+                more: waiting
+            ),
+        ],
+        "expireTime": ref("Time"),
+        "maxExpireTime": ref("Time"),
+        "order": optionalText,
+        "handover": oneOf(["PICKUP", "DELIVERY"]),
+        "recipient": ref("Recipient"),
+        "agreedTotal": totals(
+            "The total as agreed, for each currency. Absent if the order has no recorded price."
+        ),
+        "currentTotal": totals("The total without the cancelled units."),
+        "amountDue": totals("What is still to be paid."),
+        "payBy": ref("Time"),
+        "expired": typed(
+            "boolean",
+            "Whether the order was cancelled because it wasn't paid by `payBy`."
+        ),
+        "payment": closed(["reference": ref("Identifier"), "time": ref("Time")])
+            + [
+                "description":
+                    "Present once the whole order was paid. `balance` shows what is due or owed since."
+            ],
+        "tillPayments": [
+            "type": "array",
+            "items": closed(["receipt": ref("Identifier"), "amount": ref("Price")]),
+            "description": "What stores' tills have taken for the order, after discounts.",
+        ],
+        "refunds": list(of: "Refund"),
+        "atRisk": typed(
+            "boolean",
+            "Whether the order may not be filled. Only a lookup of the order says so."
+        ),
+        "routing": ref("OrderRouting"),
+        "version": ref("Version"),
     ]
 
     /// The schemas of journal entries.
@@ -92,7 +99,7 @@ extension OpenAPI {
 
     /// Returns the schema of a line with these quantities, and with its unit price if that was recorded.
     ///
-    /// A measured line with a price also has its total. The properties in `more` are optional.
+    /// An order's line with a price, and a sale's measured line, also have a total. The properties in `more` are optional.
     private static func pricedLine(_ names: [String], more: JSONValue = [:]) -> JSONValue {
         let quantities = locationFields.adding(
             names.map { .init(name: $0, value: ref("Quantity")) }

@@ -20,6 +20,9 @@ struct HoldBody {
     var order: String?
     var recipient: Recipient?
     var expectedPrices: [LinePrice] = []
+    var lineTotals: [LineTotal] = []
+    var shipping: Money?
+    var discount: Money?
 
     init(_ bytes: ByteBuffer, _ action: HoldAction) throws(HTTPProblem) {
         self = try BodyMembers.parse(BodyValue.read(bytes)) { Self($0, action) }
@@ -32,14 +35,8 @@ struct HoldBody {
         if action == .confirm {
             order = body.text(ifAny: "order")
             recipient = body.recipient()
-            expectedPrices = body.objects("expectedPrices").map { line in
-                line.require("price", isGiven: line.has("price"))
-                return LinePrice(
-                    sku: line.identifier("sku"),
-                    location: line.identifier("location"),
-                    price: line.price(ifAny: "price")
-                )
-            }
+            expectedPrices = body.expectedPrices()
+            (lineTotals, shipping, discount) = body.orderAmounts()
         }
         if action == .take || action == .extend, let time = body.integer(ifAny: "ttlMs") {
             ttlMs = UInt64(exactly: time) ?? body.fail("ttlMs", "must be a whole number above 0")

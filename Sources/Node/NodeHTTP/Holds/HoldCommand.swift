@@ -39,6 +39,9 @@ enum HoldCommand {
             message.orderReference = body.order ?? ""
             if let recipient = body.recipient { message.recipient = ProtoRecipient(recipient) }
             message.expectedPrices = body.expectedPrices.map(ProtoLinePrice.init)
+            message.lineTotals = body.lineTotals.map(ProtoLineTotal.init)
+            if let shipping = body.shipping { message.shipping = ProtoMoney(shipping) }
+            if let discount = body.discount { message.discount = ProtoMoney(discount) }
             command.command = .confirm(withRequestFields(message, body))
         case .move:
             var message = ProtoMoveOrderRequest()

@@ -14,9 +14,13 @@ extension LedgerServices {
         }
         router.method { (request: ProtoSearchOrdersRequest, call) throws(InvalidRequest) in
             let page = (request.pageSize, request.pageToken)
-            list(OrderSearch(request.text), page, for: call) {
-                (rows, response: inout ProtoSearchOrdersResponse) in
-                response.orders = rows.map { .withRecipient($0.order) }
+            let fill: @Sendable ([OrderList.Row], inout ProtoSearchOrdersResponse) -> Void = {
+                $1.orders = $0.map { .withRecipient($0.order) }
+            }
+            if let selection = try OrderList.Selection(request) {
+                list(OrderList(selection), page, for: call, fill)
+            } else {
+                list(OrderSearch(request.text), page, for: call, fill)
             }
         }
         router.method { (request: ProtoGetOrderPolicyRequest, call) throws(InvalidRequest) in
@@ -116,6 +120,26 @@ extension CustomerKey {
         case .order(let number)?: self = .order(number)
         case .contact(let contact)?: self = .contact(contact)
         case nil: throw InvalidRequest(field: "customer", "must have an order or a contact")
+        }
+    }
+}
+
+extension OrderList.Selection {
+    /// Converts a request's filter, or returns nil if it has none.
+    fileprivate init?(_ request: ProtoSearchOrdersRequest) throws(InvalidRequest) {
+        guard request.filter == .unspecified || request.text.isEmpty else {
+            throw InvalidRequest(field: "filter", "must not be combined with text")
+        }
+        switch request.filter {
+        case .unspecified: return nil
+        case .open: self = .open
+        case .atRisk: self = .only(.atRisk)
+        case .waiting: self = .only(.waiting)
+        case .toSend: self = .only(.toSend)
+        case .due: self = .only(.due)
+        case .owed: self = .only(.owed)
+        case .UNRECOGNIZED:
+            throw InvalidRequest(field: "filter", "is not a value that this node knows")
         }
     }
 }

@@ -42,6 +42,7 @@ extension Route {
             End the path with `:extend`, `:confirm`, `:move` or `:release`. `:extend` takes `ttlMs`. `:confirm` takes \
             `order` or `recipient`, and reserves an expired hold's stock again if it is still available. It records \
             the current prices with the order, and fails with PRICE_CHANGED if one differs from `expectedPrices`. \
+            A caller with a token may add `lineTotals`, `shipping` and `discount`. \
             A hold with `waiting` units may become a request, whose state is REQUESTED. `:move` takes a request or an \
             order at risk to `location`. `:release` ends a hold, or cancels what an order has not handed over. A \
             change that waits for a store is shown in `routing.wait`.

@@ -13,7 +13,7 @@ package struct PeriodCosts: Sendable {
 extension ReportReader {
     /// Returns the period's figures: for each day in order, or else with the largest margin first.
     ///
-    /// With `onlyShrinkage`, it has only the rows with shrinkage, largest first.
+    /// With `onlyShrinkage`, it has only the rows with shrinkage, and ranks them by that.
     package func costs(
         by grouping: CostGrouping,
         onlyShrinkage: Bool
@@ -36,6 +36,7 @@ extension ReportReader {
             ranking.rows = zip(period, days).map {
                 .init(key: all, day: $0, figures: CostFigures($1))
             }
+            if onlyShrinkage { ranking.rows.removeAll { !$0.figures.hasShrinkage } }
         } else {
             ranking.rows = groups.map { .init(key: $0.key, figures: CostFigures($0.value)) }
             ranking.rows.removeAll {

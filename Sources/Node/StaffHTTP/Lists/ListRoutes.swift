@@ -10,7 +10,7 @@ import Shapes
 
 /// The routes that list the catalogue, stock, documents and stores for staff.
 extension StaffHandler {
-    static let lists = stockLists + documentLists + storeLists
+    static let lists = stockLists + [deliveries] + documentLists + storeLists
 
     private static let stockLists: [StaffHandler] = [
         list(
@@ -126,7 +126,7 @@ extension StaffHandler {
                 ),
                 choice(
                     "filter",
-                    "Only open orders that are at risk, that wait for a store, or whose goods must be sent to the store at which they are collected.",
+                    "Only open orders that are at risk, that wait for a store, or whose goods must be sent to the store at which they are collected. `due` and `owed` list the orders, also closed ones, with money to settle.",
                     OrderList.Filter.allCases.map(\.rawValue)
                 ),
                 RouteParameter(
@@ -249,7 +249,7 @@ extension OpenAPI {
     /// The schemas of the lists for staff.
     static let lists = [
         ListTable.products.schemas, ListTable.offers.schemas, ListTable.levels.schemas,
-        ListTable.points.schemas,
+        ListTable.points.schemas, ListTable.deliveries.schemas,
         ListTable.movements.schemas, ListTable.orders.schemas, ListTable.transfers.schemas,
         ListTable.locations.schemas, ListTable.conflicts.schemas,
     ].reduce(["Attention": attention], +)
@@ -259,6 +259,8 @@ extension OpenAPI {
         "silentStores": part(ListTable.locations.schemaName),
         "ordersAtRisk": part(ListTable.orders.schemaName),
         "pickUpsToSend": part(ListTable.orders.schemaName),
+        "moneyDue": part(ListTable.orders.schemaName),
+        "moneyOwed": part(ListTable.orders.schemaName),
         "orders": part(ListTable.orders.schemaName),
         "overdueTransfers": part(ListTable.transfers.schemaName),
         "atMinimum": part(ListTable.levels.schemaName),

@@ -4,7 +4,22 @@ import LedgerQueries
 import Shapes
 
 extension ListTable<OrderList.Row> {
-    static let orders = Self("orders", of: "ListedOrder", shape, lines: { $0.lines }, line)
+    static let orders = Self("orders", of: "ListedOrder", shape, lines: lines(of:), line)
+
+    private typealias Line = (listed: OrderList.Line, total: Money?)
+
+    @Sendable private static func lines(of row: Row) -> [Line] {
+        // A row has those of the order's lines that are at the list's locations, in the same order.
+        var indices = row.order.lines.indices.makeIterator()
+        return row.lines.map { listed in
+            while let index = indices.next() {
+                if row.order.lines[index] == listed.units {
+                    return (listed, row.order.lineTotal(index))
+                }
+            }
+            return (listed, nil)
+        }
+    }
 
     private static let states: [Reservation.State] = [
         .requested, .confirmed, .fulfilled, .released, .expired,
@@ -39,6 +54,13 @@ extension ListTable<OrderList.Row> {
                 )
             }
         }
+        Property("amountOwed", .total) { row in
+            row.order.balance.filter { $0.owed > 0 }.map {
+                Money(amount: $0.owed, currency: $0.currency)
+            }
+        }
+        Reservation.moneyShape.only(["shipping", "discount"]).of { $0.order }
+        Reservation.moneyShape.only(["balance"]).of { (row: Row) in row.order }.map(\.onlyInJSON)
         Property("otherLines", .integer) { $0.order.lines.count - $0.lines.count }
             .about("The number of lines that are left out because they are at other locations.")
         Property("version", .integer) { $0.order.version }
@@ -49,7 +71,12 @@ extension ListTable<OrderList.Row> {
         }.onlyInJSON
     }
 
-    private static let line = Shape<OrderList.Line>(measure: \.item.measure) {
+    private static let line = Shape<Line>(measure: \.listed.item.measure) {
+        listedLine.of { $0.listed }
+        Property("lineTotal", .price) { $0.total }
+    }
+
+    private static let listedLine = Shape<OrderList.Line> {
         Property("sku", .identifier) { $0.units.sku }
         Property("title", .text) { $0.item.title }
         Property("location", .identifier) { $0.units.location }

@@ -14,6 +14,7 @@ extension ListTable<ProductList.Row> {
     private static let shape = Shape<Row>(measure: \.item.measure) {
         Property("sku", .identifier) { $0.item.sku }
         Property<Row>.fields { $0.item }
+        Item.aliasShape.of { $0.item }
         Property("version", .version) { $0.item.version }
         Property("onHand", .quantity) { $0.total.onHand }
         Property("sellable", .quantity) { $0.total.sellable }
@@ -118,5 +119,7 @@ extension ListTable<MovementList.Row> {
             ($0.cause.saleID ?? $0.cause.changedSale?.id)?.text
         }
         Property.measureColumns
+        Property("sequence", .integer) { $0.cause.sequence }
+            .about("The number of the journal entry, by which a correction names a delivery.")
     }
 }

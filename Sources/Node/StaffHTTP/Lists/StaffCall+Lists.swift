@@ -70,6 +70,8 @@ extension StaffCall {
             "silentStores": try await part(LocationList(isSilentOnly: true), .locations),
             "ordersAtRisk": try await part(OrderList(.only(.atRisk)), .orders),
             "pickUpsToSend": try await part(OrderList(.only(.toSend)), .orders),
+            "moneyDue": try await part(OrderList(.only(.due)), .orders),
+            "moneyOwed": try await part(OrderList(.only(.owed)), .orders),
             "orders": try await part(OrderList(.open), .orders),
             "overdueTransfers": try await part(TransferList(.overdue), .transfers),
             "atMinimum": try await part(LevelList(filter: .atMinimum), .levels),

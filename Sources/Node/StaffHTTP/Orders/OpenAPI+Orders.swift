@@ -17,7 +17,7 @@ extension OpenAPI {
             optional: ["change", "discounts"]
         ),
         "Refund": closed([
-            "id": nullable("string", "The `returnId` of the return."),
+            "id": nullable("string", "The `returnId` of the return, or the `refundId`."),
             "receipt": optionalText,
             "amount": ref("Price"),
         ]),

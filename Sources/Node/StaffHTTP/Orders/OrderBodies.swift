@@ -5,8 +5,40 @@ import LedgerQueries
 import Shapes
 
 extension RequestBody<Command> {
+    static let confirmation = Self("ConfirmRequest") { body in
+        var confirm = Confirm(
+            reservation: body.subject(),
+            order: body.identifier(ifAny: "order"),
+            recipient: body.recipient(),
+            expectedPrices: body.expectedPrices()
+        )
+        (confirm.lineTotals, confirm.shipping, confirm.discount) = body.orderAmounts()
+        return .confirm(confirm)
+    }
+
     static let markPaid = Self("MarkPaidRequest") { body in
-        .markPaid(MarkPaid(reservation: body.subject(), payment: body.identifier("payment")))
+        .markPaid(
+            MarkPaid(
+                reservation: body.subject(),
+                payment: body.identifier("payment"),
+                amount: body.price(ifAny: "amount")
+            )
+        )
+    }
+
+    static let refundOrder = Self("RefundOrderRequest") { body in
+        .refundOrder(
+            RefundOrder(
+                reservation: body.subject(),
+                refundID: body.identifier("refundId"),
+                amount: body.price(ifAny: "amount"),
+                reason: body.reason()
+            )
+        )
+    }
+
+    static let waiveBalance = Self("WaiveBalanceRequest") { body in
+        .waiveBalance(WaiveBalance(reservation: body.subject(), reason: body.reason()))
     }
 
     static let cancelOrder = Self("CancelOrderRequest") { body in
@@ -52,22 +84,22 @@ extension RequestBody<Command> {
         let about =
             "Where the order was placed, such as a marketplace's name. It must not contain a colon."
         body.require("lines", isGiven: body.isSet("lines"))
-        return .bookPaidOrder(
-            BookPaidOrder(
-                source: body.identifier("source", OpenAPI.typed("string", about)),
-                number: body.identifier("number"),
-                lines: body.objects("lines", BodyMembers.nonEmptyList).map { line in
-                    OrderLine(
-                        sku: line.identifier("sku"),
-                        location: line.identifier("location"),
-                        quantity: line.integer("quantity", OpenAPI.fromOne),
-                        price: line.price("price")
-                    )
-                },
-                payment: body.identifier("payment"),
-                recipient: body.recipient()
-            )
+        var order = BookPaidOrder(
+            source: body.identifier("source", OpenAPI.typed("string", about)),
+            number: body.identifier("number"),
+            lines: body.objects("lines", BodyMembers.nonEmptyList).map { line in
+                OrderLine(
+                    sku: line.identifier("sku"),
+                    location: line.identifier("location"),
+                    quantity: line.integer("quantity", OpenAPI.fromOne),
+                    price: line.price("price")
+                )
+            },
+            payment: body.identifier("payment"),
+            recipient: body.recipient()
         )
+        (order.lineTotals, order.shipping, order.discount) = body.orderAmounts()
+        return .bookPaidOrder(order)
     }
 
     /// Both members are required, so that neither is reset by mistake.

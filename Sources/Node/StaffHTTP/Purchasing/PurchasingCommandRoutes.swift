@@ -30,8 +30,11 @@ extension StaffHandler {
             path: "/v1/purchase-orders/{purchase}/update",
             need: .books,
             id: "updatePurchaseOrder",
-            summary: "Edits, places, closes or cancels a purchase order",
-            description: "Only a draft's `lines` can be replaced.",
+            summary: "Edits, places, closes, cancels or reopens a purchase order",
+            description: """
+                `lines` replace those of an open order. `REOPEN` expects the quantities of `lines`, or else the cancelled units \
+                and replacements of the damaged or returned ones.
+                """,
             example: "/v1/purchase-orders/PO1/update",
             body: .purchaseUpdate
         ),

@@ -11,7 +11,8 @@ extension OpenAPI {
             .sale, .receipt, .damage, .adjustment, .returnGoods, .count, .price, .stockPolicy,
             .cancelTransfer, .cancelOrder, .resolution, .batch, .pickUp, .markPaid, .paidOrder,
             .transfer, .shipment, .arrival, .item, .location, .moveOrder, .decideOrder,
-            .reportMissing,
+            .reportMissing, .confirmation, .refundOrder, .waiveBalance, .reversal, .costCorrection,
+            .takeBackInvoice, .renameItem, .changeUnit,
         ]) + answers
 
     private static let answers: JSONValue = [

@@ -75,7 +75,8 @@ extension StaffHandler {
             label: "adjustments",
             id: "adjust",
             summary: "Corrects stock by a difference, up or down",
-            description: "`reason` is required.",
+            description:
+                "`reason` is required. Units that an adjustment removes count as shrinkage, so undo a wrong delivery with `/v1/deliveries:reverse`.",
             body: .adjustment
         ),
         command(
@@ -102,12 +103,24 @@ extension StaffHandler {
             body: .pickUp
         ),
         command(
+            .confirm,
+            path: "/v1/reservations/{reservation}/confirm",
+            need: .books,
+            id: "confirmOrder",
+            summary: "Turns any hold into an order, at the current prices",
+            description: "`shipping` is added to the total, and `discount` is taken off the goods.",
+            example: "/v1/reservations/2c80e766-d348-43e6-847c-fe45112c746e/confirm",
+            body: .confirmation
+        ),
+        command(
             .markPaid,
             path: "/v1/reservations/{reservation}/mark-paid",
             id: "markPaid",
-            summary: "Records that an order has been paid",
-            description:
-                "The order must be confirmed, fulfilled, or a request with a backing. `payment` is the payment's id in your system.",
+            summary: "Records a payment for an order",
+            description: """
+                The order must be confirmed, fulfilled, or a request with a backing. `payment` is the payment's id in your \
+                system. Without `amount`, all that is due was paid.
+                """,
             example: "/v1/reservations/2c80e766-d348-43e6-847c-fe45112c746e/mark-paid",
             body: .markPaid
         ),

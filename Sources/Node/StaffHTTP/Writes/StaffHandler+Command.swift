@@ -7,10 +7,11 @@ import NodeRoutes
 
 extension StaffHandler {
     static let commands: [StaffHandler] =
-        shops + office + [batch] + purchasingCommands + [openingCosts]
+        shops + office + [batch] + purchasingCommands + [openingCosts] + corrections
 
     /// The commands that a batch may name as its writes.
-    static let writes: [StaffHandler] = shops + office + purchasingCommands + [openingCosts]
+    static let writes: [StaffHandler] =
+        shops + office + purchasingCommands + [openingCosts] + corrections
 
     /// Returns the handler of a route that takes a ledger command by POST.
     ///

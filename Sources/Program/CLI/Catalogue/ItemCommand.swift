@@ -9,7 +9,10 @@ struct ItemCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "item",
         abstract: "Manage the catalogue of items.",
-        subcommands: [ItemUpsert.self, ItemEdit.self, ItemGet.self, ItemList.self]
+        subcommands: [
+            ItemUpsert.self, ItemEdit.self, ItemRename.self, ItemChangeUnit.self, ItemGet.self,
+            ItemList.self,
+        ]
     )
 }
 
@@ -28,7 +31,9 @@ struct ItemUpsert: AsyncParsableCommand {
             """
     )
 
-    @Argument(help: "The item's SKU (stock-keeping unit), which never changes.")
+    @Argument(
+        help: "The item's SKU (stock-keeping unit), which only 'estoque item rename' changes."
+    )
     var sku: SKU
 
     @Option(help: "The item's display name.")

@@ -35,8 +35,8 @@ struct ItemDetails: ParsableArguments {
         help: ArgumentHelp(
             "The unit of an item that is sold by weight, length or volume; the price is for one unit.",
             discussion: """
-                One of \(Measure.units.joined(separator: ", ")), or piece in an edit. The unit and the decimals can't \
-                change once the item is in use.
+                One of \(Measure.units.joined(separator: ", ")), or piece in an edit. Once the item has stock, only \
+                'estoque item change-unit' changes the unit and the decimals.
                 """
         ),
         transform: Self.parsedUnit
@@ -51,7 +51,7 @@ struct ItemDetails: ParsableArguments {
 
     @Option(
         help: ArgumentHelp(
-            "How much a hand-over of a measured item may differ from the order.",
+            "How much a hand-over of a measured item may differ from the order (default: 10 for weights).",
             valueName: "percent"
         )
     )
@@ -82,7 +82,7 @@ struct ItemDetails: ParsableArguments {
     )
     var option: [[Attribute]] = []
 
-    @Sendable private static func parsedUnit(_ text: String) throws -> String {
+    @Sendable static func parsedUnit(_ text: String) throws -> String {
         guard let unit = Measure.unit(named: text) else {
             throw ValidationError(
                 text,

@@ -73,6 +73,17 @@ extension Arguments {
         }
     }
 
+    /// Splits `NAME=AMOUNT`.
+    static func namedAmount(
+        _ text: String,
+        form: String
+    ) throws -> (name: Substring, amount: String) {
+        guard let equals = text.lastIndex(of: "=") else {
+            throw ValidationError(text, mustBe: form)
+        }
+        return (text[..<equals], String(text[text.index(after: equals)...]))
+    }
+
     /// Parses a decimal amount; an error message starts with `name`.
     static func money(_ text: String, _ currency: String, named name: String) throws -> Money {
         do throws(Money.ParseError) {

@@ -1,26 +1,7 @@
 import ArgumentParser
 import CLIArguments
 import Ledger
-import LedgerAPI
 import LedgerClient
-import ProcessSupport
-
-/// The argument that names the order on which a command acts.
-struct OrderTarget: ParsableArguments {
-    @Argument(help: "The order's number or its reservation's id.")
-    var order: Reference
-
-    /// Looks up the order's reservation, which may have been confirmed a moment ago at another node.
-    func id(_ connection: ConnectionOptions) async throws -> ReservationID {
-        try await connection.withClient { client in
-            let found = try await client.findSale(order, .linearizable, ordersOnly: true)
-            guard case .order(let reservation) = found.value else {
-                throw CommandFailure("\(order) is a sale, not an order")
-            }
-            return reservation.id
-        }
-    }
-}
 
 struct OrderMove: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -54,7 +35,7 @@ struct OrderMove: AsyncParsableCommand {
     @OptionGroup var write: WriteOptions
 
     func run() async throws {
-        let id = try await target.id(write.connection)
+        let id = try await target.resolved(write.connection)
         try await write.run(naming: lines.skus) { measures, _ in
             MoveOrder(
                 reservation: id,
@@ -83,7 +64,9 @@ struct OrderDecide: AsyncParsableCommand {
     @OptionGroup var write: WriteOptions
 
     func run() async throws {
-        try await write.run(DecideOrder(reservation: await target.id(write.connection)).command)
+        try await write.run(
+            DecideOrder(reservation: await target.resolved(write.connection)).command
+        )
     }
 }
 
@@ -107,7 +90,7 @@ struct OrderNotFound: AsyncParsableCommand {
     @OptionGroup var write: WriteOptions
 
     func run() async throws {
-        let id = try await target.id(write.connection)
+        let id = try await target.resolved(write.connection)
         try await write.run(naming: lines.skus) { measures, _ in
             ReportMissing(reservation: id, lines: try lines.resolved(measures)).command
         }

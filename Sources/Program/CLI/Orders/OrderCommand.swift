@@ -10,11 +10,13 @@ import ProcessSupport
 struct OrderCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "order",
-        abstract: "Find, move and decide orders, book paid ones, and set how long orders wait.",
+        abstract:
+            "Find, move, refund and decide orders, book paid ones, and set how long orders wait.",
         discussion:
             "An order is a confirmed reservation, so 'estoque reservation' pays, fulfils and releases it.",
         subcommands: [
-            OrderGet.self, OrderFind.self, OrderMove.self, OrderDecide.self, OrderNotFound.self,
+            OrderGet.self, OrderFind.self, OrderListing.self, OrderRefund.self, OrderWaive.self,
+            OrderMove.self, OrderDecide.self, OrderNotFound.self,
             OrderBook.self,
             OrderPolicyCommand.self,
         ]
@@ -90,6 +92,61 @@ struct OrderFind: AsyncParsableCommand {
     }
 }
 
+struct OrderListing: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "list",
+        abstract: "List the open orders, or those that need attention, page by page.",
+        discussion: """
+            The list includes every acknowledged write. Even an empty page may not be the last.
+
+            Example: estoque order list --owed
+            """
+    )
+
+    enum Selection: EnumerableFlag {
+        case due, owed, atRisk, waiting, toSend
+
+        var filter: OrderFilter {
+            switch self {
+            case .due: .due
+            case .owed: .owed
+            case .atRisk: .atRisk
+            case .waiting: .waiting
+            case .toSend: .toSend
+            }
+        }
+
+        static func help(for value: Self) -> ArgumentHelp? {
+            switch value {
+            case .due: "Only orders whose customers have yet to pay for goods that have left."
+            case .owed: "Only orders whose customers have yet to get money back."
+            case .atRisk: "Only orders that may not be filled."
+            case .waiting: "Only orders that wait for a store."
+            case .toSend: "Only pick-ups whose goods must be sent to the customer's store."
+            }
+        }
+    }
+
+    @Flag var selection: Selection?
+
+    @OptionGroup var page: PageOptions
+
+    func run() async throws {
+        try await page.run { client, request in
+            try await client.orders(
+                selection?.filter ?? .open,
+                pageSize: page.pageSize,
+                pageToken: request.token
+            )
+        } report: { orders, measures in
+            (
+                ["orders": .array(orders.map { $0.json(measures) })],
+                [.reservations(orders), .balances(of: orders)]
+            )
+        }
+    }
+}
+
 extension SaleOrOrder {
     func report(_ measures: Measures) -> (json: JSONValue, tables: [Table]) {
         switch self {
@@ -120,7 +177,7 @@ struct OrderBook: AsyncParsableCommand {
 
     @Option(
         help:
-            "The ISO 4217 code of the prices' currency, such as EUR. The default is the ledger's.",
+            "The ISO 4217 code of the amounts' currency, such as EUR. The default is the ledger's.",
         transform: Arguments.currency
     )
     var currency: String?
@@ -131,6 +188,7 @@ struct OrderBook: AsyncParsableCommand {
     @Option(help: "The payment's id in the system that took the money.")
     var payment: Reference
 
+    @OptionGroup var amounts: OrderAmountOptions
     @OptionGroup var recipient: RecipientOptions
     @OptionGroup var write: WriteOptions
 
@@ -141,14 +199,18 @@ struct OrderBook: AsyncParsableCommand {
     }
 
     func run() async throws {
-        let lines = try orderLines(in: await write.currency(currency))
+        let currency = try await write.currency(currency)
+        let (lines, amounts) = (try orderLines(in: currency), try amounts.amounts(in: currency))
         try await write.run(naming: lines.skus) { measures, _ in
             BookPaidOrder(
                 source: source,
                 number: number,
                 lines: try lines.resolved(measures),
                 payment: payment,
-                recipient: recipient.value
+                recipient: recipient.value,
+                lineTotals: amounts.lineTotals,
+                shipping: amounts.shipping,
+                discount: amounts.discount
             ).command
         }
     }

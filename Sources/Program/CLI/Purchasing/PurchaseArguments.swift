@@ -40,35 +40,61 @@ struct PurchaseDetails: ParsableArguments {
     var note: String?
 }
 
-/// An argument of the form `SKU=FIRST` or `SKU=FIRST:SECOND`, whose parts are converted once more is known.
+/// An argument of the form `SKU=FIRST`, `SKU=FIRST:SECOND` or `SKU=FIRST@SECOND`, whose parts are converted once more is known.
 struct PairArgument: ItemArgument {
     let sku: SKU
     private let first: TypedQuantity
     private let second: Substring?
+    /// Whether the second part follows an `@`, and so is the cost of one whole unit.
+    private let isUnitCost: Bool
     private let shown: String
 
-    init(_ text: String, form: String) throws {
+    static let purchaseForm = "SKU=QUANTITY, SKU=QUANTITY:TOTAL_COST or SKU=QUANTITY@UNIT_COST"
+    static let deliveryForm = "SKU=OK or SKU=OK:REJECTED"
+
+    @Sendable static func purchase(_ text: String) throws -> Self {
+        try Self(text, separators: ":@", form: purchaseForm)
+    }
+
+    @Sendable static func delivery(_ text: String) throws -> Self {
+        try Self(text, form: deliveryForm)
+    }
+
+    init(_ text: String, separators: String = ":", form: String) throws {
         shown = "'\(Printable.text(text))'"
-        let equals = text.lastIndex(of: "=")
-        let parts =
-            equals.map {
-                text[$0...].dropFirst().split(separator: ":", omittingEmptySubsequences: false)
-            } ?? []
-        guard let equals, parts.count <= 2, !parts.contains(where: \.isEmpty) else {
+        guard let equals = text.lastIndex(of: "=") else {
+            throw ValidationError(text, mustBe: form)
+        }
+        let numbers = text[equals...].dropFirst()
+        let parts = numbers.split(omittingEmptySubsequences: false) { separators.contains($0) }
+        guard parts.count <= 2, !parts.contains(where: \.isEmpty) else {
             throw ValidationError(text, mustBe: form)
         }
         sku = try Arguments.identifier(String(text[..<equals]))
         first = TypedQuantity(parts[0])
         second = parts.dropFirst().first
+        isUnitCost = numbers.contains("@")
     }
 
-    /// Reads the parts as a quantity and a total cost.
+    /// Reads the parts as a quantity and a cost.
     func purchaseLine(_ measures: Measures, currency: String) throws -> PurchaseLine {
-        PurchaseLine(
-            sku: sku,
-            quantity: try first.steps(of: sku, measures, named: "\(shown): the quantity"),
-            cost: try second.map { try minorUnits(String($0), in: currency) }
-        )
+        let quantity = try first.steps(of: sku, measures, named: "\(shown): the quantity")
+        guard let text = second.map(String.init) else {
+            return PurchaseLine(sku: sku, quantity: quantity)
+        }
+        let name = "the cost '\(Printable.text(text))'"
+        guard isUnitCost else {
+            let total = try Arguments.money(text, currency, named: name)
+            return PurchaseLine(sku: sku, quantity: quantity, cost: total.amount)
+        }
+        let cost = try TypedCost(text, in: currency, named: name)
+        let total = cost.total(of: quantity, measures[sku])
+        guard total > 0 || cost.amount == 0 else {
+            throw ValidationError(
+                "\(shown): the line's cost would round to 0; order more, or give its total"
+            )
+        }
+        return PurchaseLine(sku: sku, quantity: quantity, cost: total)
     }
 
     /// Reads the parts as two quantities, of which the second defaults to 0.
@@ -85,11 +111,6 @@ struct PairArgument: ItemArgument {
     }
 }
 
-/// Parses a cost such as `30.00`.
-func minorUnits(_ text: String, in currency: String) throws -> Int64 {
-    try Arguments.money(text, currency, named: "the cost '\(Printable.text(text))'").amount
-}
-
 extension WriteOptions {
     /// Sends a command that is built from what the cluster has stored, and prints its answer.
     func run(reading build: (EstoqueClient) async throws -> Command) async throws {
@@ -103,6 +124,19 @@ extension WriteOptions {
 }
 
 extension EstoqueClient {
+    func purchaseLines(_ lines: [PairArgument], currency: String) async throws -> [PurchaseLine] {
+        let measures = try await measures(of: lines.skus)
+        return try lines.map { try $0.purchaseLine(measures, currency: currency) }
+    }
+
+    func deliveryLines(_ lines: [PairArgument]) async throws -> [DeliveryLine] {
+        let measures = try await measures(of: lines.skus)
+        return try lines.map { line in
+            let (ok, rejected) = try line.quantities(measures)
+            return DeliveryLine(sku: line.sku, ok: ok, rejected: rejected)
+        }
+    }
+
     func knownSupplier(_ id: SupplierID) async throws -> Supplier {
         guard let found = try await suppliers(id: id).first else {
             throw EstoqueError(Problem(.supplierNotFound(id)))

@@ -9,7 +9,7 @@ import Shapes
 struct PurchaseCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "purchase",
-        abstract: "Order goods from suppliers, and receive them.",
+        abstract: "Order goods from suppliers, receive them, and undo mistakes.",
         discussion: """
             An order starts as a draft. Once it is placed, its open units count as incoming at its location. It closes \
             when everything has arrived, or when you close it.
@@ -18,10 +18,9 @@ struct PurchaseCommand: AsyncParsableCommand {
             PurchaseCreate.self, PurchaseEdit.self, PurchasePlace.self, PurchaseReceive.self,
             PurchaseClose.self,
             PurchaseCancel.self, PurchaseGet.self, PurchaseListing.self, PurchaseInvoices.self,
+            PurchaseReopen.self, PurchaseReverse.self, PurchaseReturn.self, PurchaseTakeBack.self,
         ]
     )
-
-    static let lineForm = "SKU=QUANTITY or SKU=QUANTITY:TOTAL_COST"
 }
 
 struct PurchaseCreate: AsyncParsableCommand {
@@ -29,15 +28,15 @@ struct PurchaseCreate: AsyncParsableCommand {
         commandName: "create",
         abstract: "Create a purchase order, as a draft unless --place is given.",
         discussion: """
-            A line without a cost takes the supplier's.
+            A line without a cost takes the supplier's. Costs are in the supplier's currency.
 
-            Example: estoque purchase create TEA-250=48 MUG-1=12:54.00 --from leaf --to store-7
+            Example: estoque purchase create TEA-250=48 MUG-1=12:54.00 BOLT=5000@0.0149 --from leaf --to store-7
             """
     )
 
     @Argument(
-        help: "\(PurchaseCommand.lineForm).",
-        transform: { try PairArgument($0, form: PurchaseCommand.lineForm) }
+        help: "\(PairArgument.purchaseForm).",
+        transform: PairArgument.purchase
     )
     var lines: [PairArgument]
 
@@ -58,11 +57,10 @@ struct PurchaseCreate: AsyncParsableCommand {
     func run() async throws {
         try await write.run(reading: { client in
             let currency = try await client.knownSupplier(from).currency
-            let measures = try await client.measures(of: lines.skus)
             return CreatePurchaseOrder(
                 supplier: from,
                 location: to,
-                lines: try lines.map { try $0.purchaseLine(measures, currency: currency) },
+                lines: try await client.purchaseLines(lines, currency: currency),
                 expected: details.expected,
                 note: details.note ?? "",
                 isPlaced: place
@@ -74,19 +72,27 @@ struct PurchaseCreate: AsyncParsableCommand {
 struct PurchaseEdit: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "edit",
-        abstract: "Change an open order's date or note, or replace all lines of a draft.",
-        discussion: "Example: estoque purchase edit PO12 --expected 2027-02-03"
+        abstract: "Change an open order's date or note, or replace all of its lines.",
+        discussion: """
+            A placed order's line keeps its unit cost unless you give another, and can't be less than what has arrived.
+
+            Example: estoque purchase edit PO12 TEA-250=60 MUG-1=12@4.40 --expected 2027-02-03
+            """
     )
 
     @OptionGroup var target: PurchaseTarget
 
     @Argument(
-        help: "\(PurchaseCommand.lineForm) (default: the lines stay).",
-        transform: { try PairArgument($0, form: PurchaseCommand.lineForm) }
+        help: "\(PairArgument.purchaseForm) (default: the lines stay).",
+        transform: PairArgument.purchase
     )
     var lines: [PairArgument] = []
 
     @OptionGroup var details: PurchaseDetails
+
+    @Option(help: "Refuse the edit unless the order has this version.")
+    var expectedVersion: UInt64?
+
     @OptionGroup var write: WriteOptions
 
     func validate() throws {
@@ -97,13 +103,13 @@ struct PurchaseEdit: AsyncParsableCommand {
     func run() async throws {
         try await write.run(reading: { client in
             let currency = try await client.knownPurchaseOrder(target.order).currency
-            let measures = try await client.measures(of: lines.skus)
             return UpdatePurchaseOrder(
                 order: target.order,
                 lines: lines.isEmpty
-                    ? nil : try lines.map { try $0.purchaseLine(measures, currency: currency) },
+                    ? nil : try await client.purchaseLines(lines, currency: currency),
                 expected: details.expected,
-                note: details.note
+                note: details.note,
+                expectedVersion: expectedVersion
             ).command
         })
     }
@@ -146,8 +152,8 @@ struct PurchaseReceive: AsyncParsableCommand {
     @OptionGroup var target: PurchaseTarget
 
     @Argument(
-        help: "SKU=OK or SKU=OK:REJECTED (default: all open units arrived in good condition).",
-        transform: { try PairArgument($0, form: "SKU=OK or SKU=OK:REJECTED") }
+        help: "\(PairArgument.deliveryForm) (default: all open units arrived in good condition).",
+        transform: PairArgument.delivery
     )
     var lines: [PairArgument] = []
 
@@ -159,15 +165,10 @@ struct PurchaseReceive: AsyncParsableCommand {
     func run() async throws {
         try await write.run(reading: { client in
             let location = try await client.knownPurchaseOrder(target.order).location
-            let measures = try await client.measures(of: lines.skus)
-            let delivered = try lines.map { line in
-                let (ok, rejected) = try line.quantities(measures)
-                return DeliveryLine(sku: line.sku, ok: ok, rejected: rejected)
-            }
             return ReceivePurchase(
                 order: target.order,
                 location: location,
-                lines: delivered,
+                lines: try await client.deliveryLines(lines),
                 closes: close
             ).command
         })

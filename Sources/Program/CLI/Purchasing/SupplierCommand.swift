@@ -4,6 +4,7 @@ import CLIOutput
 import JSON
 import Ledger
 import LedgerClient
+import ProcessSupport
 import Shapes
 
 struct SupplierCommand: AsyncParsableCommand {
@@ -53,6 +54,7 @@ struct SupplierSet: AsyncParsableCommand {
     )
     var tolerance: UInt32?
 
+    @OptionGroup var version: SupplierVersionOption
     @OptionGroup var write: WriteOptions
 
     func run() async throws {
@@ -63,7 +65,8 @@ struct SupplierSet: AsyncParsableCommand {
             contact: contact,
             currency: currency,
             leadDays: leadDays,
-            tolerance: tolerance
+            tolerance: tolerance,
+            expectedVersion: version.expectedVersion
         )
         try await write.run(payload.command)
     }
@@ -110,13 +113,17 @@ struct SupplierItemSet: AsyncParsableCommand {
     var pack: TypedQuantity?
 
     @Option(
-        help: ArgumentHelp("The cost of one pack, in the supplier's currency.", valueName: "amount")
+        help: ArgumentHelp(
+            "The cost of one pack in the supplier's currency, such as 30.00 or 0.0149; 0 is unknown.",
+            valueName: "amount"
+        )
     )
     var cost: String?
 
     @Flag(help: "Remove the item, with all of its codes.")
     var remove = false
 
+    @OptionGroup var version: SupplierVersionOption
     @OptionGroup var write: WriteOptions
 
     func validate() throws {
@@ -127,21 +134,46 @@ struct SupplierItemSet: AsyncParsableCommand {
     func run() async throws {
         if remove {
             return try await write.run(
-                .setSupplier(SetSupplier(supplier: supplier, removing: [sku]))
+                .setSupplier(
+                    SetSupplier(
+                        supplier: supplier,
+                        removing: [sku],
+                        expectedVersion: version.expectedVersion
+                    )
+                )
             )
         }
         try await write.run(reading: { client in
             let found = try await client.knownSupplier(supplier)
             let measures = try await client.measures(of: [sku])
-            let edit = SupplierItemEdit(
+            var edit = SupplierItemEdit(
                 sku: sku,
                 code: code,
-                packSize: try pack?.steps(of: sku, measures, named: "--pack"),
-                packCost: try cost.map { try minorUnits($0, in: found.currency) }
+                packSize: try pack?.steps(of: sku, measures, named: "--pack")
             )
-            return .setSupplier(SetSupplier(supplier: supplier, edits: [edit]))
+            if let cost {
+                let name = "the cost '\(Printable.text(cost))'"
+                let exact = try TypedCost(cost, in: found.currency, named: name).exact
+                let (rounded, fraction) = SupplierItem.split(exactCost: exact)
+                edit.clearsCost = exact == 0
+                if exact > 0 { (edit.packCost, edit.packCostFraction) = (rounded, fraction) }
+            }
+            return SetSupplier(
+                supplier: supplier,
+                edits: [edit],
+                expectedVersion: version.expectedVersion
+            ).command
         })
     }
+}
+
+/// The `--expected-version` option of the edits of a supplier and of its items.
+struct SupplierVersionOption: ParsableArguments {
+    @Option(
+        help:
+            "Refuse the edit unless the supplier has this version, which every change of its items raises too."
+    )
+    var expectedVersion: UInt64?
 }
 
 struct SupplierItemListing: AsyncParsableCommand {

@@ -9,9 +9,11 @@ import ProcessSupport
 struct CostCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "cost",
-        abstract: "Give stock a cost, and show its value, the margin and the shrinkage.",
+        abstract:
+            "Give stock a cost or correct it, and show its value, the margin and the shrinkage.",
         subcommands: [
-            CostSet.self, CostValue.self, CostUncosted.self, CostMargin.self, CostShrinkage.self,
+            CostSet.self, CostCorrect.self, CostValue.self, CostUncosted.self, CostMargin.self,
+            CostShrinkage.self,
         ]
     )
 }
@@ -21,8 +23,8 @@ struct CostSet: AsyncParsableCommand {
         commandName: "set",
         abstract: "Give an opening cost to stock that has none.",
         discussion: """
-            Only uncosted units get the cost, so repeating the command is harmless. The ledger's first cost fixes the \
-            currency of all its costs.
+            Only uncosted units get the cost, so repeating the command is harmless. All costs are in the ledger's \
+            currency; until that is set, the first cost decides.
 
             Example: estoque cost set TEA-250@store-7=2.10 MUG-1@store-7=3.00 --currency EUR
             """
@@ -37,13 +39,7 @@ struct CostSet: AsyncParsableCommand {
     )
     var currency: String?
 
-    @Option(
-        help: ArgumentHelp(
-            "The number of whole units that each cost buys, such as a case of 12.",
-            valueName: "units"
-        )
-    )
-    var per: Quantity = 1
+    @OptionGroup var pack: CostPackOption
 
     @Flag(
         help: "Also replace the cost of units that have one, and book the change as a difference."
@@ -57,15 +53,15 @@ struct CostSet: AsyncParsableCommand {
         let currency = try await write.currency(currency)
         let lines = try lines.map { text in
             let form = "SKU@LOCATION=COST, such as TEA-250@store-7=2.10"
-            let (name, cost) = try Arguments.cost(text, currency: currency, form: form)
+            let (name, cost) = try pack.cost(text, in: currency, form: form)
             guard let level = try Arguments.level(name) else {
                 throw ValidationError(text, mustBe: form)
             }
             return SetOpeningCost.Line(
                 sku: level.sku,
                 location: level.location,
-                cost: cost,
-                per: per
+                cost: Money(amount: cost.amount, currency: currency),
+                per: pack.per * cost.per
             )
         }
         let request = try write.request { _ in
@@ -81,6 +77,35 @@ struct CostSet: AsyncParsableCommand {
             )
         }
         report.print(as: write.connection.output)
+    }
+}
+
+/// The `--per` option of the commands that take unit costs.
+struct CostPackOption: ParsableArguments {
+    @Option(
+        help: ArgumentHelp(
+            "The number of whole units that each cost buys, such as a case of 12.",
+            valueName: "units"
+        )
+    )
+    var per: Quantity = 1
+
+    func validate() throws {
+        guard (1...LedgerLimits.quantityMax).contains(per) else {
+            throw ValidationError("--per must be 1 to \(LedgerLimits.quantityMax)")
+        }
+    }
+
+    /// Parses `NAME=COST`.
+    func cost(
+        _ text: String,
+        in currency: String,
+        form: String
+    ) throws -> (name: Substring, cost: TypedCost) {
+        let (name, amount) = try Arguments.namedAmount(text, form: form)
+        return (
+            name, try TypedCost(amount, in: currency, named: "'\(Printable.text(text))': the cost")
+        )
     }
 }
 
@@ -107,10 +132,14 @@ struct DeliveryCostOptions: ParsableArguments {
         guard !costs.isEmpty else { return found }
         let currency = try await write.currency(currency)
         for text in costs {
-            let (name, cost) = try Arguments.cost(
+            let (name, amount) = try Arguments.namedAmount(
                 text,
-                currency: currency,
                 form: "SKU=AMOUNT, such as TEA-250=84.00"
+            )
+            let cost = try Arguments.money(
+                amount,
+                currency,
+                named: "'\(Printable.text(text))': the cost"
             )
             let lines = skus.indices.filter { skus[$0].text == name }
             guard lines.count == 1, found[lines[0]] == nil else {
@@ -121,22 +150,6 @@ struct DeliveryCostOptions: ParsableArguments {
             found[lines[0]] = cost
         }
         return found
-    }
-}
-
-extension Arguments {
-    /// Parses `NAME=AMOUNT`.
-    fileprivate static func cost(
-        _ text: String,
-        currency: String,
-        form: String
-    ) throws -> (name: Substring, cost: Money) {
-        let shown = "'\(Printable.text(text))'"
-        guard let equals = text.lastIndex(of: "=") else {
-            throw ValidationError(text, mustBe: form)
-        }
-        let amount = String(text[text.index(after: equals)...])
-        return (text[..<equals], try money(amount, currency, named: "\(shown): the cost"))
     }
 }
 

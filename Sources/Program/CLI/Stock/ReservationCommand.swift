@@ -127,12 +127,12 @@ struct ReservationGet: AsyncParsableCommand {
         discussion: "Example: estoque reservation get cart-17 --output json"
     )
 
-    @OptionGroup var target: ReservationTarget
+    @OptionGroup var target: OrderTarget
     @OptionGroup var read: ReadOptions
 
     func run() async throws {
         try await read.run { client, consistency in
-            try await client.reservation(target.id, consistency)
+            try await client.reservation(try await target.resolved(by: client), consistency)
         } report: { reservation, measures in
             (["reservation": reservation.json(measures)], Table.details(reservation, measures))
         } notes: {
@@ -148,7 +148,7 @@ struct ReservationExtend: AsyncParsableCommand {
         discussion: "Example: estoque reservation extend cart-17 --ttl 10m"
     )
 
-    @OptionGroup var target: ReservationTarget
+    @OptionGroup var target: OrderTarget
 
     @Option(
         help: ArgumentHelp("How long the hold lasts from now, at most 1d.", valueName: "duration"),
@@ -159,7 +159,8 @@ struct ReservationExtend: AsyncParsableCommand {
     @OptionGroup var write: WriteOptions
 
     func run() async throws {
-        try await write.run(.extend(Extend(reservation: target.id, ttl: ttl)))
+        let id = try await target.resolved(write.connection)
+        try await write.run(.extend(Extend(reservation: id, ttl: ttl)))
     }
 }
 
@@ -167,21 +168,36 @@ struct ReservationConfirm: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "confirm",
         abstract: "Turn a hold into an order, at the current prices.",
-        discussion: "Example: estoque reservation confirm cart-17 --order 2024-0815"
+        discussion: "Example: estoque reservation confirm cart-17 --order 2024-0815 --shipping 4.90"
     )
 
-    @OptionGroup var target: ReservationTarget
+    @OptionGroup var target: OrderTarget
 
     @Option(
         help: "The order's number. Without it, an order with a recipient gets one from the ledger."
     )
     var order: Reference?
 
+    @OptionGroup var amounts: OrderAmountOptions
+    @OptionGroup var currency: OrderCurrencyOption
     @OptionGroup var recipient: RecipientOptions
     @OptionGroup var write: WriteOptions
 
+    func validate() throws {
+        guard currency.given == nil || !amounts.isEmpty else {
+            throw ValidationError("--currency needs --line-total, --shipping or --discount")
+        }
+    }
+
     func run() async throws {
-        let payload = Confirm(reservation: target.id, order: order, recipient: recipient.value)
+        let id = try await target.resolved(write.connection)
+        var payload = Confirm(reservation: id, order: order, recipient: recipient.value)
+        if !amounts.isEmpty {
+            let currency = try await currency.resolved(of: .reservation(id), write)
+            (payload.lineTotals, payload.shipping, payload.discount) = try amounts.amounts(
+                in: currency
+            )
+        }
         try await write.run(payload.command)
     }
 }
@@ -189,24 +205,30 @@ struct ReservationConfirm: AsyncParsableCommand {
 struct ReservationMarkPaid: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "mark-paid",
-        abstract: "Record that an order has been paid.",
+        abstract: "Record a payment for an order.",
         discussion: """
-            The reservation must be confirmed or fulfilled, or a request with a backing. It can be marked once \
-            (ALREADY_PAID).
+            The reservation must be confirmed or fulfilled, or a request with a backing. It takes payments with \
+            different ids until nothing is due (ALREADY_PAID).
 
             Example: estoque reservation mark-paid cart-17 --payment pi_3MtwBw
             """
     )
 
-    @OptionGroup var target: ReservationTarget
+    @OptionGroup var target: OrderTarget
 
     @Option(help: "The payment's id in the system that took the money.")
     var payment: Reference
 
+    @Option(help: "The amount that was paid, such as 12.90 (default: all that is due).")
+    var amount: String?
+
+    @OptionGroup var currency: OrderCurrencyOption
     @OptionGroup var write: WriteOptions
 
     func run() async throws {
-        try await write.run(.markPaid(MarkPaid(reservation: target.id, payment: payment)))
+        let id = try await target.resolved(write.connection)
+        let amount = try await currency.money(amount, "--amount", of: .reservation(id), write)
+        try await write.run(MarkPaid(reservation: id, payment: payment, amount: amount).command)
     }
 }
 
@@ -222,7 +244,7 @@ struct ReservationFulfill: AsyncParsableCommand {
             """
     )
 
-    @OptionGroup var target: ReservationTarget
+    @OptionGroup var target: OrderTarget
 
     @Argument(help: "SKU@LOCATION=QUANTITY (default: all open units).", transform: Arguments.line)
     var lines: [TypedLine<StockLine>] = []
@@ -233,9 +255,10 @@ struct ReservationFulfill: AsyncParsableCommand {
     @OptionGroup var write: WriteOptions
 
     func run() async throws {
+        let id = try await target.resolved(write.connection)
         try await write.run(naming: lines.skus) { measures, _ in
             Fulfill(
-                reservation: target.id,
+                reservation: id,
                 lines: try lines.resolved(measures),
                 releasesRest: releaseRest
             ).command
@@ -255,7 +278,7 @@ struct ReservationRelease: AsyncParsableCommand {
             """
     )
 
-    @OptionGroup var target: ReservationTarget
+    @OptionGroup var target: OrderTarget
 
     @Argument(
         help: "SKU@LOCATION=QUANTITY (default: all open and waiting units).",
@@ -283,9 +306,10 @@ struct ReservationRelease: AsyncParsableCommand {
     }
 
     func run() async throws {
+        let id = try await target.resolved(write.connection)
         try await write.run(naming: lines.skus) { measures, _ in
             Release(
-                reservation: target.id,
+                reservation: id,
                 lines: try lines.resolved(measures),
                 reason: reason,
                 waitsForStore: waitForStore,
@@ -293,12 +317,6 @@ struct ReservationRelease: AsyncParsableCommand {
             ).command
         }
     }
-}
-
-/// The argument that names the reservation on which a command acts.
-struct ReservationTarget: ParsableArguments {
-    @Argument(help: "The reservation's id.")
-    var id: ReservationID
 }
 
 struct ReservationList: AsyncParsableCommand {

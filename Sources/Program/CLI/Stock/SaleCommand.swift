@@ -97,17 +97,13 @@ struct ReturnOptions: ParsableArguments {
 
     @Option(
         help: ArgumentHelp(
-            "The amount that was paid back, such as 12.90. Needs --currency and --refund-id.",
+            "The amount that was paid back, such as 12.90. Needs --refund-id.",
             valueName: "amount"
         )
     )
     var refund: String?
 
-    @Option(
-        help: "The ISO 4217 code of the refund's currency, such as EUR.",
-        transform: Arguments.currency
-    )
-    var currency: String?
+    @OptionGroup var currency: OrderCurrencyOption
 
     @Option(
         name: .customLong("refund-id"),
@@ -115,21 +111,25 @@ struct ReturnOptions: ParsableArguments {
     )
     var refundID: Reference?
 
-    /// The label of the tender for a refund that another system paid.
-    private static let tender = Reference(unchecked: "EXTERNAL")
-
-    private func payment() throws -> Payment? {
-        guard let refund, let currency, let refundID else {
-            if refund == nil, currency == nil, refundID == nil { return nil }
-            throw ValidationError("--refund, --currency and --refund-id must be given together")
+    func validate() throws {
+        guard (refund == nil) == (refundID == nil) else {
+            throw ValidationError("--refund and --refund-id must be given together")
         }
-        let amount = try Arguments.money(refund, currency, named: "--refund").amount
-        let tenders = [Payment.Part(label: Self.tender, amount: amount)]
-        return Payment(receipt: refundID, currency: currency, tenders: tenders)
+    }
+
+    private func payment(
+        _ origin: ReturnGoods.Origin,
+        _ write: WriteOptions
+    ) async throws -> Payment? {
+        guard let money = try await currency.money(refund, "--refund", of: origin, write),
+            let refundID
+        else { return nil }
+        let tenders = [Payment.Part(label: Payment.external, amount: money.amount)]
+        return Payment(receipt: refundID, currency: money.currency, tenders: tenders)
     }
 
     func run(_ origin: ReturnGoods.Origin, _ write: WriteOptions) async throws {
-        let refund = try payment()
+        let refund = try await payment(origin, write)
         try await write.run(naming: lines.skus) { measures, _ in
             ReturnGoods(
                 origin: origin,
@@ -161,11 +161,11 @@ struct ReservationReturn: AsyncParsableCommand {
             "Example: estoque reservation return cart-17 TEA-250@store-7=1 --reason changed-mind"
     )
 
-    @OptionGroup var target: ReservationTarget
+    @OptionGroup var target: OrderTarget
     @OptionGroup var goods: ReturnOptions
     @OptionGroup var write: WriteOptions
 
     func run() async throws {
-        try await goods.run(.reservation(target.id), write)
+        try await goods.run(.reservation(try await target.resolved(write.connection)), write)
     }
 }

@@ -16,7 +16,7 @@ struct StockCommand: AsyncParsableCommand {
             """,
         subcommands: [
             StockGet.self, StockList.self, StockAvailability.self, StockReceive.self,
-            StockAdjust.self,
+            StockReverse.self, StockReturnToSupplier.self, StockAdjust.self,
             StockSell.self, StockCount.self, StockMark.self, StockWriteOff.self, StockPolicy.self,
             StockAsOf.self,
         ]
@@ -112,6 +112,8 @@ struct StockReceive: AsyncParsableCommand {
         commandName: "receive",
         abstract: "Record that goods arrived, and add them to the stock on hand.",
         discussion: """
+            A line without a --cost takes the item's last known cost.
+
             Example: estoque stock receive TEA-250@store-7=40 MUG-1@store-7=12 --document DN-1007
             """
     )
@@ -144,7 +146,8 @@ struct StockAdjust: AsyncParsableCommand {
         commandName: "adjust",
         abstract: "Correct stock by a difference, with a reason.",
         discussion: """
-            Quantities are differences and may be negative.
+            Quantities are differences and may be negative. Removed units count as shrinkage, so undo a wrong delivery with \
+            'estoque stock reverse'.
 
             Example: estoque stock adjust TEA-250@store-7=-2 --reason damaged
             """
@@ -168,7 +171,10 @@ struct StockAdjust: AsyncParsableCommand {
                 document: document.document,
                 really: confirmation.really
             ).command
-        } check: { request, measures, _ in
+        } check: { request, measures, client in
+            if case .adjust(let adjust) = request.command {
+                try await adjust.checkIsNoReversal(client)
+            }
             try confirmation.confirm(request.command, measures)
         }
     }

@@ -111,7 +111,9 @@ import Testing
         try await checkOrders(&check)
         try await checkMeasured(&check)
         var detailed = ByteBuffer()
-        detailed.writeEntry(WriteSample.details.edited(nil))
+        var renamed = WriteSample.details.edited(nil)
+        renamed.aliases = ["former"]
+        detailed.writeEntry(renamed)
         check.check(try parse(String(buffer: detailed)), by: "Item")
         detailed.clear()
         detailed.writeLocation(WriteSample.bounded.edited(nil))
@@ -246,6 +248,7 @@ import Testing
                 + #""expectedPrices":[{"sku":"a","location":"l","price":null}]"#
         )
         check.check(try parse(order), by: "HoldChange")
+        check.check(try parse(HoldTests.body("," + WriteSample.amounts)), by: "HoldChange")
         var ordered = HoldTests.held()
         ordered.recipient = Recipient(name: "Ana", contact: "a@b.pt")
         node.with { [ordered] in

@@ -26,7 +26,7 @@ struct WriteSample: Sendable {
     static func all() -> [WriteSample] { ofShops() + ofAdmins }
 
     static let ofAdmins =
-        purchasingOfAdmins + [
+        purchasingOfAdmins + correctionsOfAdmins + [
             WriteSample(
                 path: "/v1/opening-costs",
                 body:
@@ -217,7 +217,7 @@ struct WriteSample: Sendable {
         else { return [] }
         var paid = reservation
         paid.payment = OrderPayment(reference: "pi_1", time: LogTime(microseconds: 1))
-        return purchasingOfShops + [
+        return purchasingOfShops + correctionsOfShops(reservation) + [
             WriteSample(
                 path: "/v1/stock-policies",
                 body:

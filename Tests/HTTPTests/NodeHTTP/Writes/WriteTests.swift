@@ -113,6 +113,27 @@ import Testing
         ("/v1/reservations/r-1/move", "{}", "destination is required"),
         ("/v1/reservations/r-1/move", #"{"destination":"s2","lines":[]}"#, "omit it to move"),
         ("/v1/reservations/r-1/report-missing", "{}", "lines must not be empty"),
+        ("/v1/deliveries:reverse", #"{"location":"s1"}"#, "order is required unless entry"),
+        ("/v1/deliveries:reverse", #"{"location":"s1","entry":0}"#, "entry must be above 0"),
+        (
+            "/v1/deliveries:reverse", #"{"location":"s1","entry":1,"lines":[]}"#,
+            "omit it to take out"
+        ),
+        (
+            "/v1/items:change-unit", #"{"sku":"tea","unit":"kg","decimals":5}"#,
+            "decimals must be 0 to 4"
+        ),
+        ("/v1/reservations/r-1/refund", "{}", "refundId is required"),
+        (
+            "/v1/suppliers:upsert",
+            #"{"supplier":"s","items":[{"sku":"tea","packCostFraction":1}]}"#,
+            "items[0].packCostFraction needs packCost"
+        ),
+        (
+            "/v1/suppliers:upsert",
+            #"{"supplier":"s","items":[{"sku":"tea","packCost":1,"packCostFraction":5001}]}"#,
+            "items[0].packCostFraction must be"
+        ),
         ("/v1/settings:set", #"{"backingDays":-1}"#, "must be 1 to 60"),
         ("/v1/stock-policies", #"{"location":"s1","sku":"tea"}"#, "safetyStock must be given"),
         (

@@ -70,6 +70,11 @@ const additions = (names) => ({
   TransferRequest: { transfer: uuid() },
   ItemRequest: { sku: "example-item", title: "Example" },
   LocationRequest: { location: "example-shop", name: "Example" },
+  RenameItemRequest: { sku: "example-item", newSku: "example-item-2" },
+  ChangeUnitRequest: { sku: "example-item", unit: "kg" },
+  // No purchase order has this number, so that these examples change no real delivery.
+  ReversalRequest: { order: "PO999999" },
+  CostCorrectionRequest: { order: "PO999999", currency: "EUR" },
 });
 
 /** The target and, by the name of its schema, the body of a request. */
