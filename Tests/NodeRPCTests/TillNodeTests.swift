@@ -66,7 +66,7 @@ import Testing
         func basket(numbered number: Reference) async throws(AgentStopped) -> BasketLookup {
             .unknown(isChecked: false)
         }
-        func locations() async throws(AgentStopped) -> [LocationID]? { nil }
+        func locations() async throws(AgentStopped) -> [Location]? { nil }
         func takings(of day: String) async throws(AgentStopped) -> Takings { Takings() }
         func openCount(
             after name: String?,

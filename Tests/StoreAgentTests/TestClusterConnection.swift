@@ -50,7 +50,7 @@ actor TestClusterConnection: ClusterConnection {
         return answer
     }
 
-    func locations() -> [LocationID]? { isReachable ? [Self.location] : nil }
+    func locations() -> [Location]? { nil }
 
     func follow(
         after position: Position,

@@ -78,12 +78,16 @@ class Office:
         return loaded(page)
 
     def assert_well_made(self, page, name):
-        """Checks contrast, names, width and layout shift, and saves a screenshot if BROWSER_SHOTS is set."""
+        """Checks that the page is readable, and that nothing on it has moved by itself."""
+        self.assert_readable(page, name)
+        assert page.evaluate(SHIFT) < 0.1, name
+
+    def assert_readable(self, page, name):
+        """Checks contrast, names and width, and saves a screenshot if BROWSER_SHOTS is set."""
         if self.shop.shots:
             page.screenshot(path=pathlib.Path(self.shop.shots) / f"office-{name}-{page.viewport_size['width']}.png", full_page=True)
         assert_accessible(page, name)
         narrow_enough(page, name)
-        assert page.evaluate(SHIFT) < 0.1, name
 
 
 @contextlib.contextmanager

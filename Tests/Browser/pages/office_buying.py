@@ -73,7 +73,18 @@ def office_purchase_order_is_drafted_placed_received_closed_and_cancelled(shop):
                                 "Surplus accepted (%)": 10})
             add_supplier_item(page, "Green tea", {"Pack size": 12, "Cost of a pack (BRL)": "30,00", "Supplier’s code": "CHA 1"})
             add_supplier_item(page, "Minas cheese", {"Pack size (kg)": "2.5", "Cost of a pack (BRL)": "100"})
-            add_supplier_item(page, "Moka pot", {})
+            add_supplier_item(page, "Moka pot", {"Cost of a pack (BRL)": "0.0149"})
+            expect(cell(page, "pot ", "Unit cost")).to_have_text("R$0.0149")
+            supplier = page.url.rsplit("/", 1)[1]
+            # Somebody else's change stops an edit only if it is of the same product.
+            for sku, cost in (("tea", 3000), ("pot", 0)):
+                row(page, "pot ").get_by_role("button", name="Edit").click()
+                o.post("/v1/suppliers:upsert", {"supplier": supplier, "leadDays": cost // 100, "items": [{"sku": sku, "packCost": cost}]})
+                page.get_by_role("button", name="Save").click()
+                expect(page.get_by_role("dialog")).to_have_count(1 if sku == "pot" else 0)
+            expect(page.get_by_role("dialog").get_by_role("alert")).to_contain_text("Someone else changed this")
+            submit(page, "Cancel")
+            expect(cell(page, "pot ", "Cost of a pack")).to_have_text("Unknown")
             row(page, "pot ").get_by_role("button", name="Remove").click()
             submit(page, "Remove")
             expect(page.locator("tbody tr")).to_have_count(2)

@@ -11,7 +11,7 @@ PHONE = {"width": 390, "height": 844}
 
 
 @check
-def office_costs_are_set_corrected_and_reported(shop: Any) -> None:
+def office_costs_are_set_revalued_and_reported(shop: Any) -> None:
     with office(shop, is_stocked=False) as o:
         o.post("/v1/locations:upsert", {"location": "lisbon", "name": "Lisbon"})
         o.post("/v1/items:upsert", {"sku": "tea", "title": "<b>Tea</b>"})
@@ -33,7 +33,7 @@ def office_costs_are_set_corrected_and_reported(shop: Any) -> None:
         with o.visit("/costs?by=level") as page:
             expect(figure(page, "Value on hand")).to_have_text("€36.00")
             expect(row(page, "tea@lisbon")).to_contain_text("<b>Tea</b>")
-            row(page, "tea@lisbon").get_by_role("button", name="Correct cost").click()
+            row(page, "tea@lisbon").get_by_role("button", name="Revalue").click()
             page.get_by_label("Cost", exact=True).fill("2.50")
             submit(page, "Save")
             expect(cell(page, "tea@lisbon", "Value on hand")).to_have_text("€45.00")

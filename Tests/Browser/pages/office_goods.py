@@ -50,10 +50,11 @@ def hand_over_more_and_take_some_back(o, page):
     o.assert_well_made(page, "goods-hand-over")
     submit(page, "Hand over")
     expect(cell(page, "lisbon/ham", "Handed over")).to_have_text("0.520 kg")
-    expect(page.get_by_text("€12.95")).to_be_visible()
+    expect(page.locator(".figures dd").first).to_have_text("€12.95")
     page.get_by_role("button", name="Take a return").click()
     weight.fill("0,120")
-    expect(page.get_by_label("Refund in EUR")).to_have_value("2.99")
+    # The units are worth 2.99, and 0.50 is still due for the extra weight.
+    expect(page.get_by_label("Refund in EUR")).to_have_value("2.49")
     submit(page, "Record the return")
 
 

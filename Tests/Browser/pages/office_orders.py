@@ -58,19 +58,19 @@ def office_picks_ships_takes_back_and_erases_a_warehouses_order(shop):
             chain.assert_well_made(page, "order")
             expect(press(page, "Cancel order")).to_contain_text("cancelling doesn’t refund it")
             submit(page, "Cancel order")
-            expect(page.locator(".badge")).to_have_text(["Shipped", "Paid"])
+            expect(page.locator(".badge")).to_have_text(["Shipped", "€12.00 to refund"])
 
             dialog = press(page, "Take a return")
             enter(dialog, {"Units: Green tea": 2})
             expect(dialog.get_by_label("Refund in EUR")).to_have_value("7.00")
-            enter(dialog, {"Refund in EUR": "26.01"})
+            enter(dialog, {"Refund in EUR": "38.01"})
             dialog.get_by_label("Returned to").select_option(label="Lisboa")
             dialog.get_by_role("button", name="Record the return").click()
             expect(dialog.get_by_role("alert")).to_contain_text("Refund above what is left of the payment")
             enter(dialog, {"Refund in EUR": "4,35"})
             submit(page, "Record the return")
             expect(cell(page, "depot/tea", "Returned")).to_have_text("2")
-            expect(page.locator(".facts div", has_text="Refunded")).to_contain_text("€4.35")
+            expect(page.locator(".figures dd")).to_have_text(["€19.00", "€38.00", "€4.35", "€14.65"])
             assert levels(chain, "tea", "depot", "lisbon") + levels(chain, "mug", "depot") == [196, 42, 59]
             assert [refund["amount"] for refund in chain.get("/v1/orders/M-1")["refunds"]] == [{"amount": 435, "currency": "EUR"}]
 
@@ -104,3 +104,22 @@ def office_records_a_payment_and_hands_over_on_a_phone(shop):
                 expect(page.get_by_text("No order matches")).to_be_visible()
                 page.get_by_label("Find an order").fill("")
                 expect(row(page, "cart-A-17")).to_be_visible()
+
+
+@check
+def office_suggests_refunds_that_follow_a_lines_total_and_the_discount(shop):
+    def euros(amount):
+        return {"amount": amount, "currency": "EUR"}
+
+    with office(shop) as chain:
+        chain.post("/v1/orders", {
+            "source": "web", "number": "W1", "payment": "pay-1", "shipping": euros(490), "discount": euros(100),
+            "lines": [{"sku": "tea", "location": "depot", "quantity": 3, "price": euros(350)}],
+            "lineTotals": [{"sku": "tea", "location": "depot", "total": euros(1000)}]})
+        chain.post("/v1/pickups/web:W1/fulfill", {})
+        with chain.visit("/orders/W1") as page:
+            # Each suggestion is what the return takes off the total, so nothing is left owed, and nothing is goodwill.
+            for total, refunded in (("10.90", "3.00"), ("7.89", "6.01"), ("4.90", "9.00")):
+                take_return(page, {"Units: Green tea": 1})
+                expect(page.locator(".figures dd")).to_have_text([f"€{total}", "€13.90", f"€{refunded}", "€0.00"])
+            expect(page.locator(".facts").last.locator("div")).to_have_text(["Shipping€4.90", "Discount-€1.00"])

@@ -74,7 +74,7 @@ def office_finds_a_request_by_name_and_brings_its_goods_to_the_store(shop: Shop)
             row(page, "W1042").get_by_role("link").click()
             expect(page.locator(".notice")).to_contain_text("The goods are also held at Central depot")
             expect(page.get_by_role("main").get_by_role("button")).to_have_text(
-                ["Don’t wait for the store", "Record payment", "Move order", "Cancel order", "Erase customer"])
+                ["Don’t wait for the store", "Move order", "Cancel order", "Erase customer", "Record payment", "Waive"])
             chain.assert_well_made(page, "request")
             book_units(page, "Don’t wait for the store", None, "Decide now")
             chain.open(page, "").locator('[data-key="pickUpsToSend"]').get_by_role("link", name="W1042").click()

@@ -169,7 +169,7 @@ def assert_reads_only_lisbon(o, page):
              if {"location", "format"} <= {one.get("name") or one["$ref"].split("/")[-1] for one in parameters}]
     assert len(paths) >= 13, paths
     for path in paths:
-        address = f"{o.base}{path}?{'sku=tea&' if path.endswith('history') else ''}"
+        address = f"{o.base}{path}?{'sku=tea&' if path.endswith(('history', 'deliveries')) else ''}"
         for query in ("", "format=csv"):
             answer = page.request.get(address + query)
             assert answer.ok and "porto" not in answer.text().lower(), (path, query, answer.text())

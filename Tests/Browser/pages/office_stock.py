@@ -73,6 +73,24 @@ def office_stock_is_received_adjusted_and_written_off(shop):
         page.keyboard.press("Escape")
         assert one.level("porto", "tea")["unavailable"] == 0
 
+        # A store's staff undo their own deliveries, but correct no cost, and see no other store's.
+        expect(page.get_by_role("button", name="Correct cost")).to_have_count(0)
+        dialog = fill_update(page, "lisbon", "Undo a delivery")
+        expect(dialog.get_by_label("Which delivery?").locator("option")).to_contain_text(["Choose", "10 without", "40 without"])
+        dialog.get_by_label("Which delivery?").select_option(index=1)
+        dialog.get_by_label("Units that never came").fill("11")
+        dialog.get_by_role("button", name="Save").click()
+        expect(dialog.get_by_role("alert")).to_have_text("Green tea: this delivery has only 10 left to take out.")
+        dialog.get_by_label("Units that never came").fill("1")
+        submit(page, "Save")
+        expect(cell(page, "lisbon", "On hand")).to_have_text("42")
+        depots, = one.get("/v1/deliveries?sku=tea&location=depot")["deliveries"]
+        for query, units in (("sku=tea", [3, 9, 40]), (f"entry={depots['entry']}", [])):
+            listed = page.request.get(f"{one.base}/v1/deliveries?{query}").json()["deliveries"]
+            assert sorted(delivery["quantity"] for delivery in listed) == units
+        for query in ("", "entry=0", "entry=1&sku=tea"):
+            assert one.request(f"/v1/deliveries?{query}")[0] == 400, query
+
         # A sale doesn't stop a change of safety stock, but another person's change does.
         dialog = fill_update(page, "lisbon", "Set safety stock")
         dialog.get_by_label("Safety stock").fill("6")

@@ -45,7 +45,7 @@ def a_count_at_the_till_without_the_damaged_unit_keeps_the_good_ones_in_stock(sh
         mark_one_of_twelve_and_count_eleven(page, tea)
         page.keyboard.press("F2")
         expect(page.locator(".differences li .row")).to_have_text([
-            "Good: counted 11, expected 11, new stock 11 0", "Damaged: counted 0, expected 1, new stock 0 -1"])
+            "Good: counted 11, expected 11, new stock 11 0", "Damaged or reported missing: counted 0, expected 1, new stock 0 -1"])
         assert_fits_wide_and_narrow(shop, page, "count-differences")
         book_count(page)
         assert ledger_level(shop, page, tea, place) == (11, 0, 0)
@@ -59,7 +59,7 @@ def a_count_at_the_till_shows_and_books_damage_although_the_total_is_right(shop)
         page.get_by_label("Good units of Green tea").fill("10")
         page.get_by_label("Damaged units of Green tea").fill("2")
         page.keyboard.press("F2")
-        expect(page.locator(".differences")).to_contain_text("Damaged: counted 2, expected 0, new stock 2 +2")
+        expect(page.locator(".differences")).to_contain_text("Damaged or reported missing: counted 2, expected 0, new stock 2 +2")
         book_count(page)
         assert ledger_level(shop, page, tea, place) == (12, 2, 0)
 

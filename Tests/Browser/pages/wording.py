@@ -15,7 +15,7 @@ from pages.shop import intercept, ready, speak
 from pages.sources import FOLDERS, LANGUAGES, SOURCES, forms, texts
 from pages.till import scan, till
 
-ACRONYMS = "TLS|HTTP|EUR|BRL|CEP|CNPJ|CPF|NIF|XML|PDF|DTD|GTIN|DANFE|NFC|CSV|UTF"
+ACRONYMS = "TLS|HTTP|EUR|BRL|CEP|CNPJ|CPF|NIF|XML|PDF|DTD|GTIN|DANFE|NFC|CSV|UTF|IBS|CBS"
 FLAG_OR_CODE = re.compile(rf"(?<![\w-])--[a-z]|\b[A-Z]+(?:_[A-Z]+)+\b|\b(?!{ACRONYMS})[A-Z]{{3,}}\b")
 #: Stands for any message of a server.
 ENGLISH = "the server says this in English"

@@ -177,7 +177,7 @@ final class FakeTillService: TillService {
         try look { BasketLookup(own: $0.core.basket(numbered: number), ledger: nil) }
     }
 
-    func locations() async throws(AgentStopped) -> [LocationID]? { nil }
+    func locations() async throws(AgentStopped) -> [Location]? { nil }
 
     func takings(of day: String) async throws(AgentStopped) -> Takings {
         try walk(from: Takings()) { $0.core.addTakings(of: day, &$1) }

@@ -102,11 +102,12 @@ extension OpenAPI {
                     "string",
                     "With HOLD_QUOTA_EXCEEDED: the maximum number of open holds."
                 ),
+                "obstacle": typed("string", "With UNIT_FIXED: the number of the cause."),
             ],
             optional: [
                 "detail", "parameter", "stalenessMs", "position", "violations", "lines", "prices",
                 "sku",
-                "location", "reservation", "state", "limit", "write",
+                "location", "reservation", "state", "limit", "obstacle", "write",
             ]
         ),
         "Liveness": closed(["live": ["type": "boolean"]]),

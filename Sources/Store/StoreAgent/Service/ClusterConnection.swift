@@ -15,8 +15,8 @@ package protocol ClusterConnection: Sendable {
     /// Sends a call to the cluster, and returns within a bounded time.
     func answer(_ call: ClusterCall) async -> ClusterAnswer
 
-    /// Returns the ids of all locations, or nil if the cluster doesn't answer.
-    func locations() async -> [LocationID]?
+    /// Returns all locations, or nil if the cluster doesn't answer.
+    func locations() async -> [Location]?
 
     /// Follows the location's changes after `position`, and returns the reason why the feed ended.
     ///

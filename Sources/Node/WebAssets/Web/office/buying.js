@@ -1,5 +1,6 @@
 // What the screens "Purchases", "Suppliers" and "Invoices" share: fields for amounts, and links to their records.
 import { segment } from "../shared/api.js";
+import { MINOR_UNIT } from "../shared/costs.js";
 import { readRows } from "./data.js";
 import { link } from "./parts.js";
 import { decimalField } from "./quantities.js";
@@ -19,6 +20,12 @@ export const costField = (amount, currency, attributes) => decimalField(amount, 
  * @param {string} currency
  */
 export const costText = (amount, currency) => (amount === null || amount === undefined ? "–" : money({ amount, currency }));
+
+/**
+ * Returns the cost of a supplier's pack in ten-thousandths of a minor unit, or null if it is unknown.
+ * @param {API.SupplierItem} item
+ */
+export const exactPackCost = ({ packCost, packCostFraction }) => (packCost ?? 0) * MINOR_UNIT + (packCostFraction ?? 0) || null;
 
 /** @param {string | null} day A date without a time, which is the same day in every time zone. */
 export const dayText = (day) => (day ? dateFormat({ dateStyle: "medium", timeZone: "UTC" }).format(new Date(day)) : "–");

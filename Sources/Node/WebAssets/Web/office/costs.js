@@ -1,11 +1,12 @@
 // The back office's screen "Costs": the stock's value, margin, shrinkage, and the stock that has no cost yet.
-import { unitPrice } from "../shared/amounts.js";
 import { h } from "../shared/dom.js";
-import { formatQuantity, unitSymbol } from "../shared/measure.js";
+import { formatQuantity, unitSymbol, wholeUnit } from "../shared/measure.js";
 import { money, number, t } from "../shared/text.js";
+import { unitCostCell } from "./cost-fields.js";
 import { locationName, may, url } from "./data.js";
+import { correctProductCost } from "./deliveries.js";
 import { dialog, field, filter, input, Invalid, locationFilter } from "./forms.js";
-import { button, card, emptyState, exportLink, figures, link, locationCell, notice, productCell, table } from "./parts.js";
+import { button, card, emptyState, exportLink, failureText, figures, link, locationCell, notice, productCell, table, toast } from "./parts.js";
 import { priceEditor } from "./products-fields.js";
 import { numberInput } from "./quantities.js";
 import { chooseReport, detailsCard, period, periodFilter, showReport } from "./reports.js";
@@ -50,8 +51,8 @@ function editCost(view, row, currency, revalue) {
   const cost = priceEditor(currency ?? "", t("costsCost"));
   const per = numberInput("per", { value: 1 });
   dialog({
-    title: t(revalue ? "costsCorrect" : "costsSet"), submit: t("officeSave"),
-    lead: `${row.title || row.sku} · ${locationName(row.location)}. ${t(revalue ? "costsCorrectLead" : "costsSetLead")}`,
+    title: t(revalue ? "costsRevalue" : "costsSet"), submit: t("officeSave"),
+    lead: `${row.title || row.sku} · ${locationName(row.location)}. ${t(revalue ? "costsRevalueLead" : "costsSetLead")}`,
     body: [cost.node, field(row.unit ? t("costsPerMeasure", { unit: unitSymbol(row) }) : t("costsPer"), per, t("costsPerHint")),
       !currency && notice("info", t("costsFirstCurrency"))],
     action: async () => {
@@ -72,16 +73,35 @@ function editCost(view, row, currency, revalue) {
  * @param {boolean} revalue
  * @returns {Column | false}
  */
-const editColumn = (view, answer, revalue) => may("catalogue") && answer.by === "level" && {
+const editColumn = (view, answer, revalue) => may("catalogue") && (answer.by === "level" || answer.by === "product") && {
   label: t("officeActions"), kind: "actions",
-  cell: (row) => button(t(revalue ? "costsCorrect" : "costsSet"), () => editCost(view, row, answer.currency, revalue), { kind: "quiet" }),
+  cell: (row) => h("div", { class: "actions" },
+    revalue && correctButton(view, row),
+    answer.by === "level" && button(t(revalue ? "costsRevalue" : "costsSet"), () => editCost(view, row, answer.currency, revalue), { kind: "quiet" })),
 };
+
+/**
+ * @param {View} view
+ * @param {{ sku: string, title?: string }} product
+ */
+const correctButton = (view, product) => button(t("costsCorrect"),
+  () => correctProductCost(product, () => view.reload()).catch((failure) => toast(failureText(failure))), { kind: "quiet" });
 
 /**
  * @param {string} name
  * @returns {Column}
  */
 const quantityColumn = (name) => ({ label: t(`costs_${name}`), kind: "number", cell: (row) => formatQuantity(row[name], row) });
+
+/**
+ * Returns the average cost. The report rounds it to a minor unit, so it is derived from the value where units are on hand.
+ * @param {API.StockValueReport["rows"][number]} row
+ * @param {string} currency
+ */
+function averageCell(row, currency) {
+  const costed = row.onHand - row.uncostedUnits;
+  return costed > 0 ? unitCostCell(row.value, costed, currency, row) : unitCostCell(row.unitCost, wholeUnit(row), currency, row);
+}
 
 /** @type {Record<string, (answer: any, view: View) => Content>} */
 const CONTENTS = {
@@ -96,12 +116,11 @@ const CONTENTS = {
         link(url("/office/costs/uncosted", { location, sku }), t("costsSeeUncosted"), "button"))],
       columns: [
         ofItems && quantityColumn("onHand"), ofItems && count > 0 && quantityColumn("uncostedUnits"),
-        ofItems && { label: t("costs_unitCost"), kind: "number", cell: (row) => (answer.currency && row.unitCost !== null
-          ? unitPrice({ amount: row.unitCost, currency: answer.currency }, row) : "–") },
+        ofItems && { label: t("costs_unitCost"), kind: "number", cell: (row) => averageCell(row, answer.currency) },
         ...columns, !asOf && editColumn(view, answer, true)],
     };
   },
-  margin(answer) {
+  margin(answer, view) {
     const { totals, columns } = amounts(answer, ["revenue", "costOfSales", "margin"]);
     const { uncostedRevenue, unpricedCost } = answer.total;
     /** @param {API.CostReport["rows"][number]} row */
@@ -113,7 +132,8 @@ const CONTENTS = {
         uncostedRevenue !== 0 && h("p", { class: "muted small" }, t("costsUncostedRevenue", { amount: amountOf(answer, uncostedRevenue) })),
         unpricedCost !== 0 && h("p", { class: "muted small" }, t("costsUnpricedCost", { amount: amountOf(answer, unpricedCost) })),
         balance(answer)],
-      columns: [...columns, { label: t("costsMarginShare"), kind: "number", cell: share }],
+      columns: [...columns, { label: t("costsMarginShare"), kind: "number", cell: share },
+        may("catalogue") && (answer.by === "level" || answer.by === "product") && { label: t("officeActions"), kind: "actions", cell: (row) => correctButton(view, row) }],
     };
   },
   shrinkage(answer) {

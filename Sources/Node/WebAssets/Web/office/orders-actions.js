@@ -1,16 +1,21 @@
-// The dialogs that change an order: ship or hand over, cancel, record a payment, take a return, and erase its customer.
+// The dialogs that change an order: ship or hand over, cancel, take a return, and erase its customer.
 import { segment, uuid } from "../shared/api.js";
+import { share } from "../shared/costs.js";
 import { h } from "../shared/dom.js";
-import { allowanceOf, formatQuantity, lineTotal } from "../shared/measure.js";
+import { allowanceOf, formatQuantity } from "../shared/measure.js";
+import { costField } from "./buying.js";
 import { locationName, myLocations } from "./data.js";
 import { dialog, field, input, locationOptions, select } from "./forms.js";
-import { referenceInput, sum, titleOf, unitsTable } from "./lines.js";
+import { sum, titleOf, unitsTable } from "./lines.js";
 import { notice } from "./parts.js";
-import { decimalField } from "./quantities.js";
 import { write } from "./write.js";
 import { money, t } from "../shared/text.js";
 
 /** @typedef {API.ListedOrder["lines"][number]} Line */
+/**
+ * @typedef {API.ListedOrder & { agreedTotal?: API.Price[], adjustments?: { kind: string, amount: API.Price }[] }} WholeOrder
+ *   An order of the list, with the amounts that only its own route has.
+ */
 
 /** @param {Pick<API.ListedOrder, "order" | "reservation">} order */
 export const numberOf = (order) => order.order ?? order.reservation;
@@ -26,6 +31,13 @@ export const locationsOf = (lines) => [...new Set(lines.map((line) => line.locat
 export const stockLine = ({ sku, location, quantity }) => ({ sku, location, quantity });
 /** @param {{ amount: number, currency: string }[]} prices One for each currency. */
 export const amounts = (prices) => prices.map((price) => money(price)).join(" + ") || "–";
+
+/**
+ * Returns the amounts that the customer has yet to pay, or to get back.
+ * @param {API.ListedOrder} order
+ * @param {"due" | "owed"} side
+ */
+export const unsettled = (order, side) => (order.balance ?? []).filter((one) => one[side] > 0).map((one) => ({ amount: one[side], currency: one.currency }));
 
 /**
  * Returns the most by which the hand-over of a line may differ from its open quantity.
@@ -63,9 +75,10 @@ export function fulfil(order, location, lines) {
   const ranges = lines.filter((line) => line.open > 0 && allowance(line) > 0).map((line) => h("p", { class: "muted small" }, t("orderTolerance", {
     title: titleOf(line), least: formatQuantity(Math.max(1, line.open - allowance(line)), line), most: formatQuantity(line.open + allowance(line), line) })));
   const step = isDelivery(order) ? "orderShip" : "orderHandOver";
+  const due = unsettled(order, "due");
   dialog({
     title: t(`${step}Title`, { number: numberOf(order) }), lead: t("orderFulfilText", { store: locationName(location) }), isWide: true, submit: t(step),
-    body: [!order.paid && order.amountDue.length > 0 && notice("warn", t("orderUnpaidWarning", { amount: amounts(order.amountDue) })), units.node, ranges],
+    body: [due.length > 0 && notice("warn", t("orderUnpaidWarning", { amount: amounts(due) })), units.node, ranges],
     action: async () => {
       await write(`/v1/pickups/${segment(order.reservation)}/fulfill`, { location, lines: units.entered().map(({ sku, quantity }) => ({ sku, quantity })) });
       return t(`${step}Done`);
@@ -79,7 +92,7 @@ export function cancel(order) {
   dialog({
     title: t("orderCancelTitle", { number: numberOf(order) }), lead: t("orderCancelText"), isWide: true, isDangerous: true,
     submit: t("orderCancel"), dismiss: t("orderKeep"),
-    body: [order.paid && notice("warn", t("orderCancelPaid")), units.node],
+    body: [(order.paid || order.balance?.some(({ paid }) => paid > 0)) && notice("warn", t("orderCancelPaid")), units.node],
     action: async () => {
       const { reservation } = await write(`/v1/reservations/${segment(order.reservation)}/cancel`, { lines: changedLines(order, units.entered()), waitsForStore: true });
       return t(reservation.routing?.wait?.kind === "CANCELLATION" ? "orderCancelWaits" : "orderCancelDone");
@@ -87,44 +100,49 @@ export function cancel(order) {
   });
 }
 
-/** @param {API.ListedOrder} order */
-export const markPaid = (order) => dialog({
-  title: t("orderMarkPaid"), lead: t("orderMarkPaidText"), submit: t("orderMarkPaid"),
-  body: field(t("orderPaymentId"), referenceInput("payment", { required: true }), t("orderPaymentIdHint")),
-  action: async ({ payment }) => {
-    await write(`/v1/reservations/${segment(order.reservation)}/mark-paid`, { payment });
-    return t("orderMarkPaidDone");
-  },
-});
+/**
+ * Returns the worth of some units of a line. It is a share of the line's total, so that all parts add up to that.
+ * @param {Line} line
+ * @param {number} quantity
+ */
+const worthOf = (line, quantity) => (quantity ? share(line.lineTotal.amount, quantity, Math.max(line.requested - line.released, line.fulfilled)) : 0);
 
 /**
- * Returns the value of a further part of a line that comes back. It is a share of the line's total, so all parts add up to that.
- * @param {Line} line
- * @param {number} part
+ * Returns the worth of an order's returned units, less their part of its discount.
+ * @param {WholeOrder} order
+ * @param {string} currency
+ * @param {(line: Line) => number} further The units that come back besides the earlier returns.
  */
-function refundOf(line, part) {
-  const [total, whole] = [lineTotal(line.price.amount, line.fulfilled, line), line.fulfilled].map(BigInt);
-  /** @param {number} quantity */
-  const share = (quantity) => Number((total * BigInt(quantity) + whole / 2n) / whole);
-  return share(line.returned + part) - share(line.returned);
+function returnedWorth({ lines, agreedTotal = [], shipping, discount }, currency, further) {
+  /** @param {(Partial<API.Price> | null | undefined)[]} prices */
+  const inCurrency = (prices) => sum(prices, (price) => (price?.currency === currency ? price.amount : 0));
+  const worth = sum(lines, (line) => (line.lineTotal?.currency === currency ? worthOf(line, line.returned + further(line)) : 0));
+  const off = inCurrency([discount]);
+  const goods = inCurrency(agreedTotal) - inCurrency([shipping]) + off;
+  return off && goods > off ? worth - Math.min(off, Number((BigInt(off) * BigInt(worth)) / BigInt(goods))) : worth;
 }
 
 /**
- * Returns a field for a refund, which follows the price of the returned units until the user edits it.
- * @param {string} currency
+ * Returns a field for a refund, which follows the worth of the returned units until the user edits it.
+ * @param {WholeOrder} order
+ * @param {API.ListedOrder["balance"][number]} balance
  * @param {ReturnType<typeof unitsTable>} units
  */
-function refundField(currency, units) {
-  const decimals = money({ amount: 1, currency }).replace(/\D/g, "").length - 1;
-  const { control, get, set } = decimalField(null, { decimals });
-  const suggest = () => set(sum(units.totals(), ({ line, units }) => (line.price?.currency === currency ? refundOf(line, units) : 0)));
+function refundField(order, { currency, paid, refunded, due }, units) {
+  const { control, get, set } = costField(null, currency);
+  const suggest = () => {
+    const entered = new Map(units.totals().map(({ line, units }) => [line, units]));
+    const credit = returnedWorth(order, currency, (line) => entered.get(line) ?? 0) - returnedWorth(order, currency, () => 0);
+    // A return first cancels what the customer has yet to pay.
+    set(Math.max(0, Math.min(credit - due, paid - refunded)));
+  };
   units.node.addEventListener("input", suggest);
   control.addEventListener("input", () => units.node.removeEventListener("input", suggest));
   return { node: field(t("orderRefund", { currency }), control, t("orderRefundHint")), amount: () => get() ?? 0 };
 }
 
 /**
- * @param {API.ListedOrder} order
+ * @param {WholeOrder} order
  * @param {string} soldAt
  * @param {Line[]} lines The order's lines at that location.
  */
@@ -132,8 +150,9 @@ export function takeReturn(order, soldAt, lines) {
   const returnId = `R-${uuid().slice(0, 13)}`;
   const units = unitsTable({ lines, limitLabel: t("orderReturnable"), limit: returnable, columns: { quantity: t("orderUnits") }, isFilled: false });
   // The ledger allows no refund of an order that nobody has paid.
-  const currency = order.paid && lines.find((line) => line.price)?.price.currency;
-  const refund = currency && refundField(currency, units);
+  const currency = lines.find((line) => line.price)?.price.currency;
+  const balance = order.balance?.find((one) => one.currency === currency && one.paid > one.refunded);
+  const refund = balance && refundField(order, balance, units);
   const places = locationOptions(myLocations().filter(({ state }) => state !== "CLOSED"));
   dialog({
     title: t("orderReturnTitle", { number: numberOf(order) }), lead: t("orderReturnText"), isWide: true, submit: t("orderReturnSubmit"),

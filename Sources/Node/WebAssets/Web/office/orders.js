@@ -6,20 +6,21 @@ import { formatQuantity } from "../shared/measure.js";
 import { locationName, may, read, readRows, url } from "./data.js";
 import { filter, locationFilter, searchFilter, toolbar } from "./forms.js";
 import { sum, titleOf } from "./lines.js";
-import { amounts, cancel, erase, fulfil, isDelivery, locationsOf, markPaid, numberOf, returnable, takeReturn } from "./orders-actions.js";
+import { cancel, erase, fulfil, isDelivery, locationsOf, numberOf, returnable, takeReturn } from "./orders-actions.js";
+import { moneyCards, paymentBadge, totalOf } from "./orders-money.js";
 import { mayMove, move, reportMissing } from "./orders-move.js";
-import { isOpen, isPromised, readyLines, routingBadge, routingNotices } from "./orders-routing.js";
+import { isOpen, readyLines, routingBadge, routingNotices } from "./orders-routing.js";
 import { badge, button, card, emptyState, exportLink, facts, link, notice, productCell, table, when } from "./parts.js";
 import { quantityColumn } from "./quantities.js";
 import { go } from "./view.js";
-import { named, t } from "../shared/text.js";
+import { money, named, t } from "../shared/text.js";
 
 /** @typedef {API.ListedOrder["lines"][number]} Line */
 
 /** @typedef {import("./view.js").View} View */
 
 const PICKING_ORDERS_MAX = 500;
-const FILTERS = ["at_risk", "waiting", "to_send"];
+const FILTERS = ["at_risk", "waiting", "to_send", "due", "owed"];
 
 /** @param {Line} line */
 const open = (line) => line.open;
@@ -39,22 +40,14 @@ function status(order) {
   return badge("good", t(isDelivery(order) ? "orderWasShipped" : "orderWasHandedOver"));
 }
 
-/** @param {API.ListedOrder} order */
-function payment(order) {
-  const { paid, amountDue, state } = order;
-  if (paid) return badge("good", t("orderIsPaid"));
-  const isDue = amountDue.length > 0 && (isPromised(order) || state === "FULFILLED");
-  return isDue ? badge("warn", t("orderAmountDue", { amount: amounts(amountDue) })) : badge("plain", t("orderIsUnpaid"));
-}
-
 /** @returns {import("./parts.js").Column[]} */
 const listColumns = () => [
   { label: t("orderColumn"), cell: (order) => h("div", { class: "named" }, orderLink(order), h("span", { class: "muted small" }, when(order.createdAt))) },
   { label: t("orderCustomer"), cell: customer },
   { label: t("officeLocation"), cell: (order) => locationsOf(order.lines).map(locationName).join(", ") || "–" },
   { label: t("officeStatus"), cell: status },
-  { label: t("orderPayment"), cell: payment },
-  { label: t("orderSum"), kind: "number", cell: (order) => amounts(order.total) },
+  { label: t("orderPayment"), cell: paymentBadge },
+  { label: t("orderSum"), kind: "number", cell: totalOf },
 ];
 
 /** Whether the caller may change the order, which takes access to the locations of all its lines. */
@@ -84,17 +77,17 @@ function goods(order, location) {
       quantityColumn("orderOrdered", "requested"), quantityColumn("orderOpen", "open"),
       lines.some((line) => line.waiting) && { label: t("orderUnreserved"), kind: "number", cell: (line) => formatQuantity(line.waiting ?? 0, line) },
       quantityColumn("orderFulfilled", "fulfilled"), quantityColumn("orderReleased", "released"), quantityColumn("orderReturned", "returned"),
+      lines.some((line) => line.lineTotal) && { label: t("orderSum"), kind: "number", cell: (line) => money(line.lineTotal) || "–" },
     ],
   }));
   node.dataset.key = location;
   return node;
 }
 
-/** @param {API.ListedOrder} order */
+/** @param {import("./orders-actions.js").WholeOrder} order */
 function details(order) {
   const { routing } = order;
   const actions = [
-    mayChange(order) && !order.paid && (isPromised(order) || order.state === "FULFILLED") && button(t("orderMarkPaid"), () => markPaid(order)),
     mayMove(order) && isOpen(order) && button(t("orderMove"), () => move(order), { kind: order.atRisk ? "primary" : "" }),
     mayChange(order) && isOpen(order) && button(t("orderCancel"), () => cancel(order)),
   ];
@@ -103,14 +96,12 @@ function details(order) {
     h("div", { class: "columns" },
       card({ title: t("orderSummary"), actions }, facts([
         [t("officeStatus"), status(order)],
-        [t("orderPayment"), payment(order)],
+        [t("orderPayment"), paymentBadge(order)],
         [t("orderPlacedAt"), when(order.createdAt)],
-        [t("orderSum"), amounts(order.total)],
         isOpen(order) && !order.paid && order.payBy && [t("orderPayBy"), when(order.payBy)],
         isOpen(order) && routing?.promisedBy && [t("orderPromisedBy"), when(routing.promisedBy)],
         routing && !routing.wait && [t("orderLastStep"), named(`orderStep_${routing.lastStep}`)],
         routing?.notFoundAt && [t("orderNotFoundAt"), routing.notFoundAt.map(locationName).join(", ")],
-        order.refunded.length > 0 && [t("orderRefunded"), amounts(order.refunded)],
       ])),
       card({ title: t("orderCustomer"), actions: may("erase") && order.recipientName && button(t("orderErase"), () => erase(order)) }, facts([
         [t("orderName"), customer(order)],
@@ -120,6 +111,7 @@ function details(order) {
       ]))),
     order.otherLines > 0 && notice("info", t("orderOtherLines", { count: order.otherLines })),
     locationsOf(order.lines).map((location) => goods(order, location)),
+    moneyCards(order, mayChange(order)),
   ];
 }
 
@@ -131,7 +123,14 @@ function showOrder(view, id) {
   /** @param {string} name */
   const title = (name) => view.title(t("orderHeading", { number: name }), { back: ["/office/orders", t("officeScreen_orders")] });
   title(id);
-  view.add(view.live(async () => (await read("/v1/orders", { number: id })).orders, (/** @type {API.ListedOrder[]} */ orders) => {
+  const load = async () => {
+    /** @type {API.ListedOrder[]} */
+    const orders = (await read("/v1/orders", { number: id })).orders;
+    // Only the whole order says why its total has changed, and the page is useful without that.
+    const whole = orders.length === 1 ? await read(`/v1/orders/${segment(orders[0].reservation)}`).catch(() => null) : null;
+    return orders.map((order) => ({ ...order, agreedTotal: whole?.agreedTotal, adjustments: whole?.adjustments }));
+  };
+  view.add(view.live(load, (orders) => {
     const [order] = orders;
     if (!order) return card(null, emptyState(t("orderUnknown"), t("orderMissingHint")));
     if (orders.length > 1) return card(t("orderSeveral"), table({ label: t("orderSeveral"), rows: orders, key: (one) => one.reservation, columns: listColumns() }));

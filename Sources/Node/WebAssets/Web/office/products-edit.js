@@ -5,6 +5,7 @@ import { may, read } from "./data.js";
 import { dialog, field, form, input, Invalid } from "./forms.js";
 import { badge, button, card, facts, link, notice } from "./parts.js";
 import { layOut, priceLabel, productEditors } from "./products-fields.js";
+import { changeUnit, renameProduct } from "./products-identity.js";
 import { storePrices } from "./products-prices.js";
 import { productTitleOf, readVariants, variantsCard } from "./variants.js";
 import { go } from "./view.js";
@@ -197,9 +198,12 @@ export async function showEditor(view, sku) {
   let isSaving = false;
   view.hasUnsavedChanges = () => draft.changed.length > 0;
   const news = view.live(async () => ({ item: await read(path), base: draft.item.version }), ({ item }) => {
-    view.title(item.title || sku, {
-      back: backToList(), lead: [sku, " ", item.state === "ARCHIVED" && badge("plain", t("productsArchived"))],
-      actions: [link(`/office/stock/product/${segment(sku)}`, t("productsSeeStock"), "button"),
+    view.title(item.title || item.sku, {
+      back: backToList(),
+      lead: [item.sku, item.aliases?.length > 0 && ` · ${t("productsAliases", { codes: item.aliases.join(", ") })}`, " ",
+        item.state === "ARCHIVED" && badge("plain", t("productsArchived"))],
+      actions: [link(`/office/stock/product/${segment(item.sku)}`, t("productsSeeStock"), "button"),
+        may("catalogue") && [button(t("productsRename"), () => view.mayLeave() && renameProduct(item)), button(t("productsChangeUnit"), () => changeUnit(item))],
         may("catalogue") && button(t(item.state === "ARCHIVED" ? "productsRestore" : "productsArchive"), () => toggleArchived(item))],
     });
     if (isSaving || item.version <= draft.item.version) return null;

@@ -1,10 +1,11 @@
-// The buttons of a purchase order: place, receive, close and cancel.
+// The buttons of a purchase order: place, receive, close and cancel it, and put it right afterwards.
 import { segment } from "../shared/api.js";
 import { formatQuantity, measureOf } from "../shared/measure.js";
 import { isMine, locationName, may, url } from "./data.js";
-import { checkbox, dialog, Invalid } from "./forms.js";
+import { correctCost, deliveryOf, returnDelivery, undoDelivery } from "./deliveries.js";
+import { checkbox, dialog, field, input, Invalid } from "./forms.js";
 import { productName, titleOf } from "./lines.js";
-import { button, link, table } from "./parts.js";
+import { button, card, link, table } from "./parts.js";
 import { editOrder } from "./purchases-draft.js";
 import { decimalField, quantityColumn } from "./quantities.js";
 import { write } from "./write.js";
@@ -79,4 +80,55 @@ export function orderActions(order) {
       button(t("buyEdit"), () => editOrder(order)), button(t(`purchaseDo_${ending}`), () => confirmAction(order, ending))],
     button(t("purchasePrint"), () => print()),
   ];
+}
+
+/**
+ * Returns the units that a line still lacks: those that never came, and replacements for the damaged or the returned ones.
+ * @param {API.ListedPurchaseOrder["lines"][number]} line
+ */
+const lacking = (line) => Math.max(line.open, Math.max(line.ordered, line.invoiced) - arrived(line) + Math.max(line.rejected, line.returned));
+
+/**
+ * @param {API.ListedPurchaseOrder} order
+ * @param {string} label
+ */
+function reopen(order, label) {
+  const rows = order.lines.map((line) => ({ ...line, wanted: decimalField(lacking(line) || null, measureOf(line), {
+    placeholder: "0", "aria-label": t("linesField", { column: t("purchaseOpen"), title: titleOf(line) }) }) }));
+  dialog({
+    title: `${label}: ${order.order}`, lead: t("purchaseReopenText"), isWide: true, submit: label,
+    body: [table({ label: t("buyProducts"), rows, columns: [
+      { label: t("officeProduct"), cell: productName }, quantityColumn("purchaseOrdered", "ordered"), quantityColumn("purchaseGood", "received"),
+      rows.some((row) => row.rejected) && quantityColumn("purchaseDamaged", "rejected"),
+      rows.some((row) => row.returned) && quantityColumn("purchaseReturned", "returned"),
+      { label: t("purchaseOpen"), kind: "number", cell: (row) => row.wanted.node },
+    ] }), field(t("purchaseExpected"), input("expected", { type: "date" }), t("purchaseExpectedHint"))],
+    action: async ({ expected }) => {
+      const lines = rows.map((row) => ({ sku: row.sku, quantity: row.wanted.get() ?? 0 })).filter(({ quantity }) => quantity > 0);
+      if (!lines.length) throw new Invalid(t("linesNothing"), rows[0].wanted.control);
+      await write(`/v1/purchase-orders/${segment(order.order)}/update`, { action: "REOPEN", lines, expected: expected || undefined, expectedVersion: order.version });
+      return t("purchaseReopenDone");
+    },
+  });
+}
+
+/**
+ * Returns the card with the remedies that the order's state and the caller's role allow, if there are any.
+ * @param {API.ListedPurchaseOrder} order
+ */
+export function corrections(order) {
+  const delivery = deliveryOf(order);
+  const hasGoods = delivery.lines.length > 0;
+  const hasEnded = order.state === "CLOSED" || order.state === "CANCELLED";
+  const reopening = t(hasEnded ? "purchaseReopen" : "purchaseExpectMore");
+  const actions = [
+    ...(hasGoods && may("stock") && isMine(order.location)
+      ? [button(t("deliveryUndo"), () => undoDelivery(delivery)), button(t("deliveryReturn"), () => returnDelivery(delivery))] : []),
+    hasGoods && may("purchasing") && button(t("costsCorrect"), () => correctCost(delivery)),
+    (hasEnded || order.lines.some((line) => lacking(line) > line.open)) && may("purchasing") && button(reopening, () => reopen(order, reopening)),
+  ];
+  if (!actions.some(Boolean)) return null;
+  const node = card({ title: t("purchaseCorrections"), lead: t("purchaseCorrectionsText"), actions });
+  node.classList.add("corrections");
+  return node;
 }

@@ -1,8 +1,10 @@
-// The form that creates a purchase order, or changes a draft.
+// The form that creates a purchase order, or changes an open one.
 import { segment } from "../shared/api.js";
+import { MINOR_UNIT } from "../shared/costs.js";
 import { h } from "../shared/dom.js";
-import { measureOf, parseQuantity, wholeUnit } from "../shared/measure.js";
-import { costField, readSuppliers } from "./buying.js";
+import { formatQuantity, measureOf, parseQuantity, wholeUnit } from "../shared/measure.js";
+import { exactPackCost, readSuppliers } from "./buying.js";
+import { costColumns, costFields } from "./cost-fields.js";
 import { myLocations, readRows } from "./data.js";
 import { dialog, field, input, Invalid, locationOptions, productPicker, select } from "./forms.js";
 import { productName, titleOf } from "./lines.js";
@@ -16,28 +18,20 @@ import { t } from "../shared/text.js";
  * @typedef {object} Line
  * @property {API.Item | API.ListedPurchaseOrder["lines"][number]} item
  * @property {ReturnType<typeof decimalField>} quantity
- * @property {ReturnType<typeof decimalField>} cost
+ * @property {ReturnType<typeof costFields>} cost
  * @property {number} pack The quantity that one more scan adds.
  */
 
 /**
- * Returns the fields of a line, whose cost follows its quantity until the user types a cost.
  * @param {API.Item | API.ListedPurchaseOrder["lines"][number]} item
  * @param {string} currency
- * @param {{ quantity: number, cost: number | null, pack: number }} start
+ * @param {{ quantity: number, pack: number, rate: { cost: number | null, quantity: number } }} start
  * @returns {Line}
  */
 function lineFields(item, currency, start) {
-  /** @param {string} key */
-  const label = (key) => t("linesField", { column: t(key), title: titleOf(item) });
-  let follows = start.cost !== null;
-  const cost = costField(start.cost, currency, { "aria-label": label("purchaseLineCost"), oninput: () => { follows = false; } });
-  const quantity = decimalField(start.quantity, measureOf(item), { required: true, "aria-label": label("officeQuantity"), oninput: () => {
-    const units = parseQuantity(quantity.control.value, item);
-    if (!follows || Number.isNaN(units)) return;
-    const whole = BigInt(start.quantity);
-    cost.set(Number((BigInt(start.cost) * BigInt(units) + whole / 2n) / whole));
-  } });
+  const quantity = decimalField(start.quantity, measureOf(item), {
+    required: true, "aria-label": t("linesField", { column: t("officeQuantity"), title: titleOf(item) }), oninput: () => cost.follow() });
+  const cost = costFields(item, () => currency, () => parseQuantity(quantity.control.value, item), start.rate);
   return { item, quantity, cost, pack: start.pack };
 }
 
@@ -50,7 +44,8 @@ function linesEditor({ supplier, currency }, given) {
   // Without the supplier's products, a line starts at one unit, and the ledger fills in its cost.
   const offers = readRows("/v1/supplier-items", "items", { supplier }, Infinity).then(({ rows }) => rows, () => /** @type {any[]} */ ([]));
   /** @type {Map<string, Line>} */
-  const lines = new Map(given.map((line) => [line.sku, lineFields(line, currency, { quantity: line.ordered, cost: line.cost, pack: line.packSize })]));
+  const lines = new Map(given.map((line) => [line.sku,
+    lineFields(line, currency, { quantity: line.ordered, pack: line.packSize, rate: { cost: line.cost, quantity: line.ordered } })]));
   const listed = h("div");
 
   /** @param {string} sku */
@@ -66,7 +61,7 @@ function linesEditor({ supplier, currency }, given) {
       columns: [
         { label: t("officeProduct"), cell: ({ item }) => productName(item) },
         { label: t("officeQuantity"), kind: "number", cell: ({ quantity }) => quantity.node },
-        { label: `${t("purchaseLineCost")} (${currency})`, kind: "number", cell: ({ cost }) => cost.node },
+        ...costColumns(currency),
         { label: t("officeActions"), kind: "actions", cell: ({ item }) => button(t("officeRemove"), () => remove(item.sku),
           { kind: "quiet", "aria-label": t("supplierRemoveItem", { title: titleOf(item) }) }) },
       ],
@@ -83,7 +78,9 @@ function linesEditor({ supplier, currency }, given) {
       return;
     }
     const pack = offer?.packSize ?? wholeUnit(item);
-    lines.set(item.sku, lineFields(item, currency, { quantity: pack, cost: offer?.packCost ?? null, pack }));
+    // The cost of ten thousand packs is a whole number of minor units.
+    const rate = { cost: offer ? exactPackCost(offer) : null, quantity: pack * MINOR_UNIT };
+    lines.set(item.sku, lineFields(item, currency, { quantity: pack, pack, rate }));
     draw();
   }
 
@@ -93,7 +90,9 @@ function linesEditor({ supplier, currency }, given) {
     if (!lines.size) throw new Invalid(t("buyChooseProduct"), picker.querySelector("input"));
     return [...lines.values()].map(({ item, quantity, cost }) => {
       if (!quantity.get()) throw new Invalid(t("buyAboveZero"), quantity.control);
-      return { sku: item.sku, quantity: quantity.get(), cost: cost.get() ?? undefined };
+      const arrived = "received" in item ? Math.min(item.received + item.rejected, item.ordered) : 0;
+      if (quantity.get() < arrived) throw new Invalid(t("purchaseBelowArrived", { title: titleOf(item), count: formatQuantity(arrived, item) }), quantity.control);
+      return { sku: item.sku, quantity: quantity.get(), cost: cost.get() || undefined };
     });
   };
   return { nodes: [picker, listed], entered, items: () => [...lines.values()].map(({ item }) => item), add };
@@ -105,16 +104,20 @@ const dateAndNote = ({ expected, note }) => h("div", { class: "row" },
   field(t("purchaseNote"), input("note", { maxlength: 200, value: note })));
 
 /**
- * Opens the form of an order's date and note, and of its lines while it is a draft.
+ * Opens the form of an order's lines, date and note.
  * @param {API.ListedPurchaseOrder} order
  */
 export function editOrder(order) {
-  const lines = order.state === "DRAFT" ? linesEditor(order, order.lines) : null;
+  const ordered = order.lines.filter((line) => line.ordered > 0);
+  const lines = linesEditor(order, ordered);
+  const before = JSON.stringify(ordered.map(({ sku, ordered: quantity, cost }) => ({ sku, quantity, cost: cost || undefined })));
   dialog({
-    title: t("purchaseEditTitle", order), isWide: Boolean(lines), submit: t("officeSave"), body: [lines?.nodes, dateAndNote(order)],
+    title: t("purchaseEditTitle", order), lead: order.state === "DRAFT" ? "" : t("purchaseEditPlaced"), isWide: true, submit: t("officeSave"),
+    body: [lines.nodes, dateAndNote(order)],
     action: async ({ expected, note }) => {
+      const entered = lines.entered();
       await write(`/v1/purchase-orders/${segment(order.order)}/update`, {
-        lines: lines?.entered(), expected: expected || undefined, note, expectedVersion: order.version });
+        lines: JSON.stringify(entered) === before ? undefined : entered, expected: expected || undefined, note, expectedVersion: order.version });
       return t("officeSaved");
     },
   }).classList.add("growing");

@@ -1,13 +1,14 @@
 // The back office's screen "Purchases": the list of purchase orders, and one order as it is shown and printed.
 import { h } from "../shared/dom.js";
-import { costText, dayText, orderLink, readSuppliers, supplierLink } from "./buying.js";
+import { dayText, orderLink, readSuppliers, supplierLink } from "./buying.js";
+import { totalCell, unitCostCell } from "./cost-fields.js";
 import { locationName, may, read, session, today } from "./data.js";
 import { filter, locationFilter, toolbar } from "./forms.js";
 import { badge, button, card, emptyState, facts, failureText, locationCell, productCell, table, toast, when } from "./parts.js";
-import { orderActions } from "./purchases-actions.js";
+import { corrections, orderActions } from "./purchases-actions.js";
 import { newOrder } from "./purchases-draft.js";
 import { quantityColumn } from "./quantities.js";
-import { t } from "../shared/text.js";
+import { money, t } from "../shared/text.js";
 
 /** @typedef {import("./view.js").View} View */
 
@@ -19,6 +20,18 @@ const TONES = { ORDERED: "info", PARTLY_RECEIVED: "info", CLOSED: "good" };
 function status({ state, expected, location }) {
   const isLate = TONES[state] === "info" && expected !== null && expected < today(location);
   return h("div", { class: "states" }, badge(TONES[state] ?? "plain", t(`purchase_${state}`)), isLate && badge("warn", t("purchaseLate")));
+}
+
+/**
+ * Returns what a line's invoices charge, in all and for one unit. On an invoice, 0 means free goods.
+ * @param {API.ListedPurchaseOrder["lines"][number]} line
+ * @param {string} currency
+ */
+function invoicedCell(line, currency) {
+  if (!line.invoiced) return "–";
+  if (!line.invoicedCost) return t("purchaseFree");
+  return [h("div", {}, money({ amount: line.invoicedCost, currency })),
+    h("div", { class: "muted small" }, t(line.unit ? "purchaseAtRate" : "purchaseEach", { cost: unitCostCell(line.invoicedCost, line.invoiced, currency, line) }))];
 }
 
 /**
@@ -43,7 +56,7 @@ function details(order, invoices) {
         [address, taxId].filter(Boolean).map((text) => h("span", { class: "muted small" }, text)))],
       [t("purchaseExpected"), dayText(order.expected)],
       [t("purchaseCreatedAt"), when(order.created)],
-      [t("buyTotal"), costText(order.totalCost, currency)],
+      [t("buyTotal"), totalCell(order.totalCost, currency)],
       order.note && [t("purchaseNote"), order.note],
       invoices.length > 0 && [t("officeScreen_invoices"), invoices.map(({ number, key }) => number || key).join(", ")],
     ])),
@@ -53,12 +66,14 @@ function details(order, invoices) {
         { label: t("officeProduct"), cell: (line) => productCell(line) },
         lines.some((line) => line.code) && { label: t("supplierCode"), cell: (line) => line.code || "–" },
         quantityColumn("purchaseOrdered", "ordered"), optional("purchaseInvoiced", "invoiced"), optional("purchaseGood", "received"),
-        optional("purchaseDamaged", "rejected"), optional("purchaseSurplus", "surplus"), optional("purchaseCancelled", "cancelled"),
+        optional("purchaseDamaged", "rejected"), optional("purchaseReturned", "returned"), optional("purchaseSurplus", "surplus"), optional("purchaseCancelled", "cancelled"),
         hasChanged && quantityColumn("purchaseOpen", "open"),
-        { label: t("purchaseLineCost"), kind: "number", cell: (line) => costText(line.cost, currency) },
-        invoices.length > 0 && { label: t("purchaseInvoicedCost"), kind: "number", cell: (line) => costText(line.invoicedCost, currency) },
+        { label: t("costPerUnit"), kind: "number", cell: (line) => unitCostCell(line.cost, line.ordered, currency, line) },
+        { label: t("costTotal"), kind: "number", cell: (line) => totalCell(line.cost, currency) },
+        lines.some((line) => line.invoiced) && { label: t("purchaseInvoicedCost"), kind: "number", cell: (line) => invoicedCell(line, currency) },
       ],
     })),
+    corrections(order),
   ];
 }
 
@@ -72,7 +87,7 @@ function showOrder(view, order) {
   const load = () => Promise.all([read("/v1/purchase-orders", { order }), read("/v1/invoices", { order })]);
   view.add(/^PO[1-9]\d{0,8}$/.test(order) ? view.live(async () => {
     const [{ purchaseOrders }, { invoices }] = await load();
-    return { found: purchaseOrders[0], invoices };
+    return { found: purchaseOrders[0], invoices: invoices.filter((/** @type {API.Invoice} */ { takenBack }) => !takenBack) };
   }, ({ found, invoices }) => (found ? details(found, invoices) : missing)) : missing);
 }
 
@@ -93,7 +108,7 @@ async function showList(view) {
         { label: t("purchaseDeliverTo"), cell: (row) => locationName(row.location) },
         { label: t("officeStatus"), cell: status },
         { label: t("purchaseExpected"), cell: (row) => dayText(row.expected) },
-        { label: t("buyTotal"), kind: "number", cell: (row) => costText(row.totalCost, row.currency) },
+        { label: t("buyTotal"), kind: "number", cell: (row) => totalCell(row.totalCost, row.currency) },
       ],
       empty: () => emptyState(t("purchasesNone"), t("purchasesNoneHint")),
     })));

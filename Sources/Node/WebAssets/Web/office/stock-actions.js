@@ -2,9 +2,12 @@
 import { segment } from "../shared/api.js";
 import { h } from "../shared/dom.js";
 import { formatQuantity, isMeasured, measureOf, parseQuantity } from "../shared/measure.js";
+import { costColumns, costFields, currencyField, unitCostLabel } from "./cost-fields.js";
 import { locationName, read } from "./data.js";
+import { deliveryField, recentDeliveries, takeOut } from "./deliveries.js";
 import { checkbox, dialog, field, input, Invalid, locationOptions, productPicker, select } from "./forms.js";
-import { button, figures } from "./parts.js";
+import { productName, titleOf } from "./lines.js";
+import { button, failureText, figures, notice, table } from "./parts.js";
 import { labelIn, pickAgain, quantityField, quantityTotal, totalText } from "./quantities.js";
 import { write } from "./write.js";
 import { t } from "../shared/text.js";
@@ -42,44 +45,159 @@ function confirmable() {
 }
 
 /**
+ * Returns the `cost` of a receipt's line, which is left out if it is unknown.
+ * @param {ReturnType<typeof costFields>} cost
+ * @param {ReturnType<typeof currencyField>} currency
+ */
+const lineCost = (cost, currency) => (cost.get() ? { amount: cost.get(), currency: currency.get() } : undefined);
+
+/**
  * Opens the dialog for a delivery.
  * @param {string} [location]
  * @param {API.Item} [firstItem]
  */
 export function receiveGoods(location, firstItem) {
-  /** @type {Map<string, { item: API.Item, quantity: ReturnType<typeof quantityField> }>} */
-  const quantities = new Map();
-  const rows = h("div", { class: "pairs" });
+  /** @type {Map<string, { item: API.Item, quantity: ReturnType<typeof quantityField>, cost: ReturnType<typeof costFields> }>} */
+  const rows = new Map();
+  const listed = h("div", { class: "fields" });
+  const currency = currencyField();
   const unusual = confirmable();
+  /** @param {string} sku */
+  const remove = (sku) => {
+    rows.delete(sku);
+    draw();
+    picker.querySelector("input").focus();
+  };
+  const draw = () => listed.replaceChildren(...(rows.size ? [table({
+    label: t("buyProducts"), rows: [...rows.values()], key: ({ item }) => item.sku,
+    columns: [
+      { label: t("officeProduct"), cell: ({ item }) => productName(item) },
+      { label: t("officeQuantity"), kind: "number", cell: ({ quantity }) => quantity.node },
+      ...costColumns(),
+      { label: t("officeActions"), kind: "actions", cell: ({ item }) => button(t("officeRemove"), () => remove(item.sku),
+        { kind: "quiet", "aria-label": `${t("officeRemove")} ${titleOf(item)}` }) },
+    ],
+  }), h("p", { class: "muted small" }, t("stockCostHint"))] : []));
   /** @param {API.Item} item */
   const add = (item) => {
-    const { sku, title } = item;
-    if (quantities.has(sku)) return pickAgain(quantities.get(sku).quantity, item);
-    const quantity = quantityField(item, { value: isMeasured(item) ? null : 1, "aria-label": labelIn(`${t("officeQuantity")}: ${title || sku}`, item) });
-    quantities.set(sku, { item, quantity });
-    const row = h("div", { class: "pair delivery" }, h("div", { class: "named" }, title || sku, h("span", { class: "muted small" }, sku)), quantity.node,
-      button("✕", () => {
-        quantities.delete(sku);
-        row.remove();
-        picker.querySelector("input").focus();
-      }, { kind: "quiet", "aria-label": `${t("officeRemove")} ${title || sku}` }));
-    rows.append(row);
+    const known = rows.get(item.sku);
+    if (known) {
+      pickAgain(known.quantity, item);
+      known.cost.follow();
+      return;
+    }
+    const quantity = quantityField(item, {
+      value: isMeasured(item) ? null : 1, "aria-label": labelIn(`${t("officeQuantity")}: ${titleOf(item)}`, item), oninput: () => cost.follow() });
+    const cost = costFields(item, currency.code, () => parseQuantity(quantity.control.value, item));
+    rows.set(item.sku, { item, quantity, cost });
+    // A scanner's next code may arrive while the user types in a row, and drawing moves that row's field.
+    const focused = document.activeElement;
+    draw();
     if (isMeasured(item)) quantity.control.focus();
+    else if (focused instanceof HTMLInputElement) focused.focus();
   };
   const picker = productPicker(add);
   if (firstItem) add(firstItem);
   const places = locationOptions();
   dialog({
-    title: t("stockReceiveGoods"), submit: t("stockAction_receive"),
+    title: t("stockReceiveGoods"), submit: t("stockAction_receive"), isWide: true,
     body: [field(t("officeLocation"), select("location", places.length > 1 ? [["", t("stockChooseLocation")], ...places] : places, { value: location, required: true })),
-      picker, rows, documentField(), unusual.node],
+      picker, listed, h("div", { class: "row" }, documentField(), currency.node), unusual.node],
     action: async (values) => {
-      const lines = [...quantities].map(([sku, { item, quantity }]) => ({ ...measureOf(item), sku, quantity: quantity.get() }));
-      if (!lines.length) throw new Invalid(t("stockNeedsProduct"), picker.querySelector("input"));
-      await unusual.send("/v1/receipts", { location: values.location, lines: lines.map(({ sku, quantity }) => ({ sku, quantity })), document: values.document || undefined });
+      if (!rows.size) throw new Invalid(t("stockNeedsProduct"), picker.querySelector("input"));
+      const lines = [...rows].map(([sku, { item, quantity, cost }]) => ({ ...measureOf(item), sku, quantity: quantity.get(), cost: lineCost(cost, currency) }));
+      await unusual.send("/v1/receipts", {
+        location: values.location, lines: lines.map(({ sku, quantity, cost }) => ({ sku, quantity, cost })), document: values.document || undefined });
       return totalText("stockReceived", quantityTotal(lines, (line) => line.quantity), { location: locationName(values.location) });
     },
+  }).classList.add("growing");
+}
+
+/**
+ * @param {API.ListedLevel} level
+ * @returns {Action}
+ */
+function receiveAction(level) {
+  const { sku, location } = level;
+  const [unusual, currency] = [confirmable(), currencyField()];
+  const quantity = quantityField(level, { oninput: () => cost.follow() });
+  const cost = costFields(level, currency.code, () => parseQuantity(quantity.control.value, level));
+  return {
+    body: [field(labelIn(t("officeQuantity"), level), quantity.control),
+      h("div", { class: "row costs" }, field(unitCostLabel(level), cost.unit), field(t("costTotal"), cost.total), currency.node),
+      h("p", { class: "muted small" }, t("stockCostHint")), documentField(), unusual.node],
+    send: ({ document }) => unusual.send("/v1/receipts", {
+      location, lines: [{ sku, quantity: quantity.get(), cost: lineCost(cost, currency) }], document: document || undefined }),
+  };
+}
+
+/**
+ * Returns a question for one of a level's recent deliveries, which appears once they have been read.
+ * `get` returns the chosen one, or undefined if there is none or the user chose `other`.
+ * @param {API.ListedLevel} level
+ * @param {string} label
+ * @param {string} [other]
+ */
+function askDelivery({ sku, location }, label, other) {
+  const node = h("fieldset", { class: "fields" });
+  const loading = recentDeliveries(sku, location).then((found) => {
+    const rows = found.filter(({ kind }) => kind !== "SET_OPENING_COST");
+    const choice = rows.length ? deliveryField(label, rows, other) : null;
+    node.append(choice?.node ?? (other ? "" : notice("info", t("deliveryNoneRecent"))));
+    return choice;
   });
+  loading.catch((failure) => node.append(notice("bad", failureText(failure))));
+  const get = async () => {
+    const choice = await loading;
+    if (choice && !choice.control.value) throw new Invalid(t("deliveryChoose"), choice.control);
+    return choice?.get();
+  };
+  return { node, get };
+}
+
+/**
+ * Returns the action that takes units of a delivery out again, which is no shrinkage.
+ * @param {API.ListedLevel} level
+ * @param {boolean} isReturn
+ * @returns {Action}
+ */
+function takeOutAction(level, isReturn) {
+  const delivery = askDelivery(level, t("deliveryWhich"), isReturn ? t("deliveryUnknown") : undefined);
+  const asksDamaged = isReturn && level.unavailable > 0;
+  const good = quantityField(level, asksDamaged ? { min: 0, required: false } : {});
+  const damaged = quantityField(level, { min: 0, max: level.unavailable, required: false });
+  return {
+    body: [delivery.node, h("div", { class: "row" }, field(labelIn(t(isReturn ? "deliveryReturnUnits" : "deliveryUndoUnits"), level), good.control),
+      asksDamaged && field(labelIn(t("purchaseDamaged"), level), damaged.control))],
+    async send() {
+      const source = await delivery.get();
+      if (!source && !isReturn) throw new Invalid(t("deliveryNoneRecent"));
+      const line = { ...level, ok: good.get() ?? 0, rejected: damaged.get() ?? 0 };
+      if (!line.ok && !line.rejected) throw new Invalid(t("linesNothing"), good.control);
+      return takeOut(source ?? level, isReturn, [line]);
+    },
+  };
+}
+
+/**
+ * Makes an action that removes units ask where a mistake was made, because units that never came are no shrinkage.
+ * @param {API.ListedLevel} level
+ * @param {Action} removal
+ * @returns {Action}
+ */
+function askingForMistake(level, { body: [quantity, reason, ...rest], send }) {
+  const delivery = askDelivery(level, t("stockWhichMistake"), t("stockOtherMistake"));
+  const control = /** @type {HTMLElement} */ (reason).querySelector("select");
+  const reveal = () => { delivery.node.hidden = delivery.node.disabled = control.value !== "correction"; };
+  control.addEventListener("change", reveal);
+  reveal();
+  return {
+    body: [quantity, reason, delivery.node, ...rest],
+    async send(values) {
+      const source = values.reason === "correction" && await delivery.get();
+      return source ? takeOut(source, false, [{ ...level, ok: parseQuantity(values.quantity, level) }], values.document || undefined) : send(values);
+    },
+  };
 }
 
 /**
@@ -129,19 +247,20 @@ function levelActions(level) {
   /** @param {number} [max] */
   const askQuantity = (max) => field(labelIn(t("officeQuantity"), level), quantityField(level, { name: "quantity", max }).control);
   /**
-   * @param {string} path
    * @param {number} sign
-   * @param {string[]} [reasons]
+   * @param {string[]} reasons
    * @returns {() => Action}
    */
-  const booking = (path, sign, reasons) => () => {
+  const adjustment = (sign, reasons) => () => {
     const unusual = confirmable();
-    return { body: [askQuantity(), reasons && reasonField(reasons), documentField(), unusual.node], send: (values) => unusual.send(path, body(values, sign)) };
+    return { body: [askQuantity(), reasonField(reasons), documentField(), unusual.node], send: (values) => unusual.send("/v1/adjustments", body(values, sign)) };
   };
   return {
-    receive: booking("/v1/receipts", 1),
-    add: booking("/v1/adjustments", 1, ["found", "correction"]),
-    remove: booking("/v1/adjustments", -1, ["lost", "stolen", "own-use", "correction"]),
+    receive: () => receiveAction(level),
+    undoDelivery: () => takeOutAction(level, false),
+    supplierReturn: () => takeOutAction(level, true),
+    add: adjustment(1, ["found", "correction"]),
+    remove: () => askingForMistake(level, adjustment(-1, ["lost", "stolen", "own-use", "correction"])()),
     damage: () => ({ body: [askQuantity(), reasonField(DAMAGE_REASONS)], send: (values) => write("/v1/damage", body(values)) }),
     // The ledger writes off only damaged units, so others are marked as damaged in the same batch.
     writeOff: () => ({

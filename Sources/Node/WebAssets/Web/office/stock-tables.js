@@ -3,10 +3,12 @@ import { segment } from "../shared/api.js";
 import { h } from "../shared/dom.js";
 import { formatQuantity } from "../shared/measure.js";
 import { locationName, may } from "./data.js";
+import { correctCost, sourceName, undoDelivery, withDelivery } from "./deliveries.js";
 import { signed } from "./lines.js";
 import { badge, button, emptyState, facts, freshness, link, locationCell, productCell, when } from "./parts.js";
 import { quantityColumn } from "./quantities.js";
 import { updateLevel } from "./stock-actions.js";
+import { splitReason } from "../shared/reasons.js";
 import { hasText, named, t } from "../shared/text.js";
 
 const BUCKETS = /** @type {const} */ (["onHand", "reserved", "unavailable", "incoming", "allotted", "safetyStock"]);
@@ -39,13 +41,37 @@ export function levelColumns({ hasProduct, hasLocation, isPast }) {
   ];
 }
 
+/**
+ * Returns the purchase order that a movement belongs to. The document of any other kind is the user's own text.
+ * @param {API.ListedMovement} movement
+ */
+const orderOf = ({ kind, reason, document }) => (/PURCHASE/.test(kind) || (kind === "REVERSE_DELIVERY" && !splitReason(reason).entry))
+  && /^PO[1-9]\d*$/.test(document) && document;
+
 /** @param {API.ListedMovement} movement */
-function causeCell({ kind, reason, document, transfer }) {
-  const label = named(`stockKind_${kind}`, "stockKindOther");
+function causeCell(movement) {
+  const { kind, reason, document, transfer, sequence, location } = movement;
+  const { code, entry } = splitReason(reason);
+  const kindName = code === "SUPPLIER_RETURN" ? t("stockKindSupplierReturn") : named(`stockKind_${kind}`, "stockKindOther");
+  const label = kind === "RECEIVE" ? sourceName({ entry: sequence, location }) : kindName;
   // Other programs' reasons are shown as they are, and the ledger's own codes not at all.
-  const why = hasText(`stockReason_${reason}`) ? t(`stockReason_${reason}`) : !/^[A-Z_]+$/.test(reason) && reason;
-  const note = [why, document].filter(Boolean).join(" · ");
-  return h("div", { class: "named" }, transfer ? link(`/office/transfers/${segment(transfer)}`, label) : label, note ? h("span", { class: "muted small" }, note) : null);
+  const why = hasText(`stockReason_${code}`) ? t(`stockReason_${code}`) : kind !== "TAKE_BACK_INVOICE" && !/^[A-Z_]+$/.test(code) && reason;
+  const order = orderOf(movement);
+  const delivery = kind === "REVERSE_DELIVERY" && entry && sourceName({ entry: Number(entry), location });
+  const note = [why, delivery, order ? sourceName({ order, location }) : document].filter(Boolean).join(" · ");
+  const href = transfer ? `/office/transfers/${segment(transfer)}` : order && `/office/purchases/${order}`;
+  return h("div", { class: "named" }, href ? link(href, label) : label, note ? h("span", { class: "muted small" }, note) : null);
+}
+
+/** @param {API.ListedMovement} movement */
+function correctionsCell(movement) {
+  const { kind, sequence, location } = movement;
+  const order = kind === "RECEIVE_PURCHASE" && orderOf(movement);
+  if (kind !== "RECEIVE" && !order) return null;
+  const source = order ? { order, location } : { entry: sequence, location };
+  return h("div", { class: "actions" },
+    button(t("stockUndo"), () => withDelivery(source, undoDelivery), { kind: "quiet" }),
+    may("purchasing") && button(t("costsCorrect"), () => withDelivery(source, correctCost), { kind: "quiet" }));
 }
 
 /** @param {API.ListedMovement & { safetyStock?: number }} movement */
@@ -71,6 +97,7 @@ export const movementList = (view, sku) => view.list({
     { label: t("officeLocation"), cell: (movement) => locationName(movement.location) },
     { label: t("stockChange"), kind: "number", cell: changeCell },
     quantityColumn("stockOnHandAfter", "onHandAfter"),
+    may("stock") && { label: t("officeActions"), kind: "actions", cell: correctionsCell },
   ],
   empty: () => emptyState(t("stockNoMovements"), t("stockNoMovementsHint")),
 });

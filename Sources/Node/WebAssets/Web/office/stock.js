@@ -112,7 +112,7 @@ async function showProduct(view, sku) {
   const back = ["/office/stock", t("officeScreen_stock")];
   view.title(sku, { back });
   const item = await read(`/v1/items/${segment(sku)}`);
-  view.title(item.title || sku, { back, lead: sku, actions: [
+  view.title(item.title || item.sku, { back, lead: item.sku, actions: [
     link(`/office/products/${segment(sku)}`, t("stockSeeProduct"), "button"),
     may("stock") && link(url("/office/transfers", { new: 1, sku }), t("stockTransfer"), "button"), receiveButton(view, item)] });
   const parameters = () => ({ sku, location: view.query.location, as_of: view.query.as_of });

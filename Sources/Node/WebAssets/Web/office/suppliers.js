@@ -1,9 +1,11 @@
 // The back office's screen "Suppliers": the list, and one supplier with the products that it sells.
 import { uuid } from "../shared/api.js";
+import { MINOR_UNIT } from "../shared/costs.js";
 import { h } from "../shared/dom.js";
 import { formatQuantity, wholeUnit } from "../shared/measure.js";
-import { costField, costText, supplierLink } from "./buying.js";
-import { may, read, url } from "./data.js";
+import { exactPackCost, supplierLink } from "./buying.js";
+import { exactCostField, unitCostCell } from "./cost-fields.js";
+import { may, read, readRows, url } from "./data.js";
 import { dialog, field, input, Invalid, productPicker } from "./forms.js";
 import { productName, titleOf } from "./lines.js";
 import { button, card, emptyState, facts, link, productCell } from "./parts.js";
@@ -44,13 +46,39 @@ function editSupplier(known) {
 }
 
 /**
+ * Returns a function that saves an edit of a supplier's product, based on the version that the user saw.
+ * Every invoice can raise that version, so a mismatch is an error only if the product itself has changed.
+ * @param {API.Supplier} seller
+ * @param {API.SupplierItem} [known]
+ */
+function itemSaver({ supplier, version }, known) {
+  let expectedVersion = version;
+  /** @param {object} item */
+  const send = (item) => write("/v1/suppliers:upsert", { supplier, items: [item], expectedVersion });
+  /** @param {{ sku: string, code: string } & Record<string, unknown>} item */
+  return (item) => send(item).catch(async (failure) => {
+    if (failure.reason !== "VERSION_MISMATCH") throw failure;
+    const parameters = { supplier, consistency: "linearizable" };
+    const [current] = (await read("/v1/suppliers", parameters)).suppliers;
+    const { rows } = await readRows("/v1/supplier-items", "items", parameters, Infinity);
+    const stored = rows.find(({ sku, code }) => sku === item.sku && code === (known ?? item).code);
+    if (JSON.stringify(stored) !== JSON.stringify(known)) throw failure;
+    expectedVersion = current.version;
+    return send(item);
+  });
+}
+
+/**
  * Opens the form of a supplier's product, or of a new one.
  * @param {API.Supplier} seller
  * @param {API.SupplierItem} [known]
  */
-function editItem({ supplier, currency }, known) {
+function editItem(seller, known) {
+  const { currency } = seller;
+  const save = itemSaver(seller, known);
   const chosen = h("div", { class: "fields" });
-  const cost = costField(known?.packCost, currency);
+  const cost = exactCostField(() => currency);
+  cost.set(known ? exactPackCost(known) : null);
   /** @type {{ sku: string, pack: ReturnType<typeof decimalField> } | undefined} */
   let product;
   /** @param {API.Item | API.SupplierItem} item */
@@ -69,8 +97,9 @@ function editItem({ supplier, currency }, known) {
       if (!product) throw new Invalid(t("buyChooseProduct"), picker.querySelector("input"));
       const { sku, pack } = product;
       if (!pack.get()) throw new Invalid(t("buyAboveZero"), pack.control);
-      const item = { sku, replaces: known?.code, code, packSize: pack.get(), packCost: cost.get() ?? null };
-      await write("/v1/suppliers:upsert", { supplier, items: [item] });
+      const exact = cost.get();
+      const packCost = exact ? Math.round(exact / MINOR_UNIT) : null;
+      await save({ sku, replaces: known?.code, code, packSize: pack.get(), packCost, packCostFraction: exact ? exact - packCost * MINOR_UNIT : undefined });
       return t("officeSaved");
     },
   }).classList.add("growing");
@@ -80,14 +109,17 @@ function editItem({ supplier, currency }, known) {
  * @param {API.Supplier} seller
  * @param {API.SupplierItem} item
  */
-const removeItem = ({ supplier }, item) => dialog({
-  title: t("supplierRemoveItem", { title: item.code ? `${titleOf(item)} (${item.code})` : titleOf(item) }),
-  lead: t("supplierRemoveText"), submit: t("officeRemove"), isDangerous: true,
-  action: async () => {
-    await write("/v1/suppliers:upsert", { supplier, items: [{ sku: item.sku, code: item.code, remove: true }] });
-    return t("officeSaved");
-  },
-});
+function removeItem(seller, item) {
+  const save = itemSaver(seller, item);
+  dialog({
+    title: t("supplierRemoveItem", { title: item.code ? `${titleOf(item)} (${item.code})` : titleOf(item) }),
+    lead: t("supplierRemoveText"), submit: t("officeRemove"), isDangerous: true,
+    action: async () => {
+      await save({ sku: item.sku, code: item.code, remove: true });
+      return t("officeSaved");
+    },
+  });
+}
 
 /**
  * @param {View} view
@@ -118,7 +150,8 @@ async function showSupplier(view, supplier) {
       { label: t("officeProduct"), cell: (row) => productCell(row) },
       { label: t("supplierCode"), cell: (row) => row.code || "–" },
       { label: t("supplierPack"), kind: "number", cell: (row) => formatQuantity(row.packSize, row) },
-      { label: t("supplierPackCost"), kind: "number", cell: (row) => costText(row.packCost, row.currency) },
+      { label: t("supplierPackCost"), kind: "number", cell: (row) => unitCostCell(exactPackCost(row) / MINOR_UNIT, 1, row.currency, null) },
+      { label: t("costPerUnit"), kind: "number", cell: (row) => unitCostCell(exactPackCost(row) / MINOR_UNIT, row.packSize, row.currency, row) },
       edits && { label: t("officeActions"), kind: "actions", cell: (row) => h("div", { class: "actions" },
         button(t("buyEdit"), () => editItem(seller, row)), button(t("officeRemove"), () => removeItem(seller, row), { kind: "quiet" })) },
     ],

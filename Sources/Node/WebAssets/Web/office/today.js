@@ -4,6 +4,7 @@ import { h } from "../shared/dom.js";
 import { formatQuantity } from "../shared/measure.js";
 import { shareBar } from "./chart.js";
 import { allLocations, locationName, may, read, readReport, today, url } from "./data.js";
+import { amounts, unsettled } from "./orders-actions.js";
 import { ago, badge, card, emptyState, figures, link, locationCell, notice, table } from "./parts.js";
 import { dateFormat, money, named, number, t } from "../shared/text.js";
 
@@ -32,6 +33,8 @@ const TASKS = [
   { name: "pickUpsToSend", tone: "warn", href: "/office/orders?state=to_send", row: (order) => orderRow(order, t("orderToSend", { store: locationName(order.routing.pickUp) })) },
   { name: "orders", tone: "info", href: "/office/orders", row: (order) => orderRow(
     order, [order.state === "REQUESTED" && t("orderRequested"), ago(order.createdAt)].filter(Boolean).join(" · ")) },
+  { name: "moneyOwed", tone: "warn", href: "/office/orders?state=owed", row: (order) => orderRow(order, amounts(unsettled(order, "owed"))) },
+  { name: "moneyDue", tone: "warn", href: "/office/orders?state=due", row: (order) => orderRow(order, amounts(unsettled(order, "due"))) },
   { name: "overdueTransfers", tone: "warn", href: "/office/transfers?filter=overdue", row: (transfer) => [
     `/office/transfers/${segment(transfer.transfer)}`, `${locationName(transfer.from)} → ${locationName(transfer.to)}`, ago(transfer.changedAt)] },
   { name: "atMinimum", tone: "warn", href: "/office/reorder", row: (level) => [

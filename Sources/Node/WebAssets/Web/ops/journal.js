@@ -3,7 +3,7 @@ import { get } from "../shared/api.js";
 import { h, say } from "../shared/dom.js";
 import { formatQuantity } from "../shared/measure.js";
 import { table } from "./nodes.js";
-import { presentable, reasonLabel } from "../shared/reasons.js";
+import { presentable, reasonLabel, splitReason } from "../shared/reasons.js";
 import { hasText, named, number, onLanguage, t, timeOfDay } from "../shared/text.js";
 
 const ROWS = 30;
@@ -26,7 +26,10 @@ function refusal({ reason, detail, lines, sku, location }, documentId) {
 }
 
 /** Translates the reasons that the ledger writes itself. Any other reason is the user's own text. */
-const cause = (reason) => (hasText(`cause_${reason}`) ? t(`cause_${reason}`) : reason);
+function cause(reason) {
+  const { code, entry } = splitReason(reason);
+  return hasText(`cause_${code}`) ? [t(`cause_${code}`), entry && t("ofEntry", { entry })].filter(Boolean).join(" ") : reason;
+}
 
 function effect(entry) {
   if (entry.refusal) return refusal(entry.refusal, entry.document);
@@ -41,8 +44,8 @@ function effect(entry) {
 }
 
 /** The labels of rows whose reason says more than their kind. */
-const KINDS_BY_REASON = { "SUBMIT_FACTS CONNECTED": "storeConnected", "RELEASE UNPAID": "orderExpired" };
-const kindName = (entry) => named(KINDS_BY_REASON[`${entry.kind} ${entry.reason}`] ?? entry.kind, "otherKind");
+const KINDS_BY_REASON = { "SUBMIT_FACTS CONNECTED": "storeConnected", "RELEASE UNPAID": "orderExpired", "REVERSE_DELIVERY SUPPLIER_RETURN": "cause_SUPPLIER_RETURN" };
+const kindName = (entry) => named(KINDS_BY_REASON[`${entry.kind} ${splitReason(entry.reason).code}`] ?? entry.kind, "otherKind");
 
 function row(entry) {
   return h("tr", { class: entry.sequence > last && last > 0 ? "new" : null, "data-kind": entry.kind },

@@ -100,11 +100,17 @@ export function lineTotal(amount, quantity, measure) {
 }
 
 /**
+ * Returns the percentage by which a hand-over may differ from the order. Without one of its own, a weight has 10.
+ * @param {Measured & { tolerance?: number }} item
+ */
+export const toleranceOf = (item) => (isMeasured(item) ? item.tolerance || (["kg", "g", "lb", "oz"].includes(unitSymbol(item)) ? 10 : 0) : 0);
+
+/**
  * Returns the most by which a hand-over may differ from an ordered quantity, rounded down.
  * @param {number} ordered
  * @param {Measured & { tolerance?: number }} item
  */
-export const allowanceOf = (ordered, item) => (isMeasured(item) ? Math.floor((ordered * (item.tolerance ?? 0)) / 100) : 0);
+export const allowanceOf = (ordered, item) => Math.floor((ordered * toleranceOf(item)) / 100);
 
 /**
  * Returns a line's total as a price that `money` can show, or null if the line has no price.

@@ -11,6 +11,16 @@ export function reasonLabel(reason) {
   return named(`reason_${reason === "INVALID_ARGUMENT" ? "MALFORMED" : reason}`, "reasonOther");
 }
 
+/**
+ * Splits a correction's reason, such as "REVERSAL:1042", into its code and the entry that it names.
+ * @param {string | null | undefined} reason
+ * @returns {{ code: string, entry?: string }}
+ */
+export function splitReason(reason) {
+  const [, code = reason ?? "", entry] = /^([A-Z_]+):(\d+)$/.exec(reason ?? "") ?? [];
+  return { code, entry };
+}
+
 const FLAG_OR_CODE = /(?<![\w-])--[a-z]|\b[A-Z]+(?:_[A-Z]+)+\b/;
 
 /**

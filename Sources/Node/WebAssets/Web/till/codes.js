@@ -15,6 +15,7 @@ import { send, settled } from "./send.js";
 import { pick } from "./slip.js";
 import { change, isLocked, isPaying, slip } from "./state.js";
 import { agent } from "./status.js";
+import { askStores, storeIds } from "./stores.js";
 
 /** What goods that anybody can buy have on them: EAN and UPC codes. */
 const BARCODE = /^(\d{8}|\d{12,14})$/;
@@ -44,22 +45,9 @@ async function attach(code) {
   }
 }
 
-const STORES_KEY = "estoque.till.stores";
-
-/** The ids of all stores. The browser keeps them, so that an offline till can read other stores' barcodes too. */
-let stores = [];
-try { stores = JSON.parse(localStorage.getItem(STORES_KEY)) ?? []; } catch { /* the agent's answer fills the list */ }
-
-export async function askStores() {
-  try {
-    stores = (await get("/v1/locations")).data.locations;
-    localStorage.setItem(STORES_KEY, JSON.stringify(stores));
-  } catch { /* the store is offline, or the browser stores nothing */ }
-}
-
 /** Two stores can have the same hash. If both have such a receipt, only the printed number says which one is meant. */
 async function openBarcode(code) {
-  const candidates = () => numbersOf(code, [...new Set([agent.status.location, ...stores])]);
+  const candidates = () => numbersOf(code, [...new Set([agent.status.location, ...storeIds()])]);
   const refreshed = askStores();
   if (candidates().length === 0) await refreshed;
   let numbers = candidates();

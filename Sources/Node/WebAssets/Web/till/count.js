@@ -36,7 +36,7 @@ const comparison = (label, found, book, current, line) => h("p", { class: "row" 
 /** A part that another program submitted may have no number of damaged units. */
 const comparisons = (line) => (typeof line.damaged !== "number" ? comparison("tillAllUnits", line.counted, line.book, line.onHand, line) : [
   comparison("tillGood", line.counted - line.damaged, line.book - line.bookDamaged, line.onHand - line.unavailable, line),
-  comparison("tillDamagedUnits", line.damaged, line.bookDamaged, line.unavailable, line),
+  comparison("tillDamagedOrMissing", line.damaged, line.bookDamaged, line.unavailable, line),
 ]);
 
 export function countView() {

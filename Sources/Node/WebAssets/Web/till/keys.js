@@ -1,5 +1,6 @@
 // What the slip's buttons and fields do, and the keys for them.
 import { home } from "./ask.js";
+import { askCosts } from "./costs.js";
 import { discardCount } from "./count.js";
 import { askDiscount, methods } from "./money.js";
 import { nameReceipt, openSale, startExchange } from "./return.js";
@@ -42,6 +43,7 @@ export function startKeys() {
   const onEnter = (id, act) => on(id, "keydown", (event) => { if (event.key === "Enter" && !event.ctrlKey) { event.preventDefault(); act(); } });
   on("do", "click", finish);
   on("undo", "click", () => { home(); if (isTransferOpen()) closeTransfer(); else if (isReviewing()) discardCount(); else change(empty); });
+  on("costs", "click", askCosts);
   on("discount", "click", askDiscount);
   on("exchange", "click", () => { home(); inTurn(() => isReady() && startExchange()); });
   for (const id of ["document", "disposition", "reason", "method", "cash", "condition"]) on(id, "input", () => change(() => { slip[id] = part(id).value; }));

@@ -4,6 +4,7 @@ import { h, say } from "../shared/dom.js";
 import { isMeasured, parseQuantity, quantityText, unitSymbol, wholeUnit } from "../shared/measure.js";
 import { money, t } from "../shared/text.js";
 import { bound, home } from "./ask.js";
+import { costOf } from "./costs.js";
 import { known } from "./items.js";
 import { quantified, worthOf } from "./measure.js";
 import { priceOf } from "./money.js";
@@ -51,7 +52,7 @@ const slipEditor = {
   most: (line) => most(line.sku),
   last: () => slip.last,
   hasDamaged: () => slip.mode === "count",
-  sum: (line) => (isPaying() && !line.price ? t("tillNoPrice") : money(worthOf(line, priceOf(line) ?? null))),
+  sum: (line) => (isPaying() && !line.price ? t("tillNoPrice") : money(costOf(line) ?? worthOf(line, priceOf(line) ?? null))),
 };
 
 /**
@@ -105,7 +106,7 @@ function makeRow(line, editor) {
    */
   function draw(isLast) {
     // A scan changes one line of up to 200.
-    const of = [line.quantity, isMeasured(line) && unitsOf(line.sku), line.damaged, line.expected, line.limit, line.isInvoiced, line.price, isLast, slip.mode, slip.sale, known.get(line.sku), bound(), isOffline()];
+    const of = [line.quantity, isMeasured(line) && unitsOf(line.sku), line.damaged, line.expected, line.limit, line.isInvoiced, line.price, line.cost, isLast, slip.mode, slip.sale, known.get(line.sku), bound(), isOffline()];
     if (of.every((one, index) => one === drawnOf[index])) return false;
     drawnOf = of;
     const [text, isOver] = editor.note(line);

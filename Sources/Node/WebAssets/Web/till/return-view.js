@@ -10,6 +10,7 @@ import { inTurn } from "./send.js";
 import { pick } from "./slip.js";
 import { refundOf } from "./state.js";
 import { agent } from "./status.js";
+import { storeName } from "./stores.js";
 
 /** @typedef {import("./return.js").Purchase} Purchase */
 /** @typedef {import("./state.js").Basket} Basket */
@@ -33,7 +34,7 @@ export function cautionFor({ sale, unknownTo }) {
  * @returns {HTMLElement}
  */
 export function purchaseView(sale) {
-  const origin = [sale.order && `${t("tillOrder")} ${sale.order}`, sale.location, sale.time && dateFormat({ dateStyle: "long", timeZone: knownZone(agent.status?.timeZone) }).format(new Date(sale.time))];
+  const origin = [sale.order && `${t("tillOrder")} ${sale.order}`, sale.location && storeName(sale.location), sale.time && dateFormat({ dateStyle: "long", timeZone: knownZone(agent.status?.timeZone) }).format(new Date(sale.time))];
   // Only this store's receipts have its name and barcode, and an order that was paid in parts has several receipts.
   const canPrint = sale.epoch !== undefined && sale.payment && sum(sale.payment.tenders) - sale.payment.change === sale.paid?.amount;
   const print = () => { home(); printReceipt(sale); };
