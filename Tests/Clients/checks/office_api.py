@@ -87,7 +87,8 @@ def reads(shop):
             value = values.get(one["name"], one.get("example"))
             if one["in"] == "path":
                 path = path.replace("{" + one["name"] + "}", value)
-            elif one.get("required"):
+            # The list of deliveries needs one of two parameters, so its description requires neither.
+            elif one.get("required") or (path, one["name"]) == ("/v1/deliveries", "sku"):
                 query[one["name"]] = value
         yield path, query, {one["name"] for one in parameters}
 

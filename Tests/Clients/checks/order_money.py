@@ -55,15 +55,18 @@ def an_order_shows_what_is_due_or_owed_until_that_is_settled(cluster: Cluster) -
 
         order("A-2", "mug@centro=1", "tea@centro=1")
         chain.run("reservation", "mark-paid", "A-2", "--payment", "pi_2", "--amount", "60.00")
-        assert "must be EUR" in failure(chain, "reservation", "mark-paid", "A-2", "--payment", "pi_3", "--amount", "9.80", "--currency", "GBP")
-        chain.run("reservation", "mark-paid", "A-2", "--payment", "pi_3")
+        rest = ("reservation", "mark-paid", "A-2", "--payment", "pi_3")
+        assert "must be EUR" in failure(chain, *rest, "--amount", "9.80", "--currency", "GBP")
+        chain.run(*rest)
         assert balance(chain.run("reservation", "release", "A-2", "tea@centro=1")) == {"total": 4990, "paid": 6980, "owed": 1990}
         assert (listed("due"), listed("owed")) == ([], ["A-2"])
         file = manager.send("/v1/orders?filter=owed&format=csv").body.decode("utf-8-sig")
-        assert [(row["amountOwed"], row["lineTotal"]) for row in csv.DictReader(io.StringIO(file))] == [("19.90", "49.90"), ("19.90", "0.00")]
+        rows = csv.DictReader(io.StringIO(file))
+        assert [(row["amountOwed"], row["lineTotal"]) for row in rows] == [("19.90", "49.90"), ("19.90", "0.00")]
         refunded = chain.run("order", "refund", "A-2", "--refund-id", "re_2")
         assert balance(refunded) == {"total": 4990, "paid": 6980, "refunded": 1990}
-        assert re.search(r"REFUND_ORDER .*-19\.90 EUR", printed(chain, "history", "--document", "A-2", "--min-position", str(refunded["position"])))
+        history = printed(chain, "history", "--document", "A-2", "--min-position", str(refunded["position"]))
+        assert re.search(r"REFUND_ORDER .*-19\.90 EUR", history), history
         chain.run("reservation", "fulfill", "A-2")
         whole = chain.run("reservation", "return", "A-2", "mug@centro=1", "--refund", "49.90", "--refund-id", "re_3")
         assert balance(whole) == {"paid": 6980, "refunded": 6980}
@@ -101,7 +104,8 @@ def a_visitor_sets_no_amount_and_orders_nothing_without_a_price(cluster: Cluster
                 "requestId": new_id(), "cart": SECRET, "recipient": {"name": "Ada", "contact": "ada@example.com"}, **members})
 
         assert confirm(None, "tea", "sofa")["reason"] == "ITEM_NOT_PRICED"
-        amounts = {"lineTotals": [{"sku": "tea", "location": "centro", "total": euros(1000)}], "shipping": euros(490), "discount": euros(90)}
+        amounts = {"lineTotals": [{"sku": "tea", "location": "centro", "total": euros(1000)}],
+                   "shipping": euros(490), "discount": euros(90)}
         for name, amount in amounts.items():
             assert confirm(None, "tea", **{name: amount})["detail"].startswith(f"{name} must be omitted by a visitor")
         assert confirm("channel", "tea", **amounts)["hold"]["amountDue"] == [euros(1400)]

@@ -84,9 +84,9 @@ extension PurchaseOrder.State: NamedByWord {
     var advice: String {
         switch self {
         case .draft: "edit, place or cancel it"
-        case .ordered: "receive, close or cancel it, or change its date"
-        case .partlyReceived: "receive or close it, or change its date"
-        case .closed, .cancelled: "create a new order"
+        case .ordered: "edit, receive, close or cancel it"
+        case .partlyReceived: "edit, receive or close it"
+        case .closed, .cancelled: "reopen it, or create a new order"
         }
     }
 }
