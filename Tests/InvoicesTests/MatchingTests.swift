@@ -4,118 +4,22 @@ import Testing
 
 @testable import Invoices
 
-private let coffeeCode = "7891000100103"
-private let caseCode = "17891000100100"
-
-/// A ledger with one supplier, two stores and four items.
-private struct Chain: InvoiceSource {
-    var sellers: [Supplier]
-    var listed: [SupplierItem] = []
-    var places: [Location]
-    var orders: [PurchaseOrder] = []
-    var catalogue: [Item]
-
-    init() {
-        var aurora = Supplier(id: SupplierID(unchecked: "aurora"), name: "Aurora", currency: "BRL")
-        aurora.taxID = "11222333000181"
-        sellers = [aurora]
-        places = ["centro", "praia"].map {
-            Location(
-                id: LocationID(unchecked: $0),
-                name: $0,
-                kind: .store,
-                priority: 0,
-                sellsOnline: true,
-                state: .active,
-                version: 1
-            )
-        }
-        places[0].taxId = "44555666000181"
-        catalogue = ["coffee", "cheese", "six-pack", "book"].map {
-            Item(
-                sku: SKU(unchecked: $0),
-                title: $0,
-                attributes: [],
-                price: 0,
-                currency: "",
-                state: .active,
-                version: 1
-            )
-        }
-        (catalogue[0].barcodes, catalogue[0].cases) = ([coffeeCode], ["\(caseCode)=12"])
-        catalogue[1].measure = Measure(unit: "kg", decimals: 3)
-        catalogue[3].title = "A history of 7899999999999"
-    }
-
-    mutating func list(
-        _ sku: String,
-        code: String = "CAF-500",
-        pack: Quantity = 1,
-        unit: String = ""
-    ) {
-        listed.append(
-            SupplierItem(sku: SKU(unchecked: sku), code: code, packSize: pack, packUnit: unit)
-        )
-    }
-
-    mutating func order(
-        _ number: UInt32,
-        at place: Int = 0,
-        _ state: PurchaseOrder.State = .ordered
-    ) {
-        var order = PurchaseOrder(
-            id: PurchaseOrderID(number: number),
-            supplier: sellers[0].id,
-            supplierName: "Aurora",
-            location: places[place].id,
-            currency: "BRL",
-            created: LogTime(microseconds: 0)
-        )
-        order.state = state
-        orders.append(order)
-    }
-
-    func suppliers() -> [Supplier] { sellers }
-    func items(of supplier: SupplierID) -> [SupplierItem] { listed }
-    func locations() -> [Location] { places }
-    func invoice(_ key: InvoiceKey) -> Invoice? { nil }
-    func order(_ id: PurchaseOrderID) -> PurchaseOrder? { orders.first { $0.id == id } }
-    func openOrders(of supplier: SupplierID) -> [PurchaseOrder] { orders.filter(\.isOpen) }
-    func items(_ skus: [SKU]) -> [Item] { catalogue.filter { skus.contains($0.sku) } }
-
-    func search(_ text: String) -> Item? {
-        catalogue.first { $0.has(ItemCode(text)) || $0.title.hasSuffix(text) }
-    }
-
-    func review(
-        _ lines: SampleInvoice.Line...,
-        choosing choose: (inout InvoiceChoices) -> Void = { _ in }
-    ) async throws -> InvoiceReview {
-        var choices = InvoiceChoices()
-        choose(&choices)
-        return try await InvoiceReview.of(SampleInvoice(lines: lines).read(), choices, in: self)
-    }
-
-    func match(_ line: SampleInvoice.Line) async throws -> LineMatch {
-        try await review(line).lines[0]
-    }
-}
-
 @Suite struct MatchingTests {
     private var chain = Chain()
     private let coffee = SampleInvoice.Line(gtin: coffeeCode)
     private let twoCases = SampleInvoice.Line(unit: "CX", quantity: "2")
 
-    @Test mutating func `a barcode comes before the supplier's code, and a title never matches`()
+    @Test mutating func `a barcode or the supplier's code finds an item, and a title never does`()
         async throws
     {
         #expect(try await chain.match(.init(gtin: "7899999999999")).item == nil)
-        chain.list("six-pack")
-        let (byBarcode, byCode) = (try await chain.match(coffee), try await chain.match(.init()))
+        let byBarcode = try await chain.match(coffee)
         #expect(
             byBarcode.item?.sku.text == "coffee" && byBarcode.basis == .gtin
                 && byBarcode.quantity == 24
         )
+        chain.list("six-pack")
+        let byCode = try await chain.match(.init())
         #expect(byCode.item?.sku.text == "six-pack" && byCode.basis == .code)
         chain.catalogue[2].state = .archived
         #expect(try await chain.match(.init()).item == nil)
@@ -129,6 +33,7 @@ private struct Chain: InvoiceSource {
             (
                 .init(
                     gtin: "17890000000001",
+                    unit: "CX",
                     quantity: "2",
                     taxedGTIN: coffeeCode,
                     taxedQuantity: "20"
@@ -141,7 +46,7 @@ private struct Chain: InvoiceSource {
                     quantity: "2",
                     taxedUnit: "UN",
                     taxedQuantity: "12"
-                ), 12
+                ), nil
             ),
             (.init(gtin: coffeeCode, unit: "CX", quantity: "2", taxedUnit: "UN"), nil),
             (.init(gtin: coffeeCode, unit: "CX", quantity: "2"), nil),
@@ -158,8 +63,9 @@ private struct Chain: InvoiceSource {
     }
 
     @Test mutating func `a six-pack that is taxed by the can counts as a pack`() async throws {
-        chain.list("six-pack")
         let line = SampleInvoice.Line(quantity: "2", taxedGTIN: coffeeCode, taxedQuantity: "12")
+        #expect(try await chain.match(line).questions == [.quantitiesDiffer])
+        try await chain.teach(line, .init(sku: SKU(unchecked: "six-pack")))
         let match = try await chain.match(line)
         #expect(match.item?.sku.text == "six-pack" && match.quantity == 2)
     }
@@ -212,7 +118,7 @@ private struct Chain: InvoiceSource {
             Issue.record("the invoice is not ready")
             return
         }
-        let line = InvoiceLine(
+        var line = InvoiceLine(
             sku: SKU(unchecked: "cheese"),
             quantity: 5000,
             cost: 24_000,
@@ -220,6 +126,7 @@ private struct Chain: InvoiceSource {
             packSize: 2500,
             packUnit: "CX"
         )
+        line.fingerprint = review.lines[0].fingerprint.text
         #expect(
             booking.lines == [line, line] && booking.location.text == "centro"
                 && booking.order == nil

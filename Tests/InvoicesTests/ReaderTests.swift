@@ -37,6 +37,7 @@ import Testing
             number: 2,
             code: "CAF 500",
             description: "Café & cia",
+            cfop: "5102",
             sold: .init(amount: 25_000, unit: "CX", gtin: "17891000100100"),
             taxed: .init(amount: 300_000, unit: "UN", gtin: "7891000100103"),
             cost: 24_000
@@ -72,7 +73,6 @@ import Testing
         arguments: [
             ("<tpAmb>1</tpAmb><fin", "<tpAmb>2</tpAmb><fin", .test),
             ("<tpAmb>1</tpAmb><chNFe>", "<tpAmb>2</tpAmb><chNFe>", .test),
-            ("<cStat>100", "<cStat>101", .unauthorized),
             ("<cStat>100", "<cStat>302", .unauthorized),
             ("<chNFe>35", "<chNFe>41", .unauthorized),
             ("<mod>55", "<mod>65", .consumerReceipt),
@@ -92,9 +92,10 @@ import Testing
         #expect(error?.description.hasPrefix("invoice 4711 of Torrefação Aurora ") == true)
     }
 
-    @Test func `an invoice needs its authorization, which may be late`() {
+    @Test func `an invoice needs its authorization, which may be late or have a warning`() {
         #expect(refusal(of: sample.note)?.reason == .unauthorized)
         #expect(refusal(of: sample.xml.replacing("<cStat>100", with: "<cStat>150")) == nil)
+        #expect(refusal(of: sample.xml.replacing("<cStat>100", with: "<cStat>120")) == nil)
     }
 
     @Test(arguments: [
@@ -102,12 +103,100 @@ import Testing
         ("24.0000</qCom>", "1.00001</qCom>", "qCom"), ("<qCom>", "<qCom>-", "qCom"),
         ("<vProd>240", "<vProd>99999999999999", "vProd"), ("2027-01-04", "2027-02-29", "dhEmi"),
         ("CAF-500", "", "cProd"), ("</prod>", "<vDesc>240.01</vDesc></prod>", "vDesc"),
-        ("<CNPJ>11", "<CNPJ>", "emit/CNPJ"),
+        ("<CNPJ>11", "<CNPJ>", "emit/CNPJ"), ("<CFOP>5102", "<CFOP>", "CFOP"),
     ])
     func `a damaged field is named`(old: String, new: String, field: String) {
         let error = refusal(of: sample.xml.replacing(old, with: new))
         #expect(error?.reason == .invalidField)
         #expect(error?.description.contains("\(field) ") == true)
+    }
+
+    /// Returns the tax authority's answer to an event about the sample invoice.
+    private func event(_ type: String = "110111", status: String = "135") -> String {
+        "<retEvento><infEvento><cStat>\(status)</cStat><chNFe>\(sample.key)</chNFe><tpEvento>\(type)</tpEvento></infEvento></retEvento>"
+    }
+
+    @Test func `a registered cancellation counts, in the invoice's file or in its own`() {
+        func appending(_ event: String) -> String {
+            sample.xml.replacing("</nfeProc>", with: event + "</nfeProc>")
+        }
+        for file in [
+            appending(event()), appending(event(status: "155")),
+            "<procEventoNFe>\(event())</procEventoNFe>",
+            sample.xml.replacing("<cStat>100", with: "<cStat>101"),
+        ] {
+            let error = refusal(of: file)
+            #expect(error?.reason == .cancelled && error?.cancelledKey == sample.key)
+            #expect(error?.description.hasPrefix("invoice 4711 ") == true)
+        }
+        let ofAnother = event().replacing(
+            sample.key,
+            with: SampleInvoice(supplier: "12ABC34501DE35").key
+        )
+        for other in [event("110110"), event(status: "501"), ofAnother] {
+            #expect(refusal(of: appending(other)) == nil)
+        }
+    }
+
+    @Test func `an invoice is found inside a program's wrapper, but only if it is alone`() throws {
+        #expect(try NFe(xml: Array("<log>\(sample.xml)</log>".utf8)) == sample.read())
+        let error = refusal(of: "<log>\(sample.xml)\(sample.xml)</log>")
+        #expect(error?.description.contains("holds 2 invoices") == true)
+    }
+
+    @Test(
+        arguments: [
+            ("2027", "381.00", "381.00", 38_100, 38_100, false),
+            ("2027", nil, "381.00", 38_100, 38_100, false),
+            ("2027", "381.00", nil, 38_100, 38_100, false),
+            ("2027", "141.00", "381.00", 38_100, 38_100, false),
+            ("2027", "240.00", "240.00", 24_000, 24_000, false),
+            ("2027", nil, nil, 24_000, 24_000, true), ("2027", nil, "141.00", 24_000, 24_000, true),
+            ("2027", "381.00", "400.00", 38_100, 40_000, false),
+            ("2026", "381.00", "381.00", 24_000, 24_000, false),
+        ] as [(String, String?, String?, Int64, Int64, Bool)]
+    )
+    func `from 2027 on, a line costs its IBS, CBS and IS if the total has them`(
+        year: String,
+        share: String?,
+        newTotal: String?,
+        cost: Int64,
+        total: Int64,
+        leavesOut: Bool
+    ) throws {
+        let line = SampleInvoice.Line(
+            taxes:
+                "<IS><vIS>50.00</vIS></IS><IBSCBS><gIBSCBS><vIBS>1.00</vIBS><gCBS><vCBS>90.00</vCBS></gCBS></gIBSCBS></IBSCBS>",
+            share: share
+        )
+        let xml = SampleInvoice(lines: [line]).xml.replacing("<dhEmi>2027", with: "<dhEmi>\(year)")
+            .replacing(
+                "</total>",
+                with: (newTotal.map { "<vNFTot>\($0)</vNFTot>" } ?? "") + "</total>"
+            )
+        let invoice = try NFe(xml: Array(xml.utf8))
+        #expect(invoice.lines[0].cost == cost && invoice.total == total)
+        #expect(invoice.leavesOutNewTaxes == leavesOut)
+    }
+
+    @Test func `withheld ICMS on fuel is a cost, and so are PIS-ST and COFINS-ST if flagged`()
+        throws
+    {
+        let line = SampleInvoice.Line(
+            taxes: """
+                <ICMS><ICMS15><vICMSMonoReten>4.00</vICMSMonoReten></ICMS15></ICMS>\
+                <PISST><vPIS>2.00</vPIS><indSomaPISST>1</indSomaPISST></PISST>\
+                <COFINSST><vCOFINS>9.00</vCOFINS><indSomaCOFINSST>0</indSomaCOFINSST></COFINSST>
+                """
+        )
+        #expect(try SampleInvoice(lines: [line]).read().lines[0].cost == 24_600)
+    }
+
+    @Test(arguments: ["", "<?xml version=\"1.0\" encoding=\"Windows-1252\"?>"])
+    func `a file in an encoding that can't be read says so`(declaration: String) {
+        let bytes = (declaration + sample.xml).unicodeScalars.map { UInt8($0.value) }
+        let error = #expect(throws: InvoiceError.self) { try NFe(xml: bytes) }
+        #expect(error?.reason == .otherEncoding)
     }
 
     @Test func `other documents are refused`() {

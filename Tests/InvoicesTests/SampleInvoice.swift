@@ -6,6 +6,8 @@ import NFe
 struct SampleInvoice {
     struct Line {
         var code = "CAF-500"
+        var description = "Café &amp; cia"
+        var cfop = "5102"
         var gtin = "SEM GTIN"
         var unit = "UN"
         var quantity = "24.0000"
@@ -15,13 +17,15 @@ struct SampleInvoice {
         var price = "240.00"
         var more = ""
         var taxes = ""
+        /// The line's share of the total, `vItem`.
+        var share: String?
 
         var xml: String {
             """
-            <det><prod><cProd>\(code)</cProd><cEAN>\(gtin)</cEAN><xProd>Café &amp; cia</xProd><uCom>\(unit)</uCom>\
+            <det><prod><cProd>\(code)</cProd><cEAN>\(gtin)</cEAN><xProd>\(description)</xProd><CFOP>\(cfop)</CFOP><uCom>\(unit)</uCom>\
             <qCom>\(quantity)</qCom><vProd>\(price)</vProd><cEANTrib>\(taxedGTIN ?? gtin)</cEANTrib>\
             <uTrib>\(taxedUnit ?? unit)</uTrib><qTrib>\(taxedQuantity ?? quantity)</qTrib>\(more)</prod>\
-            <imposto>\(taxes)</imposto></det>
+            <imposto>\(taxes)</imposto>\(share.map { "<vItem>\($0)</vItem>" } ?? "")</det>
             """
         }
     }

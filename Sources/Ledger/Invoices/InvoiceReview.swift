@@ -11,45 +11,96 @@ package struct InvoiceReview: Sendable {
         case totalDiffers = "TOTAL_DIFFERS"
         case otherRecipient = "OTHER_RECIPIENT"
         case orderClosed = "ORDER_CLOSED"
+        case newTaxesLeftOut = "NEW_TAXES_LEFT_OUT"
+        /// The invoice was booked before, and was taken back or its order was cancelled.
+        case bookedAgain = "BOOKED_AGAIN"
     }
+
+    /// The number of closed orders that are offered; the user can name any other.
+    private static let arrivedOrdersMax = 10
 
     package let invoice: NFe
     /// The order to which this invoice has been booked, if it has.
     package var bookedTo: PurchaseOrderID?
+    /// Whether that order was cancelled, so that the user may book the invoice again.
+    package private(set) var canBookAgain = false
     /// The supplier, whose id is its tax id if it is new.
     package private(set) var supplier: SupplierID
     package private(set) var isNewSupplier = false
     /// The location that receives the goods, or nil if the user must choose it.
     package private(set) var location: LocationID?
-    /// The invoice's order, or nil if the user must choose between ``openOrders`` and a new one.
+    /// The invoice's order, or nil if the user must choose, because its goods may be expected or have arrived.
     package private(set) var order: InvoiceChoices.Order?
     /// The supplier's open orders for the location.
     package private(set) var openOrders: [PurchaseOrderID] = []
+    /// The supplier's closed orders for the location with goods that no invoice covers, newest first.
+    package private(set) var arrivedOrders: [PurchaseOrderID] = []
+    /// The deliveries without an order that may have brought the invoice's goods, and that no invoice covers.
+    package private(set) var deliveries: [Delivery] = []
     package private(set) var lines: [LineMatch] = []
     package private(set) var warnings: [Warning] = []
     private var supplierChange: SetSupplier?
-    private let isFinal: Bool
+    /// Whether an earlier booking must be taken back first.
+    private var takesBack = false
+    private let choices: InvoiceChoices
 
-    /// Matches an invoice; throws an `InvoiceError`, or the error of a read.
+    /// Reads and matches an invoice's file; throws an `InvoiceError`, or the error of a read.
+    ///
+    /// The source is made only if it is needed, so most files that can't be booked are refused without a cluster.
     package static func of(
+        file xml: [UInt8],
+        _ choices: InvoiceChoices,
+        in source: () async throws -> any InvoiceSource
+    ) async throws -> InvoiceReview {
+        switch Result(catching: { () throws(InvoiceError) in try NFe(xml: xml) }) {
+        case .success(let invoice): return try await of(invoice, choices, in: try await source())
+        case .failure(let error):
+            guard let key = error.cancelledKey else { throw error }
+            let booked = try await source().invoices(key: InvoiceKey(unchecked: key)).first
+            guard let booked, booked.takenBack == nil else {
+                throw InvoiceError(.cancelled, "\(error), so it can't be booked", cancelledKey: key)
+            }
+            throw InvoiceError(
+                .cancelledAfterBooking,
+                "\(error), but it is booked to order \(booked.order); take it back in the back office's list of invoices, or run: estoque purchase take-back \(key)",
+                cancelledKey: key
+            )
+        }
+    }
+
+    static func of(
         _ invoice: NFe,
         _ choices: InvoiceChoices,
         in source: any InvoiceSource
     ) async throws -> InvoiceReview {
         var review = InvoiceReview(invoice, choices)
-        if let booked = try await source.invoice(review.key) {
-            (review.supplier, review.location) = (booked.supplier, booked.location)
-            (review.order, review.bookedTo) = (.existing(booked.order), booked.order)
-        } else {
-            try await review.match(choices, in: source)
+        if let booked = try await source.invoices(key: review.key).first {
+            if booked.takenBack == nil {
+                let isCancelled = try await source.order(booked.order)?.state == .cancelled
+                // A file that is only dropped again must not undo the cancellation.
+                guard isCancelled, choices.booksAgain || !choices.answers.isEmpty else {
+                    (review.supplier, review.location) = (booked.supplier, booked.location)
+                    (review.order, review.bookedTo) = (.existing(booked.order), booked.order)
+                    review.canBookAgain = isCancelled
+                    return review
+                }
+                review.takesBack = true
+            }
+            review.warnings.append(.bookedAgain)
         }
+        try await review.match(in: source)
         return review
     }
 
     private init(_ invoice: NFe, _ choices: InvoiceChoices) {
         self.invoice = invoice
+        self.choices = choices
         supplier = SupplierID(unchecked: invoice.supplierTaxID)
-        isFinal = choices.isFinal
+    }
+
+    /// Whether the invoice's goods have yet to arrive.
+    package var expectsGoods: Bool {
+        choices.deliveries.isEmpty && !warnings.contains(.orderClosed)
     }
 
     private var key: InvoiceKey { InvoiceKey(unchecked: invoice.key) }
@@ -59,19 +110,7 @@ package struct InvoiceReview: Sendable {
         guard bookedTo == nil, let location, let order, !lines.contains(where: \.isOpen) else {
             return nil
         }
-        let matched = lines.compactMap { match -> InvoiceLine? in
-            guard let item = match.item, let quantity = match.quantity, let pack = match.pack
-            else { return nil }
-            let (cost, code) = (match.line.cost, match.line.code)
-            return InvoiceLine(
-                sku: item.sku,
-                quantity: quantity,
-                cost: cost,
-                code: code,
-                packSize: pack.size,
-                packUnit: pack.unit
-            )
-        }
+        let matched = lines.invoiceLines
         guard !matched.isEmpty else { return nil }
         var booking = BookInvoice(
             key: key,
@@ -82,17 +121,17 @@ package struct InvoiceReview: Sendable {
             expected: invoice.deliveryOn.flatMap { CalendarDate($0) },
             currency: NFe.currency,
             lines: matched,
-            isFinal: isFinal
+            isFinal: choices.isFinal
         )
         if case .existing(let id) = order { booking.order = id }
-        guard let supplierChange else { return .bookInvoice(booking) }
-        return .batch(Batch(commands: [.setSupplier(supplierChange), .bookInvoice(booking)]))
+        booking.entries = Set(choices.deliveries).sorted()
+        var commands: [Command] = takesBack ? [.takeBackInvoice(TakeBackInvoice(key: key))] : []
+        if let supplierChange { commands.append(.setSupplier(supplierChange)) }
+        guard !commands.isEmpty else { return .bookInvoice(booking) }
+        return .batch(Batch(commands: commands + [.bookInvoice(booking)]))
     }
 
-    private mutating func match(
-        _ choices: InvoiceChoices,
-        in source: any InvoiceSource
-    ) async throws {
+    private mutating func match(in source: any InvoiceSource) async throws {
         let locations = try await source.locations()
         if let own = locations.first(where: { $0.taxId == invoice.supplierTaxID }) {
             throw InvoiceError(
@@ -104,30 +143,72 @@ package struct InvoiceReview: Sendable {
         var attached: PurchaseOrder?
         switch choices.order {
         case .existing(let id)?:
+            guard choices.deliveries.isEmpty else {
+                throw refused("name either order \(id) or deliveries without an order")
+            }
             attached = try await source.order(id)
             guard attached != nil else { throw refused("there is no purchase order \(id)") }
-        case .new?: break
-        case nil: attached = try await namedOrder(choices, suppliers, in: source)
+        case nil where choices.deliveries.isEmpty:
+            attached = try await namedOrder(suppliers, in: source)
+        default: break
         }
         try findSupplier(among: suppliers, choices.supplier ?? attached?.supplier)
         try findLocation(among: locations, choices.location ?? attached?.location)
-        if !isNewSupplier {
-            openOrders = try await source.openOrders(of: supplier).filter {
-                $0.location == location
-            }.map(\.id)
-        }
-        if let attached {
-            try attach(attached)
-        } else if choices.order == .new || openOrders.isEmpty {
-            // Beside an open order, a new one could count the same goods as incoming twice, so the user decides.
-            order = .new
-        }
         let listed = isNewSupplier ? [] : try await source.items(of: supplier)
         lines = try await LineMatcher(source: source, listed: listed, answers: choices.answers)
             .match(invoice.lines)
+        try await findOrder(attached, in: source)
         if invoice.lines.reduce(0, { $0 + $1.cost }) != invoice.total {
             warnings.append(.totalDiffers)
         }
+        if invoice.leavesOutNewTaxes { warnings.append(.newTaxesLeftOut) }
+    }
+
+    /// Chooses the order, unless a new one could count goods a second time that are expected or have arrived.
+    private mutating func findOrder(
+        _ attached: PurchaseOrder?,
+        in source: any InvoiceSource
+    ) async throws {
+        let all = isNewSupplier ? [] : try await source.orders(of: supplier)
+        let orders = all.filter { $0.location == location }
+        let skus = Set(lines.compactMap { $0.item?.sku })
+        let hasUnknownItem = lines.contains { $0.isOpen && $0.item == nil }
+        func awaitsInvoice(_ order: PurchaseOrder) -> Bool {
+            order.state == .closed
+                && order.lines.contains {
+                    $0.kept > $0.invoiced
+                        && (hasUnknownItem || skus.contains($0.sku))
+                }
+        }
+        openOrders = orders.filter(\.isOpen).map(\.id)
+        arrivedOrders = orders.filter(awaitsInvoice).prefix(Self.arrivedOrdersMax).map(\.id)
+        if let attached {
+            if choices.order != nil || attached.isOpen || awaitsInvoice(attached) {
+                return try attach(attached)
+            }
+            // The invoice names an order whose goods are all invoiced, so it may be a second bill or a late shipment.
+            arrivedOrders.insert(attached.id, at: 0)
+        }
+        try await findDeliveries(in: source)
+        let isChosen = choices.order == .new || !choices.deliveries.isEmpty
+        if isChosen || openOrders.isEmpty && arrivedOrders.isEmpty && deliveries.isEmpty {
+            order = .new
+        }
+    }
+
+    private mutating func findDeliveries(in source: any InvoiceSource) async throws {
+        let booked = lines.invoiceLines
+        guard let location, let issued = CalendarDate(invoice.issuedOn), !booked.isEmpty else {
+            return
+        }
+        let received = try await source.deliveries(
+            at: location,
+            in: Delivery.period(around: issued)
+        )
+        guard !received.resembling(booked).isEmpty else { return }
+        // A delivery stays on the order that an invoice gave it, even if that invoice was taken back.
+        let covered = Set(try await source.invoices(key: nil).flatMap(\.entries))
+        deliveries = received.filter { !covered.contains($0.entry) }.resembling(booked)
     }
 
     private func refused(_ reason: String) -> InvoiceError { InvoiceError(.choiceRefused, reason) }
@@ -165,7 +246,6 @@ package struct InvoiceReview: Sendable {
 
     /// Returns the order that the invoice names, if it names exactly one, and that one can take it.
     private func namedOrder(
-        _ choices: InvoiceChoices,
         _ suppliers: [Supplier],
         in source: any InvoiceSource
     ) async throws -> PurchaseOrder? {

@@ -7,10 +7,13 @@ package protocol InvoiceSource: Sendable {
     func suppliers() async throws -> [Supplier]
     func items(of supplier: SupplierID) async throws -> [SupplierItem]
     func locations() async throws -> [Location]
-    func invoice(_ key: InvoiceKey) async throws -> Invoice?
+    /// Returns the latest booking of this key, or all invoices.
+    func invoices(key: InvoiceKey?) async throws -> [Invoice]
     func order(_ id: PurchaseOrderID) async throws -> PurchaseOrder?
-    /// Returns the supplier's drafts, and its orders that still expect goods.
-    func openOrders(of supplier: SupplierID) async throws -> [PurchaseOrder]
+    /// Returns the supplier's orders in any state, newest first.
+    func orders(of supplier: SupplierID) async throws -> [PurchaseOrder]
+    /// Returns what a location received without an order, newest first.
+    func deliveries(at location: LocationID, in period: Range<LogTime>) async throws -> [Delivery]
     /// Returns those of the items that exist.
     func items(_ skus: [SKU]) async throws -> [Item]
     /// Returns the first item that a search finds, which may have the text in its title instead of as a barcode.
@@ -39,13 +42,27 @@ package struct InvoiceChoices: Sendable {
     package struct Answer: Equatable, Sendable {
         package var sku: SKU?
         package var pack: Pack?
+        package var treatment: Treatment?
         package var isSkipped: Bool
 
-        package init(sku: SKU? = nil, pack: Pack? = nil, isSkipped: Bool = false) {
+        package init(
+            sku: SKU? = nil,
+            pack: Pack? = nil,
+            treatment: Treatment? = nil,
+            isSkipped: Bool = false
+        ) {
             self.sku = sku
             self.pack = pack
+            self.treatment = treatment
             self.isSkipped = isSkipped
         }
+    }
+
+    /// How a line's goods are booked, whatever its CFOP says.
+    package enum Treatment: String, CaseIterable, Sendable {
+        case purchase
+        /// The goods cost nothing.
+        case bonus
     }
 
     /// The quantity in one of the units that the invoice counts.
@@ -58,10 +75,14 @@ package struct InvoiceChoices: Sendable {
     package var supplier: SupplierID?
     package var location: LocationID?
     package var order: Order?
+    /// The journal entries of the deliveries without an order that brought the invoice's goods.
+    package var deliveries: [UInt64] = []
     /// The answers, by the number of their line.
     package var answers: [Int: Answer] = [:]
     /// Whether this is the order's last invoice.
     package var isFinal = false
+    /// Whether to book an invoice again whose order was cancelled, even without an answer for a line.
+    package var booksAgain = false
 
     package init() {}
 }

@@ -1,10 +1,7 @@
 import Ledger
 import NFe
 
-/// Finds the items of an invoice's lines.
-///
-/// The user's answer comes first, then the barcode of the unit of sale, the supplier's code, and last the barcode of
-/// the unit of taxation, which may be that of a can inside a six-pack.
+/// Gathers the evidence about an invoice's lines from the ledger, and matches each line with it.
 struct LineMatcher {
     /// The number of barcodes that are looked up at once.
     private static let searchesInFlight = 4
@@ -18,43 +15,102 @@ struct LineMatcher {
         if let stray = answers.keys.sorted().first(where: { !(1...lines.count ~= $0) }) {
             throw InvoiceError(.choiceRefused, "the invoice has no line \(stray)")
         }
-        let byCode = Dictionary(listed.map { ($0.code, $0.sku) }) { first, _ in first }
+        let unmatched = lines.map(LineMatch.init)
+        let answers = answers(to: unmatched)
+        let byCode = Dictionary(listed.map { ($0.code, $0) }) { first, _ in first }
         let bySKU = Dictionary(grouping: listed, by: \.sku)
-        // A product has several lines if it comes from several lots.
-        func product(_ line: NFe.Line) -> [String] {
-            [line.code, line.description, line.sold.unit]
+        let byProduct = Dictionary(grouping: listed.filter(\.code.isEmpty)) {
+            Fingerprint(of: $0)?.product ?? ""
         }
-        let byProduct = Dictionary(
-            lines.compactMap { line in answers[line.number].map { (product(line), $0) } }
-        ) { first, _ in first }
-        let items = try await items(
-            answers.values.compactMap(\.sku) + lines.compactMap { byCode[$0.code] }
+        // A bill, a crate or a service often repeats the code of the goods that it concerns.
+        let products = Dictionary(
+            grouping: unmatched.filter { !$0.isLeftOutByCFOP },
+            by: \.line.code
         )
+        .mapValues { Set($0.map(\.fingerprint.product)) }
+        let entries =
+            lines.compactMap { byCode[$0.code] }
+            + unmatched.flatMap { byProduct[$0.fingerprint.product] ?? [] }
+        let items = try await items(answers.compactMap(\.sku) + entries.map(\.sku))
         let scanned = try await search(lines.flatMap { [$0.sold.gtin, $0.taxed.gtin] })
-        return try lines.map { line in
-            var match = LineMatch(line)
-            let answer = answers[line.number] ?? byProduct[product(line)] ?? .init()
-            match.isSkipped = answer.isSkipped
-            guard !answer.isSkipped else { return match }
+        func listing(_ entry: SupplierItem) -> ItemClues.Listing? {
+            items[entry.sku].map { ItemClues.Listing(entry: entry, item: $0) }
+        }
+        return try zip(unmatched, answers).map { start, answer in
+            var match = start
+            let (line, product) = (match.line, match.fingerprint.product)
+            match.isSkipped = answer.isSkipped || match.isLeftOutByCFOP && answer == .init()
+            guard !match.isSkipped else { return match }
             if let sku = answer.sku, items[sku] == nil {
                 throw InvoiceError(
                     .choiceRefused,
                     "line \(line.number): there is no active item \(sku)"
                 )
             }
-            let candidates: [(Item?, LineMatch.Basis)] = [
-                (answer.sku.flatMap { items[$0] }, .answer),
-                (line.sold.gtin.flatMap { scanned[$0] }, .gtin),
-                (byCode[line.code].flatMap { items[$0] }, .code),
-                (line.taxed.gtin.flatMap { scanned[$0] }, .gtin),
-            ]
-            guard case (let item?, let basis)? = candidates.first(where: { $0.0 != nil }) else {
-                return match
+            let clues = ItemClues(
+                bySoldBarcode: line.sold.gtin.flatMap { scanned[$0] },
+                byTaxedBarcode: line.taxed.gtin.flatMap { scanned[$0] },
+                byCode: byCode[line.code].flatMap(listing),
+                byFingerprint: (byProduct[product] ?? []).compactMap(listing),
+                isCodeShared: products[line.code]?.contains { $0 != product } ?? false
+            )
+            match.identify(clues, answered: answer.sku.flatMap { items[$0] })
+            var entry: SupplierItem?
+            if let item = match.item {
+                let own = bySKU[item.sku] ?? []
+                entry = own.first { $0.code == line.code } ?? own.first { $0.code.isEmpty }
+                match.count(
+                    item,
+                    entry: entry,
+                    answered: try answer.pack.map {
+                        try Self.size(of: $0, item.measure, line.number)
+                    },
+                    isTaxedAsOther: clues.byTaxedBarcode?.sku ?? item.sku != item.sku
+                )
             }
-            (match.item, match.basis) = (item, basis)
-            let size = try answer.pack.map { try Self.size(of: $0, item.measure, line.number) }
-            match.count(listed: bySKU[item.sku] ?? [], answered: size)
+            match.treat(as: answer.treatment, entry: entry)
             return match
+        }
+    }
+
+    /// Returns the answer for each line.
+    ///
+    /// A product has several lines if it comes from several lots, or partly as a bonus. What a line's own answer leaves
+    /// open is taken from the answer to another line with the same evidence.
+    private func answers(to matches: [LineMatch]) -> [InvoiceChoices.Answer] {
+        func spread<Value>(
+            _ part: (InvoiceChoices.Answer) -> Value?,
+            over evidence: (NFe.Line) -> [String]
+        ) -> [Value?] {
+            let own = matches.map { answers[$0.line.number].flatMap(part) }
+            let keys = matches.map {
+                [$0.fingerprint.product, $0.line.description] + evidence($0.line)
+            }
+            let shared = Dictionary(zip(keys, own)) { first, second in first ?? second }
+            return zip(keys, own).map { $1 ?? shared[$0] ?? nil }
+        }
+        let skus = spread(\.sku) { _ in [] }
+        let packs = spread(\.pack) { line in
+            let (sold, taxed) = (line.sold, line.taxed)
+            let ratio = taxed.amount.share(
+                NFe.Count.one,
+                of: max(1, sold.amount),
+                rounding: .nearest
+            )
+            return [sold.unit, taxed.unit, "\(ratio)"]
+        }
+        let treatments = spread(\.treatment) { [$0.cfop] }
+        let skips = spread({ $0.isSkipped ? true : nil }, over: { [$0.cfop, $0.sold.unit] })
+        return matches.enumerated().map { index, match in
+            let own = answers[match.line.number]
+            // An item that was named for another line is no reason to book a line that its CFOP leaves out.
+            if own == nil, match.isLeftOutByCFOP, treatments[index] == nil { return .init() }
+            return InvoiceChoices.Answer(
+                sku: skus[index],
+                pack: packs[index],
+                treatment: treatments[index],
+                isSkipped: own?.isSkipped ?? skips[index] ?? false
+            )
         }
     }
 

@@ -11,6 +11,11 @@ struct Fields {
         }
     }
 
+    /// Returns the elements with this name at any depth, including this one, in the order of the file.
+    func all(_ name: String) -> [Fields] {
+        element.name == name ? [self] : element.children.flatMap { Fields(element: $0).all(name) }
+    }
+
     func invalid(_ path: String, _ rule: String) -> InvoiceError {
         InvoiceError(
             .invalidField,
@@ -50,10 +55,15 @@ struct Fields {
         return (Array(parts[0]) + fraction + zeros).reduce(0) { $0 * 10 + Int64($1 - 48) }
     }
 
+    /// Returns an amount of money, or nil if the field is missing.
+    func amount(_ path: String) throws(InvoiceError) -> Int64? {
+        find(path) == nil ? nil : try decimal(path, places: 2)
+    }
+
     /// Returns the sum of the amounts of money that are present.
     func sum(_ paths: String...) throws(InvoiceError) -> Int64 {
         var sum: Int64 = 0
-        for path in paths where find(path) != nil { sum += try decimal(path, places: 2) }
+        for path in paths { sum += try amount(path) ?? 0 }
         return sum
     }
 

@@ -1,6 +1,7 @@
 /// What a buyer needs of a Brazilian electronic invoice, an NF-e of version 4.00.
 ///
-/// Amounts are in centavos. A value exists only for an authorized invoice of a sale. The signature is not verified.
+/// Amounts are in centavos. A value exists only for an authorized invoice that its file doesn't cancel.
+/// The signature is not verified.
 package struct NFe: Equatable, Sendable {
     /// The largest file that is read; the tax authority itself accepts 500 KB.
     package static let bytesMax = 4 << 20
@@ -33,12 +34,16 @@ package struct NFe: Equatable, Sendable {
         /// The supplier's own code for the product.
         package var code: String
         package var description: String
+        /// The four digits that say why the goods move.
+        package var cfop: String
         /// The quantity in the unit of sale, which is often a case.
         package var sold: Count
         /// The same goods in the unit of taxation, which is often a piece.
         package var taxed: Count
         /// The goods' price with freight, insurance, other charges and added taxes, less discounts.
         package var cost: Int64
+
+        package var operation: Operation { Operation(cfop: cfop) }
     }
 
     /// The access key of 44 characters, which identifies the invoice in the whole country.
@@ -59,6 +64,8 @@ package struct NFe: Equatable, Sendable {
     package var lines: [Line]
     /// The total that the invoice states, which can include charges that belong to no line.
     package var total: Int64
+    /// Whether the invoice shows IBS, CBS or IS that neither its total nor the costs include.
+    package var leavesOutNewTaxes: Bool
 
     /// The words with which messages name the invoice.
     package var name: String { Self.name(number: number, supplier: supplierName) }

@@ -31,9 +31,18 @@ struct XMLElement {
                 "the file has a DTD, which no invoice has; ask the supplier for the original XML file"
             )
         } catch XMLReader.Failure.malformed(let line, let cause) {
+            // Expat knows few encodings, and takes a file that declares none for UTF-8.
+            let isMislabelled =
+                document.first == UInt8(ascii: "<") && cause.hasSuffix("(invalid token)")
+                && String(validating: document, as: UTF8.self) == nil
+            if isMislabelled || cause.hasSuffix("unknown encoding") { throw otherEncoding }
+            let remedy =
+                document.starts(with: "%PDF".utf8)
+                ? "use the invoice's XML file, not its PDF"
+                : "ask the supplier for the original XML file"
             throw InvoiceError(
                 .notXML,
-                "the file is not valid XML at line \(line): \(cause); use the invoice's XML file, not its PDF"
+                "the file is not valid XML at line \(line): \(cause); \(remedy)"
             )
         } catch {
             throw InvoiceError(
@@ -42,6 +51,11 @@ struct XMLElement {
             )
         }
     }
+
+    private static let otherEncoding = InvoiceError(
+        .otherEncoding,
+        "the file is not in UTF-8, as an NF-e must be; ask the supplier for the original XML file"
+    )
 
     private static func tree(of document: [UInt8]) throws -> XMLElement {
         // The first entry stands for the document, whose only child is the root.

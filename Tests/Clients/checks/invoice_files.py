@@ -1,5 +1,6 @@
 """Writes NF-e files of invented companies. They are valid against the official schema, but their signature is not real."""
 import dataclasses
+import datetime
 from decimal import Decimal
 from xml.sax.saxutils import escape
 
@@ -20,6 +21,7 @@ class Line:
     taxed: tuple = None
     freight: str = None
     order: str = None
+    cfop: int = 5102
 
 
 def tags(**fields):
@@ -36,7 +38,7 @@ def key_of(number, supplier=SUPPLIER):
 def detail(number, line):
     gtin, unit, quantity = line.taxed or (line.gtin, line.unit, line.quantity)
     product = tags(
-        cProd=escape(line.code), cEAN=line.gtin, xProd=escape(line.description), NCM="21069090", CFOP=5102, uCom=line.unit,
+        cProd=escape(line.code), cEAN=line.gtin, xProd=escape(line.description), NCM="21069090", CFOP=line.cfop, uCom=line.unit,
         qCom=line.quantity, vUnCom=f"{Decimal(line.price) / Decimal(line.quantity):.4f}", vProd=line.price, cEANTrib=gtin, uTrib=unit,
         qTrib=quantity, vUnTrib=f"{Decimal(line.price) / Decimal(quantity):.4f}", vFrete=line.freight, indTot=1, xPed=line.order)
     return f'<det nItem="{number}">{tags(prod=product, imposto=tags(ICMS=tags(ICMSSN102=tags(orig=0, CSOSN=102))))}</det>\n'
@@ -44,7 +46,7 @@ def detail(number, line):
 
 def invoice(number, lines, supplier=SUPPLIER, name="Distribuidora Aurora Ltda", buyer=BUYER, environment=1, purpose=1, status=100):
     """Returns the bytes of an invoice with its authorization."""
-    key, issued = key_of(number, supplier), "2027-01-04T09:30:00-03:00"
+    key, issued = key_of(number, supplier), f"{datetime.date.today()}T09:30:00-03:00"
     address = tags(xLgr="Rua das Flores", nro=10, xBairro="Centro", cMun=3550308, xMun="São Paulo", UF="SP", CEP="01001000")
     goods, freight = sum(Decimal(line.price) for line in lines), sum(Decimal(line.freight or "0.00") for line in lines)
     totals = {
@@ -68,3 +70,9 @@ def invoice(number, lines, supplier=SUPPLIER, name="Distribuidora Aurora Ltda", 
     return ('<?xml version="1.0" encoding="UTF-8"?>\n<nfeProc xmlns="http://www.portalfiscal.inf.br/nfe" versao="4.00">\n'
             f'<NFe><infNFe versao="4.00" Id="NFe{key}">\n{head}\n{details}{foot}</infNFe>\n{signature}</NFe>\n'
             f'<protNFe versao="4.00">{protocol}</protNFe></nfeProc>\n').encode()
+
+
+def cancelled(number: int, lines: list[Line]) -> bytes:
+    """Returns an invoice to which its issuer's program has appended the registered cancellation."""
+    event = tags(retEvento=tags(infEvento=tags(tpAmb=1, cStat=135, chNFe=key_of(number), tpEvento=110111)))
+    return invoice(number, lines).replace(b"</nfeProc>", f"{event}</nfeProc>".encode())

@@ -13,6 +13,13 @@ extension HistoryQuery {
             pageSize: sizeOrDefault(proto.pageSize),
             pageToken: proto.pageToken.isEmpty ? nil : proto.pageToken
         )
+        guard !proto.kinds.isEmpty else { return }
+        let known = JournalRow.Kind.allCases.filter { proto.kinds.contains($0.word) }
+        guard known.count == Set(proto.kinds).count else {
+            let rule = "must be kinds of journal entry, such as RECEIVE"
+            throw InvalidRequest(violations: [FieldViolation(field: "kinds", description: rule)])
+        }
+        kinds = Set(known)
     }
 }
 

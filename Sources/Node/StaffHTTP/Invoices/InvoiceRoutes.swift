@@ -54,7 +54,7 @@ extension StaffHandler {
             takesFile: true,
             content: .json("InvoiceImport"),
             problems: invoiceProblems + Reason.of(.bookInvoice)
-                + Reason.of(.setSupplier)
+                + Reason.of(.setSupplier) + Reason.of(.takeBackInvoice)
         ).served { call throws(HTTPProblem) in try await call.importInvoice() },
     ]
 }
@@ -72,9 +72,11 @@ extension StaffCall {
         try request.checkSendsJSON()
         let body = try BodyValue.read(try await request.body(upTo: Self.invoiceBodyBytesMax))
         let (xml, choices) = try RequestBody.invoiceFile.parse(body)
-        let source = try await NodeInvoiceSource(self)
         do {
-            return .success(try await InvoiceReview.of(try NFe(xml: xml), choices, in: source))
+            let review = try await InvoiceReview.of(file: xml, choices) {
+                try await NodeInvoiceSource(self)
+            }
+            return .success(review)
         } catch {
             guard let refusal = error as? InvoiceError else {
                 throw error as? HTTPProblem ?? HTTPProblem(.overloaded)
@@ -126,6 +128,10 @@ extension RequestBody<(xml: [UInt8], choices: InvoiceChoices)> {
             OpenAPI.typed("string", "The number of a purchase order, or `new`."),
             "must be a number such as PO12, or new"
         ) { InvoiceChoices.Order($0) }
+        for delivery in body.objects(ifAny: "deliveries") ?? [] {
+            let entry = OpenAPI.count("A delivery without an order that brought the goods.")
+            choices.deliveries.append(UInt64(clamping: delivery.integer("entry", entry)))
+        }
         for answer in body.objects(ifAny: "answers", OpenAPI.list(of: "InvoiceAnswer")) ?? [] {
             let (line, choice) = RequestBody<(Int, InvoiceChoices.Answer)>.invoiceAnswer.read(
                 answer
@@ -133,6 +139,7 @@ extension RequestBody<(xml: [UInt8], choices: InvoiceChoices)> {
             choices.answers[line] = choice
         }
         choices.isFinal = body.flag("final", "Cancels the order's units that no invoice announces.")
+        choices.booksAgain = body.flag("again", "Books an invoice again whose order was cancelled.")
         return (xml ?? [], choices)
     }
 }
@@ -144,6 +151,7 @@ extension RequestBody<(Int, InvoiceChoices.Answer)> {
         let answer = InvoiceChoices.Answer(
             sku: body.identifier(ifAny: "sku", OpenAPI.string),
             pack: body.integer(ifAny: "packSize", size).map { .steps($0) },
+            treatment: body.choice(ifAny: "as", ["purchase": .purchase, "bonus": .bonus]),
             isSkipped: body.flag("skip")
         )
         return (line, answer)

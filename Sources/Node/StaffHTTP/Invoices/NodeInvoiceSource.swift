@@ -49,16 +49,47 @@ struct NodeInvoiceSource: InvoiceSource {
         try await all(LocationList()).map(\.site.location)
     }
 
-    func invoice(_ key: InvoiceKey) async throws -> Invoice? {
-        try await all(InvoiceList(key: key)).first
+    func invoices(key: InvoiceKey?) async throws -> [Invoice] {
+        try await all(InvoiceList(key: key))
     }
 
     func order(_ id: PurchaseOrderID) async throws -> PurchaseOrder? {
         try await all(PurchaseOrderList(id: id)).first?.order
     }
 
-    func openOrders(of supplier: SupplierID) async throws -> [PurchaseOrder] {
-        try await all(PurchaseOrderList(supplier: supplier)).map(\.order)
+    func orders(of supplier: SupplierID) async throws -> [PurchaseOrder] {
+        try await all(PurchaseOrderList(state: .all, supplier: supplier)).map(\.order)
+    }
+
+    func deliveries(at location: LocationID, in period: Range<LogTime>) async throws -> [Delivery] {
+        let queries = try call.queries
+        var query = HistoryQuery(
+            .location(location),
+            from: period.lowerBound,
+            until: period.upperBound,
+            pageSize: HistoryQuery.pageSizeMax
+        )
+        query.kinds = [.receive]
+        var deliveries: [Delivery] = []
+        repeat {
+            let read = await withCheckedContinuation { continuation in
+                queries.history(query, minPosition: position, deadline: deadline) {
+                    continuation.resume(returning: $0)
+                }
+            }
+            let page = try read.mapError { HTTPProblem($0) }.get().value
+            deliveries += page.entries.map { entry in
+                Delivery(
+                    entry: entry.row.sequence,
+                    time: entry.row.logTime,
+                    document: entry.row.document,
+                    units: entry.movements.filter { $0.location == location }
+                        .map { ($0.sku, $0.movement.onHand) }
+                )
+            }
+            query.pageToken = page.nextPageToken
+        } while query.pageToken != nil
+        return deliveries
     }
 
     func items(_ skus: [SKU]) async throws -> [Item] {

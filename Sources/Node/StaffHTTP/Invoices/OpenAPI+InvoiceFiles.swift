@@ -18,6 +18,8 @@ extension OpenAPI {
             "message": ["type": "string"],
         ]),
         "InvoiceReview": InvoiceReview.shape.schema, "InvoiceReviewLine": LineMatch.shape.schema,
+        "InvoiceEvidence": LineMatch.Evidence.shape.schema,
+        "InvoiceDelivery": Delivery.shape.schema,
         "InvoiceImport": closed([
             "order": ["type": "string"], "bookedBefore": ["type": "boolean"],
             "position": ["type": ["integer", "null"]],

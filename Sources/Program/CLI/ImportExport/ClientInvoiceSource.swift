@@ -5,6 +5,8 @@ import LedgerClient
 
 /// Reads what an invoice's matching needs from a cluster.
 struct ClientInvoiceSource: InvoiceSource {
+    private static let historyPageSize = 5_000
+
     private let client: EstoqueClient
     /// The position that includes all writes before the command started.
     private let position: Position
@@ -22,16 +24,42 @@ struct ClientInvoiceSource: InvoiceSource {
 
     func locations() async throws -> [Location] { try await client.locations(from: position) }
 
-    func invoice(_ key: InvoiceKey) async throws -> Invoice? {
-        try await client.invoices(key: key).first
+    func invoices(key: InvoiceKey?) async throws -> [Invoice] {
+        try await client.invoices(key: key)
     }
 
     func order(_ id: PurchaseOrderID) async throws -> PurchaseOrder? {
         try await client.purchaseOrder(id)
     }
 
-    func openOrders(of supplier: SupplierID) async throws -> [PurchaseOrder] {
-        try await client.purchaseOrders(.open, from: supplier)
+    func orders(of supplier: SupplierID) async throws -> [PurchaseOrder] {
+        try await client.purchaseOrders(.all, from: supplier)
+    }
+
+    func deliveries(at location: LocationID, in period: Range<LogTime>) async throws -> [Delivery] {
+        var query = HistoryQuestion(
+            .location(location),
+            from: period.lowerBound,
+            until: period.upperBound,
+            pageSize: Self.historyPageSize,
+            minPosition: position
+        )
+        query.kinds = [JournalRow.Kind.receive.word]
+        var deliveries: [Delivery] = []
+        repeat {
+            let page = try await client.history(query).value
+            deliveries += page.rows.map { entry in
+                Delivery(
+                    entry: entry.sequence,
+                    time: entry.logTime,
+                    document: entry.document,
+                    units: entry.movements.filter { $0.location == location }
+                        .map { ($0.sku, $0.change.onHand) }
+                )
+            }
+            query.pageToken = page.nextPageToken
+        } while query.pageToken != nil
+        return deliveries
     }
 
     func items(_ skus: [SKU]) async throws -> [Item] {

@@ -15,8 +15,8 @@ struct ImportInvoice: AsyncParsableCommand {
         abstract: "Book a supplier's invoice from its NF-e 4.00 XML file.",
         discussion: """
             The invoice's goods become incoming on a purchase order. Nothing is on hand until it is received. Lines are \
-            matched by barcode, then by the supplier's code. If a line, the location or the order needs an answer, \
-            nothing is booked, and the command names the option to add. Matches and pack sizes are remembered. An \
+            matched by their barcodes and the supplier's code. If something is unknown, or the evidence disagrees, \
+            nothing is booked, and the command names the option to add. Answers about items and packs are remembered. An \
             invoice is booked only once, so it is safe to repeat the command.
 
             Example: estoque import invoice nota.xml --match 3=coffee-500 --pack 3=12 --skip 7
@@ -45,6 +45,15 @@ struct ImportInvoice: AsyncParsableCommand {
     )
     var pack: [String] = []
 
+    @Option(
+        name: .customLong("as"),
+        help: ArgumentHelp(
+            "Book a line as a purchase, or as a bonus at no cost, whatever its CFOP says.",
+            valueName: "line=purchase|bonus"
+        )
+    )
+    var treatment: [String] = []
+
     @Option(help: ArgumentHelp("Leave out a line that isn't stock.", valueName: "line"))
     var skip: [Int] = []
 
@@ -66,6 +75,14 @@ struct ImportInvoice: AsyncParsableCommand {
 
     @Option(
         help: ArgumentHelp(
+            "A delivery without an order that brought the goods; repeat the option for several.",
+            valueName: "entry"
+        )
+    )
+    var delivery: [UInt64] = []
+
+    @Option(
+        help: ArgumentHelp(
             "The supplier, if none has the invoice's CNPJ (default: create it).",
             valueName: "id"
         )
@@ -74,6 +91,9 @@ struct ImportInvoice: AsyncParsableCommand {
 
     @Flag(help: "This is the order's last invoice: cancel the units that no invoice announces.")
     var final = false
+
+    @Flag(help: "Book the invoice again, although its order was cancelled.")
+    var again = false
 
     @OptionGroup var connection: ConnectionOptions
 
@@ -97,10 +117,9 @@ struct ImportInvoice: AsyncParsableCommand {
         try await connection.withClient(actor: author.resolved) { client in
             var review: InvoiceReview
             do {
-                // A file that can't be booked is refused even if the cluster is out of reach.
-                let invoice = try NFe(xml: xml)
-                let source = try await ClientInvoiceSource(client)
-                review = try await InvoiceReview.of(invoice, choices, in: source)
+                review = try await InvoiceReview.of(file: xml, choices) {
+                    try await ClientInvoiceSource(client)
+                }
             } catch let error as InvoiceError {
                 throw CommandFailure(
                     Printable.text("\(file): \(error)"),
@@ -142,6 +161,7 @@ struct ImportInvoice: AsyncParsableCommand {
     private func choices() throws -> InvoiceChoices {
         var choices = InvoiceChoices()
         (choices.supplier, choices.location, choices.isFinal) = (supplier, at, final)
+        (choices.deliveries, choices.booksAgain) = (delivery, again)
         choices.order = order.flatMap(InvoiceChoices.Order.init)
         guard order == nil || choices.order != nil else {
             throw ValidationError("--order must be a number such as PO12, or new")
@@ -159,6 +179,12 @@ struct ImportInvoice: AsyncParsableCommand {
                 throw ValidationError("--pack must be a line's number and a quantity, such as 3=12")
             }
             choices.answers[line, default: .init()].pack = .typed(size)
+        }
+        for text in treatment {
+            guard let (line, name) = Self.split(text),
+                let treatment = InvoiceChoices.Treatment(rawValue: name)
+            else { throw ValidationError("--as must be such as 3=purchase or 3=bonus") }
+            choices.answers[line, default: .init()].treatment = treatment
         }
         for line in skip {
             guard choices.answers[line]?.isSkipped != false else {

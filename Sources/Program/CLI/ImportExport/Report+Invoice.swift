@@ -2,6 +2,7 @@ import CLIOutput
 import Invoices
 import JSON
 import Ledger
+import LedgerAPI
 import NFe
 import Shapes
 
@@ -17,6 +18,7 @@ extension Report {
             .right("LINE") { Table.Cell("\($0.line.number)") },
             .left("CODE") { Table.Cell($0.line.code) },
             .left("DESCRIPTION") { Table.Cell(String($0.line.description.prefix(36))) },
+            .left("CFOP") { Table.Cell($0.line.cfop) },
             .right("INVOICED") { Table.Cell("\($0.line.sold.text) \($0.line.sold.unit)") },
             .left("SKU") {
                 $0.isSkipped
@@ -31,13 +33,13 @@ extension Report {
                 }
                 return Table.Cell(item.measure.label(quantity))
             },
-            .right("COST") { Table.Cell(Money(amount: $0.line.cost, currency: NFe.currency).text) }
+            .right("COST") { Table.Cell(Money(amount: $0.cost, currency: NFe.currency).text) }
         )
         let json = review.json
         self.init(
             json: ["outcome": .string(outcome.rawValue), "invoice": json],
             tables: review.lines.isEmpty ? [] : [table],
-            notes: review.warnings.map(\.text) + review.summary(outcome)
+            notes: review.lines.cfopNotes + review.warnings.map(\.text) + review.summary(outcome)
         )
     }
 }
@@ -52,19 +54,24 @@ extension InvoiceReview {
         switch outcome {
         case .bookedBefore:
             return ["Nothing was changed: \(invoice.name) is already booked, to order \(number)."]
+                + (canBookAgain
+                    ? [
+                        "That order was cancelled. To book the invoice again, add --again or your answers."
+                    ]
+                    : [])
         case .booked:
             return (isNewSupplier ? ["Created supplier \(supplier)."] : []) + [
                 "Booked \(invoice.name) to order \(number) at \(place)."
             ]
-                + (warnings.contains(.orderClosed)
-                    ? [] : ["When the goods arrive, run: estoque purchase receive \(number)"])
+                + (expectsGoods
+                    ? ["When the goods arrive, run: estoque purchase receive \(number)"] : [])
         case .ready:
             let target = if case .existing(let id) = order { "order \(id)" } else { "a new order" }
             return (isNewSupplier ? ["Supplier \(supplier) would be created."] : []) + [
                 "Nothing was changed: \(invoice.name) would be booked to \(target) at \(place)."
             ]
         case .needsAnswers:
-            guard !questions.isEmpty else {
+            guard !lines.allSatisfy(\.isSkipped) else {
                 return ["Nothing was booked, because all lines are left out."]
             }
             return [
@@ -81,18 +88,20 @@ extension InvoiceReview {
             )
         }
         if order == nil {
-            let options = openOrders.map { "--order \($0)" }.joined(separator: ", ")
-            questions.append("  The supplier has open orders: add \(options) or --order new")
+            questions.append(
+                "  Which goods is the invoice for? Add --order new for others than these:"
+            )
+            questions += openOrders.map { "    --order \($0), which is open" }
+            questions += arrivedOrders.map { "    --order \($0), whose goods have arrived" }
+            questions += deliveries.map {
+                let note = $0.document.map { " with document \($0)" } ?? ""
+                return
+                    "    --delivery \($0.entry), received without an order on \(CalendarDate($0.time))\(note)"
+            }
         }
         let open = lines.filter(\.isOpen)
         for match in open.prefix(Self.questionsShown) {
-            let (number, sold) = (match.line.number, match.line.sold)
-            questions.append(
-                match.item.map {
-                    "  Line \(number): how much \($0.sku) is in one \(sold.unit)? Add --pack \(number)=SIZE, so that \(sold.text) × SIZE is a valid quantity"
-                }
-                    ?? "  Line \(number) matches no item: add --match \(number)=SKU or --skip \(number)"
-            )
+            questions += match.questions.map { "  Line \(match.line.number)" + match.text(of: $0) }
         }
         if open.count > Self.questionsShown {
             questions.append(
@@ -111,7 +120,11 @@ extension InvoiceReview.Warning {
         case .otherRecipient:
             "Warning: the invoice is addressed to a tax id that isn't this location's."
         case .orderClosed:
-            "Warning: the order is closed, so the invoice is only recorded. No more goods are expected."
+            "The order is closed, so no more goods are expected. The invoice sets the cost of those that arrived."
+        case .newTaxesLeftOut:
+            "Warning: the invoice shows IBS, CBS or IS, but no total includes them. They are not part of any item's cost."
+        case .bookedAgain:
+            "This invoice was booked before. That booking no longer counts."
         }
     }
 }

@@ -1,20 +1,18 @@
 // One invoice before it is booked. The node matches its lines again after each answer, and the page only shows the result.
 import { post } from "../shared/api.js";
 import { h } from "../shared/dom.js";
-import { formatQuantity } from "../shared/measure.js";
 import { costText, dayText, orderLink } from "./buying.js";
 import { myLocations } from "./data.js";
-import { checkbox, dialog, field, form, Invalid, locationOptions, productPicker, select } from "./forms.js";
-import { productName } from "./lines.js";
-import { badge, button, card, facts, failureText, notice, table, toast } from "./parts.js";
-import { decimalField } from "./quantities.js";
+import { checkbox, field, form, Invalid, locationOptions, select } from "./forms.js";
+import { isOpen, linesTable } from "./invoices-lines.js";
+import { button, card, facts, failureText, notice, toast, when } from "./parts.js";
 import { go } from "./view.js";
 import { write } from "./write.js";
-import { currentLanguage, named, number, t } from "../shared/text.js";
+import { currentLanguage, named, t } from "../shared/text.js";
 
 /**
- * @typedef {{ line: number, sku?: string, packSize?: number, skip?: boolean }} Answer
- * @typedef {{ supplier?: string, location?: string, order?: string, answers?: Answer[] }} Choices
+ * @typedef {import("./invoices-lines.js").Answer} Answer
+ * @typedef {{ supplier?: string, location?: string, order?: string, deliveries?: { entry: number }[], answers?: Answer[], again?: boolean }} Choices
  */
 
 const BYTES_MAX = 4 << 20;
@@ -32,79 +30,26 @@ const base64 = (file) => new Promise((resolve, reject) => {
 /** @param {{ reason: string, message: string }} refusal The node's message is in English, and names the invoice or field. */
 const refusalText = ({ reason, message }) => (currentLanguage() === "en" ? `${message}.` : named(`invoiceRefused_${reason}`));
 
-/** @param {API.InvoiceReviewLine} line */
-const isOpen = (line) => !line.skipped && line.quantity === null;
-
-/** @param {API.InvoiceReviewLine} line */
-const soldText = (line) => `${number(line.count, { maximumFractionDigits: 4 })} ${line.countUnit}`;
-
-/**
- * Asks which product a line is, and how much of it one invoiced unit holds.
- * @param {API.InvoiceReviewLine} line
- * @param {(answer: Answer) => Promise<API.InvoiceReviewLine>} send Returns the line as the node matches it with this answer.
- */
-function askAbout(line, send) {
-  const chosen = h("div", { class: "fields" });
-  /** @type {{ sku: string, pack: ReturnType<typeof decimalField> } | undefined} */
-  let product;
-  /** @param {API.Item | API.InvoiceReviewLine} item */
-  const choose = (item) => {
-    const pack = decimalField(null, item);
-    product = { sku: item.sku, pack };
-    chosen.replaceChildren(productName(item), field(t(item.unit ? "invoiceAmountIn" : "invoiceUnitsIn", { pack: line.countUnit, unit: item.unit }),
-      pack.control, t("invoicePackHint")));
-  };
-  const picker = productPicker(choose);
-  if (line.sku) choose(line);
-  const skip = () => send({ line: line.line, skip: true }).then(() => node.close(), (failure) => toast(failureText(failure)));
-  const node = dialog({
-    title: line.description, lead: [line.code, line.gtin, soldText(line)].filter(Boolean).join(" · "), body: [picker, chosen],
-    submit: t("invoiceMatch"), actions: button(t("invoiceSkip"), skip),
-    action: async () => {
-      if (!product) throw new Invalid(t("buyChooseProduct"), picker.querySelector("input"));
-      const packSize = product.pack.get() ?? undefined;
-      if (packSize === 0) throw new Invalid(t("buyAboveZero"), product.pack.control);
-      const matched = await send({ line: line.line, sku: product.sku, packSize });
-      if (isOpen(matched)) throw new Invalid(t(packSize ? "invoiceNotWhole" : "invoiceNeedsPack", { pack: line.countUnit, count: soldText(line) }), product.pack.control);
-    },
-  });
-  node.classList.add("growing");
-}
-
-/**
- * @param {API.InvoiceReview} invoice
- * @param {(answer: Answer) => Promise<API.InvoiceReviewLine>} send
- */
-const linesTable = ({ lines, currency }, send) => table({
-  label: t("invoiceLines"), key: (line) => `line-${line.line}`, rows: [...lines.filter(isOpen), ...lines.filter((line) => !isOpen(line))],
-  columns: [
-    { label: t("invoiceLine"), cell: (line) => h("div", { class: "named" }, `${line.line}. ${line.description}`, h("span", { class: "muted small" }, line.code)) },
-    { label: t("purchaseInvoiced"), kind: "number", cell: soldText },
-    { label: t("officeProduct"), cell: (line) => (line.sku ? productName(line) : "–") },
-    { label: t("officeStatus"), cell: (line) => (line.skipped ? badge("plain", t("invoiceSkipped"))
-      : isOpen(line) ? badge("warn", t(line.sku ? "invoiceWhichPack" : "invoiceWhichProduct")) : badge("good", t(`invoiceBy_${line.matchedBy}`))) },
-    { label: t("officeQuantity"), kind: "number", cell: (line) => (line.quantity === null ? "–" : formatQuantity(line.quantity, line)) },
-    { label: t("purchaseLineCost"), kind: "number", cell: (line) => costText(line.cost, currency) },
-    { label: t("officeActions"), kind: "actions", cell: (line) => button(t(isOpen(line) ? "invoiceMatch" : "invoiceChange"), () => askAbout(line, send), { kind: isOpen(line) ? "" : "quiet" }) },
-  ],
-});
-
 /**
  * Shows an invoice's review in `place`, or returns a notice that says why the file can't be booked.
  * @param {import("./view.js").View} view
  * @param {File} file
  * @param {API.Supplier[]} sellers
  * @param {HTMLElement} place
+ * @param {() => void} [bookAgain] Opens the file again to book it in spite of its cancelled order; left out while doing so.
  * @returns {Promise<HTMLElement | undefined>}
  */
-export async function reviewInvoice(view, file, sellers, place) {
+export async function reviewInvoice(view, file, sellers, place, bookAgain) {
   if (file.size > BYTES_MAX) return notice("bad", `${file.name}: ${t("invoiceRefused_FILE_TOO_LARGE")}`);
   const xml = await base64(file);
   /** @type {Choices} */
-  let choices = { order: view.query.order, answers: [] };
+  let choices = { order: view.query.order, answers: [], again: !bookAgain };
   let { invoice, refusal } = (await post("/v1/invoices:check", { xml, ...choices }, TIMEOUT)).data;
   if (refusal) return notice("bad", `${file.name}: ${refusalText(refusal)}`);
-  if (invoice.bookedTo) return notice("warn", [t("invoiceBookedBefore", invoice), " ", orderLink(invoice.bookedTo)]);
+  if (invoice.bookedTo) {
+    return notice("warn", [t("invoiceBookedBefore", invoice), " ", orderLink(invoice.bookedTo), invoice.canBookAgain && `. ${t("invoiceOrderCancelled")}`],
+      invoice.canBookAgain && button(t("invoiceBookAgain"), bookAgain));
+  }
   const isFinal = checkbox(t("invoiceFinal"), { name: "final" });
 
   /** @param {Choices} changes */
@@ -127,19 +72,35 @@ export async function reviewInvoice(view, file, sellers, place) {
   }
 
   /**
+   * Checks the invoice with a control's new value, and returns the focus to the control, which is drawn anew.
+   * @param {Choices} changes
+   * @param {string} name
+   */
+  async function change(changes, name) {
+    await check(changes).catch((failure) => {
+      toast(failure instanceof Invalid ? failure.message : failureText(failure));
+      draw();
+    });
+    /** @type {HTMLElement} */ (place.querySelector(`[name="${name}"]`))?.focus();
+  }
+
+  /** @param {API.InvoiceDelivery} delivery */
+  function deliveryChoice({ entry, time, document }) {
+    const name = `delivery-${entry}`;
+    const others = (choices.deliveries ?? []).filter((chosen) => chosen.entry !== entry);
+    const checked = others.length < (choices.deliveries ?? []).length;
+    return checkbox([t("invoiceDelivery", { time: when(time) }), document].filter(Boolean).join(" · "),
+      { name, checked, onchange: () => change({ order: undefined, deliveries: checked ? others : [...others, { entry }] }, name) });
+  }
+
+  /**
    * @param {"supplier" | "location" | "order"} name
    * @param {string} label
    * @param {string[][]} options
    */
   function choice(name, label, options) {
-    const onchange = async () => {
-      // An order belongs to one supplier and one location.
-      await check({ order: undefined, [name]: control.value || undefined }).catch((failure) => {
-        toast(failure instanceof Invalid ? failure.message : failureText(failure));
-        draw();
-      });
-      /** @type {HTMLElement} */ (place.querySelector(`[name="${name}"]`)).focus();
-    };
+    // An order belongs to one supplier and one location.
+    const onchange = () => change({ order: undefined, deliveries: [], [name]: control.value || undefined }, name);
     const control = select(name, invoice[name] ? options : [["", t("buyChoose")], ...options], { value: invoice[name], required: true, onchange });
     return field(label, control);
   }
@@ -148,19 +109,25 @@ export async function reviewInvoice(view, file, sellers, place) {
     const { currency, lines } = invoice;
     const open = lines.filter(isOpen).length;
     const known = sellers.map(({ supplier, name }) => [supplier, name]);
-    const orders = [...new Set([...invoice.openOrders, invoice.order])].filter((order) => order && order !== "new");
+    const orders = [...new Set([...invoice.openOrders, ...invoice.arrivedOrders, invoice.order])].filter((order) => order && order !== "new");
+    /** @param {string} order */
+    const orderOption = (order) => [order, invoice.arrivedOrders.includes(order) ? t("invoiceArrivedOrder", { order }) : order];
+    const hasArrived = invoice.arrivedOrders.length + invoice.deliveries.length > 0;
     const isNew = !sellers.some(({ taxId }) => taxId === invoice.supplierTaxId);
     place.replaceChildren(card(t("invoiceTitle", invoice), form({
       submit: t("invoiceBook"),
       body: [
         facts([[t("invoiceIssued"), dayText(invoice.issued)], [t("supplierTaxId"), invoice.supplierTaxId], [t("buyTotal"), costText(invoice.total, currency)]]),
         invoice.warnings.map((/** @type {string} */ warning) => notice("warn", t(`invoiceWarning_${warning}`))),
+        invoice.order === null && hasArrived && notice("warn", t("invoiceMayHaveArrived")),
         h("div", { class: "row" },
           isNew && choice("supplier", t("buySupplier"), [[invoice.supplierTaxId, t("supplierNew")], ...known]),
           choice("location", t("purchaseDeliverTo"), locationOptions(myLocations())),
-          choice("order", t("purchaseName"), [...orders.map((order) => [order, order]), ["new", t("invoiceNewOrder")]])),
+          choice("order", t("purchaseName"), [...orders.map(orderOption), ["new", t("invoiceNewOrder")]])),
+        invoice.deliveries.map(deliveryChoice),
         invoice.order !== null && invoice.order !== "new" && isFinal,
-        open > 0 && notice("warn", t("invoiceOpenLines", { count: open })), linesTable(invoice, send), h("p", { class: "muted" }, t("invoiceBookHint")),
+        open > 0 && notice("warn", t("invoiceOpenLines", { count: open })), linesTable(invoice, send),
+        !choices.deliveries?.length && !invoice.warnings.includes("ORDER_CLOSED") && h("p", { class: "muted" }, t("invoiceBookHint")),
       ],
       action: async (values) => {
         if (open) throw new Invalid(t("invoiceOpenLines", { count: open }), place.querySelector("tbody button"));
