@@ -68,7 +68,7 @@ extension ClusterTests {
             let others: [JournalRow.Kind] = [
                 .upsertItem, .upsertLocation, .setStockPolicy, .setAccess, .setOrderPolicy,
                 .setRetention,
-                .setSettings, .extend, .resolveConflict,
+                .setSettings, .extend, .resolveConflict, .renameItem, .changeUnit,
             ]
             let leftOut = Set(others + JournalRow.Kind.allCases.filter(\.isOfStore))
             return CommandGenerator(skus: skus, places: places, leavingOut: leftOut, chance: chance)

@@ -64,6 +64,30 @@ import Testing
         #expect(kinds(play) == (cents == 250 ? [] : [.witnessDiffers]))
     }
 
+    @Test(arguments: [Play.other, Play.sku, SKU(unchecked: "sku-3")])
+    func `an order may be refused only for an item of its own that lacks a price`(sku: SKU) {
+        var play = Play(recordsPrices: true)
+        let id = ReservationID(unchecked: "order")
+        let lines = [Play.sku, Play.other].map {
+            StockLine(sku: $0, location: Play.store, quantity: 1)
+        }
+        let owner = Owner(kind: .customer, reference: Reference(unchecked: "ana"))
+        play.call(
+            UpsertItem(sku: Play.sku, title: "Thing", price: 250, currency: "EUR").command,
+            100...110
+        )
+        play.call(.receive(Receive(lines: lines)), 120...130)
+        play.call(
+            Reserve(reservation: id, owner: owner, lines: lines, ttl: Milliseconds(60_000)).command,
+            140...150
+        )
+        play.call(.confirm(Confirm(reservation: id)), 160...170) {
+            $0.outcome = .refused(.itemNotPriced(sku))
+        }
+        let expected: [SKU: [HistoryFault.Kind]] = [Play.other: [], Play.sku: [.witnessDiffers]]
+        #expect(kinds(play) == expected[sku] ?? [.witnessDiffers, .notLinearizable])
+    }
+
     @Test func `fields that an availability answer omits are not compared`() {
         var play = Play()
         play.call(.receive(5), 100...110)

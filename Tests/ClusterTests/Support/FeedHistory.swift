@@ -33,7 +33,7 @@ struct FeedHistory {
             answer = refused
         }
         let before = model.stock
-        _ = model.apply(.request(request, stamp: answer.logTime), at: answer.position)
+        _ = model.apply(.request(request, stamp: answer.logTime), at: answer.position, beside: nil)
         last = answer.position.rawValue
         for (sku, place) in skus.flatMap({ sku in places.map { (sku, $0) } }) {
             let level = model.stock.level(of: sku, at: place)

@@ -34,6 +34,26 @@ import Testing
         #expect(isFound)
     }
 
+    /// The model translates SKUs as the ledger does, so only reflection can show that a field was left out.
+    @Test func `a rename reaches every SKU in commands and in their outcomes`() throws {
+        func skus(in value: Any) -> Set<SKU> {
+            if let sku = value as? SKU { return [sku] }
+            return Mirror(reflecting: value).children.reduce([]) { $0.union(skus(in: $1.value)) }
+        }
+        let new = SKU(unchecked: "new")
+        let history = try RandomHistory(seed: 3, steps: 400)
+        // Facts are translated as they are booked, and a rename's new SKU stays as it is.
+        let exceptions: [JournalRow.Kind] = [.submitFacts, .replayFact, .renameItem, .batch]
+        for command in history.requests.map(\.command) where !exceptions.contains(command.kind) {
+            #expect(skus(in: command.replacingSKUs { _ in new }).isSubset(of: [new]), "\(command)")
+        }
+        let items = Set((0...3).map { SKU(unchecked: "item-\($0)") })
+        for row in history.scene.state.journal where row.kind != .renameItem {
+            let found = row.outcome.map { skus(in: $0.replacingSKUs { _ in new }) } ?? []
+            #expect(found.isDisjoint(with: items), "\(row)")
+        }
+    }
+
     @discardableResult
     private func check(_ seed: UInt64) -> Coverage {
         var trial = LedgerTrial(seed: seed)

@@ -43,6 +43,7 @@ import Testing
         #expect(total.refunds > 0 && total.refundsRefused > 0)
         #expect(total.exchanges > 0 && total.unmatchedDamage > 0)
         #expect(total.automaticMoves > 0 && total.exhaustedMoves > 0 && total.lateHandOvers > 0)
+        #expect(total.renames > 0 && total.unitChanges > 0 && total.restatedFacts > 0)
         #expect(total.coverage.missing.filter { $0.hasPrefix("steps") } == [])
     }
 

@@ -51,6 +51,9 @@ struct WitnessCheck {
                     // Positions or log times contradict each other, which `PositionCheck` reports.
                     return faults
                 }
+                if observed.outcome.unpricedItem != nil, !knowsPrices {
+                    trust.lose(observation.call)
+                }
                 if !replay(request, observed, on: &state), trust.has(observation.call) {
                     wrong = [observation]
                 }
@@ -282,8 +285,9 @@ extension InMemoryLedgerState {
         var changes = LedgerChanges()
         var entry = LedgerEntry.request(request, stamp: observed.logTime)
         // A client can't see an entry's feature version, but only the newer rules record prices.
-        let hasTerms = observed.outcome != observed.outcome.withoutTerms
-        entry.featureVersion = hasTerms ? .newest : isPaced ? .pacedExpiry : .first
+        entry.featureVersion =
+            observed.outcome.pricedVersion(for: request.command)
+            ?? (isPaced ? .pacedExpiry : .first)
         return LedgerRules.apply(entry, at: observed.position, to: &self, changes: &changes).answer
     }
 

@@ -13,7 +13,9 @@ extension Command {
         case .reserve(let command):
             command.unplaced.isEmpty && command.placement == .whole && !command.online
                 && !command.mayRequest
-        case .confirm(let command): command.recipient == nil && command.expectedPrices.isEmpty
+        case .confirm(let command):
+            command.recipient == nil && command.expectedPrices.isEmpty && command.lineTotals.isEmpty
+                && command.shipping == nil && command.discount == nil
         case .fulfill(let command): !command.releasesRest
         case .release(let command): !command.ifOverdue
         case .receive, .adjust, .extend: true
@@ -25,7 +27,8 @@ extension Command {
             .setSupplier,
             .createPurchaseOrder,
             .updatePurchaseOrder, .receivePurchase, .bookInvoice, .setReorderPoints, .moveOrder,
-            .decideOrder, .reportMissing:
+            .decideOrder, .reportMissing, .refundOrder, .waiveBalance, .reverseDelivery,
+            .correctCost, .takeBackInvoice, .renameItem, .changeUnit:
             false
         }
     }

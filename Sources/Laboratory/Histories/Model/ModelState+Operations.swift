@@ -69,6 +69,12 @@ extension ModelState {
             return agrees(outcome, observed)
         case .extend(let slot, let command): return extend(command, at: slot, observed, moment)
         case .confirm(let slot, let command, let places):
+            // Prices are left to the replay, so this refusal only needs a hold of the item.
+            if let sku = observed?.unpricedItem {
+                guard let hold = reservations[slot.index]?.reservation else { return false }
+                return [.held, .expired].contains(hold.state)
+                    && hold.lines.contains { $0.sku == sku }
+            }
             let result = confirm(command, at: slot, places: places, by: number)
             return keep(result, at: slot, observed)
         case .fulfill(let slot, let command):

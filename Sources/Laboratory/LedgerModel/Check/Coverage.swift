@@ -1,10 +1,13 @@
 package import Ledger
 
-/// Counts how often each command, fact, refusal, conflict, step of an order and fault occurred, to show what a run has not tested.
+/// Counts how often each command, fact, refusal, conflict, step of an order, change of money and fault occurred, to show what a run has not tested.
 package struct Coverage: Hashable, Sendable {
     package enum Topic: String, CaseIterable, Sendable {
-        case accepted, refused, facts, refusals, conflicts, steps, faults
+        case accepted, refused, facts, refusals, conflicts, steps, money, faults
     }
+
+    /// A correction of a cost whose every part the model has checked.
+    private static let tracedCorrection = "tracedCorrection"
 
     private var counts: [Topic: [String: Int]] = [:]
 
@@ -29,6 +32,8 @@ package struct Coverage: Hashable, Sendable {
         expect(CommandGenerator.factKinds, of: .facts)
         expect(Refusal.Reason.allCases.filter { !exceptions.contains($0) }, of: .refusals)
         expect(Conflict.Kind.allCases, of: .conflicts)
+        expect([OrderAdjustment.Kind.goodwill, .waived, .lapsed, .shipping, .overpaid], of: .money)
+        expect([Self.tracedCorrection], of: .money)
         expectSteps()
     }
 
@@ -52,9 +57,13 @@ package struct Coverage: Hashable, Sendable {
         }
     }
 
-    /// Counts the conflicts that the model's last entry has opened, and the steps that orders took in it.
+    /// Counts the conflicts that the model's last entry has opened, and what it did to orders and to costs.
     package mutating func countLastEntry(of model: NaiveLedger) {
         for step in model.steps { count(step, of: .steps) }
+        for kind in model.adjustments { count(kind, of: .money) }
+        if model.tracedCorrections > 0 {
+            count(Self.tracedCorrection, of: .money, times: model.tracedCorrections)
+        }
         for conflict in model.conflicts.values where conflict.openedAt == model.position {
             count(conflict.kind, of: .conflicts)
         }

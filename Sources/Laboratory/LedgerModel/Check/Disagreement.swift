@@ -27,6 +27,8 @@ extension Prediction {
         // A dry run goes on as if its recall had succeeded.
         guard expected != nil || !answer.validated else { return }
         try Disagreement.check("the answer to \(request.id), \(request.command)", actual, expected)
+        guard case .reservation(let order) = answer.outcome else { return }
+        try Disagreement.check("the balance of \(order)", order.balance, order.expectedBalance)
     }
 }
 
@@ -61,6 +63,7 @@ extension Reservation {
         )
         (plain.recipient, plain.terms, plain.payment) = (recipient, terms, payment)
         (plain.tillPayments, plain.refunds, plain.routing) = (tillPayments, refunds, routing)
+        (plain.payments, plain.adjustments, plain.unsettled) = (payments, adjustments, unsettled)
         return plain
     }
 }

@@ -41,6 +41,24 @@ package enum LedgerBug: CaseIterable, Sendable {
     case keepsMissingUnits
     /// Confirms a visitor's pick-up by the rules for staff, and so also at a warehouse or at several stores.
     case picksUpAnywhere
+    /// Charges a line's unit price although it has a total.
+    case ignoresLineTotals
+    /// Takes a partial payment for all that is due.
+    case paysInFull
+    /// Refunds only what is owed, whatever amount went back.
+    case refundsOnlyWhatIsOwed
+    /// Books goods that went back to the supplier as if they had never come.
+    case takesReturnsForReversals
+    /// Lets returned goods leave at the average, although the return names their delivery.
+    case returnsAtAverage
+    /// Corrects a cost to half of what it should be.
+    case halvesCorrectedCosts
+    /// Expects the goods of an invoice again that came without an order.
+    case expectsInvoicedGoodsAgain
+    /// Rounds the cost of a supplier's pack to minor units.
+    case roundsPackCosts
+    /// Reads every fact about an item whose unit was changed with one decimal place, whatever its agent has stated.
+    case ignoresDecimalsOfFacts
 
     /// Returns an entry as the wrong rule reads it.
     package func misreading(_ entry: LedgerEntry) -> LedgerEntry {
@@ -106,8 +124,47 @@ package enum LedgerBug: CaseIterable, Sendable {
             request.command = .count(count)
         case (.picksUpAnywhere, .confirm(let order)) where order.recipient?.isDelivery == false:
             request.actor = Actor(unchecked: "staff")
-        default: break
+        default: request.command = misreading(money: request.command) ?? request.command
         }
         return request
+    }
+
+    /// Returns a command about money, costs or units as the wrong rule reads it, or nil if it reads it rightly.
+    private func misreading(money command: Command) -> Command? {
+        switch (self, command) {
+        case (.ignoresLineTotals, .confirm(var order)):
+            order.lineTotals = []
+            return .confirm(order)
+        case (.paysInFull, .markPaid(var payment)) where payment.amount?.amount ?? 0 > 0:
+            payment.amount = nil
+            return .markPaid(payment)
+        case (.refundsOnlyWhatIsOwed, .refundOrder(var refund)) where refund.amount?.amount ?? 0 > 0:
+            refund.amount = nil
+            return .refundOrder(refund)
+        case (.takesReturnsForReversals, .reverseDelivery(var reversal)) where reversal.order != nil:
+            reversal.isReturn = false
+            return .reverseDelivery(reversal)
+        case (.returnsAtAverage, .reverseDelivery(var reversal))
+        where reversal.isReturn && reversal.order == nil && !reversal.lines.isEmpty:
+            reversal.entry = 0
+            return .reverseDelivery(reversal)
+        case (.halvesCorrectedCosts, .correctCost(var correction)) where correction.order == nil:
+            for index in correction.lines.indices { correction.lines[index].cost? /= 2 }
+            return .correctCost(correction)
+        case (.expectsInvoicedGoodsAgain, .bookInvoice(var invoice)) where invoice.order == nil:
+            invoice.entries = []
+            return .bookInvoice(invoice)
+        case (.roundsPackCosts, .setSupplier(var edit)):
+            for index in edit.edits.indices { edit.edits[index].packCostFraction = 0 }
+            return .setSupplier(edit)
+        case (.ignoresDecimalsOfFacts, .submitFacts(var submission)):
+            for (index, submitted) in submission.facts.enumerated() {
+                guard case .known(var fact) = submitted.content else { continue }
+                fact.decimals = fact.decimals.map { _ in 1 }
+                submission.facts[index].content = .known(fact)
+            }
+            return .submitFacts(submission)
+        default: return nil
+        }
     }
 }

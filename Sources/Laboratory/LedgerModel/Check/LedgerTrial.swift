@@ -114,7 +114,7 @@ package struct LedgerTrial {
         var changes = LedgerChanges()
         let read = bug?.misreading(entry) ?? entry
         let answer = LedgerRules.apply(read, at: position, to: &state, changes: &changes).answer
-        let prediction = model.apply(entry, at: position)
+        let prediction = model.apply(entry, at: position, beside: state)
         if case .request(let request, _) = entry.content, let answer {
             try prediction?.check(answer, to: request)
             coverage.count(answer, to: request.command)

@@ -28,6 +28,7 @@ extension NaiveLedger {
 
     /// Compares every level's stock, requests and value, and the open conflicts.
     package func checkStock(of state: InMemoryLedgerState) throws(Disagreement) {
+        if let fault { throw fault }
         var state = state
         for pair in pairs {
             let key = key(pair)
@@ -76,7 +77,13 @@ extension NaiveLedger {
 
     private func checkCatalogue(of state: InMemoryLedgerState) throws(Disagreement) {
         for sku in items.keys {
-            try Disagreement.check("\(sku)", state.itemKey(sku).flatMap(state.item), items[sku])
+            for name in [sku] + firstSKUs.filter({ $0.value == sku }).keys.sorted() {
+                try Disagreement.check(
+                    "\(name)",
+                    state.itemKey(name).flatMap(state.item),
+                    items[sku]
+                )
+            }
         }
         for id in locations.keys {
             try Disagreement.check("\(id)", state.location(key(id)), locations[id])
@@ -118,9 +125,15 @@ extension NaiveLedger {
 
     private func checkPurchasing(of state: InMemoryLedgerState) throws(Disagreement) {
         var state = state
-        for id in purchaseOrders.keys {
-            try Disagreement.check("\(id)", state.purchaseOrder(id), purchaseOrders[id])
+        for order in purchaseOrders {
+            try Disagreement.check("\(order.id)", state.purchaseOrder(order.id), order)
         }
+        var booked: [InvoiceKey] = []
+        for case (_, .purchasing(.invoice(let invoice))) in state.storeRecords(.invoice)
+        where invoice.takenBack == nil {
+            booked.append(invoice.key)
+        }
+        try Disagreement.check("the invoices", booked, invoices.keys)
         for (number, supplier) in zip(UInt32(1)..., suppliers.values) {
             let actual = state.storeRecord(.supplier(number))
             try Disagreement.check("\(supplier.id)", actual, .purchasing(.supplier(supplier)))
@@ -157,12 +170,19 @@ extension NaiveLedger {
 
     /// Compares the sums that the reports of costs show.
     private func checkFlows(of state: InMemoryLedgerState) throws(Disagreement) {
-        for flow in ValueFlow.allCases {
-            let changes = state.journal.filter { $0.valueFlow == flow }.flatMap(\.values)
-            let sum = changes.reduce(0) { $0 + $1.flow.amount }
-            try Disagreement.check("the flow \(flow)", sum, valuation.flows[flow] ?? 0)
+        var sums: [ValueFlow: Int64] = [:]
+        var differences: Int64 = 0
+        for row in state.journal {
+            for change in row.values {
+                sums[row.valueFlow, default: 0] += change.flow.amount
+                sums[.sale, default: 0] += change.sales
+                sums[.adjustment, default: 0] += change.losses
+                differences += change.difference
+            }
         }
-        let differences = state.journal.flatMap(\.values).reduce(0) { $0 + $1.difference }
+        for flow in ValueFlow.allCases {
+            try Disagreement.check("the flow \(flow)", sums[flow] ?? 0, valuation.flows[flow] ?? 0)
+        }
         try Disagreement.check("the differences of value", differences, valuation.differences)
     }
 }

@@ -11,7 +11,7 @@ extension CommandGenerator {
             attributes: attributes(),
             price: price.amount,
             currency: price.currency,
-            state: rarely(5) ? .archived : .active,
+            state: rarely(ledger.items[sku] == nil ? 3 : 5) ? .archived : .active,
             expectedVersion: version(ledger.items[sku]?.version)
         )
         if rarely(3) { edit.barcodes = [chance.pick(["96385074", "0000096385074", "code-128"])] }
@@ -25,6 +25,30 @@ extension CommandGenerator {
             ])
         }
         return edit
+    }
+
+    mutating func rename() -> RenameItem {
+        let sku = sku()
+        let names = ["new-1", "new-2", "new-3", "code-128"].map { SKU(unchecked: $0) }
+        return RenameItem(
+            sku: sku,
+            newSKU: chance.pick(rarely(10) ? [lateSKU] : names + [sku, self.sku(), name("sku")]),
+            expectedVersion: version(ledger.items[sku]?.version)
+        )
+    }
+
+    /// Usually changes the unit of an item that has not been traded.
+    mutating func unitChange() -> ChangeUnit {
+        let traded = ledger.histories.filter { $0.value.lastTrade != nil }.map(\.key.sku)
+        let sku = recent(ledger.items.keys.filter { !traded.contains($0) }, or: [sku()])
+        let (unit, decimals) = chance.pick([
+            ("", 0), ("", 0), ("kg", 0), ("kg", 1), ("m", 1), ("kg", 2),
+        ])
+        return ChangeUnit(
+            sku: sku,
+            measure: Measure(unit: unit, decimals: rarely(20) ? 1 : decimals),
+            expectedVersion: version(ledger.items[sku]?.version)
+        )
     }
 
     mutating func locationEdit() -> UpsertLocation {
@@ -86,7 +110,7 @@ extension CommandGenerator {
     mutating func settings() -> SetSettings {
         SetSettings(
             timeZone: chance.pick([nil, "", "America/Sao_Paulo"]),
-            currency: chance.pick(["", "EUR", "EUR", "euros"]),
+            currency: rarely(8) ? "USD" : chance.pick(["", "EUR", "EUR", "euros"]),
             requestMinutes: rarely(10) ? -1 : chance.pick([nil, 0, 1, 1]),
             backingDays: rarely(10) ? 61 : chance.pick([nil, 0, 5])
         )

@@ -26,16 +26,29 @@ extension CommandGenerator {
 
     mutating func fact(at store: LocationID) -> Fact {
         while true {
-            var fact = Fact(command: event(chance.pick(Self.factKinds), at: store))
+            var fact = Fact(command: withAnyNames(event(chance.pick(Self.factKinds), at: store)))
             guard fact.violations(at: store).isEmpty else { continue }
             let lines = fact.command.factLines
             fact.handlesMeasured = lines.contains { ledger.isMeasured($0.sku) } && !rarely(15)
+            addDecimals(to: &fact)
             fact.rightsEpoch = rarely(10) ? 1 : ledger.stores[store]?.agent.epoch ?? 0
             if fact.command.kind != .returnAllotment, !rarely(3) {
                 fact.rights = lines.map { chance.pick([0, -$0.units, -$0.units, 1 - $0.units]) }
             }
             if !rarely(3) { addPayment(to: &fact, at: store) }
             if fact.violations(at: store).isEmpty { return fact }
+        }
+    }
+
+    /// Counts the items whose unit has changed in any of their units, as an agent does that may not know of the change.
+    private mutating func addDecimals(to fact: inout Fact) {
+        let items = fact.command.factLines.map { ledger.items[ledger.firstSKU($0.sku)] }
+        guard items.contains(where: { $0?.unitChanges.isEmpty == false }), !rarely(4) else {
+            return
+        }
+        fact.handlesMeasured = true
+        fact.decimals = items.map { item in
+            chance.pick([item?.decimals ?? 0] + (item?.unitChanges ?? []).map(\.formerDecimals))
         }
     }
 
@@ -55,6 +68,17 @@ extension CommandGenerator {
         case .fulfill:
             var handOver = handOver()
             handOver.lines = parts(of: handOver.reservation).filter { $0.location == store }
+            // An offline till may hand over units that have been cancelled.
+            if rarely(4),
+                let order = ledger.reservations[
+                    reservation(in: chance.pick([.released, .confirmed]))
+                ]
+            {
+                handOver.reservation = order.id
+                handOver.lines = order.lines.filter { $0.location == store }.map {
+                    $0.pair.line(part(of: $0.requested))
+                }
+            }
             return .fulfill(handOver)
         case .reportMissing: return .reportMissing(missingGoods(at: store))
         case .returnGoods:
@@ -92,6 +116,6 @@ extension CommandGenerator {
         if fact.handlesMeasured { fact.totals = totals }
         guard kind == .fulfill || !rarely(4) else { return }
         let due = Money(amount: totals.reduce(0, +), currency: "EUR")
-        fact.payment = payment(of: due, discount: chance.pick([0, 0, due.amount / 3]))
+        fact.payment = payment(of: due, discount: chance.pick([0, 0, due.amount / 3, due.amount]))
     }
 }

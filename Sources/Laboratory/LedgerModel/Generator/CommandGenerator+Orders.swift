@@ -85,11 +85,15 @@ extension CommandGenerator {
             let price = rarely(4) ? money() : ledger.price($0.pair)
             return LinePrice(sku: $0.sku, location: $0.location, price: price)
         }
+        let amounts = amounts(for: (ledger.reservations[id]?.lines ?? []).map(\.pair))
         return Confirm(
             reservation: id,
             order: sometimes(3) { $0.orderNumber() },
             recipient: rarely(4) ? nil : recipient(),
-            expectedPrices: seen
+            expectedPrices: seen,
+            lineTotals: amounts.totals,
+            shipping: amounts.shipping,
+            discount: amounts.discount
         )
     }
 
@@ -115,14 +119,19 @@ extension CommandGenerator {
     }
 
     mutating func paidOrder() -> BookPaidOrder {
-        BookPaidOrder(
+        let lines = lines()
+        let amounts = amounts(for: lines.map(\.pair))
+        return BookPaidOrder(
             source: Reference(unchecked: "market"),
             number: orderNumber(),
-            lines: lines().map {
+            lines: lines.map {
                 OrderLine(sku: $0.sku, location: $0.location, quantity: $0.quantity, price: money())
             },
             payment: name("pay"),
-            recipient: sometimes(2) { $0.recipient() }
+            recipient: sometimes(2) { $0.recipient() },
+            lineTotals: amounts.totals,
+            shipping: amounts.shipping,
+            discount: amounts.discount
         )
     }
 

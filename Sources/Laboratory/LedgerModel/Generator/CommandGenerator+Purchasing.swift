@@ -9,7 +9,7 @@ extension CommandGenerator {
         var edit = SetSupplier(
             supplier: id,
             name: chance.pick([nil, "A", "B"]),
-            taxID: chance.pick([nil, nil, "", "111", "222"]),
+            taxID: chance.pick([nil, nil, "", "111", "111", "111", "222"]),
             currency: rarely(2) ? nil : money().currency,
             leadDays: chance.pick([nil, nil, 0, 5, rarely(5) ? 731 : 2]),
             tolerance: chance.pick([nil, 0, 50]),
@@ -19,7 +19,7 @@ extension CommandGenerator {
         case 0: edit.removing = [sku()]
         case 1, 2:
             edit.items = [
-                SupplierItem(sku: sku(), code: code(), packSize: 6, packCost: money().amount)
+                SupplierItem(sku: sku(), code: code(), packSize: 6, packCost: cost().amount)
             ]
         case 3: edit.edits = [SupplierItemEdit(sku: sku(), entry: code(), removes: true)]
         default:
@@ -34,6 +34,9 @@ extension CommandGenerator {
                     clearsCost: rarely(6)
                 )
             ]
+            if edit.edits[0].packCost ?? 0 > 0 {
+                edit.edits[0].packCostFraction = chance.pick([0, -5_000, 1_490])
+            }
         }
         return edit
     }
@@ -72,20 +75,25 @@ extension CommandGenerator {
 
     mutating func purchaseOrder(where isWanted: (PurchaseOrder) -> Bool) -> PurchaseOrderID {
         recent(
-            ledger.purchaseOrders.values.filter(isWanted).map(\.id),
-            or: ledger.purchaseOrders.keys.suffix(8) + [PurchaseOrderID(number: 99_999)]
+            ledger.purchaseOrders.filter(isWanted).map(\.id),
+            or: ledger.purchases.keys.suffix(8) + [PurchaseOrderID(number: 99_999)]
         )
     }
 
     mutating func purchaseOrderEdit() -> UpdatePurchaseOrder {
-        let id = purchaseOrder(where: \.isOpen)
+        let action: UpdatePurchaseOrder.Action? = chance.pick([
+            nil, nil, .place, .close, .cancel, .reopen, .reopen,
+        ])
+        let id = purchaseOrder {
+            action == .place ? $0.state == .draft : action == .reopen || $0.isOpen
+        }
         var edit = UpdatePurchaseOrder(
             order: id,
-            lines: sometimes(5) { $0.purchaseLines() },
+            lines: sometimes(action == nil ? 2 : 4) { $0.purchaseLines() },
             expected: date(),
             note: "Changed",
-            action: chance.pick([nil, .place, .place, .close, .cancel]),
-            expectedVersion: version(ledger.purchaseOrders[id]?.version)
+            action: action,
+            expectedVersion: version(ledger.purchases[id]?.order.version)
         )
         edit.utcOffset = offset()
         return edit
@@ -93,57 +101,76 @@ extension CommandGenerator {
 
     mutating func purchaseDelivery() -> ReceivePurchase {
         let id = purchaseOrder(where: \.isExpected)
-        return ReceivePurchase(
-            order: id,
-            location: location(of: id),
-            lines: rarely(4) ? [] : deliveryLines(of: id),
-            closes: rarely(4)
-        )
+        let lines = rarely(4) ? [] : deliveryLines(of: id)
+        guard rarely(3) else {
+            return ReceivePurchase(order: id, location: location(of: id), lines: lines)
+        }
+        let short = lines.map { DeliveryLine(sku: $0.sku, ok: 1) }
+        return ReceivePurchase(order: id, location: location(of: id), lines: short, closes: true)
     }
 
     mutating func deliveryLines(of id: PurchaseOrderID) -> [DeliveryLine] {
-        parts(of: id).map {
+        parts(of: id, units: \.open).map {
             let rejected: Quantity = $0.quantity > 0 && rarely(4) ? 1 : 0
             return DeliveryLine(sku: $0.sku, ok: $0.quantity - rejected, rejected: rejected)
         }
     }
 
-    private mutating func parts(of id: PurchaseOrderID?) -> [ItemLine] {
-        guard let id, let order = ledger.purchaseOrders[id], !rarely(8) else { return items() }
+    mutating func parts(
+        of id: PurchaseOrderID?,
+        units: (PurchaseOrderLine) -> Quantity
+    ) -> [ItemLine] {
+        guard let id, let order = ledger.purchases[id]?.order, !rarely(8) else { return items() }
         return order.lines.prefix(chance.pick([1, 3])).map {
-            ItemLine(sku: $0.sku, quantity: part(of: $0.open))
+            ItemLine(sku: $0.sku, quantity: part(of: units($0)))
         }
     }
 
-    private mutating func location(of id: PurchaseOrderID?) -> LocationID {
-        recent([id.flatMap { ledger.purchaseOrders[$0]?.location } ?? place()], or: places)
+    mutating func location(of id: PurchaseOrderID?) -> LocationID {
+        recent([id.flatMap { ledger.purchases[$0]?.order.location } ?? place()], or: places)
     }
 
+    mutating func invoiceKey() -> InvoiceKey {
+        recent(ledger.invoices.keys, or: [InvoiceKey(unchecked: "invoice-\(chance.below(8))")])
+    }
+
+    /// Returns an invoice for an order, for a new one, or for goods that came without one.
     mutating func invoice() -> BookInvoice {
-        let id = rarely(4) ? nil : purchaseOrder { $0.state != .cancelled }
-        let supplier = id.flatMap { ledger.purchaseOrders[$0]?.supplier } ?? Self.suppliers[0]
-        let lines = parts(of: id).map { line in
+        let id = rarely(3) ? nil : purchaseOrder { $0.state != .cancelled }
+        let supplier = id.flatMap { ledger.purchases[$0]?.order.supplier } ?? Self.suppliers[0]
+        var (location, goods, entries) = (
+            location(of: id), parts(of: id, units: \.ordered), [UInt64]()
+        )
+        if id == nil && rarely(2) || rarely(40) {
+            let delivery = pastDelivery()
+            (location, goods) = (delivery.location, delivery.lines)
+            entries = [delivery.entry] + (rarely(3) ? [pastDelivery(at: location).entry] : [])
+        }
+        let lines = goods.map { line in
             let isPacked = rarely(2)
-            return InvoiceLine(
+            var billed = InvoiceLine(
                 sku: line.sku,
                 quantity: line.quantity,
-                cost: money().amount,
+                cost: cost().amount,
                 code: rarely(3) ? "" : code(),
                 packSize: isPacked ? 6 : 0,
                 packUnit: isPacked ? "CX" : ""
             )
+            billed.fingerprint = chance.pick(["", "a", "b"])
+            return billed
         }
         var invoice = BookInvoice(
-            key: recent([name("invoice")], or: ledger.invoices.keys.suffix(3) + [name("invoice")]),
+            // The few keys that are used again have often been taken back.
+            key: rarely(3) ? InvoiceKey(unchecked: "invoice-\(chance.below(8))") : name("bill"),
             supplier: recent([supplier], or: Self.suppliers),
-            location: location(of: id),
+            location: location,
             order: id,
             expected: date(),
             currency: money().currency,
             lines: lines,
             isFinal: rarely(3)
         )
-        invoice.utcOffset = offset()
+        (invoice.entries, invoice.utcOffset) = (entries, offset())
         return invoice
     }
 

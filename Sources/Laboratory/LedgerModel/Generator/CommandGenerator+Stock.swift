@@ -4,8 +4,8 @@ import Ledger
 extension CommandGenerator {
     mutating func delivery(of lines: [StockLine]) -> Receive {
         var delivery = Receive(lines: lines, really: rarely(3))
-        guard rarely(3), !lines.isEmpty else { return delivery }
-        delivery.costs = lines.indices.map { $0 > 0 && rarely(4) ? nil : money() }
+        guard rarely(2), !lines.isEmpty else { return delivery }
+        delivery.costs = lines.indices.map { $0 > 0 && rarely(4) ? nil : cost() }
         return delivery
     }
 
@@ -63,7 +63,7 @@ extension CommandGenerator {
     mutating func openingCost() -> SetOpeningCost {
         SetOpeningCost(
             lines: lines().map {
-                .init(sku: $0.sku, location: $0.location, cost: money(), per: $0.quantity)
+                .init(sku: $0.sku, location: $0.location, cost: cost(), per: $0.quantity)
             },
             revalues: rarely(3)
         )

@@ -17,7 +17,10 @@ package struct CommandGenerator: Sendable {
         (.registerStore, 2), (.disconnectStore, 1), (.grantAllotment, 4), (.recallAllotment, 1),
         (.revokeAllotment, 1), (.submitFacts, 16), (.replayFact, 2), (.resolveConflict, 4),
         (.setAccess, 1), (.setRetention, 1), (.setSettings, 1), (.setOrderPolicy, 1), (.batch, 6),
-        (.moveOrder, 4), (.decideOrder, 1), (.reportMissing, 2),
+        (.moveOrder, 4), (.decideOrder, 1), (.reportMissing, 2), (.refundOrder, 3),
+        (.waiveBalance, 2),
+        (.reverseDelivery, 4), (.correctCost, 4), (.takeBackInvoice, 2), (.renameItem, 1),
+        (.changeUnit, 2),
     ]
 
     /// The further weights in every other generator, because an order's rarer steps need many commands in a row.
@@ -26,6 +29,22 @@ package struct CommandGenerator: Sendable {
         (.reserve, 70),
         (.confirm, 70), (.release, 20), (.fulfill, 10), (.moveOrder, 30), (.decideOrder, 20),
         (.reportMissing, 15),
+    ]
+
+    /// The further weights in every third generator, because a correction needs an order, its goods and its invoices.
+    private static let weightsForPurchases: [(kind: JournalRow.Kind, weight: Int)] = [
+        (.setSupplier, 4), (.createPurchaseOrder, 8), (.updatePurchaseOrder, 14),
+        (.receivePurchase, 24),
+        (.bookInvoice, 20), (.takeBackInvoice, 10), (.reverseDelivery, 14), (.correctCost, 20),
+        (.sell, 8),
+        (.createTransfer, 4), (.shipTransfer, 6), (.receiveTransfer, 4), (.changeUnit, 4),
+    ]
+
+    /// The further weights in every third generator, because an order's rarer balances need several payments and returns.
+    private static let weightsForMoney: [(kind: JournalRow.Kind, weight: Int)] = [
+        (.reserve, 10), (.confirm, 14), (.bookPaidOrder, 4), (.markPaid, 16), (.fulfill, 12),
+        (.release, 4),
+        (.returnGoods, 10), (.refundOrder, 12), (.waiveBalance, 4),
     ]
 
     var chance: Chance
@@ -46,7 +65,8 @@ package struct CommandGenerator: Sendable {
         chance: Chance
     ) {
         var chance = chance
-        let weights = Self.weights + (chance.once(in: 2) ? Self.weightsForOrders : [])
+        var weights = Self.weights + (chance.once(in: 2) ? Self.weightsForOrders : [])
+        weights += chance.pick([[], Self.weightsForPurchases, Self.weightsForMoney])
         (self.skus, self.places, self.chance) = (skus, places, chance)
         kinds = weights.filter { !leavingOut.contains($0.kind) }
             .flatMap { repeatElement($0.kind, count: $0.weight) }
@@ -74,13 +94,15 @@ package struct CommandGenerator: Sendable {
         self.ledger = ledger
         // Without this, the owner's next change of the model would have to copy it.
         defer { self.ledger = NaiveLedger() }
-        return command(chance.pick(kinds))
+        return withAnyNames(command(chance.pick(kinds)))
     }
 
     private mutating func command(_ kind: JournalRow.Kind) -> Command {
         switch kind {
         case .upsertItem: .upsertItem(itemEdit())
         case .upsertLocation: .upsertLocation(locationEdit())
+        case .renameItem: .renameItem(rename())
+        case .changeUnit: .changeUnit(unitChange())
         case .setOffer: .setOffer(offer())
         case .setStockPolicy: .setStockPolicy(stockPolicy())
         case .receive: .receive(delivery(of: lines() + lines()))
@@ -97,7 +119,9 @@ package struct CommandGenerator: Sendable {
         case .release: .release(release())
         case .confirm: .confirm(confirmation())
         case .fulfill: .fulfill(handOver())
-        case .markPaid: .markPaid(MarkPaid(reservation: order(), payment: name("pay")))
+        case .markPaid: .markPaid(orderPayment())
+        case .refundOrder: .refundOrder(refund())
+        case .waiveBalance: .waiveBalance(waiver())
         case .moveOrder: .moveOrder(move())
         case .decideOrder:
             .decideOrder(DecideOrder(reservation: order { $0.wait != nil }, ifOverdue: rarely(2)))
@@ -114,6 +138,9 @@ package struct CommandGenerator: Sendable {
         case .updatePurchaseOrder: .updatePurchaseOrder(purchaseOrderEdit())
         case .receivePurchase: .receivePurchase(purchaseDelivery())
         case .bookInvoice: .bookInvoice(invoice())
+        case .takeBackInvoice: .takeBackInvoice(TakeBackInvoice(key: invoiceKey()))
+        case .reverseDelivery: .reverseDelivery(reversal())
+        case .correctCost: .correctCost(costCorrection())
         case .setReorderPoints: .setReorderPoints(reorderPoints())
         case .registerStore: .registerStore(registration())
         case .disconnectStore: .disconnectStore(disconnection())
@@ -135,11 +162,18 @@ package struct CommandGenerator: Sendable {
 
     private mutating func batch() -> Batch {
         let kinds = rarely(20) ? kinds.filter { $0 != .batch } : kinds.filter { !$0.isSentAlone }
-        return Batch(
-            commands: (0..<chance.pick([0, 1, 2, 2, 2, 3, 3, 5])).map { _ in
-                command(chance.pick(kinds))
-            }
-        )
+        let drawn = (0..<chance.pick([0, 1, 2, 2, 2, 3, 3, 5])).map { _ in chance.pick(kinds) }
+        // Only after a whole entry does the model learn the averages that corrections have left.
+        let ordered = drawn.filter { !$0.mayCorrectCosts } + drawn.filter(\.mayCorrectCosts)
+        return Batch(commands: ordered.map { command($0) })
+    }
+
+    /// Names each renamed item by any of its SKUs.
+    mutating func withAnyNames(_ command: Command) -> Command {
+        command.replacingSKUs { sku in
+            guard let item = ledger.items[sku], !item.aliases.isEmpty else { return sku }
+            return chance.pick(item.aliases + [item.sku])
+        }
     }
 
     // MARK: - Parts of commands
@@ -158,9 +192,13 @@ package struct CommandGenerator: Sendable {
         chance.pick(candidates.isEmpty || rarely(12) ? others : candidates.suffix(6))
     }
 
-    /// Usually picks one of the opening's items, and rarely one that may be created later or never.
+    /// Usually picks one of the opening's items, and rarely one that is archived, or may be created later or never.
     mutating func sku() -> SKU {
-        rarely(40) ? chance.pick(ledger.items.keys + [lateSKU, Self.ghost]) : chance.pick(skus)
+        guard rarely(30) else { return chance.pick(skus) }
+        let archived = ledger.items.keys.filter { ledger.items[$0]?.state == .archived }
+        return chance.pick(
+            archived.isEmpty || rarely(2) ? ledger.items.keys + [lateSKU, Self.ghost] : archived
+        )
     }
 
     /// An item that is never created.
@@ -198,6 +236,13 @@ package struct CommandGenerator: Sendable {
     /// Returns an amount in euros, or rarely in another currency.
     mutating func money() -> Money {
         Money(amount: Int64(chance.below(2_000)), currency: rarely(30) ? "USD" : "EUR")
+    }
+
+    /// Returns a cost, which is sometimes that of free goods.
+    mutating func cost() -> Money {
+        var cost = money()
+        if rarely(12) { cost.amount = 0 }
+        return cost
     }
 
     mutating func reason() -> Reference? { rarely(10) ? nil : Reference(unchecked: "DAMAGED") }

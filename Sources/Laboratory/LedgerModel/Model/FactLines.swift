@@ -44,35 +44,70 @@ extension Command {
         }
     }
 
-    /// Returns a fact's command with only the lines at `indices`.
-    func withFactLines(at indices: [Int]) -> Command {
-        func keeping<Payload, Line>(
-            _ lines: WritableKeyPath<Payload, [Line]>,
+    /// Returns a fact's command with one line for each group of indices, which has the sum of their quantities.
+    ///
+    /// `convert` gets the index of each line with each of its quantities.
+    func withFactLines(
+        _ groups: [[Int]],
+        convert: (Int, Quantity) -> Quantity = { $1 }
+    ) -> Command {
+        func adding<Payload, Line>(
+            _ quantities: WritableKeyPath<Line, Quantity>...,
+            in lines: WritableKeyPath<Payload, [Line]>,
             of payload: Payload
         ) -> Payload {
-            var kept = payload
-            kept[keyPath: lines] = payload[keyPath: lines].elements(at: indices)
-            return kept
+            let old = payload[keyPath: lines]
+            var result = payload
+            result[keyPath: lines] = groups.map { group in
+                quantities.reduce(into: old[group[0]]) { line, path in
+                    line[keyPath: path] = group.map { convert($0, old[$0][keyPath: path]) }.reduce(
+                        0,
+                        +
+                    )
+                }
+            }
+            return result
         }
         return switch self {
-        case .receive(let command): .receive(keeping(\.costs, of: keeping(\.lines, of: command)))
-        case .adjust(let command): .adjust(keeping(\.lines, of: command))
-        case .sell(let command): .sell(keeping(\.lines, of: command))
-        case .fulfill(let command): .fulfill(keeping(\.lines, of: command))
-        case .shipTransfer(let command): .shipTransfer(keeping(\.lines, of: command))
-        case .markUnavailable(let command): .markUnavailable(keeping(\.lines, of: command))
-        case .writeOff(let command): .writeOff(keeping(\.lines, of: command))
-        case .count(let command): .count(keeping(\.lines, of: command))
-        case .returnGoods(let command): .returnGoods(keeping(\.lines, of: command))
-        case .receiveTransfer(let command): .receiveTransfer(keeping(\.lines, of: command))
-        case .receivePurchase(let command): .receivePurchase(keeping(\.lines, of: command))
-        case .reportMissing(let command): .reportMissing(keeping(\.lines, of: command))
+        case .receive(let command):
+            .receive(adding(\.quantity, in: \.lines, of: command.withCosts(of: groups)))
+        case .adjust(let command): .adjust(adding(\.quantity, in: \.lines, of: command))
+        case .sell(let command): .sell(adding(\.quantity, in: \.lines, of: command))
+        case .fulfill(let command): .fulfill(adding(\.quantity, in: \.lines, of: command))
+        case .shipTransfer(let command): .shipTransfer(adding(\.quantity, in: \.lines, of: command))
+        case .markUnavailable(let command):
+            .markUnavailable(adding(\.quantity, in: \.lines, of: command))
+        case .writeOff(let command): .writeOff(adding(\.quantity, in: \.lines, of: command))
+        case .count(let command): .count(adding(\.counted, \.book, in: \.lines, of: command))
+        case .returnGoods(let command): .returnGoods(adding(\.quantity, in: \.lines, of: command))
+        case .receiveTransfer(let command):
+            .receiveTransfer(adding(\.ok, \.rejected, \.lost, in: \.lines, of: command))
+        case .receivePurchase(let command):
+            .receivePurchase(adding(\.ok, \.rejected, in: \.lines, of: command))
+        case .reportMissing(let command):
+            .reportMissing(adding(\.quantity, in: \.lines, of: command))
+        case .returnAllotment(let command):
+            .returnAllotment(adding(\.quantity, in: \.lines, of: command))
         default: self
         }
     }
 }
 
+extension Receive {
+    /// Returns the delivery with one cost for each group of lines, which is unknown unless each of them has one.
+    fileprivate func withCosts(of groups: [[Int]]) -> Receive {
+        guard !costs.isEmpty else { return self }
+        var delivery = self
+        delivery.costs = groups.map { group in
+            let known = group.compactMap { costs[$0] }
+            guard known.count == group.count else { return nil }
+            return Money(amount: known.map(\.amount).reduce(0, +), currency: known[0].currency)
+        }
+        return delivery
+    }
+}
+
 extension Array {
-    /// Picks from a list that has either an element for each line of a fact, or none.
+    /// Picks from a list that has either an element for each line, or none.
     func elements(at indices: [Int]) -> [Element] { isEmpty ? [] : indices.map { self[$0] } }
 }

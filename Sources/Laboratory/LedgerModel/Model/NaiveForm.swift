@@ -48,6 +48,7 @@ enum NaiveForm {
         case .returnGoods(let command): accepts(command.lines.map(\.quantity))
         case .bookPaidOrder(let command):
             !command.lines.isEmpty
+                && accepts(command.lineTotals, command.shipping, command.discount)
                 && command.lines.allSatisfy {
                     accepts([$0.quantity]) && accepts($0.price)
                         && $0.price == command.price(of: NaiveLedger.Pair($0.sku, $0.location))
@@ -63,10 +64,19 @@ enum NaiveForm {
             command.leadDays ?? 0 <= 730 && command.tolerance ?? 0 <= 100
         case .createPurchaseOrder(let command): accepts(command.lines)
         case .updatePurchaseOrder(let command): command.lines.map(accepts) ?? true
-        case .receivePurchase(let command):
-            (command.lines.isEmpty || areDistinct(command.lines.map(\.sku)))
-                && command.lines.allSatisfy { accepts(parts: [$0.ok, $0.rejected]) }
-        case .bookInvoice(let command): accepts(command.lines.map(\.quantity))
+        case .receivePurchase(let command): accepts(command.lines)
+        case .bookInvoice(let command):
+            accepts(command.lines.map(\.quantity))
+                && (command.entries.isEmpty || command.order == nil && areDistinct(command.entries))
+        case .reverseDelivery(let command):
+            accepts(command.lines)
+                && ((command.order == nil) == (command.entry > 0)
+                    || command.order == nil && command.isReturn && !command.lines.isEmpty)
+        case .correctCost(let command):
+            (command.order == nil) == (command.entry > 0) && accepts(command.lines)
+                && command.lines.allSatisfy { $0.cost != nil }
+        case .changeUnit(let command):
+            (0...(command.measure.unit.isEmpty ? 0 : 4)).contains(command.measure.decimals)
         case .setReorderPoints(let command):
             areDistinct(command.points.map { NaiveLedger.Pair($0.sku, $0.location) })
                 && command.points.allSatisfy { isCount($0.minimum) && $0.minimum <= $0.maximum }
@@ -84,7 +94,11 @@ enum NaiveForm {
             [0, 3].contains(command.currency?.count ?? 0)
                 && (0...60 * 1_440).contains(command.requestMinutes ?? 0)
                 && (0...60).contains(command.backingDays ?? 0)
-        case .confirm, .markPaid, .cancelTransfer, .disconnectStore, .revokeAllotment, .replayFact,
+        case .confirm(let command): accepts(command.lineTotals, command.shipping, command.discount)
+        case .markPaid(let command): accepts(command.amount) && command.amount?.amount != 0
+        case .refundOrder(let command): accepts(command.amount) && command.amount?.amount != 0
+        case .waiveBalance, .takeBackInvoice, .renameItem, .cancelTransfer, .disconnectStore,
+            .revokeAllotment, .replayFact,
             .resolveConflict, .decideOrder:
             true
         // The one belongs inside a fact, and the other is checked above.
@@ -102,6 +116,16 @@ enum NaiveForm {
 
     private static func accepts(_ lines: [PurchaseLine]) -> Bool {
         areDistinct(lines.map(\.sku)) && accepts(lines.map(\.quantity))
+    }
+
+    private static func accepts(_ lines: [DeliveryLine]) -> Bool {
+        (lines.isEmpty || areDistinct(lines.map(\.sku)))
+            && lines.allSatisfy { accepts(parts: [$0.ok, $0.rejected]) }
+    }
+
+    private static func accepts(_ totals: [LineTotal], _ amounts: Money?...) -> Bool {
+        (totals.isEmpty || areDistinct(totals.map { NaiveLedger.Pair($0.sku, $0.location) }))
+            && (amounts + totals.map(\.total)).allSatisfy { accepts($0) }
     }
 
     private static func accepts(_ money: Money?) -> Bool {
@@ -133,6 +157,7 @@ extension JournalRow.Kind {
             .batch, .registerStore, .disconnectStore, .submitFacts, .replayFact, .grantAllotment,
             .recallAllotment, .revokeAllotment, .resolveConflict, .setAccess, .setRetention,
             .setSettings, .setOrderPolicy, .eraseRecipients, .bookPaidOrder, .decideOrder,
+            .renameItem, .changeUnit,
         ].contains(self)
     }
 }

@@ -20,38 +20,26 @@ extension NaiveLedger {
         if takes(.decimals, hasValue: new.decimals != 0) { item.decimals = new.decimals }
         if takes(.tolerance, hasValue: new.tolerance != 0) { item.tolerance = new.tolerance }
         if let old, (old.unit, old.decimals) != (item.unit, item.decimals) {
-            try require(!isUnitFixed(new.sku), else: .unitFixed(new.sku))
+            try require(!isUnitFixed(new.sku), else: .unitFixed(item.sku))
         }
         try require(!item.unit.isEmpty || item.decimals == 0, else: .anyMalformed)
         if item.state == .archived, old?.state != .archived {
             try require(!hasStock { $0.sku == new.sku }, else: .stockRemains(new.sku, nil))
         }
-        try requireOwnBarcodes(of: item)
+        for code in item.barcodes where old?.barcodes.contains(code) != true {
+            guard let other = holder(of: code, besides: new.sku) else { continue }
+            throw Refused(.barcodeTaken(Reference(unchecked: code), by: other))
+        }
         item.version = (old?.version ?? 0) + 1
         items[new.sku] = item
         return .version(item.version)
-    }
-
-    private func requireOwnBarcodes(of item: Item) throws(Refused) {
-        for code in item.barcodes {
-            for other in items.values where other.sku != item.sku {
-                let isTaken = other.barcodes.contains {
-                    $0.drop { $0 == "0" } == code.drop { $0 == "0" }
-                }
-                try require(
-                    !isTaken && other.sku.text != code,
-                    else: .barcodeTaken(Reference(unchecked: code), by: other.sku)
-                )
-            }
-        }
     }
 
     private func isUnitFixed(_ sku: SKU) -> Bool {
         let pairs = Array(booked.keys) + valuation.levels.keys + reorderLimits.keys
         return pairs.contains { $0.sku == sku }
             || supplierItems.values.contains { $0[sku] != nil }
-            || purchaseOrders.values.contains { $0.isOpen && $0.lines.contains { $0.sku == sku } }
-            || transfers.values.contains { $0.isOpen && $0.lines.contains { $0.sku == sku } }
+            || isInOpenDocument(sku)
             || stores.values.contains {
                 !$0.agent.link.isConnected && locations[$0.agent.location]?.state != .closed
             }
@@ -124,13 +112,15 @@ extension NaiveLedger {
         return Money(amount: item.price, currency: item.currency)
     }
 
-    func isMeasured(_ sku: SKU) -> Bool { items[sku]?.unit.isEmpty == false }
+    func isMeasured(_ sku: SKU) -> Bool { items[firstSKU(sku)]?.unit.isEmpty == false }
 
-    package func stepsPerUnit(of sku: SKU) -> Quantity {
-        [1, 10, 100, 1_000, 10_000][decimals(of: sku)]
+    package func stepsPerUnit(of sku: SKU) -> Quantity { powerOfTen(decimals(of: sku)) }
+
+    func decimals(of sku: SKU) -> Int { Int(items[firstSKU(sku)]?.decimals ?? 0) }
+
+    func measure(of sku: SKU) -> Measure {
+        Measure(unit: items[sku]?.unit ?? "", decimals: decimals(of: sku))
     }
-
-    func decimals(of sku: SKU) -> Int { Int(items[sku]?.decimals ?? 0) }
 
     /// Returns the key in the ids of a location's conflicts, for which locations are numbered as they were created.
     func key(_ location: LocationID) -> LocationKey {

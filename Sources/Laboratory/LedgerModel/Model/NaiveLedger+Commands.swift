@@ -4,6 +4,8 @@ import Ledger
 extension NaiveLedger {
     /// Executes a new request, or returns nil if it has to wait for a recall.
     mutating func decide(_ request: Request) -> Outcome? {
+        var request = request
+        request.command = request.command.replacingSKUs(firstSKU)
         guard NaiveForm.accepts(request) else { return .refused(.anyMalformed) }
         (actor, canRecall) = (request.actor, !request.skipsRecall)
         if case .bookPaidOrder(let order) = request.command, !request.skipsRecall,
@@ -12,6 +14,11 @@ extension NaiveLedger {
             return nil
         }
         let outcome = execute(request)
+        if case .refused(.unitKept(_, .allotted, _)) = outcome, !request.skipsRecall {
+            var recalled = self
+            recalled.takeBackConnectedAllotments()
+            return recalled.execute(request).isRefusal ? outcome : nil
+        }
         guard case .refused(let refusal) = outcome, request.command.kind != .grantAllotment,
             namingAllotments(in: refusal) != refusal
         else { return outcome }
@@ -74,9 +81,10 @@ extension NaiveLedger {
     mutating func attempt(_ command: Command, saleID: String = "") -> Outcome {
         for id in command.namedReservations { expireIfDue(id) }
         let before = self
+        row = takeRow(of: command.kind)
         do {
             let outcome = try execute(command, saleID: SaleID(unchecked: saleID))
-            if booking == nil { finishChange() }
+            if booking == nil { finishChange(isTrade: command.isTrade) }
             return outcome
         } catch {
             self = before
@@ -88,6 +96,8 @@ extension NaiveLedger {
         switch command {
         case .upsertItem(let edit): try upsert(edit)
         case .upsertLocation(let edit): try upsert(edit)
+        case .renameItem(let rename): try self.rename(rename)
+        case .changeUnit(let change): try changeUnit(change)
         case .setOffer(let edit): try set(edit)
         case .receive(let delivery): try receive(delivery)
         case .adjust(let correction): try adjust(correction)
@@ -104,6 +114,8 @@ extension NaiveLedger {
         case .confirm(let order): try confirm(order)
         case .fulfill(let handOver): try fulfill(handOver)
         case .markPaid(let payment): try markPaid(payment)
+        case .refundOrder(let refund): try self.refund(refund)
+        case .waiveBalance(let waiver): try waive(waiver)
         case .moveOrder(let move): try self.move(move)
         case .decideOrder(let decision): try decide(decision)
         case .reportMissing(let report): try self.report(report)
@@ -118,6 +130,9 @@ extension NaiveLedger {
         case .updatePurchaseOrder(let edit): try update(edit)
         case .receivePurchase(let delivery): try receive(delivery)
         case .bookInvoice(let invoice): try book(invoice)
+        case .takeBackInvoice(let invoice): try takeBack(invoice)
+        case .reverseDelivery(let reversal): try reverse(reversal)
+        case .correctCost(let correction): try correct(correction)
         case .setReorderPoints(let points): try set(points)
         case .registerStore(let agent): try register(agent)
         case .disconnectStore(let timeout): try disconnect(timeout)
@@ -129,7 +144,7 @@ extension NaiveLedger {
         case .resolveConflict(let decision): try resolve(decision)
         case .setAccess(let edit): try set(edit)
         case .setRetention(let edit): set(edit)
-        case .setSettings(let edit): set(edit)
+        case .setSettings(let edit): try set(edit)
         case .setOrderPolicy(let edit): set(edit)
         // A fact's use of its allotment is booked for every kind of fact alike.
         case .returnAllotment: .done
@@ -139,6 +154,16 @@ extension NaiveLedger {
 }
 
 extension Command {
+    /// Whether the stock that the command moves belongs to a sale or a document, so that its unit can't change any more.
+    var isTrade: Bool {
+        if case .reverseDelivery(let reversal) = self { return reversal.order != nil }
+        let others: [JournalRow.Kind] = [
+            .receive, .adjust, .count, .markUnavailable, .writeOff, .grantAllotment,
+            .returnAllotment, .revokeAllotment, .resolveConflict,
+        ]
+        return !others.contains(kind)
+    }
+
     fileprivate var namedReservations: [ReservationID] {
         switch self {
         case .reserve(let hold): hold.replaces.map { [$0] } ?? []
@@ -147,6 +172,8 @@ extension Command {
         case .fulfill(let command): [command.reservation]
         case .release(let command): [command.reservation]
         case .markPaid(let command): [command.reservation]
+        case .refundOrder(let command): [command.reservation]
+        case .waiveBalance(let command): [command.reservation]
         case .moveOrder(let command): [command.reservation]
         case .decideOrder(let command): [command.reservation]
         case .reportMissing(let command): [command.reservation]

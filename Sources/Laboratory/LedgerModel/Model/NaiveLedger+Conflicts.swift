@@ -129,7 +129,10 @@ extension NaiveLedger {
     /// Books the units of an item that the catalogue now has, unless a later count has found them.
     private mutating func bookLate(_ conflict: Conflict, at pair: Pair, isSale: Bool) {
         func isCounted(_ counts: [SKU: LogTime]?) -> Bool {
-            counts?[pair.sku].map { $0 > conflict.openedTime } ?? false
+            // The unknown SKU may have become another item's since.
+            [conflict.sku ?? pair.sku, pair.sku].contains {
+                counts?[$0] ?? conflict.openedTime > conflict.openedTime
+            }
         }
         var line = FactLine(sku: pair.sku)
         if !isCounted(stores[pair.location]?.counts) { line.units = conflict.quantity }
@@ -139,9 +142,10 @@ extension NaiveLedger {
             if isSale {
                 remove(-conflict.quantity, at: pair, as: .sale)
             } else {
-                purchase([(conflict.quantity, conflict.cost)], at: pair)
+                row = takeRow(of: .receive)
+                purchase([pair.line(conflict.quantity)], costing: [conflict.cost])
             }
-            finishChange(cause: conflict.cause)
+            finishChange(cause: conflict.cause, isTrade: isSale)
             line.units -= conflict.quantity
         }
         move(line, at: pair.location)
@@ -157,7 +161,8 @@ extension NaiveLedger {
         try require(isDecidable, else: .conflictStands(id))
         conflicts[id] = nil
         guard command.decision == .apply else { return .done }
-        let pair = Pair(try require(conflict.sku, else: .conflictStands(id)), conflict.location)
+        let sku = try require(conflict.sku, else: .conflictStands(id))
+        let pair = Pair(firstSKU(sku), conflict.location)
         switch conflict.kind {
         case .edit:
             return try set(

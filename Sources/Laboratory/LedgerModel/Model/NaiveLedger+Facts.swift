@@ -10,15 +10,15 @@ extension NaiveLedger {
     }
 
     /// Books a fact that happened after `earliest`, and returns its fate.
-    mutating func book(_ fact: Fact, as mark: FactMark, knownToFollow earliest: LogTime) -> FactFate
-    {
+    mutating func book(
+        _ reported: Fact,
+        as mark: FactMark,
+        knownToFollow earliest: LogTime
+    ) -> FactFate {
+        guard let fact = restated(reported) else { return .quarantined }
         let id = mark.location
         let lines = fact.command.factLines
-        // An agent that doesn't know of decimal places has counted pieces.
         let movesGoods = fact.command.kind != .returnAllotment
-        if movesGoods, !fact.handlesMeasured, lines.contains(where: { isMeasured($0.sku) }) {
-            return .quarantined
-        }
         let known = lines.indices.filter { items[lines[$0].sku] != nil }
         var fate: FactFate = known.count < lines.count ? .unknownItem : []
         for index in lines.indices where !known.contains(index) {
@@ -33,7 +33,7 @@ extension NaiveLedger {
         if fact.command.kind == .sell, refusal == nil {
             for index in known { findMissing(-lines[index].units, at: Pair(lines[index].sku, id)) }
         }
-        let changed = finishChange(cause: mark)
+        let changed = finishChange(cause: mark, isTrade: fact.command.isTrade || refusal != nil)
         for index in known where refusal?.reason != .returnExists {
             compareWithCounts(line: index, of: fact.command, as: mark, knownToFollow: earliest)
         }
@@ -59,7 +59,7 @@ extension NaiveLedger {
         as mark: FactMark,
         fate: inout FactFate
     ) -> Refusal? {
-        let command = fact.command.withFactLines(at: indices)
+        let command = fact.command.withFactLines(indices.map { [$0] })
         let receipt = SaleReceipt(
             prices: fact.prices.elements(at: indices),
             payment: fact.payment,

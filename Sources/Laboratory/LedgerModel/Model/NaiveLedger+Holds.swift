@@ -97,14 +97,12 @@ extension NaiveLedger {
     /// Stores the next version of a reservation, which closes once it has no outstanding units.
     @discardableResult
     mutating func change(_ reservation: Reservation) -> Outcome {
-        var reservation = reservation
+        var reservation = reservation.closedIfDone
         reservation.version += 1
-        if reservation.outstandingLines.isEmpty {
-            reservation.state =
-                reservation.lines.contains { $0.fulfilled > 0 } ? .fulfilled : .released
-        }
+        reservation.unsettled = reservation.expectedUnsettled
         if let previous = reservations[reservation.id] {
             noteRouting(of: reservation, since: previous)
+            adjustments += reservation.adjustments.dropFirst(previous.adjustments.count).map(\.kind)
         }
         store(reservation)
         return .reservation(reservation)

@@ -27,7 +27,7 @@ extension NaiveLedger {
                     line.inTransit
             }
         }
-        for order in purchaseOrders.values where order.isExpected {
+        for order in purchaseOrders where order.isExpected {
             for line in order.lines {
                 levels[Pair(line.sku, order.location), default: StockLevel()].incoming += line.open
             }
@@ -66,7 +66,11 @@ extension NaiveLedger {
     ///
     /// The levels in `touched` get a new version even if their numbers are the same as before.
     @discardableResult
-    mutating func finishChange(touching touched: [Pair] = [], cause: FactMark? = nil) -> [Pair] {
+    mutating func finishChange(
+        touching touched: [Pair] = [],
+        cause: FactMark? = nil,
+        isTrade: Bool = true
+    ) -> [Pair] {
         let changed = changedLevels.sorted { $0.key < $1.key }
         for (pair, level) in changed {
             booked[pair] = level
@@ -74,6 +78,11 @@ extension NaiveLedger {
         }
         for pair in touched where !changed.contains(where: { $0.key == pair }) {
             booked[pair, default: StockLevel()].version += 1
+        }
+        for pair in changed.map(\.key) + touched {
+            var history = histories[pair] ?? LevelHistory(start: time)
+            if isTrade { history.lastTrade = (time, booked[pair]?.version ?? 0) }
+            histories[pair] = history
         }
         return changed.map(\.key)
     }

@@ -1,6 +1,6 @@
 import Ledger
 
-/// The model's rules for orders: their prices, payments, hand-overs and recipients.
+/// The model's rules for orders: their prices, hand-overs and recipients.
 extension NaiveLedger {
     /// Stands for any number that the ledger gives to an order.
     static let generatedNumber = Reference(unchecked: "W")
@@ -36,11 +36,20 @@ extension NaiveLedger {
         try require(changed.isEmpty, else: .priceChanged(id, changed))
         order.state = .confirmed
         order.orderReference = command.order ?? command.recipient.map { _ in Self.generatedNumber }
-        order.terms = terms(
-            of: order,
-            at: prices,
-            payBy: order.owner.kind == .store ? nil : deadline(after: unpaidMinutes)
-        )
+        let payBy = order.owner.kind == .store ? nil : deadline(after: unpaidMinutes)
+        agree(&order, on: prices, payBy: payBy)
+        if !command.lineTotals.isEmpty || command.shipping ?? command.discount != nil {
+            try require(!isVisitor, else: .anyMalformed)
+            try agree(
+                &order,
+                on: command.lineTotals,
+                shipping: command.shipping,
+                discount: command.discount
+            )
+        }
+        if let sku = order.firstUnpriced, order.owner.kind != .store {
+            try require(!isVisitor && order.priceCurrencies.isEmpty, else: .itemNotPriced(sku))
+        }
         address(&order, to: command.recipient)
         if order.isCollected, isVisitor || !order.waitingLines.isEmpty {
             let kinds = order.senders.map { locations[$0]?.kind }
@@ -63,18 +72,51 @@ extension NaiveLedger {
         return max(time, start ?? time).advanced(by: Milliseconds(UInt64(minutes) * 60_000))
     }
 
-    private func terms(of order: Reservation, at prices: [Money?], payBy: LogTime?) -> OrderTerms {
-        var totals = Table<String, Money>()
-        for (line, price) in zip(order.lines, prices) {
-            guard let price else { continue }
-            let sum = totals[price.currency]?.amount ?? 0
-            let amount = sum + total(of: line.requested - line.released, line.sku, at: price)
-            totals[price.currency] = Money(amount: amount, currency: price.currency)
-        }
-        var terms = OrderTerms(prices: prices, total: totals.values, payBy: payBy)
+    /// Gives an order its unit prices, and the total that follows from them.
+    func agree(_ order: inout Reservation, on prices: [Money?], payBy: LogTime?) {
+        var terms = OrderTerms(prices: prices, total: [], payBy: payBy)
         let decimals = order.lines.map { self.decimals(of: $0.sku) }
         if decimals.contains(where: { $0 > 0 }) { terms.decimals = decimals }
-        return terms
+        order.terms = terms
+        terms.total = order.goodsTotal
+        order.terms = terms
+    }
+
+    /// Adds totals of lines, shipping and a discount to an order that has its unit prices.
+    private func agree(
+        _ order: inout Reservation,
+        on totals: [LineTotal],
+        shipping: Money?,
+        discount: Money?
+    ) throws(Refused) {
+        guard var terms = order.terms else { return }
+        if !totals.isEmpty {
+            terms.lineTotals = order.lines.map { _ in nil }
+            terms.lineQuantities = order.lines.map { _ in 0 }
+        }
+        for line in totals {
+            let (pair, total) = (Pair(line.sku, line.location), line.total)
+            try require(order.has(pair) && order.bought(order[pair]) > 0, else: .anyMalformed)
+            let (index, units) = (order.index(of: pair), order.bought(order[pair]))
+            let share = rounded(total.amount, times: stepsPerUnit(of: line.sku), over: units)
+            terms.prices[index] =
+                terms.prices[index] ?? Money(amount: share, currency: total.currency)
+            try require(terms.prices[index]?.currency == total.currency, else: .anyMalformed)
+            (terms.lineTotals[index], terms.lineQuantities[index]) = (total.amount, units)
+        }
+        order.terms = terms
+        if let sku = order.firstUnpriced { throw Refused(.itemNotPriced(sku)) }
+        for case let amount? in [shipping, discount] {
+            try require(order.priceCurrencies.contains(amount.currency), else: .anyMalformed)
+        }
+        terms.total = try order.goodsTotal.map { goods throws(Refused) in
+            let net = goods.amount - [discount].sum(in: goods.currency)
+            try require(net >= 0, else: .anyMalformed)
+            return Money(amount: net + [shipping].sum(in: goods.currency), currency: goods.currency)
+        }
+        terms.shipping = shipping?.amount == 0 ? nil : shipping
+        terms.discount = discount?.amount == 0 ? nil : discount
+        order.terms = terms
     }
 
     /// Returns a line's total, rounded once.
@@ -88,30 +130,56 @@ extension NaiveLedger {
         order.recipient = Recipient(redactedForDelivery: !recipient.address.isEmpty)
     }
 
-    mutating func markPaid(_ command: MarkPaid) throws(Refused) -> Outcome {
-        let id = command.reservation
-        var order = try require(reservations[id], else: .reservationNotFound(id))
-        if let payment = order.payment { throw Refused(.alreadyPaid(id, payment.reference)) }
-        let isPromised = order.state != .held && (order.state != .requested || order.hasBacking)
-        try require(isPromised, else: .reservationNotConfirmed(id))
-        try require(order.state != .expired, else: .reservationExpired(id))
-        try require(order.state != .released, else: .reservationClosed(id, .released))
-        order.payment = OrderPayment(reference: command.payment, time: time)
-        return change(order)
+    mutating func fulfill(_ command: Fulfill) throws(Refused) -> Outcome {
+        let before = self
+        do {
+            return try fulfill(command, of: try openReservation(command.reservation))
+        } catch {
+            self = before
+            guard booking != nil, let order = restoring(command) else { throw error }
+            booking?.mismatch = (error.refusal.reason, nil)
+            return try fulfill(command, of: order)
+        }
     }
 
-    mutating func fulfill(_ command: Fulfill) throws(Refused) -> Outcome {
-        var order = try openReservation(command.reservation)
+    /// Returns an order with the cancelled units open again that a till has handed over, if that covers all of them.
+    private func restoring(_ command: Fulfill) -> Reservation? {
+        guard let old = reservations[command.reservation], old.terms != nil,
+            [.confirmed, .fulfilled, .released].contains(old.state)
+        else { return nil }
+        var order = old
+        for (pair, units) in sums(command.lines) {
+            guard order.has(pair) else { return nil }
+            order[pair].released -= min(order[pair].released, max(0, units - order[pair].open))
+            guard units <= order[pair].open + tolerance(of: order, at: pair) else { return nil }
+        }
+        guard order != old else { return nil }
+        order.state = .confirmed
+        order.terms?.isExpired = false
+        if order.routing?.lastStep == .cancelled { order.take(step: .unchanged) }
+        return order
+    }
+
+    /// Returns the units by which a hand-over may differ from an open line of measured goods.
+    private func tolerance(of order: Reservation, at pair: Pair) -> Quantity {
+        guard order.openLines.quantity(at: pair) > 0, let item = items[pair.sku], !item.unit.isEmpty
+        else { return 0 }
+        let isWeight = ["kg", "g", "lb", "oz"].contains(item.unit)
+        let percent = item.tolerance == 0 && isWeight ? 10 : Quantity(item.tolerance)
+        return (order[pair].requested - order[pair].released) * percent / 100
+    }
+
+    private mutating func fulfill(
+        _ command: Fulfill,
+        of original: Reservation
+    ) throws(Refused) -> Outcome {
+        var order = original
         let open = order.openLines
         let sums = sums(
             command.lines.isEmpty ? open : command.lines,
             inOrderOf: order.lines.map(\.pair)
         )
-        let tolerated = { [order, items] (pair: Pair) -> Quantity in
-            guard open.quantity(at: pair) > 0, let item = items[pair.sku], !item.unit.isEmpty
-            else { return 0 }
-            return (order[pair].requested - order[pair].released) * Quantity(item.tolerance) / 100
-        }
+        let tolerated = { [self] (pair: Pair) in tolerance(of: original, at: pair) }
         let excess = sums.filter { $0.units > open.quantity(at: $0.pair) + tolerated($0.pair) }
         // A store has weighed what it handed over, whatever the tolerance.
         let weighed = excess.filter {
@@ -134,14 +202,13 @@ extension NaiveLedger {
         if !weighed.isEmpty { booking?.mismatch = (.exceedsOpenQuantity, nil) }
         let extra = sums.map { (pair: $0.pair, units: $0.units - open.quantity(at: $0.pair)) }
         try requireStock(extra.filter { $0.units > 0 }, allowingBackorders: true)
-        let before = order
         for (pair, units) in sums {
             order[pair].requested += max(0, units - order[pair].open)
             order[pair].fulfilled += units
             let lot = remove(units, at: pair, as: .sale)
             soldCosts[.reservation(order.id), default: [:]][pair, default: CostedUnits()].put(lot)
         }
-        takePayment(for: command.lines, of: &order, since: before)
+        takePayment(for: command.lines, of: &order)
         for (pair, _) in sums where order[pair].open <= tolerated(pair) {
             order[pair].released += order[pair].open
         }
@@ -150,59 +217,6 @@ extension NaiveLedger {
             order.strike(order.outstandingLines.filter { store ?? $0.location == $0.location })
         }
         return finish(order)
-    }
-
-    /// Records the money that a till took for the lines that it handed over.
-    private mutating func takePayment(
-        for lines: [StockLine],
-        of order: inout Reservation,
-        since before: Reservation
-    ) {
-        guard let receipt = booking?.receipt, let payment = receipt.payment else { return }
-        if order.payment != nil { booking?.mismatch = (.alreadyPaid, nil) }
-        // A line without an agreed price takes the till's.
-        var prices = order.terms?.prices ?? order.lines.map { _ in nil }
-        for (line, price) in zip(lines, receipt.prices)
-        where prices[order.index(of: line.pair)] == nil {
-            prices[order.index(of: line.pair)] = price
-        }
-        if prices != order.terms?.prices {
-            order.terms = terms(of: order, at: prices, payBy: order.terms?.payBy)
-        }
-        var earlier = before
-        earlier.terms = order.terms
-        let listed =
-            valueHandedOver(of: order, payment.currency)
-            - valueHandedOver(of: earlier, payment.currency)
-        order.tillPayments.append(
-            TillPayment(receipt: payment.receipt, amount: payment.net, listAmount: listed)
-        )
-    }
-
-    private func valueHandedOver(of order: Reservation, _ currency: String) -> Int64 {
-        zip(order.lines, order.terms?.prices ?? []).reduce(0) { sum, priced in
-            guard case (let line, let price?) = priced, price.currency == currency else {
-                return sum
-            }
-            return sum + total(of: line.fulfilled, line.sku, at: price)
-        }
-    }
-
-    /// Returns the agreed price of the units that were handed over without a payment at a till.
-    func unpaidAtTills(of order: Reservation, _ currency: String) -> Int64 {
-        order.tillPayments.filter { $0.amount.currency == currency }
-            .reduce(valueHandedOver(of: order, currency)) { $0 - $1.listAmount }
-    }
-
-    /// Marks a closed order as paid if tills took the money for everything that was handed over.
-    func settled(_ order: Reservation) -> Reservation {
-        guard order.outstandingLines.isEmpty, order.payment == nil,
-            let last = order.tillPayments.last,
-            order.terms?.total.allSatisfy({ unpaidAtTills(of: order, $0.currency) <= 0 }) == true
-        else { return order }
-        var paid = order
-        paid.payment = OrderPayment(reference: last.receipt, time: time)
-        return paid
     }
 
     // MARK: - Orders that were paid elsewhere
@@ -215,12 +229,14 @@ extension NaiveLedger {
         var order = newReservation(id, of: owner, command.stockLines, until: time)
         order.state = .confirmed
         order.orderReference = command.number
-        order.terms = terms(
-            of: order,
-            at: order.lines.map { command.price(of: $0.pair) },
-            payBy: nil
+        agree(&order, on: order.lines.map { command.price(of: $0.pair) }, payBy: nil)
+        try agree(
+            &order,
+            on: command.lineTotals,
+            shipping: command.shipping,
+            discount: command.discount
         )
-        order.payment = OrderPayment(reference: command.payment, time: time)
+        pay(order.terms?.total ?? [], for: &order, as: command.payment)
         address(&order, to: command.recipient)
         soldCosts[.reservation(id)] = nil
         return change(order)
@@ -228,8 +244,10 @@ extension NaiveLedger {
 
     /// Whether the order lacks units that a connected store can return.
     func needsRecall(_ command: BookPaidOrder) -> Bool {
-        var copy = self
-        guard !copy.attempt(.bookPaidOrder(command)).isRefusal else { return false }
+        // The units are recalled before the amounts are looked at.
+        var (copy, goods) = (self, command)
+        (goods.lineTotals, goods.shipping, goods.discount) = ([], nil, nil)
+        guard !copy.attempt(.bookPaidOrder(goods)).isRefusal else { return false }
         return command.stockLines.contains {
             copy.level($0.pair).overpromised > 0 && allotments[$0.pair]?.open ?? 0 > 0
                 && stores[$0.location]?.agent.link.isConnected == true
@@ -253,9 +271,9 @@ extension BookPaidOrder {
     }
 }
 
-extension Payment {
-    /// The model's own sum of the tenders less the change.
-    var net: Money {
-        Money(amount: tenders.reduce(-change) { $0 + $1.amount }, currency: currency)
+extension Reservation {
+    /// The worth of the units that are not cancelled, in each currency.
+    fileprivate var goodsTotal: [Money] {
+        priceCurrencies.map { Money(amount: netWorth(of: bought, in: $0), currency: $0) }
     }
 }

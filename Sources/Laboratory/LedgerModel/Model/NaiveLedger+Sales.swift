@@ -60,11 +60,15 @@ extension NaiveLedger {
             var order = try require(reservations[id], else: .reservationNotFound(id))
             let taken = order.lines.map { ($0.pair, $0.fulfilled, $0.fulfilled - $0.returned) }
             let sold = try match(goods, with: taken, after: order.refunds)
-            if let payment, let amount = paid(for: order, in: payment.currency) {
-                try require(payment, within: amount, after: order.refunds)
+            if let payment, order.hasKnownPayments {
+                try require(
+                    payment,
+                    within: order.account(in: payment.currency).paid,
+                    after: order.refunds
+                )
             }
             try restock(goods, sold, of: .reservation(id), taken)
-            for line in sold { order[line.pair].returned += line.quantity }
+            credit(sold, refunding: payment?.net, to: &order)
             order.refunds += refunds(version: order.version)
             return change(order)
         }
@@ -125,18 +129,8 @@ extension NaiveLedger {
         }
     }
 
-    /// Returns what was paid for the units of an order that were handed over, or nil if that is unknown.
-    private func paid(for order: Reservation, in currency: String) -> Int64? {
-        guard let prices = order.terms?.prices else { return nil }
-        let lacksPrice = zip(order.lines, prices).contains { $0.fulfilled > 0 && $1 == nil }
-        guard order.payment == nil || !lacksPrice else { return nil }
-        let atTills = order.tillPayments.map(\.amount).filter { $0.currency == currency }
-        let elsewhere = order.payment == nil ? 0 : max(0, unpaidAtTills(of: order, currency))
-        return atTills.reduce(elsewhere) { $0 + $1.amount }
-    }
-
     /// Refuses a refund of more than is left of a payment; one that a till has paid already opens a conflict.
-    private mutating func require(
+    mutating func require(
         _ refund: Payment,
         within paid: Int64,
         after refunds: [Refund]

@@ -4,7 +4,12 @@ import Ledger
 extension NaiveLedger {
     private static let day: UInt64 = 86_400_000_000
 
-    mutating func set(_ edit: SetSettings) -> Outcome {
+    mutating func set(_ edit: SetSettings) throws(Refused) -> Outcome {
+        if let fixed = valuation.currency, let new = edit.currency, !["", fixed].contains(new) {
+            let hasCosts = valuation.differences != 0 || valuation.flows.values.contains { $0 != 0 }
+            try require(!hasCosts && !purchaseOrders.contains(where: \.isOpen), else: .anyMalformed)
+            valuation.currency = new
+        }
         settings.timeZone = edit.timeZone ?? settings.timeZone
         settings.currency = edit.currency ?? settings.currency
         settings.requestMinutes = edit.requestMinutes ?? settings.requestMinutes
@@ -46,7 +51,9 @@ extension NaiveLedger {
         answers = answers.filter { $0.value.answer.logTime >= horizon }
         func isOld(_ name: Document.Name) -> Bool { lastChanges[name] ?? time < horizon }
         for reservation in reservations.values
-        where !openReservations.contains(reservation.id) && isOld(.reservation(reservation.id)) {
+        where !openReservations.contains(reservation.id) && (reservation.unsettled ?? []).isEmpty
+            && isOld(.reservation(reservation.id))
+        {
             retired[.reservation(reservation.id)] = .reservation(reservation)
             reservations[reservation.id] = nil
         }

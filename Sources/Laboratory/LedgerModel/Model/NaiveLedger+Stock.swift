@@ -6,13 +6,8 @@ extension NaiveLedger {
         try requireUsual(delivery.lines, unless: delivery.really)
         try require(delivery.lines.map(\.pair), to: .add)
         if booking == nil { try requireCostCurrency(delivery.costs.compactMap { $0?.currency }) }
-        let pairs = sums(delivery.lines).map(\.pair)
-        let costs = delivery.costs.isEmpty ? delivery.lines.map { _ in nil } : delivery.costs
-        for pair in pairs {
-            let lines = zip(delivery.lines, costs).filter { $0.0.pair == pair }
-            purchase(lines.map { ($0.quantity, $1) }, at: pair)
-        }
-        return .levels(views(pairs))
+        purchase(delivery.lines, costing: delivery.costs)
+        return .levels(views(sums(delivery.lines).map(\.pair)))
     }
 
     mutating func adjust(_ correction: Adjust) throws(Refused) -> Outcome {
@@ -85,7 +80,7 @@ extension NaiveLedger {
         shelf.safetyStock = policy.safetyStock ?? shelf.safetyStock
         shelf.backorderLimit = policy.backorderLimit ?? shelf.backorderLimit
         shelves[pair] = shelf
-        finishChange(touching: [pair])
+        finishChange(touching: [pair], isTrade: false)
         return .levels(views([pair]))
     }
 

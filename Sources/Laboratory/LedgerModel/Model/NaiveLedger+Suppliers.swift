@@ -15,6 +15,9 @@ extension NaiveLedger {
         supplier.tolerance = command.tolerance ?? supplier.tolerance
         supplier.version += 1
         try require(!supplier.currency.isEmpty, else: .anyMalformed)
+        if let old = suppliers[id], old.currency != supplier.currency {
+            try require(!keepsCosts(command), else: .anyMalformed)
+        }
         for other in suppliers.values where other.id != id && !other.taxID.isEmpty {
             try require(other.taxID != supplier.taxID, else: .supplierExists(other.id))
         }
@@ -28,11 +31,26 @@ extension NaiveLedger {
         return .supplier(supplier)
     }
 
-    private mutating func apply(_ edit: SupplierItemEdit, at id: SupplierID) throws(Refused) {
+    /// Whether the supplier has a cost that the command neither replaces nor removes.
+    private func keepsCosts(_ command: SetSupplier) -> Bool {
+        let replaced = command.removing + command.items.map(\.sku)
+        let edited = command.edits.filter { $0.packCost != nil || $0.clearsCost || $0.removes }
+            .map { target(of: $0, at: command.supplier) }
+        return (supplierItems[command.supplier] ?? [:]).values.joined().contains {
+            $0.fractions != nil && !replaced.contains($0.sku) && !edited.contains($0)
+        }
+    }
+
+    private func target(of edit: SupplierItemEdit, at id: SupplierID) -> SupplierItem? {
         let listed = supplierItems[id]?[edit.sku] ?? []
         // A first code completes an item that had none.
         let isUncoded = listed.map(\.code) == [""] && !edit.removes
-        let old = listed.first { isUncoded || edit.entry ?? $0.code == $0.code }
+        return listed.first { isUncoded || edit.entry ?? $0.code == $0.code }
+    }
+
+    private mutating func apply(_ edit: SupplierItemEdit, at id: SupplierID) throws(Refused) {
+        let listed = supplierItems[id]?[edit.sku] ?? []
+        let old = target(of: edit, at: id)
         if let old { unlist(old.code, of: edit.sku, at: id) }
         guard !edit.removes else { return }
         let isRenamed = edit.entry != nil && edit.code != nil && edit.code != edit.entry
@@ -41,11 +59,14 @@ extension NaiveLedger {
             old ?? newEntry(for: edit.sku, like: listed.first { $0.code.isEmpty } ?? listed.first)
         item.code = edit.code ?? edit.entry ?? item.code
         if let size = edit.packSize, size != item.packSize {
-            item.packCost = item.packCost.map { rounded($0, times: size, over: item.packSize) }
             (item.packSize, item.packUnit) = (size, "")
+            item.takeCost(of: old)
         }
         item.packUnit = edit.packUnit ?? item.packUnit
-        item.packCost = edit.packCost ?? (edit.clearsCost ? nil : item.packCost)
+        if edit.clearsCost { item.takeCost(of: nil) }
+        if let cost = edit.packCost {
+            (item.packCost, item.packCostFraction) = (cost, edit.packCostFraction)
+        }
         list(item, at: id)
     }
 
@@ -60,6 +81,7 @@ extension NaiveLedger {
         for sku in items.keys where sku == item.sku || !item.code.isEmpty {
             unlist(item.code, of: sku, at: id)
         }
+        sharedCodes[id]?.remove(item.code)
         let others = supplierItems[id]?[item.sku] ?? []
         supplierItems[id, default: [:]][item.sku] = [item] + others.prefix(7)
     }

@@ -36,6 +36,12 @@ extension NaiveLedger {
             let lot = remove(units, at: pair, as: .transfer)
             valuation.inTransit[transfer.shipment(of: pair.sku), default: CostedUnits()].put(lot)
             valuation.flows[.transfer, default: 0] += lot.amount
+            valuation.traces[pair.sku]?.move(
+                lot.units,
+                of: lot.units,
+                from: .carried,
+                to: transfer.place
+            )
             transfer[pair.sku].shipped += units
         }
         transfer.state = .inTransit
@@ -61,6 +67,12 @@ extension NaiveLedger {
             let lost = parts.reduce(0) { $0 + $1.lost }
             var lot = unload(units, of: pair.sku, from: transfer)
             let loss = lot.take(lost - (units - lot.units))
+            valuation.traces[pair.sku]?.move(
+                loss.units,
+                of: loss.units + lot.units,
+                from: .carried,
+                to: .lost(transfer.to)
+            )
             add(units - lost, at: pair, costed: lot, as: .transfer)
             addUnavailable(rejected, at: pair)
             valuation.flows[.transfer, default: 0] += loss.amount
@@ -96,6 +108,12 @@ extension NaiveLedger {
     ) -> CostedUnits {
         var load = valuation.inTransit[transfer.shipment(of: sku)] ?? CostedUnits()
         let lot = load.take(units - (transfer[sku].inTransit - load.units))
+        valuation.traces[sku]?.move(
+            lot.units,
+            of: lot.units + load.units,
+            from: transfer.place,
+            to: .carried
+        )
         valuation.inTransit[transfer.shipment(of: sku)] = load
         valuation.flows[.transfer, default: 0] -= lot.amount
         return lot
@@ -128,6 +146,8 @@ extension Transfer {
         get { lines[lines.prefix { $0.sku != sku }.count] }
         set { lines[lines.prefix { $0.sku != sku }.count] = newValue }
     }
+
+    fileprivate var place: DeliveryTraces.Place { .inTransit(id, to: to) }
 
     fileprivate func shipment(of sku: SKU) -> Valuation.Shipment {
         Valuation.Shipment(transfer: id, destination: .init(sku, to))

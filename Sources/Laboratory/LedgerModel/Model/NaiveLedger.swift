@@ -5,6 +5,8 @@ package import Ledger
 /// It shares only data types with the real rules, and knows only those of the newest feature version. It has no journal
 /// and no indexes, and it recomputes reserved, allotted and incoming stock from the documents. A command changes the
 /// model as it goes, and a refusal puts an earlier copy back.
+///
+/// It takes only two things from the real ledger: the journal's numbers, and the division of a corrected cost.
 package struct NaiveLedger: Sendable {
     /// An item at a location.
     struct Pair: Hashable, Comparable {
@@ -33,7 +35,10 @@ package struct NaiveLedger: Sendable {
     var canRecall = true
 
     // The catalogue and the settings.
+    /// The items by their first SKUs, which are the only ones in the rest of the model.
     var items = Table<SKU, Item>()
+    /// The first SKU for each one that a rename has given.
+    var firstSKUs: [SKU: SKU] = [:]
     var locations = Table<LocationID, Location>()
     var offers: [Pair: Offer] = [:]
     var grants: [Actor: AccessGrant] = [:]
@@ -48,7 +53,10 @@ package struct NaiveLedger: Sendable {
     var booked: [Pair: StockLevel] = [:]
     /// The part of each level's unavailable units that is off sale because staff couldn't find goods.
     var missing: [Pair: Quantity] = [:]
+    var histories: [Pair: LevelHistory] = [:]
     var valuation = Valuation()
+    /// The deliveries without an order and the opening costs, by the numbers of their journal rows.
+    var deliveries = Table<UInt64, Delivery>()
 
     // Documents.
     var reservations = Table<ReservationID, Reservation>()
@@ -58,6 +66,8 @@ package struct NaiveLedger: Sendable {
     var movedIn: [Pair: [ReservationID]] = [:]
     /// The steps that orders took in the last entry.
     var steps: [OrderRouting.Step] = []
+    /// The kinds of adjustment that the last entry made to orders' totals.
+    var adjustments: [OrderAdjustment.Kind] = []
     var recipients: [ReservationID: Recipient] = [:]
     var sales = Table<SaleID, Sale>()
     var transfers = Table<TransferID, Transfer>()
@@ -70,7 +80,10 @@ package struct NaiveLedger: Sendable {
     // Purchasing.
     var suppliers = Table<SupplierID, Supplier>()
     var supplierItems: [SupplierID: [SKU: [SupplierItem]]] = [:]
-    var purchaseOrders = Table<PurchaseOrderID, PurchaseOrder>()
+    /// The codes that invoices have used for several items.
+    var sharedCodes: [SupplierID: Set<String>] = [:]
+    var purchases = Table<PurchaseOrderID, Purchase>()
+    /// The invoices that were not taken back.
     var invoices = Table<InvoiceKey, PurchaseOrderID>()
     var reorderLimits: [Pair: ReorderLimits] = [:]
 
@@ -83,12 +96,35 @@ package struct NaiveLedger: Sendable {
     /// The fact that is being booked, which no lack of stock and no state of an item or a location can refuse.
     var booking: Booking?
 
+    // What the model takes from the real ledger.
+    /// The ledger's rows for the current entry that the model has yet to read, and the one for the current command.
+    var unreadRows: [JournalRow] = []
+    var row: JournalRow?
+    /// The levels whose average, or whose value in each transfer, the entry's corrections have left open.
+    var unsureAverages: Set<Pair> = []
+    var unsureLoads: Set<Pair> = []
+    /// The first correction that the ledger has divided wrongly.
+    var fault: Disagreement?
+    /// The number of corrections in the last entry whose division was checked part by part.
+    var tracedCorrections = 0
+
     package init() {}
 
-    /// Applies an entry, and returns the answer if it is a request.
-    package mutating func apply(_ entry: LedgerEntry, at position: Position) -> Prediction? {
+    /// Applies an entry that `ledger` has just applied, and returns the answer if it is a request.
+    ///
+    /// Without a ledger, the model knows no delivery's number, and its value of stock is wrong after a correction.
+    package mutating func apply(
+        _ entry: LedgerEntry,
+        at position: Position,
+        beside ledger: InMemoryLedgerState?
+    ) -> Prediction? {
+        (unreadRows, tracedCorrections) = (ledger?.rowsToFollow(at: position) ?? [], 0)
+        defer {
+            (unreadRows, row) = ([], nil)
+            if let ledger { adoptRest(from: ledger) }
+        }
         let previous = time
-        (self.position, steps) = (position, [])
+        (self.position, steps, adjustments) = (position, [], [])
         time = max(LogTime(microseconds: previous.microseconds + 1), entry.stamp)
         moveHorizon(after: previous)
         expireDueHolds(isTick: entry.content == .tick, after: previous)

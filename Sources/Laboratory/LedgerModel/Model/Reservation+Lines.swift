@@ -37,6 +37,14 @@ extension Reservation {
 
     var hasBacking: Bool { wait?.backing.isEmpty == false }
 
+    /// The reservation in its final state, if it has no outstanding units.
+    var closedIfDone: Reservation {
+        guard outstandingLines.isEmpty else { return self }
+        var closed = self
+        closed.state = lines.contains { $0.fulfilled > 0 } ? .fulfilled : .released
+        return closed
+    }
+
     private func stockLines(_ units: (ReservationLine) -> Quantity) -> [StockLine] {
         lines.filter { units($0) > 0 }.map { $0.pair.line(units($0)) }
     }
@@ -65,12 +73,15 @@ extension Reservation {
         }
     }
 
-    /// Whether a location's line of an item would have one agreed price, if these units joined it.
+    /// Whether a location's line of an item would have one agreed price and total, if these units joined it.
     func hasOnePrice(for units: [StockLine], at location: LocationID) -> Bool {
         let pairs = units.flatMap { [$0.pair, NaiveLedger.Pair($0.sku, location)] }.filter(has)
         return pairs.allSatisfy { one in
             pairs.allSatisfy {
-                $0.sku != one.sku || terms?.prices[index(of: $0)] == terms?.prices[index(of: one)]
+                let (left, right) = (index(of: $0), index(of: one))
+                return $0.sku != one.sku
+                    || terms?.prices[left] == terms?.prices[right]
+                        && offered(left) == offered(right)
             }
         }
     }
@@ -81,6 +92,8 @@ extension Reservation {
         if !has(new), let agreed = terms {
             terms?.prices.append(agreed.prices[old])
             if !agreed.decimals.isEmpty { terms?.decimals.append(agreed.decimals[old]) }
+            terms?.lineTotals += agreed.lineTotals.elements(at: [old])
+            terms?.lineQuantities += agreed.lineQuantities.elements(at: [old])
         }
         add([new.line(units.quantity)], waiting: [])
         lines[old].requested -= units.quantity
@@ -89,6 +102,10 @@ extension Reservation {
             lines.remove(at: old)
             terms?.prices.remove(at: old)
             if terms?.decimals.isEmpty == false { terms?.decimals.remove(at: old) }
+            if terms?.lineTotals.isEmpty == false {
+                terms?.lineTotals.remove(at: old)
+                terms?.lineQuantities.remove(at: old)
+            }
         }
         let former = ((routing?.formerLocations ?? []) + [units.location]).distinct
             .filter { location in !lines.contains { $0.location == location } }

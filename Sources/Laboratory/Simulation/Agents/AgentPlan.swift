@@ -44,6 +44,8 @@ struct AgentPlan: Sendable {
     var weighs = false
     /// Whether tills send exchanges, each together with a sale of the same item.
     var exchanges = false
+    /// Whether head office renames items, and creates new ones whose unit it then changes.
+    var renames = false
     var settings: AgentSettings
     var onlineShare: UInt8
     /// How often all feeds advance in a many-store run, or nil to advance them after every log entry.

@@ -61,6 +61,10 @@ package struct AgentStatistics: Equatable, Sendable {
     package var weighedSales = 0
     /// The number of hand-overs at tills that weighed more than was ordered.
     package var heavierHandOvers = 0
+    package var renames = 0
+    package var unitChanges = 0
+    /// The number of facts that an agent made in a unit that the item no longer had when they were booked.
+    package var restatedFacts = 0
     package var coverage = Coverage()
     /// What happened in the cluster, in runs with simulated nodes.
     package var nodes = RunStatistics()
@@ -114,6 +118,9 @@ package struct AgentStatistics: Equatable, Sendable {
         lateDeliveries += other.lateDeliveries
         weighedSales += other.weighedSales
         heavierHandOvers += other.heavierHandOvers
+        renames += other.renames
+        unitChanges += other.unitChanges
+        restatedFacts += other.restatedFacts
         coverage.add(other.coverage)
         nodes.add(other.nodes)
     }
@@ -155,6 +162,7 @@ package struct AgentStatistics: Equatable, Sendable {
             "purchases  \(purchases) orders, \(deliveries) deliveries as facts, \(lateDeliveries) with a conflict",
             "costs      \(valuedMovements) movements valued, \(costDifferences) differences booked",
             "weights    \(weighedSales) sales, \(heavierHandOvers) hand-overs heavier than ordered",
+            "catalogue  \(renames) renames, \(unitChanges) changes of unit, \(restatedFacts) facts booked in a newer unit",
             "ledger     \(revocations) revocations, \(clusterRestores) restores",
         ] + (nodes.starts > 0 ? nodes.lines.dropLast(2) : [])
     }

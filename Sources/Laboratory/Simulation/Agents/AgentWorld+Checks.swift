@@ -63,8 +63,7 @@ extension AgentWorld {
             else { continue }
             for (sku, units) in fact.usedAllotments { unreported[sku, default: 0] += units }
         }
-        for index in 0..<plan.items {
-            let sku = SimulatedCluster.sku(index)
+        for sku in skus {
             guard let item = cluster.state.itemKey(sku), let stock = core.stock(sku) else {
                 continue
             }
@@ -91,7 +90,7 @@ extension AgentWorld {
         guard let mirror = agent.head?.mirror,
             mirror.position >= cluster.lastPosition(at: agent.location)
         else { return }
-        for sku in (0..<plan.items).map(SimulatedCluster.sku) {
+        for sku in skus {
             guard agent.rows.record(AgentKey(.stale, sku.text)) == nil,
                 case .item(let item)? = agent.rows.record(AgentKey(.item, sku.text)),
                 item != cluster.state.itemKey(sku).flatMap({ cluster.state.item($0) })
@@ -116,6 +115,7 @@ extension AgentWorld {
         try judgeOrders()
         try judgeRouting()
         countPurchases()
+        countCatalogueChanges()
         if plan.weighs { try judgeWeights() }
         let taken = try takenFacts()
         statistics.facts = taken.count
@@ -188,17 +188,18 @@ extension AgentWorld {
                 }
                 continue
             }
-            guard !agent.isDuplicated else { continue }
+            guard !agent.isDuplicated, !isSetAside(acknowledgedFacts, in: row) else { continue }
             var moved: [SKU: Quantity] = [:]
             // If the return's command came first, the command's row has the movements.
             let booked = acknowledgedFacts.returnID.flatMap { id in
                 cluster.state.journal.first { $0.refund?.id == id }
             }
             for movement in (booked ?? row).movements where movement.onHand != 0 {
-                guard let sku = cluster.state.item(movement.key.item)?.sku else { continue }
+                guard let sku = cluster.state.item(movement.key.item)?.firstSKU else { continue }
                 moved[sku, default: 0] += movement.onHand
             }
-            guard moved == acknowledgedFacts.changes.filter({ $0.value != 0 }) else {
+            let changes = restated(acknowledgedFacts.changes, of: acknowledgedFacts, for: row)
+            guard moved == changes.filter({ $0.value != 0 }) else {
                 throw Violation(
                     .answers,
                     """
@@ -207,7 +208,8 @@ extension AgentWorld {
                     """
                 )
             }
-            try judge(damaged: acknowledgedFacts.damaged, in: booked ?? row)
+            let damaged = restated(acknowledgedFacts.damaged, of: acknowledgedFacts, for: row)
+            try judge(damaged: damaged, in: booked ?? row)
         }
         if mustBeKnown { try checkBookStock(of: agent) }
     }
@@ -217,7 +219,7 @@ extension AgentWorld {
         guard row.kind != .reportMissing else { return }
         var marked: [SKU: Quantity] = [:]
         for movement in row.movements where movement.unavailable > 0 {
-            guard let sku = cluster.state.item(movement.key.item)?.sku else { continue }
+            guard let sku = cluster.state.item(movement.key.item)?.firstSKU else { continue }
             marked[sku] = movement.unavailable
         }
         guard marked == damaged else {
@@ -237,8 +239,7 @@ extension AgentWorld {
         else { return }
         try checkItems(of: agent)
         try checkPurchaseOrders(of: agent)
-        for index in 0..<plan.items {
-            let sku = SimulatedCluster.sku(index)
+        for sku in skus {
             guard let item = cluster.state.itemKey(sku), let stock = core.stock(sku) else {
                 continue
             }

@@ -130,7 +130,7 @@ extension AgentWorld {
                 RevokeAllotment(
                     location: location,
                     epoch: known.epoch,
-                    skus: (0..<plan.items).map(SimulatedCluster.sku),
+                    skus: skus.filter { cluster.state.itemKey($0) != nil },
                     reason: Reference(unchecked: "REVOKED")
                 )
             )

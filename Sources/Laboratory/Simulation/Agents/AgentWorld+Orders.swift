@@ -15,18 +15,25 @@ extension AgentWorld {
             address: "An address"
         )
         let recipient = chance.pick([nil, Self.recipient, delivery, delivery])
-        try submit(.confirm(Confirm(reservation: id, recipient: recipient)))
-        if chance.once(in: 3) {
-            cluster.send(
-                .markPaid(MarkPaid(reservation: id, payment: Reference(unchecked: "card")))
-            )
+        var order = Confirm(reservation: id, recipient: recipient)
+        var payment = MarkPaid(reservation: id, payment: Reference(unchecked: "card"))
+        // The number of orders decides the amounts without a draw, so that the rest of a seed's run stays as it is.
+        let amount = Money(amount: Int64(1 + orders.count % 9), currency: Self.price.currency)
+        switch orders.count % 6 {
+        case 1: order.shipping = amount
+        case 2: order.discount = amount
+        case 3: payment.amount = amount
+        default: break
         }
+        try submit(.confirm(order))
+        if chance.once(in: 3) { cluster.send(.markPaid(payment)) }
         orders.append(id)
     }
 
     /// Lets head office act on an order, or book one that a marketplace has sold.
     func administerOrders(_ line: StockLine) throws(Violation) {
         decideOverdueRequests()
+        refundWhatIsOwed()
         switch chance.below(4) {
         case 0:
             let minutes = UInt32(chance.pick([0, 1, 60]))
@@ -60,6 +67,14 @@ extension AgentWorld {
         }
     }
 
+    private func refundWhatIsOwed() {
+        for order in orders.suffix(8).compactMap(cluster.state.reservation)
+        where order.balance.contains(where: { $0.owed > 0 }) {
+            let id = Reference(unchecked: "refund-\(order.version)")
+            cluster.send(.refundOrder(RefundOrder(reservation: order.id, refundID: id)))
+        }
+    }
+
     /// Adds a payment to most sales, pick-ups and returns; some refunds are larger than the payment.
     func addingPayment(to request: TillRequest) -> TillRequest {
         guard !chance.once(in: 4) else { return request }
@@ -83,7 +98,10 @@ extension AgentWorld {
             ]
             pickUp.releasesRest = chance.once(in: 2)
             request.command = .fulfill(pickUp)
-            amount = total(of: quantity, line.sku, at: price)
+            let due = order.handingOver(pickUp.lines, prices: [], measure: cluster.state.measure)
+                .dueForHandedOver
+            // A till that is offline may not know that the order was paid.
+            amount = due.first?.amount ?? total(of: quantity, line.sku, at: price)
         default: return request
         }
         request.payment = cash(amount)
@@ -103,11 +121,11 @@ extension AgentWorld {
         cluster.state.measure(of: sku).total(of: quantity, at: price.amount)
     }
 
-    /// Checks that no agent's fact was quarantined, and that each weighed sale was charged its rounded total.
+    /// Checks that no agent's fact was quarantined unless a unit has changed, and that each weighed sale was charged its rounded total.
     func judgeWeights() throws(Violation) {
         for row in cluster.state.journal {
             guard case .fact(let trace, actor: _, outcome: _) = row.cause else { continue }
-            guard !trace.fate.contains(.quarantined) else {
+            guard !trace.fate.contains(.quarantined) || statistics.unitChanges > 0 else {
                 throw Violation(.ledger, "a fact was quarantined: \(trace.mark)")
             }
             if row.kind == .fulfill, row.movements.contains(where: { $0.onHand < $0.reserved }) {

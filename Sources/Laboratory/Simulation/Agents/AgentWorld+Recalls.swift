@@ -100,7 +100,7 @@ extension AgentWorld {
             guard let head = agent.core?.head, head.frozen == nil, head.epoch > 0,
                 head.mirror?.position ?? Position(0) >= cluster.lastPosition(at: agent.location)
             else { continue }
-            for sku in (0..<plan.items).map(SimulatedCluster.sku) {
+            for sku in skus {
                 let shown = try checkShelf(sku, of: agent)
                 if shown > 0 {
                     lines.append(StockLine(sku: sku, location: agent.location, quantity: shown))

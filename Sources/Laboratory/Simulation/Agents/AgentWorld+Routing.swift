@@ -103,7 +103,7 @@ extension AgentWorld {
         guard !stocks.isEmpty else { return nil }
         let stock = chance.pick(stocks)
         let line = CountLine(
-            sku: stock.item.sku,
+            sku: stock.item.firstSKU,
             location: agent.location,
             counted: stock.onHand,
             book: stock.onHand

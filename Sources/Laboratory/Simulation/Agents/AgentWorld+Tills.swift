@@ -14,9 +14,10 @@ extension AgentWorld {
         let agent = chance.pick(open)
         lastRequest += 1
         if plan.exchanges, chance.once(in: 6) { return try raceExchange(at: agent) }
-        let request =
-            generatedRequest(at: agent) ?? orderRequest(at: agent)
-            ?? addingPayment(to: request(at: agent))
+        let request = withAnyNames(
+            generatedRequest(at: agent) ?? newItemRequest(at: agent) ?? orderRequest(at: agent)
+                ?? addingPayment(to: request(at: agent))
+        )
         try submit(request, at: agent)
         // An impatient till sends its request twice.
         if chance.once(in: 20) { try submit(request, at: agent) }
@@ -138,7 +139,9 @@ extension AgentWorld {
             agent.acknowledgedFacts[receipt.sequence] = acknowledgedFacts
         }
         if let sale = receipt.sale, let line = receipt.lines.first {
-            agent.sales.append((sale, line.sku, line.quantity))
+            agent.sales.append(
+                (sale, agent.core?.renames.first(line.sku) ?? line.sku, line.quantity)
+            )
         }
     }
 
@@ -151,8 +154,13 @@ extension AgentWorld {
         guard let row = agent.rows.fact(receipt.sequence),
             let fact = EntryFactCodec().decode(row.fact, at: agent.location)
         else { return known }
-        for line in fact.command.movedOnHand {
+        for (index, line) in fact.command.movedOnHand.enumerated() {
             known.changes[line.sku, default: 0] += line.quantity
+            known.decimals[line.sku] = fact.decimals.dropFirst(index).first.map(Int.init)
+        }
+        for sku in fact.command.movedOnHand.map(\.sku) + fact.command.damagedUnits.map(\.sku)
+        where !fact.handlesMeasured {
+            known.decimals[sku] = 0
         }
         for line in fact.command.damagedUnits where line.quantity > 0 {
             known.damaged[line.sku] = line.quantity

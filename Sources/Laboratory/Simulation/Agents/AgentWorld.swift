@@ -24,6 +24,7 @@ final class AgentWorld {
         /// A customer comes for an order, whatever has been decided about it.
         case collect(ReservationID, at: LocationID)
         case admin
+        case catalogue
         case headOffice
         case headOfficeRetries
         case fault
@@ -54,6 +55,8 @@ final class AgentWorld {
     /// The requests that may need a recall, and that the nodes have yet to answer.
     var undecided: [RequestID: RecallingRequest] = [:]
     var agents: [SimulatedAgent] = []
+    /// The items that head office has created during the run, so that their unit can still change.
+    var newItems: [SKU] = []
     var lastRequest = 0
     var lastOrder = 0
     var orders: [ReservationID] = []
@@ -91,6 +94,7 @@ final class AgentWorld {
         // The seed decides these without a draw, so that the other runs stay as they are.
         plan.weighs = seed.isMultiple(of: 3)
         plan.exchanges = seed % 4 == 1
+        plan.renames = seed % 4 == 3 && stores == nil
         // Most agents keep the whole shelf. Half of the exchanges meet watermarks, with which they wait for grants.
         if ![1, 6].contains(seed % 8) { plan.settings.watermarks = nil }
         if seed.isMultiple(of: 5) { plan.keepPromises() }
@@ -123,6 +127,7 @@ final class AgentWorld {
         schedule(.till, after: plan.tillEvery + 4 * (plan.feedsEvery ?? 0))
         schedule(.online, after: plan.onlineEvery)
         schedule(.admin, after: plan.adminEvery)
+        if plan.renames { schedule(.catalogue, after: plan.tillEvery) }
         if !plan.faults.isEmpty { schedule(.fault, after: plan.faultEvery) }
     }
 
@@ -178,6 +183,7 @@ final class AgentWorld {
         case .online: try orderOnline()
         case .collect(let order, let store): try collect(order, at: store)
         case .admin: try administer()
+        case .catalogue: try changeCatalogue()
         case .headOffice: try sendGeneratedCommand()
         case .headOfficeRetries: sendForHeadOffice(isRetry: true)
         case .recallTimeout(let id): try timeOutRecall(of: id)

@@ -95,9 +95,17 @@ struct OrderTracker {
     }
 
     private mutating func checkHandOver(_ row: JournalRow, _ premises: Premises) throws(Violation) {
-        guard row.reason == .unmatchedFact,
-            let id = row.document.map({ ReservationID(unchecked: $0.text) }),
-            confirmed.contains(id), row.movements.contains(where: { $0.onHand < 0 })
+        // The order takes cancelled units back on, and moved ones become an adjustment.
+        let restored = row.reservation.flatMap { order in
+            let before = orders[order.id]?.lines ?? []
+            let hasFewer = zip(before, order.lines).contains { $0.released > $1.released }
+            return row.kind == .fulfill && hasFewer ? order.id : nil
+        }
+        let unmatched =
+            row.reason == .unmatchedFact
+            ? row.document.map { ReservationID(unchecked: $0.text) } : nil
+        guard let id = restored ?? unmatched, confirmed.contains(id),
+            row.movements.contains(where: { $0.onHand < 0 })
         else { return }
         lateHandOvers += 1
         if premises.hasSoundAgents, premises.overruled?.contains(id) == false {
@@ -135,7 +143,8 @@ struct OrderTracker {
 
     private func checkUnavailableUnits(_ row: JournalRow, _ premises: Premises) throws(Violation) {
         let inspections: [JournalRow.Kind] = [
-            .count, .markUnavailable, .writeOff, .adjust, .resolveConflict,
+            .count, .markUnavailable, .writeOff, .adjust, .resolveConflict, .reverseDelivery,
+            .changeUnit,
         ]
         for move in row.movements {
             let wereSold = row.kind == .sell && move.unavailable >= move.onHand

@@ -12,6 +12,8 @@ final class SimulatedAgent {
         var changes: [SKU: Quantity]
         /// The units that were reported as damaged, by item.
         var damaged: [SKU: Quantity] = [:]
+        /// The decimal places in which the agent counted each item, as far as the fact shows them.
+        var decimals: [SKU: Int] = [:]
         /// The id of a return that the agent also sent as a command.
         var returnID: Reference?
         /// Whether the database that held the fact was lost before the fact reached the ledger.

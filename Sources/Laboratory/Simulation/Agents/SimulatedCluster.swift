@@ -144,7 +144,7 @@ struct SimulatedCluster {
         let read = bug?.misreading(entry) ?? entry
         var changes = LedgerChanges()
         let answer = LedgerRules.apply(read, at: position, to: &state, changes: &changes).answer
-        let prediction = model?.apply(entry, at: position)
+        let prediction = model?.apply(entry, at: position, beside: state)
         guard case .request(let request, _) = entry.content, let answer else { return nil }
         compare(answer, to: request, with: prediction)
         remember(answer.outcome, of: request.command)
@@ -248,7 +248,7 @@ struct SimulatedCluster {
         guard let item = state.item(key.item), let locationKey = state.location(key.location) else {
             return nil
         }
-        return (item.sku, locationKey.id)
+        return (item.firstSKU, locationKey.id)
     }
 }
 

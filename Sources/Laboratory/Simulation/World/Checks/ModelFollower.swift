@@ -9,6 +9,8 @@ import Raft
 /// the log's order proves that the history is linearizable.
 struct ModelFollower {
     private(set) var ledger = NaiveLedger()
+    /// The real rules' rows after the same entries, from which the model takes what it doesn't predict.
+    private var rows = InMemoryLedgerState()
     private(set) var coverage = Coverage()
     /// The requests as their clients made them, so that the model doesn't depend on the log's encoding.
     var requests: [RequestID: Request] = [:]
@@ -28,10 +30,14 @@ struct ModelFollower {
         guard var entry = try? LedgerEntry.decode(logged.payload.span.bytes),
             entry.featureVersion == .newest
         else { throw Violation(.levels, "entry \(logged.index) is not of the newest version") }
+        let position = Position(logged.index.rawValue)
+        var changes = LedgerChanges()
+        rows.header.position = Position(position.rawValue - 1)
+        _ = LedgerRules.apply(entry, at: position, to: &rows, changes: &changes)
         var request: Request?
         if case .request(let decoded, _) = entry.content { request = requests[decoded.id] }
         if let request { entry = .request(request, stamp: entry.stamp) }
-        let prediction = ledger.apply(entry, at: Position(logged.index.rawValue))
+        let prediction = ledger.apply(entry, at: position, beside: rows)
         coverage.countLastEntry(of: ledger)
         if case .answer(let answer) = prediction, answer.replayed { return }
         if let request, let prediction { predictions.append((request, prediction)) }

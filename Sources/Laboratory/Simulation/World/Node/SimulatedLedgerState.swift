@@ -123,6 +123,8 @@ extension SimulatedLedgerState {
 
     var renames: Renames { rows.renames }
 
+    func journalRow(_ sequence: UInt64) -> JournalRow? { rows.journalRow(sequence) }
+
     func journalRows(moving level: LevelKey, limit: Int) -> [JournalRow] {
         rows.journalRows(moving: level, limit: limit)
     }
