@@ -7,6 +7,7 @@ from checks.connector import chain, fetch
 from checks.feed import Stream
 from checks.harness import check, eventually
 from checks.http_reads import http_ask
+from checks.purchasing_files import chain_of
 from checks.store_agent import Link, StoreAgent
 from checks.webhooks import Receiver, connected
 
@@ -50,10 +51,36 @@ def a_renamed_item_has_its_new_sku_everywhere_and_those_who_know_the_old_one_go_
         assert skus(ledger.run("reservation", "fulfill", "cart", "light@north=1", "lamp@north=1")) == {"light"}
         ledger.load("items", "sku,title\nlamp,Reading lamp\n")
         for read in (("item", "get", "lamp"), ("reservation", "get", "cart"), ("transfer", "get", "haul"), ("transfer", "list"),
-                     ("history", "--sku", "lamp"), ("order", "list"), ("search", "lamp")):
+                     ("history", "--item", "lamp"), ("order", "list"), ("search", "lamp")):
             assert skus(ledger.run(*read)) - {"tea", "cup"} == {"light"}, read
         assert len(ledger.run("item", "list")["items"]) == 3
         assert ledger.run("cluster", "verify")["isWell"]
+
+
+@check
+def staff_lists_and_reports_stay_whole_under_a_new_sku_and_unit(cluster: Cluster) -> None:
+    with chain_of(cluster, "renames-staff") as shop:
+        def get(path: str) -> Any:
+            return shop.shop.of("manager").get(f"/v1/{path}{'&' if '?' in path else '?'}consistency=linearizable")
+
+        shop.run("supplier", "set", "near", "--name", "Near", "--currency", "EUR")
+        shop.run("supplier", "item", "near", "tea", "--cost", "2.00")
+        shop.run("purchase", "create", "tea=10", "--from", "near", "--to", "centro", "--place")
+        shop.run("purchase", "receive", "PO1", "tea=6")
+        shop.run("order", "book", "W1", "tea@centro=2:4.50", "--currency", "EUR", "--source", "market", "--payment", "p1")
+        shop.run("stock", "sell", "tea@centro=1")
+        shop.run("stock", "receive", "mug@centro=12", "--cost", "mug=36.00", "--currency", "EUR")
+        costs = get("reports/costs")["total"]
+        shop.run("item", "change-unit", "mug", "--unit", "kg")
+        shop.run("item", "rename", "tea", "sencha")
+        assert get("reports/costs")["total"] == costs
+
+        assert skus(shop.run("purchase", "receive", "PO1", "sencha=1")) == {"sencha"}
+        shop.run("stock", "sell", "sencha@centro=1")
+        for path in ("orders", "levels?sku=tea", "stock-movements?sku=tea", "supplier-items", "purchase-orders", "reports/sales?by=product"):
+            assert skus(get(path)) == {"sencha"}, path
+        assert shop.values() == {("sencha", "centro"): 1000, ("mug", "centro"): 3600}
+        assert shop.run("cluster", "verify")["isWell"]
 
 
 @check
@@ -72,7 +99,7 @@ def an_agent_follows_a_change_of_unit_and_a_rename_that_it_missed(cluster: Clust
         eventually(lambda: at_till("tea").get("unit") == "kg", 30, "the agent has the unit")
         assert agent.sell("tea", 250).status < 300
         eventually(lambda: on_hand("tea") == 3750, 30, "the sale is booked in grams")
-        moves = [(entry["kind"], move) for entry in ledger.run("history", "--sku", "tea")["entries"] for move in entry["movements"]]
+        moves = [(entry["kind"], move) for entry in ledger.run("history", "--item", "tea")["entries"] for move in entry["movements"]]
         assert [(kind, move["change"]["onHand"]) for kind, move in moves if kind in ("RECEIVE", "CHANGE_UNIT")] == [
             ("CHANGE_UNIT", "0.000"), ("RECEIVE", "4.000")], moves
 
