@@ -22,15 +22,18 @@ import Testing
         _ name: String,
         leadDays: UInt32,
         packCost: Int64,
+        fraction: Int64 = 0,
+        currency: String = "EUR",
         to chain: Chain
     )
         throws
     {
-        let tea = SupplierItem(sku: .tea, code: "", packSize: 12, packCost: packCost)
+        var tea = SupplierItem(sku: .tea, code: "", packSize: 12, packCost: packCost)
+        tea.packCostFraction = fraction
         let supplier = SetSupplier(
             supplier: SupplierID(unchecked: name),
             name: name,
-            currency: "EUR",
+            currency: currency,
             leadDays: leadDays,
             items: [tea]
         )
@@ -71,10 +74,7 @@ import Testing
     @Test func `a supplier in another currency than the costs is never suggested`() async throws {
         let chain = try Chain(units: 3)
         try addSupplier("near", leadDays: 1, packCost: 900, to: chain)
-        try addSupplier("far", leadDays: 1, packCost: 100, to: chain)
-        try chain.send(
-            .setSupplier(SetSupplier(supplier: SupplierID(unchecked: "far"), currency: "USD"))
-        )
+        try addSupplier("far", leadDays: 1, packCost: 100, currency: "USD", to: chain)
         let cost = Money(amount: 75, currency: "EUR")
         try chain.send(
             .setOpeningCost(
@@ -86,6 +86,91 @@ import Testing
         )
         try setPoint(.tea, 10, 30, in: chain)
         #expect(try await chain.suggestions().map(\.supplier?.text) == ["near"])
+    }
+
+    @Test func `a cost of 0 is never the cheapest, and a fraction of a cent decides`() async throws
+    {
+        let chain = try Chain(units: 3)
+        try addSupplier("unknown", leadDays: 1, packCost: 0, to: chain)
+        try addSupplier("dear", leadDays: 2, packCost: 0, fraction: 4_900, to: chain)
+        try addSupplier("cheap", leadDays: 3, packCost: 0, fraction: 4_000, to: chain)
+        try setPoint(.tea, 10, 30, in: chain)
+        #expect(try await chain.suggestions().map(\.supplier?.text) == ["cheap"])
+    }
+
+    @Test(arguments: [true, false])
+    func `an order silences a suggestion only while it is due soon`(isPlaced: Bool) async throws {
+        let chain = try Chain(units: 3)
+        try addSupplier("acme", leadDays: 2, packCost: 900, to: chain)
+        try setPoint(.tea, 10, 30, in: chain)
+        let order = CreatePurchaseOrder(
+            supplier: SupplierID(unchecked: "acme"),
+            location: .lisbon,
+            lines: [PurchaseLine(sku: .tea, quantity: 48)],
+            expected: CalendarDate(chain.now).adding(days: 10),
+            isPlaced: isPlaced
+        )
+        try chain.send(.createPurchaseOrder(order))
+        let why = """
+            With 3 for sale, stock has reached the minimum of 10, so buy 36 from acme. Not counted from purchase \
+            orders: 48
+            """
+        #expect(try await chain.suggestions().map(\.reason) == ["\(why) not due soon."])
+        for days in [1, 9] {
+            try pass(days: days, in: chain)
+            #expect(try await chain.suggestions().isEmpty)
+        }
+        try pass(days: 1, in: chain)
+        #expect(
+            try await chain.suggestions().map(\.reason) == (isPlaced ? ["\(why) overdue."] : [])
+        )
+    }
+
+    @Test func `one sale of the only unit suggests three, and says why`() async throws {
+        let chain = try Chain(units: 1)
+        try pass(days: 1, selling: 1, in: chain)
+        try pass(days: 8, in: chain)
+        #expect(
+            try await chain.suggestions().map(\.reason) == [
+                """
+                With 0 for sale, stock has reached the suggested minimum of 2 (1 sold in 1 day with stock, counted as \
+                31 days because so few sales say little, and a lead time of 7 days), so buy 3 once it has a supplier.
+                """
+            ]
+        )
+    }
+
+    @Test(arguments: [(0, LocationID.lisbon), (20, .lisbon), (20, .tokyo), (50, .tokyo)])
+    func `a returned sale is no demand, wherever and whenever it comes back`(
+        daysLater: Int,
+        location: LocationID
+    ) async throws {
+        let chain = try Chain()
+        try pass(days: 3, selling: 2, in: chain)
+        let atTill = try chain.sell([(.tea, 200, 650)])
+        let order = try chain.order([line(.tea, 100)])
+        try chain.send(.fulfill(Fulfill(reservation: order)))
+        try pass(days: daysLater, selling: 2, in: chain)
+        func back(_ units: Quantity) -> [ReturnLine] {
+            [ReturnLine(sku: .tea, soldAt: .lisbon, quantity: units, location: location)]
+        }
+        try chain.send(.returnGoods(ReturnGoods(origin: .sale(atTill), lines: back(200))))
+        try chain.send(.returnGoods(ReturnGoods(origin: .reservation(order), lines: back(100))))
+        // In the last case, the sales leave the window before their returns do.
+        try pass(days: 10, selling: 2, in: chain)
+        let row = try #require(try await chain.suggestions(.all, at: .lisbon, of: .tea).first)
+        #expect(row.sold == 2 * row.daysInStock)
+        #expect(row.suggested == .init(minimum: 16, maximum: 44))
+    }
+
+    @Test func `a return that names no sale is taken from a day that sold as much`() async throws {
+        let chain = try Chain()
+        try chain.sell([(.tea, 200, 650)])
+        try pass(days: 10, selling: 2, in: chain)
+        let back = Adjust(lines: [line(.tea, 200)], reason: .sourceReturn)
+        try chain.report(Fact(command: .adjust(back)), at: .lisbon)
+        let row = try #require(try await chain.suggestions(.all, at: .lisbon, of: .tea).first)
+        #expect(row.suggested == .init(minimum: 16, maximum: 44))
     }
 
     @Test func `drafts count until they ship or are ordered, and then count as incoming`()

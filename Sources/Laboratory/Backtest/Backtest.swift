@@ -96,19 +96,20 @@ package struct Backtest: Sendable {
                 }
             }
             let end = (day + 1) * Self.daySeconds
-            var sold: Int64 = 0
+            var (sold, sales): (Int64, Int64) = (0, 0)
             var secondsOut = isScored && shelf.sellable == 0 ? Self.daySeconds : 0
             while let line = lines.first, line.time < end {
                 lines.removeFirst()
                 let quantity = isScored ? min(line.quantity, shelf.sellable) : line.quantity
                 sold += quantity
+                if quantity > 0 { sales += 1 }
                 guard isScored else { continue }
                 result.unitsWanted += line.quantity
                 result.unitsSold += quantity
                 shelf.sellable -= quantity
                 if quantity > 0, shelf.sellable == 0 { secondsOut = end - line.time }
             }
-            past.add(sold: sold, secondsOut: secondsOut)
+            past.add(sold: sold, sales: sales, secondsOut: secondsOut)
             result.averageStockValue += Double(shelf.sellable) * item.price / Double(max(1, days))
         }
     }
@@ -125,7 +126,8 @@ package struct Backtest: Sendable {
         case .uniform(let minimum):
             return StockBounds(minimum: minimum, maximum: 2 * minimum)
         case .setOnce(let days):
-            guard isFirstDecision, let rate = history.forecast?.dailyDemand else { return previous }
+            guard isFirstDecision, let forecast = history.forecast else { return previous }
+            let rate = Double(forecast.sold) / forecast.daysInStock
             let minimum = Int64((rate * Double(days)).rounded(.up))
             let cover = Int64((rate * Double(ReorderGoal.standard.coverDays)).rounded(.up))
             return StockBounds(minimum: minimum, maximum: minimum + cover)
@@ -135,18 +137,18 @@ package struct Backtest: Sendable {
     /// The sliding window of an item's finished days.
     private struct Past {
         private(set) var history = SalesHistory(age: 0)
-        private var days: [(sold: Int64, secondsOut: Int64)] = []
+        private var days: [(sold: Int64, sales: Int64, secondsOut: Int64)] = []
         private var secondsOut: Int64 = 0
 
-        mutating func add(sold: Int64, secondsOut out: Int64) {
-            days.append((sold, out))
-            history.add(day: sold)
+        mutating func add(sold: Int64, sales: Int64, secondsOut out: Int64) {
+            days.append((sold, sales, out))
+            history.add(day: sold, sales: sales)
             secondsOut += out
             if history.age < SalesHistory.window {
                 history.age += 1
             } else {
                 let oldest = days[days.count - 1 - Int(SalesHistory.window)]
-                history.remove(day: oldest.sold)
+                history.remove(day: oldest.sold, sales: oldest.sales)
                 secondsOut -= oldest.secondsOut
             }
             history.daysOut = Double(secondsOut) / Double(Backtest.daySeconds)

@@ -4,6 +4,8 @@ package struct SalesHistory: Equatable, Sendable {
     package static let window: Int64 = 56
     /// The age in days from which a level has a forecast.
     package static let ageMin: Int64 = 7
+    /// The number of sales from which the rate on the days with stock is believed in full.
+    package static let credibleSales = 5.0
 
     /// The number of the window's days since the level first had stock.
     package var age: Int64
@@ -12,35 +14,44 @@ package struct SalesHistory: Equatable, Sendable {
     private var units = 0.0
     private var squares = 0.0
     private var sellingDays = 0.0
+    private var sales = 0.0
 
     package init(age: Int64) { self.age = age }
 
-    /// Adds the units that were sold on one day.
-    package mutating func add(day units: Int64) { count(units, weight: 1) }
+    /// Adds the units that were sold on one day and not returned, and the number of sales that had them.
+    package mutating func add(day units: Int64, sales: Int64) { count(units, sales, weight: 1) }
 
     /// Removes a day that has left the window.
-    package mutating func remove(day units: Int64) { count(units, weight: -1) }
+    package mutating func remove(day units: Int64, sales: Int64) { count(units, sales, weight: -1) }
 
-    private mutating func count(_ sold: Int64, weight: Double) {
+    private mutating func count(_ sold: Int64, _ times: Int64, weight: Double) {
         guard sold > 0 else { return }
         units += weight * Double(sold)
         squares += weight * Double(sold) * Double(sold)
         sellingDays += weight
+        sales += weight * Double(max(1, times))
     }
 
     /// The demand on a day with stock, or nil if the history says too little.
     ///
-    /// No sales mean no demand only if the item was on the shelf for the whole window.
+    /// No sales mean no demand only if the item was on the shelf for the whole window. A few sales in a few days may be
+    /// luck, so the days are a credibility-weighted mean of those with stock and the whole window, by the square-root
+    /// rule: the first have the weight √(sales / ``credibleSales``), up to 1.
     package var forecast: Forecast? {
         // There are never fewer days than days with a sale, or a delivery that sold out in a minute would imply a huge rate.
         let days = max(Double(age) - daysOut, sellingDays)
         guard age >= Self.ageMin, units > 0 || days >= Double(Self.window) else { return nil }
-        let mean = units / days
+        let credibility = min(1, sales / Self.credibleSales).squareRoot()
+        let spread = days + (1 - credibility) * max(0, Double(Self.window) - days)
+        let mean = units / spread
+        // The mean comes from the same days, so their scatter around it is too small (Bessel's correction).
+        let correction = spread / max(1, spread - 1)
         return Forecast(
             dailyDemand: mean,
-            variance: max(0, squares / days - mean * mean),
+            variance: max(0, squares / spread - mean * mean) * correction,
             sold: Int64(exactly: units) ?? .max,
-            daysInStock: days
+            daysInStock: days,
+            days: spread
         )
     }
 }
@@ -53,6 +64,8 @@ package struct Forecast: Equatable, Sendable {
     /// The forecast rests on these units, which were sold in `daysInStock` days.
     package var sold: Int64
     package var daysInStock: Double
+    /// The days over which `sold` is spread, which exceed `daysInStock` if there were few sales.
+    package var days: Double
 
     /// Returns the minimum that lasts until a delivery at the goal's service level, and the maximum that adds its cover.
     ///

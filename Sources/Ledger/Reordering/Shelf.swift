@@ -8,6 +8,8 @@ package struct Shelf: Equatable, Sendable {
     package var draftedIn: Int64 = 0
     /// The units that open transfers have yet to ship from this location.
     package var draftedOut: Int64 = 0
+    /// The part of `incoming` and `draftedIn` that can't be relied on, because it is overdue or distant.
+    package var doubtful: Int64 = 0
     /// The stored minimum and maximum, or else the suggested ones.
     package var bounds: StockBounds?
     package var isWarehouse = false
@@ -17,8 +19,8 @@ package struct Shelf: Equatable, Sendable {
         self.bounds = bounds
     }
 
-    /// The units that will be sellable once everything that is planned has happened.
-    package var expected: Int64 { sellable + incoming + draftedIn - draftedOut }
+    /// The units that will be sellable once everything that is planned for the near future has happened.
+    package var expected: Int64 { sellable + incoming + draftedIn - draftedOut - doubtful }
 
     /// The units that fill the shelf to its maximum, or 0 while it is above its minimum.
     package var need: Int64 {

@@ -15,7 +15,7 @@ import SQLiteSupport
 /// level       each stock level's units, when it first moved, and when it was last stocked, sold, changed and sold out
 /// stockout    the periods without stock that have ended
 /// ```
-/// ``CostWriter`` describes the tables about costs.
+/// ``CostWriter`` describes the tables about costs, and ``ReturnWriter`` the one about returned sales.
 final class ReportDatabase {
     /// The last journal row that was read, whose position and time distinguish it from the rows of another history.
     struct Cursor {
@@ -27,7 +27,7 @@ final class ReportDatabase {
     }
 
     /// The version of the tables and of the way of counting; a file of any other version is rebuilt.
-    private static let version: Int64 = 6
+    private static let version: Int64 = 7
     private static let pageBytes = 4_096
     private static let checksumsSuffix = "-sums"
 
@@ -54,6 +54,7 @@ final class ReportDatabase {
         CREATE INDEX stockout_until ON stockout (until);
         CREATE INDEX stockout_level ON stockout (key, until);
         \(CostWriter.tables)
+        \(ReturnWriter.table)
         PRAGMA user_version = \(version);
         """
 

@@ -9,6 +9,8 @@ struct ItemPlan {
         let facts: LevelFacts
         let forecast: Forecast?
         let suggested: StockBounds?
+        var overdue: Quantity = 0
+        var distant: Quantity = 0
     }
 
     private let item: Item
@@ -30,7 +32,7 @@ struct ItemPlan {
     ) {
         (self.item, self.places, source) = (item, places, supply.sources[key])
         leadDays = source.map { Int64($0.supplier.leadDays) } ?? Supply.leadDaysDefault
-        let (drafted, unit) = (supply.drafted[item.sku], item.measure.one)
+        let unit = item.measure.one
         for place in places.indices {
             let facts = factsAt(place)
             guard facts.exists else { continue }
@@ -47,11 +49,20 @@ struct ItemPlan {
             shelf.incoming = facts.incoming
             // A draining location gives all that it has, like a warehouse without a minimum.
             shelf.isWarehouse = isWarehouse || !isActive
-            (shelf.draftedIn, shelf.draftedOut) = drafted?[places[place].location.id] ?? (0, 0)
+            let plans = supply.plans(for: item, at: places[place].location.id)
+            (shelf.draftedIn, shelf.draftedOut) = (plans.draftedIn, plans.draftedOut)
+            var level = Level(place: place, facts: facts, forecast: forecast, suggested: suggested)
+            for order in plans.orders {
+                let days = order.due - places[place].today
+                switch OrderTiming(dueIn: days, isPlaced: order.isPlaced, leadDays: leadDays) {
+                case .timely: break
+                case .overdue: level.overdue += order.quantity
+                case .distant: level.distant += order.quantity
+                }
+            }
+            shelf.doubtful = level.overdue + level.distant
             shelves.append(shelf)
-            levels.append(
-                Level(place: place, facts: facts, forecast: forecast, suggested: suggested)
-            )
+            levels.append(level)
         }
         refills = shelves.refills(packSize: source?.item.packSize ?? 1)
     }
@@ -80,10 +91,12 @@ struct ItemPlan {
         )
         (row.sellable, row.incoming) = (shelf.sellable, shelf.incoming)
         row.drafted = shelf.draftedIn - shelf.draftedOut
+        (row.overdue, row.distant) = (level.overdue, level.distant)
         row.stored = level.facts.stored.map { .init(minimum: $0.minimum, maximum: $0.maximum) }
         row.suggested = level.suggested.map { .init(minimum: $0.minimum, maximum: $0.maximum) }
         if let forecast = level.forecast {
             (row.sold, row.daysInStock) = (forecast.sold, Int64(forecast.daysInStock.rounded()))
+            row.forecastDays = Int64(forecast.days.rounded())
         }
         row.leadDays = leadDays
         (row.supplier, row.packSize) = (source?.supplier.id, source?.item.packSize ?? 1)
@@ -114,8 +127,13 @@ extension ReorderSuggestion {
     /// Explains the steps, or else the suggested bounds; office/reorder.js says the same in the reader's language.
     fileprivate func sentence(ending steps: [String]) -> String {
         func days(_ count: Int64) -> String { count == 1 ? "1 day" : "\(count) days" }
-        let basis =
-            "\(measure.label(sold)) sold in \(days(daysInStock)) with stock and a lead time of \(days(leadDays))"
+        let caution =
+            forecastDays > daysInStock
+            ? ", counted as \(days(forecastDays)) because so few sales say little," : ""
+        let basis = """
+            \(measure.label(sold)) sold in \(days(daysInStock)) with stock\(caution) and a lead time of \
+            \(days(leadDays))
+            """
         guard !steps.isEmpty, let bounds = stored ?? suggested else {
             guard let suggested else { return "There are too few sales to suggest a minimum." }
             return """
@@ -123,7 +141,7 @@ extension ReorderSuggestion {
                 \(measure.label(suggested.maximum)).
                 """
         }
-        let planned = incoming + drafted
+        let planned = incoming + drafted - overdue - distant
         let stock =
             "\(measure.label(sellable)) for sale"
             + (planned == 0 ? "" : " and \(measure.label(abs(planned)))")
@@ -132,7 +150,13 @@ extension ReorderSuggestion {
             stored == nil
             ? "suggested minimum of \(measure.label(bounds.minimum)) (\(basis))"
             : "minimum of \(measure.label(bounds.minimum))"
+        let doubts = [(overdue, "overdue"), (distant, "not due soon")].filter { $0.0 > 0 }
+            .map { "\(measure.label($0.0)) \($0.1)" }
+        let uncounted =
+            doubts.isEmpty
+            ? "" : " Not counted from purchase orders: \(doubts.joined(separator: " and "))."
         return
             "With \(stock), stock has reached the \(minimum), so \(steps.joined(separator: " and "))."
+            + uncounted
     }
 }

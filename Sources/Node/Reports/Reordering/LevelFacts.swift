@@ -23,6 +23,8 @@ struct LevelFactsReader {
         let days: Range<Day>
         let seconds: Range<Int64>
 
+        var today: Day { days.upperBound }
+
         init(_ store: StoreDirectory.Store, now: LogTime) {
             (key, location) = (store.key, store.location)
             let today = store.calendar.day(of: now)
@@ -54,7 +56,7 @@ struct LevelFactsReader {
         // An item has one row for each currency in which it was sold on that day.
         sales = try reports.prepare(
             """
-            SELECT item, total(quantity) FROM sale
+            SELECT item, total(quantity), \(ReturnWriter.returned), total(sales) FROM sale
             WHERE day = ?1 AND location = ?2 AND item BETWEEN ?3 AND ?4 GROUP BY item
             """
         )
@@ -83,7 +85,12 @@ struct LevelFactsReader {
         for day in place.days {
             sales.bind(1, day)
             let range = UInt64(items.lowerBound)...UInt64(items.upperBound)
-            try scan(sales, range, boundFrom: 3) { facts[$0].history.add(day: sales.integer(1)) }
+            try scan(sales, range, boundFrom: 3) { index in
+                let sold = sales.integer(1)
+                let kept = sold - sales.integer(2)
+                let count = sales.integer(3).share(kept, of: sold, rounding: .nearest)
+                facts[index].history.add(day: kept, sales: count)
+            }
         }
         return facts
     }

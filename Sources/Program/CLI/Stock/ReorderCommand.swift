@@ -16,8 +16,8 @@ struct ReorderCommand: AsyncParsableCommand {
         abstract: "See what needs refilling, and turn the suggestions into drafts.",
         discussion: """
             A level needs a refill when its sellable, incoming and drafted units together are at or below its minimum. \
-            Set minimums and maximums with 'estoque minmax set'. Where none is set, one is suggested from the last \
-            eight weeks of sales.
+            Overdue and distant purchase orders don't count. Set minimums and maximums with 'estoque minmax set'. \
+            Where none is set, one is suggested from the last eight weeks of sales, less returns.
             """,
         subcommands: [ReorderList.self, ReorderAccept.self, ReorderDraft.self]
     )

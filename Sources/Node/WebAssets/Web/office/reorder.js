@@ -13,8 +13,9 @@ import { currentLanguage, t } from "../shared/text.js";
 const note = (text) => h("span", { class: "muted small" }, text);
 
 /** @param {API.ReorderSuggestion} row */
-const basis = (row) => t("reorderBasis", {
-  sold: formatQuantity(row.sold, row), days: t("reorderDays", { count: row.daysInStock }), lead: t("reorderDays", { count: row.leadDays }) });
+const basis = (row) => t(row.forecastDays > row.daysInStock ? "reorderBasisFewSales" : "reorderBasis", {
+  sold: formatQuantity(row.sold, row), days: t("reorderDays", { count: row.daysInStock }),
+  spread: t("reorderDays", { count: row.forecastDays }), lead: t("reorderDays", { count: row.leadDays }) });
 
 /**
  * Says why a level needs its refills, as the row's `reason` does in English.
@@ -26,12 +27,17 @@ function reason(row, suppliers) {
   const text = (quantity) => formatQuantity(quantity, row);
   const steps = row.transfers.map(({ from, quantity }) => t("reorderTransfer", { quantity: text(quantity), from: locationName(from) }));
   if (row.purchase) steps.push(t(row.supplier ? "reorderBuy" : "reorderBuyLater", { quantity: text(row.purchase), from: suppliers.get(row.supplier) ?? row.supplier }));
-  const planned = row.incoming + row.drafted;
+  const planned = row.incoming + row.drafted - row.overdue - row.distant;
   const stockKey = planned === 0 ? "reorderStock" : planned > 0 ? "reorderStockComing" : "reorderStockLeaving";
-  return t(row.stored ? "reorderWhy" : "reorderWhySuggested", {
+  const list = new Intl.ListFormat(currentLanguage());
+  const why = t(row.stored ? "reorderWhy" : "reorderWhySuggested", {
     stock: t(stockKey, { sellable: text(row.sellable), planned: text(Math.abs(planned)) }),
-    minimum: text((row.stored ?? row.suggested).minimum), basis: basis(row), steps: new Intl.ListFormat(currentLanguage()).format(steps),
+    minimum: text((row.stored ?? row.suggested).minimum), basis: basis(row), steps: list.format(steps),
   });
+  const orders = [];
+  if (row.overdue) orders.push(t("reorderOverdue", { quantity: text(row.overdue) }));
+  if (row.distant) orders.push(t("reorderDistant", { quantity: text(row.distant) }));
+  return orders.length ? `${why} ${t("reorderUncounted", { orders: list.format(orders) })}` : why;
 }
 
 /**
