@@ -92,7 +92,7 @@ def purchasing_files_set_suppliers_their_items_and_minimums(cluster):
         refused = {6: "INVALID_SUPPLIER", 7: "ITEM_NOT_FOUND", 8: "REPEATED", 9: "INVALID_NUMBER", 10: "INVALID_PRICE"}
         assert chain.imports("supplier-items", items) == (4, 0, refused)
         assert packs() == [("tea", "T-12", "12", "39.00"), ("tea", "T-1", "1", "3.50"), ("mug", "M", "6", ""),
-                           ("ham", "", "2.500", "50.00")]
+                           ("ham", "", "2.500", "49.9975")]
         # Without a code, the first code changes. A code can move to another item.
         assert chain.imports("supplier-items", "supplier,sku,pack_size\nleaf,tea,24\n") == (1, 0, {})
         assert chain.imports("supplier-items", "supplier,sku,code,cost\nleaf,mug,T-1,4.00\nleaf,tea,T-12,\n") == (2, 0, {})

@@ -18,7 +18,7 @@ extension LedgerServices {
         }
     }
 
-    /// Lists the measured items among `skus`, or all of them if `skus` is empty.
+    /// Lists the measured items among `skus`, or all of them and all aliases if `skus` is empty.
     private func measures(of skus: [SKU]) -> ProtoGetMeasuresResponse {
         let directory = node.measures
         let measured =
@@ -27,6 +27,9 @@ extension LedgerServices {
             : Array(Set(skus.filter { directory[$0].isMeasured }))
         var response = ProtoGetMeasuresResponse()
         response.measures = measured.sorted().map { sku in .with { $0.sku = sku.text } }
+        if skus.isEmpty {
+            for (alias, sku) in directory.aliases { response.aliases[alias.text] = sku.text }
+        }
         return directory.labelled(response)
     }
 }

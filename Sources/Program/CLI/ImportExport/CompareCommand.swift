@@ -87,7 +87,7 @@ struct CompareCommand: AsyncParsableCommand {
                 let position = try await client.position()
                 let locations = try await client.locations(from: position)
                 let measures = try await client.allMeasures()
-                let analysis = try await self.analysis(of: table, measures)
+                let analysis = try await self.analysis(of: table, measures, client.allAliases())
                 let entries = try FileEntries(
                     table.input,
                     analysis,
@@ -113,7 +113,8 @@ struct CompareCommand: AsyncParsableCommand {
 
     private func analysis(
         of table: TableFile,
-        _ measures: Measures
+        _ measures: Measures,
+        _ aliases: [SKU: SKU]
     ) async throws -> FileAnalysis<ShownStockRows> {
         var columns = ColumnMap()
         for (name, meaning) in try map.map(ColumnMap.parsed) { columns.add(name, meaning) }
@@ -121,6 +122,7 @@ struct CompareCommand: AsyncParsableCommand {
         options.measures = measures
         return try await ImportJob.onThread { [options] in
             try FileAnalysis<ShownStockRows>(of: table.input, options)
+                .resolving(aliases, in: table.input)
         }
     }
 

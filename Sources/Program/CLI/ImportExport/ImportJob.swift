@@ -99,7 +99,10 @@ struct ImportJob {
             // The first request uses the ordinary short timeout, so that an unreachable cluster fails quickly.
             let position = try await client.position(within: options.connection.timeout)
             let locationNames = LocationNames(try await client.locations(from: position))
-            var analysis = analysis
+            let aliases = try await client.allAliases()
+            var analysis = try await Self.onThread {
+                try analysis.resolving(aliases, in: file.input)
+            }
             analysis.inherit(try await client.settingsIfServed(.session(minPosition: position)))
             try await analysis.loadPurchasing(from: client, placesOrders: options.place)
             let entries = try FileEntries(
@@ -123,6 +126,7 @@ struct ImportJob {
             } else {
                 try await send(catalogue: commands, entries, to: client)
             }
+            remark(entries.note)
             return entries.recordsRead
         }
         progress.clear()
@@ -139,7 +143,11 @@ struct ImportJob {
         } else {
             try await send(catalogue: nil, planned, to: client)
         }
-        if let note = planned.note { understood = understood.map { "\($0) \(note)" } ?? note }
+        remark(planned.note)
+    }
+
+    private mutating func remark(_ note: String?) {
+        if let note { understood = understood.map { "\($0) \(note)" } ?? note }
     }
 
     private mutating func send(

@@ -98,6 +98,8 @@ final class ImportComparison<Reader: LedgerReader>: Sendable {
         let gap = (lines.count + Self.samplesMax - 1) / Self.samplesMax
         let sample = stride(from: 0, to: lines.count, by: gap).map { lines[$0] }
         try await load(of: sample, checksEach: true)
+        // A reversed line needs a new request id, which only its lookup gives it.
+        state.withLock { $0.checksEach = $0.past.values.contains(where: \.hasReversed) }
         let own = known(sample, byAnyone: false)
         let alike = own.isEmpty && delivery.importID == nil ? known(sample, byAnyone: true) : []
         guard let example = own.first ?? alike.first else { return nil }

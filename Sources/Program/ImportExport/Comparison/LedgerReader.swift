@@ -60,6 +60,8 @@ package struct JournalRowStamp: Sendable {
 
 extension LedgerReader {
     /// Reads any number of items, at most `callSize` in each call so that a slow link can carry the reply.
+    ///
+    /// The result has each item under its SKU and under its aliases.
     func items(
         _ skus: Set<SKU>,
         from position: Position,
@@ -70,7 +72,9 @@ extension LedgerReader {
         var found: [SKU: Item] = [:]
         for start in stride(from: 0, to: all.count, by: size) {
             let some = Array(all[start...].prefix(size))
-            for item in try await items(some, from: position) { found[item.sku] = item }
+            for item in try await items(some, from: position) {
+                for sku in [item.sku] + item.aliases { found[sku] = item }
+            }
         }
         return found
     }

@@ -28,6 +28,12 @@ extension PastLine {
         }
     }
 
+    /// Returns whether the lines of a delivery's reversals take back all units of this line.
+    fileprivate func isUndone(by reversals: [PastLine]) -> Bool {
+        let own = reversals.filter { $0.sku == sku && $0.location == location }
+        return !own.isEmpty && own.reduce(change) { $0 + $1.change } <= 0
+    }
+
     private init?(_ kind: String, _ lines: [StockLine]) {
         guard lines.count == 1, let line = lines.first else { return nil }
         self.init(
@@ -104,31 +110,45 @@ package struct PastRequest: Sendable {
     var document: Reference?
     var time: LogTime
     var actor: Ledger.Actor?
+    var sequence: UInt64 = 0
+    /// The sequence number of the delivery that the request took back as a mistake, wholly or in part.
+    var reverses: UInt64?
 }
 
 /// The earlier requests for one `PastKey`: those with one document, or those without a document at one level.
 struct PastLines: Sendable {
-    private var isRefused: [RequestID: Bool] = [:]
+    /// For each earlier request, whether it left nothing booked, because it was refused or wholly reversed.
+    private var isVoid: [RequestID: Bool] = [:]
     private var done: [PastLine: [RequestID]] = [:]
     /// For each distinct movement, how many of its earlier requests have been matched to lines of this import.
     private var matched: [PastLine: Int] = [:]
     private(set) var last: PastRequest?
+    /// Whether any line was wholly reversed.
+    private(set) var hasReversed = false
 
     /// The minimum number of identical lines whose request ids are checked, to count this import's own earlier
     /// requests.
     private static let alikeMax = 64
 
     init(_ requests: [PastRequest]) {
+        var reversed: [UInt64: [PastLine]] = [:]
         for request in requests {
-            isRefused[request.id] = request.isRefused
-            for line in request.lines { done[line, default: []].append(request.id) }
-            if !request.isRefused, last.map({ $0.time < request.time }) ?? true { last = request }
+            if let delivery = request.reverses { reversed[delivery, default: []] += request.lines }
+        }
+        for request in requests where request.reverses == nil {
+            let reversals = reversed[request.sequence] ?? []
+            let lines = request.lines.filter { !$0.isUndone(by: reversals) }
+            if lines.count < request.lines.count { hasReversed = true }
+            let isGone = request.isRefused || lines.isEmpty && !reversals.isEmpty
+            isVoid[request.id] = isGone
+            for line in lines { done[line, default: []].append(request.id) }
+            if !isGone, last.map({ $0.time < request.time }) ?? true { last = request }
         }
     }
 
     /// Returns whether a line was imported before.
     ///
-    /// If it wasn't, `identity` advances to a request id that was never refused.
+    /// If it wasn't, `identity` advances to a request id that was neither refused nor reversed.
     /// With `byAnyone`, an equal movement under another request id counts too, such as one entered by hand or by
     /// another program.
     mutating func isDone(
@@ -151,8 +171,8 @@ struct PastLines: Sendable {
     }
 
     private func isDone(_ identity: inout ImportIdentity) -> Bool {
-        while let wasRefused = isRefused[identity.requestID] {
-            guard wasRefused else { return true }
+        while let wasVoid = isVoid[identity.requestID] {
+            guard wasVoid else { return true }
             identity.tryAgain()
         }
         return false

@@ -190,7 +190,8 @@ struct ExportLayout: FileLayout {
     /// Returns an item's own price, or else its price in the first store that has one.
     private func price(of row: TableRow) -> TableCell {
         let indexes = [export.price].compactMap(\.self) + export.storePrices.map(\.index)
-        return indexes.compactMap { Self.price(row.cell($0)) }.first ?? TableCell("")
+        let prices = indexes.compactMap { Self.price(row.cell($0)) }
+        return prices.first { !NumberText.isZero($0.text) } ?? prices.first ?? TableCell("")
     }
 
     /// Returns nil for a cell without a price, such as that of an item whose price is entered at Loyverse's till.

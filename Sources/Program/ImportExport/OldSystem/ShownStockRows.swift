@@ -33,7 +33,7 @@ package struct ShownStockRows: RowMapping {
 
     package func command(of row: TableRow) throws(Rejection) -> Command {
         let limit = LedgerLimits.bucketMax
-        let item = try FieldText.sku(row.trimmed(sku))
+        let item = try format.sku(row.trimmed(sku))
         let measure = try format.measure(of: item, row, unit: unit)
         let units =
             row.isEmpty(quantity)

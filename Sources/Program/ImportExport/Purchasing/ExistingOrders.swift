@@ -30,8 +30,11 @@ struct ExistingOrders {
     private var byOldNumber: [OrderName: [PurchaseOrder]] = [:]
     private var byID: [OrderName: PurchaseOrder] = [:]
 
-    init(_ orders: [PurchaseOrder]) {
-        for order in orders {
+    init(_ orders: [PurchaseOrder], aliases: [SKU: SKU]) {
+        for var order in orders {
+            for (index, line) in order.lines.enumerated() {
+                order.lines[index].sku = aliases[line.sku] ?? line.sku
+            }
             byID[OrderName(order.id.description, order.supplier, order.location)] = order
             guard let number = OrderName.number(in: order.note) else { continue }
             byOldNumber[OrderName(number, order.supplier, order.location), default: []].append(

@@ -19,7 +19,7 @@ package struct OpeningCostRows: RowMapping {
     ]
 
     private let cells: PurchasingCells
-    /// The currency of the first cost that the import sends, which becomes that of a ledger without costs.
+    /// The currency of the first cost that the import sends, which becomes that of a ledger that has none.
     private var firstCurrency: String?
     private var linesWithoutStock = 0
 
@@ -30,14 +30,14 @@ package struct OpeningCostRows: RowMapping {
     package var subject: [Int] { cells.indexes("sku", "location") }
     package var numbers: [NumberField] { cells.amounts("unit_cost") }
 
-    package func skips(_ row: TableRow) -> Bool { cells.text("unit_cost", row).isEmpty }
+    package func skips(_ row: TableRow) -> Bool { !cells.hasAmount("unit_cost", row) }
 
     package func command(of row: TableRow) throws(Rejection) -> Command {
         let sku = try cells.sku(row)
         // Without the column, `plan` fills in the locations.
         let location = cells.has("location") ? try cells.location(row) : LocationID(unchecked: "-")
         let currency = cells.currency(row, else: cells.state.costCurrency ?? "")
-        guard let cost = try cells.unitCost(row, currency: currency) else {
+        guard let cost = try cells.exactCost("unit_cost", row, currency: currency) else {
             throw Rejection(.invalidPrice, "unit_cost is empty")
         }
         let line = SetOpeningCost.Line(sku: sku, location: location, cost: cost.cost, per: cost.per)
@@ -78,7 +78,8 @@ extension OpeningCostRows: PurchasingRows {
         }
         let locations = stock.filter { $0.lacksCost }.map { $0.location }.sorted()
         guard !locations.isEmpty else { return PlannedEntry(entry, .alreadyThere) }
-        let currency = cells.state.costCurrency ?? firstCurrency ?? line.cost.currency
+        let setting = cells.format.ledgerCurrency.isEmpty ? nil : cells.format.ledgerCurrency
+        let currency = cells.state.costCurrency ?? setting ?? firstCurrency ?? line.cost.currency
         firstCurrency = currency
         guard line.cost.currency == currency else {
             let message =

@@ -46,7 +46,7 @@ package struct PurchaseOrderRows: RowMapping {
             ]
         ),
         .optional("note", ["notes", "observacao", "observacoes", "obs", "observaciones", "notas"]),
-        .shown("title"), .unit, .shown("decimals"),
+        .shown("title"), .unit, .shown("decimals"), .shown("returned"),
     ]
 
     private static let drafts: Set = ["draft", "rascunho", "borrador"]
@@ -86,15 +86,12 @@ package struct PurchaseOrderRows: RowMapping {
         let cost = try cells.total(
             "cost",
             row,
-            of: ordered,
+            of: open,
+            in: ordered,
             cells.format.measures[sku],
-            at: supplier
+            currency: cells.currency(of: supplier, "cost", row)
         )
-        let line = PurchaseLine(
-            sku: sku,
-            quantity: open,
-            cost: ordered > 0 ? cost?.share(open, of: ordered) : nil
-        )
+        let line = PurchaseLine(sku: sku, quantity: open, cost: cost?.amount)
         return .createPurchaseOrder(
             CreatePurchaseOrder(
                 supplier: supplier.id,
@@ -172,7 +169,7 @@ extension PurchaseOrderRows: PurchasingRows {
                 groups.add((entry, order), to: OrderName(number, order.supplier, order.location))
             }
         }
-        let existing = ExistingOrders(cells.state.orders)
+        let existing = ExistingOrders(cells.state.orders, aliases: cells.format.aliases)
         return planned
             + groups.all.map { name, lines in
                 let entry = ImportEntry(joining: lines.map { $0.entry })

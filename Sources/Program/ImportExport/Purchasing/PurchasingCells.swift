@@ -28,7 +28,7 @@ struct PurchasingCells: Sendable {
 
     func amounts(_ columns: String...) -> [NumberField] {
         columns.compactMap(header.index(of:)).map {
-            NumberField(index: $0, currency: header.index(of: "currency"))
+            NumberField(index: $0, isAmount: true, currency: header.index(of: "currency"))
         }
     }
 
@@ -47,7 +47,12 @@ struct PurchasingCells: Sendable {
         has(column) && (format.clearsEmpty || !text(column, row).isEmpty)
     }
 
-    func sku(_ row: TableRow) throws(Rejection) -> SKU { try FieldText.sku(text("sku", row)) }
+    /// Returns whether a cell states a cost, which an empty cell and 0 don't.
+    func hasAmount(_ column: String, _ row: TableRow) -> Bool {
+        header.index(of: column).map(row.hasAmount) ?? false
+    }
+
+    func sku(_ row: TableRow) throws(Rejection) -> SKU { try format.sku(text("sku", row)) }
 
     func supplier(_ row: TableRow) throws(Rejection) -> Supplier {
         try state.suppliers.supplier(code("supplier", row))
@@ -82,55 +87,93 @@ struct PurchasingCells: Sendable {
         return [named, standard].first { !$0.isEmpty } ?? format.ledgerCurrency
     }
 
-    /// Parses the column `unit_cost`, or returns nil if the cell is empty.
-    func unitCost(_ row: TableRow, currency: String) throws(Rejection) -> UnitCost? {
-        guard let index = header.index(of: "unit_cost"), !row.isEmpty(index) else { return nil }
+    /// Parses the cost of a unit or a pack, or returns nil if the cell states none.
+    func exactCost(
+        _ column: String,
+        _ row: TableRow,
+        currency: String
+    ) throws(Rejection) -> UnitCost? {
+        guard let index = header.index(of: column), row.hasAmount(index) else { return nil }
+        let text = format.amount(row, index)
+        let cost: UnitCost
         do {
-            return try UnitCost(row.trimmed(index), format.sign(row, index), currency: currency)
+            cost = try UnitCost(text, format.sign(row, index), currency: currency)
         } catch {
             throw error.aboutCost
         }
+        guard cost.scaled > 0 else { throw Self.tooSmall(text) }
+        if cost.isRounded { format.rounded.add(row.line) }
+        return cost
     }
 
-    /// Returns the cost of a quantity: the amount in `column`, or else the multiple of `unit_cost`, or else nil.
+    /// Returns the cost of `part` of a line's `quantity`: its share of `column`, or else of `unit_cost`, or else nil.
     func total(
         _ column: String,
         _ row: TableRow,
-        of quantity: Quantity,
+        of part: Quantity,
+        in quantity: Quantity,
         _ measure: Measure,
         currency: String
     ) throws(Rejection) -> Money? {
-        guard let index = header.index(of: column), !row.isEmpty(index) else {
-            return try unitCost(row, currency: currency)?.total(of: quantity, measure)
+        guard let index = header.index(of: column), row.hasAmount(index) else {
+            guard let cost = try exactCost("unit_cost", row, currency: currency) else { return nil }
+            if !cost.hasExactTotal(of: part, measure) { format.rounded.add(row.line) }
+            return cost.total(of: part, measure)
         }
+        let (text, sign) = (format.amount(row, index), format.sign(row, index))
+        let total: Money
         do {
-            return try FieldText.price(
-                row.trimmed(index),
-                format.sign(row, index),
-                currency: currency
-            )
+            total = try FieldText.price(text, sign, currency: currency)
         } catch {
             throw error.aboutCost
         }
+        guard quantity > 0 else { return nil }
+        return Money(amount: total.amount.share(part, of: quantity), currency: total.currency)
     }
 
-    /// Returns the cost of a quantity at a supplier, which must be in the supplier's currency.
-    func total(
-        _ column: String,
+    /// Returns the cost of a pack in ten-thousandths of a minor unit, from `pack_cost` or else `unit_cost`, or else nil.
+    func packCost(
         _ row: TableRow,
-        of quantity: Quantity,
+        of packSize: Quantity,
         _ measure: Measure,
-        at supplier: Supplier
-    ) throws(Rejection) -> Int64? {
+        currency: String
+    ) throws(Rejection) -> Int128? {
+        if let cost = try exactCost("pack_cost", row, currency: currency) {
+            return Int128(cost.scaled)
+        }
+        guard let cost = try exactCost("unit_cost", row, currency: currency) else { return nil }
+        let (unit, size, one) = (Int128(cost.scaled), Int128(packSize), Int128(measure.one))
+        if !(unit * size).isMultiple(of: one) { format.rounded.add(row.line) }
+        let exact = unit.share(size, of: one, rounding: .nearest)
+        guard exact > 0 else { throw Self.tooSmall(text("unit_cost", row)) }
+        return exact
+    }
+
+    /// Returns a supplier's currency, and refuses a row that states a cost in `column` or `unit_cost` in another one.
+    func currency(
+        of supplier: Supplier,
+        _ column: String,
+        _ row: TableRow
+    ) throws(Rejection) -> String {
         let currency = currency(row, else: supplier.currency)
-        let cost = try total(column, row, of: quantity, measure, currency: currency)
-        guard cost == nil || currency == supplier.currency else {
+        let hasCost = hasAmount(column, row) || hasAmount("unit_cost", row)
+        guard currency == supplier.currency || !hasCost else {
             throw Rejection(
                 .invalidPrice,
-                "the cost is in \(currency), but \(supplier.id) sells in \(supplier.currency): convert it"
+                """
+                the cost is in \(Printable.shortened(currency)), but \(supplier.id) sells in \(supplier.currency): \
+                convert it
+                """
             )
         }
-        return cost?.amount
+        return supplier.currency
+    }
+
+    private static func tooSmall(_ text: String) -> Rejection {
+        Rejection(
+            .invalidPrice,
+            "cost '\(Printable.shortened(text))' would be rounded to 0: give the cost of a larger pack or unit"
+        )
     }
 }
 

@@ -14,7 +14,7 @@ package enum PurchasingExport {
     package static let minimums = ["sku", "title", "location", "minimum", "maximum", "unit"]
     package static let orders = [
         "order", "supplier", "location", "state", "expected", "note", "sku", "quantity",
-        "received", "open", "unit", "cost", "currency",
+        "received", "open", "unit", "cost", "currency", "unit_cost", "returned",
     ]
     package static let openingCosts = [
         "sku", "title", "location", "on_hand", "uncosted_units", "unit", "unit_cost", "currency",
@@ -37,7 +37,7 @@ package enum PurchasingExport {
         [
             row.supplier.text, row.item.sku.text, row.title, row.item.code,
             row.measure.text(row.item.packSize), row.measure.unit, row.item.packUnit,
-            number(row.item.packCost, row.currency), row.currency,
+            UnitCost(ofPack: row.item, currency: row.currency)?.number ?? "", row.currency,
         ]
     }
 
@@ -57,7 +57,14 @@ package enum PurchasingExport {
         ]
         return order.lines.map { line -> [String] in
             let quantities = [line.ordered, line.received, line.open].map(line.measure.text)
-            let tail = [line.measure.unit, number(line.cost, order.currency), order.currency]
+            let cost = line.cost.map { Money(amount: $0, currency: order.currency) }
+            let unitCost = cost.flatMap {
+                line.ordered > 0 ? UnitCost(of: line.ordered, line.measure, costing: $0) : nil
+            }
+            let tail: [String] = [
+                line.measure.unit, cost?.number ?? "", order.currency, unitCost?.number ?? "",
+                line.measure.text(line.returned),
+            ]
             return head + [line.sku.text] + quantities + tail
         }
     }
@@ -75,9 +82,5 @@ package enum PurchasingExport {
             row.measure.text(stock.onHand),
             row.measure.text(stock.uncostedUnits), row.measure.unit, cost, currency,
         ]
-    }
-
-    private static func number(_ amount: Int64?, _ currency: String) -> String {
-        amount.map { Money(amount: $0, currency: currency).number } ?? ""
     }
 }

@@ -32,6 +32,7 @@ struct ReceiptCosts: Sendable {
             "total_cost",
             row,
             of: line.quantity,
+            in: line.quantity,
             cells.format.measures[line.sku],
             currency: cells.currency(row)
         )

@@ -69,14 +69,12 @@ package struct SupplierItemRows: RowMapping {
         var item = edit.applied(
             to: edit.target(in: present) ?? SupplierItem(sku: sku, packSize: measure.one)
         )
-        if cells.sets("pack_cost", row) || cells.sets("unit_cost", row) {
-            item.packCost = try cells.total(
-                "pack_cost",
-                row,
-                of: item.packSize,
-                measure,
-                at: supplier
-            )
+        let currency = try cells.currency(of: supplier, "pack_cost", row)
+        let costs = cells.indexes("pack_cost", "unit_cost")
+        if let cost = try cells.packCost(row, of: item.packSize, measure, currency: currency) {
+            (item.packCost, item.packCostFraction) = SupplierItem.split(exactCost: cost)
+        } else if cells.format.clearsEmpty, !costs.isEmpty, costs.allSatisfy(row.isEmpty) {
+            (item.packCost, item.packCostFraction) = (nil, 0)
         }
         return .setSupplier(SetSupplier(supplier: supplier.id, items: [item]))
     }
@@ -128,8 +126,16 @@ extension SupplierItemRows: PurchasingRows {
                     ? present.count > 1 && !lines.contains { $0.item.code.isEmpty }
                     : lineOfCode[Key(supplier: key.supplier, name: old.code)] == nil
             }
-            let room = max(0, LedgerLimits.supplierCodesMax - lines.count)
-            let items = lines.map { $0.item } + kept.prefix(room)
+            let items = lines.map { $0.item } + kept
+            guard items.count <= LedgerLimits.supplierCodesMax else {
+                let message = """
+                    \(key.name) would have \(items.count) codes at \(key.supplier), counting those that the file \
+                    lacks, and at most \(LedgerLimits.supplierCodesMax) are allowed: remove some first
+                    """
+                let entry = ImportEntry(joining: lines.map { $0.entry })
+                planned.append(PlannedEntry(entry, .refused(Rejection(.malformed, message))))
+                continue
+            }
             planned.append(
                 PlannedEntry(
                     ImportEntry(joining: lines.map { $0.entry }),
@@ -150,7 +156,8 @@ extension SupplierItemRows: PurchasingRows {
     private func facts(_ items: [SupplierItem], _ key: Key<SKU>) -> PlannedEntry.Facts {
         let currency = cells.state.suppliers[key.supplier]?.currency ?? ""
         let packs = items.map { item -> String in
-            let cost = item.packCost.map { Money(amount: $0, currency: currency).text } ?? ""
+            let cost =
+                UnitCost(ofPack: item, currency: currency).map { "\($0.number) \(currency)" } ?? ""
             let parts = [cells.format.measures[key.name].label(item.packSize), item.packUnit, cost]
             let code = item.code.isEmpty ? "" : item.code + " "
             return "\(code)(\(parts.filter { !$0.isEmpty }.joined(separator: ", ")))"

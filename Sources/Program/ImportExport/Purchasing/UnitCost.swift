@@ -12,8 +12,14 @@ struct UnitCost: Equatable {
     private(set) var cost: Money
     /// A power of ten, which is 1 unless the cost has a fraction of a minor unit.
     private(set) var per: Quantity
+    /// Whether the text from which the cost was parsed had more decimal places than are kept.
+    private(set) var isRounded = false
 
-    private init(scaled amount: Int64, currency: String) {
+    /// The cost in ten-thousandths of a minor unit.
+    var scaled: Int64 { cost.amount * (Self.scale / per) }
+
+    /// Creates a cost from ten-thousandths of a minor unit.
+    init(scaled amount: Int64, currency: String) {
         cost = Money(amount: amount, currency: currency)
         per = Self.scale
         while per > 1, cost.amount.isMultiple(of: 10) {
@@ -30,10 +36,17 @@ struct UnitCost: Equatable {
         )
     }
 
+    /// Creates the cost of a supplier's pack, or returns nil if it is unknown.
+    init?(ofPack item: SupplierItem, currency: String) {
+        guard let exact = item.exactPackCost, exact > 0 else { return nil }
+        self.init(scaled: Int64(clamping: exact), currency: currency)
+    }
+
     /// Parses a cost like a price, and rounds the digits that it can't keep half up.
     init(_ text: String, _ sign: DecimalSign, currency: String) throws(Rejection) {
         var (text, sign) = (text, sign)
         var extra: Int64 = 0
+        var dropped: Substring = ""
         if let number = try? NumberText(text, sign), !number.digits.hasPrefix("-") {
             let places = Money.decimals(
                 of: currency.isEmpty ? CurrencyMark.currency(number.mark) ?? "" : currency
@@ -41,6 +54,7 @@ struct UnitCost: Equatable {
             let parts = number.digits.split(separator: ".")
             if parts.count == 2, parts[1].count > places {
                 let digits = (parts[1].dropFirst(places) + "0000").prefix(Self.extraPlaces + 1)
+                dropped = parts[1].dropFirst(places + Self.extraPlaces)
                 extra = ((Int64(digits) ?? 0) + 5) / 10
                 text = "\(number.mark)\(parts[0]).\(parts[1].prefix(places))0"
                 sign = .point
@@ -48,6 +62,7 @@ struct UnitCost: Equatable {
         }
         let price = try FieldText.price(text, sign, currency: currency)
         self.init(scaled: price.amount * Self.scale + extra, currency: price.currency)
+        isRounded = dropped.contains { $0 != "0" }
     }
 
     /// Returns the cost of a quantity, rounded once.
@@ -55,13 +70,11 @@ struct UnitCost: Equatable {
         Money(amount: cost.amount.share(quantity, of: per * measure.one), currency: cost.currency)
     }
 
-    /// The cost without its currency, such as `2.10` or `2.1250`.
-    var number: String {
-        let whole = Money(amount: cost.amount / per, currency: cost.currency).number
-        guard per > 1 else { return whole }
-        let text =
-            whole + (whole.contains(".") ? "" : ".") + "\(per + cost.amount % per)".dropFirst()
-        // With three decimal places, the point could be taken for a thousands separator.
-        return text.dropLast(3).hasSuffix(".") ? text + "0" : text
+    /// Returns whether ``total(of:_:)`` needs no rounding.
+    func hasExactTotal(of quantity: Quantity, _ measure: Measure) -> Bool {
+        (Int128(cost.amount) * Int128(quantity)).isMultiple(of: Int128(per * measure.one))
     }
+
+    /// The cost without its currency, such as `2.10` or `2.1250`.
+    var number: String { Money.number(exactCost: Int128(scaled), currency: cost.currency) }
 }

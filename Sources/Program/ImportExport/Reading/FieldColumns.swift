@@ -33,7 +33,7 @@ struct FieldColumns<Thing: FieldOwner> {
         numbers = fields.compactMap { field, index in
             switch field.shape {
             case .price, .ownPrice:
-                NumberField(index: index, currency: header.index(of: "currency"))
+                NumberField(index: index, isAmount: true, currency: header.index(of: "currency"))
             case .number: NumberField(index: index)
             default: nil
             }
@@ -42,23 +42,22 @@ struct FieldColumns<Thing: FieldOwner> {
 
     /// Returns whether a row sets a field.
     ///
-    /// An empty cell doesn't, unless `clearsEmpty` is on and the field can be empty.
+    /// An empty cell doesn't, unless `clearsEmpty` is on and the field can be empty. A price of 0 never does.
     func hasValue(_ row: TableRow, _ field: Field<Thing>, _ index: Int) -> Bool {
         switch field.shape {
         case .attributes: clearsEmpty || attributes.contains { !row.isEmpty($0.index) }
-        case .text, .codes, .options, .price:
-            clearsEmpty && !field.isRequired || !row.isEmpty(index)
-        case .ownPrice: clearsEmpty || !row.isEmpty(index)
+        case .text, .codes, .options: clearsEmpty && !field.isRequired || !row.isEmpty(index)
+        case .price, .ownPrice: row.isEmpty(index) ? clearsEmpty : row.hasAmount(index)
         case .number, .flag, .choice: !row.isEmpty(index)
         }
     }
 
     /// Returns whether a cell has a price for which neither the file nor the user names a currency.
     private func isBare(_ row: TableRow, _ index: Int) -> Bool {
-        guard !row.isEmpty(index), format.namedCurrency(row, currency).isEmpty else {
+        guard row.hasAmount(index), format.namedCurrency(row, currency).isEmpty else {
             return false
         }
-        let number = try? NumberText(row.trimmed(index), format.sign(row, index))
+        let number = try? NumberText(format.amount(row, index), format.sign(row, index))
         return number.map { CurrencyMark.currency($0.mark) == nil } ?? false
     }
 
@@ -66,7 +65,7 @@ struct FieldColumns<Thing: FieldOwner> {
         var completion = LineCompletion(addsBarcodes: format.guessedBarcodes != nil)
         if let price, isBare(row, price) {
             completion.barePrice = (
-                row.trimmed(price), format.sign(row, price), format.ledgerCurrency
+                format.amount(row, price), format.sign(row, price), format.ledgerCurrency
             )
         }
         return completion.addsBarcodes || completion.barePrice != nil ? completion : nil

@@ -11,9 +11,17 @@ extension FieldFormat {
         row.isNumber(index) ? .point : decimal
     }
 
+    /// Returns the text of a cost or a price, with the currency in its column's name unless it has its own.
+    func amount(_ row: TableRow, _ index: Int) -> String {
+        let text = row.trimmed(index)
+        guard let mark = columnMarks[index], (try? NumberText(text, sign(row, index)))?.mark == ""
+        else { return text }
+        return "\(mark) \(text)"
+    }
+
     /// Parses a price, or returns nil if the cell is empty.
     func price(_ row: TableRow, _ index: Int, currency column: Int?) throws(Rejection) -> Money? {
-        let text = row.trimmed(index)
+        let text = amount(row, index)
         guard !text.isEmpty else { return nil }
         return try FieldText.price(text, sign(row, index), currency: namedCurrency(row, column))
     }

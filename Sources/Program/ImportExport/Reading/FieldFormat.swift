@@ -20,6 +20,18 @@ package struct FieldFormat: Sendable {
     var measures = Measures()
     /// The ledger's records with which a purchasing file is read.
     var purchasing = PurchasingState()
+    /// The present SKU for each former SKU of a renamed item.
+    var aliases: [SKU: SKU] = [:]
+    /// The currency sign or code in the name of a column of amounts, as in `Cost (€)`, by the column's index.
+    var columnMarks: [Int: String] = [:]
+    /// Collects the lines whose costs had to be rounded.
+    let rounded = RoundedLines()
+
+    /// Parses a SKU, and returns the present one if its item was renamed.
+    func sku(_ text: String) throws(Rejection) -> SKU {
+        let sku = try FieldText.sku(text)
+        return aliases[sku] ?? sku
+    }
 }
 
 /// Resolves the names that people use for locations: ids in any letter case, and display names.

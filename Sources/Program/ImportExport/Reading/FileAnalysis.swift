@@ -11,8 +11,8 @@ package struct FileAnalysis<Rows: RowMapping>: Sendable {
     ///
     /// `rows(_:_:)` adds the location names and the measures later.
     var format: FieldFormat
-    /// The line numbers of rows that share their subject (such as a SKU) with another row, keyed by the subject's hash.
-    private let repeated: [UInt64: [Int]]
+    /// The rows that share their subject, such as a SKU, with another row.
+    private var duplicates: DuplicateDetector
     private var notes: [String]
     /// The positions of the columns that the import reads.
     private let readColumns: [Int]
@@ -48,6 +48,8 @@ package struct FileAnalysis<Rows: RowMapping>: Sendable {
         var letters = MojibakeDetector(readAs: input.encoding)
         var subjects = DuplicateDetector()
         let prices = RivalPrices(header, options.columns)
+        let amounts = rows.numbers.filter(\.isAmount).map(\.index)
+        var linesWithZero = 0
         var sum: (UInt64, UInt64) = (0, 0)
         notes = []
         while try reader.next(&row) {
@@ -61,6 +63,9 @@ package struct FileAnalysis<Rows: RowMapping>: Sendable {
             letters.note(row)
             barcodes?.note(row)
             try prices?.check(row)
+            if amounts.contains(where: { NumberText.isZero(row.trimmed($0)) }) {
+                linesWithZero += 1
+            }
             for field in rows.numbers
             where !row.isNumber(field.index) && !row.isDigits(field.index)
                 && row.cellProblem(field.index) == nil
@@ -83,9 +88,17 @@ package struct FileAnalysis<Rows: RowMapping>: Sendable {
             trustsPoints: isAsExported
         )
         format.guessedBarcodes = barcodes
+        for index in amounts {
+            format.columnMarks[index] = CurrencyMark.ending(header.texts[index])
+        }
+        if linesWithZero > 0 {
+            let lines = linesWithZero == 1 ? "1 line has" : "\(linesWithZero) lines have"
+            notes.append("\(lines) a cost or price of 0, which means unknown and changes nothing")
+        }
         self.format = format
         encoding = input.encoding
-        repeated = subjects.repeated
+        subjects.finish()
+        duplicates = subjects
         notes += input.notes
         digest = "\(sum.0) \(sum.1)"
     }
@@ -103,6 +116,33 @@ package struct FileAnalysis<Rows: RowMapping>: Sendable {
     /// Makes the ledger's currency the last default of the file's prices and costs.
     package mutating func inherit(_ settings: LedgerSettings) {
         format.ledgerCurrency = settings.currency
+    }
+
+    /// Returns the analysis with which a former SKU names its renamed item; it may read the file once more.
+    package func resolving(_ aliases: [SKU: SKU], in input: some TableInput) throws -> Self {
+        var analysis = self
+        analysis.format.aliases = aliases
+        let rows = try Rows(found.header, format)
+        guard !aliases.isEmpty, !rows.subject.isEmpty, let column = found.header.index(of: "sku")
+        else { return analysis }
+        // A file that lists an item under both of its names has it twice.
+        analysis.duplicates = DuplicateDetector(renames: (column, aliases))
+        var reader = try lines(of: input)
+        var row = TableRow()
+        while try reader.next(&row) {
+            guard row.problem == nil, reader.exception == nil, !rows.skips(row) else { continue }
+            analysis.duplicates.note(row, rows.subject)
+        }
+        analysis.duplicates.finish()
+        return analysis
+    }
+
+    /// Returns the former SKU by which a row names its item, or nil if it has the present one.
+    func alias(in row: TableRow) -> SKU? {
+        guard !format.aliases.isEmpty, let column = found.header.index(of: "sku"),
+            let sku = try? FieldText.sku(row.trimmed(column))
+        else { return nil }
+        return format.aliases[sku] == nil ? nil : sku
     }
 
     func rows(_ locationNames: LocationNames, _ measures: Measures) throws(FileError) -> Rows {
@@ -126,9 +166,9 @@ package struct FileAnalysis<Rows: RowMapping>: Sendable {
 
     /// Refuses a row if another row of the file has the same subject, such as the same SKU.
     func check(_ row: TableRow, _ rows: Rows) throws(Rejection) {
-        guard !repeated.isEmpty, !rows.skips(row),
-            let lines = repeated[DuplicateDetector.hash(row, rows.subject)]
-        else { return }
+        guard let lines = duplicates.lines(like: row, rows.subject), !rows.skips(row) else {
+            return
+        }
         let others = lines.filter { $0 != row.line }.prefix(Self.linesNamedMax).map { "\($0)" }
         let name = rows.subject.map(row.trimmed).joined(separator: " at ")
         throw Rejection(

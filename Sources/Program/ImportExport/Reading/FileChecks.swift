@@ -155,18 +155,34 @@ struct DecimalSignDetector {
 /// Finds rows that have the same subject, such as the same SKU.
 struct DuplicateDetector {
     private var first: [UInt64: Int32] = [:]
-    private(set) var repeated: [UInt64: [Int]] = [:]
+    private var repeated: [UInt64: [Int]] = [:]
+    /// The column of SKUs, if a former SKU in it is the same subject as its item's present one.
+    private let renames: (column: Int, aliases: [SKU: SKU])?
+
+    init(renames: (column: Int, aliases: [SKU: SKU])? = nil) { self.renames = renames }
 
     mutating func note(_ row: TableRow, _ subject: [Int]) {
-        let hash = Self.hash(row, subject)
+        let hash = hash(row, subject)
         guard let line = first.updateValue(Int32(clamping: row.line), forKey: hash) else { return }
         repeated[hash, default: [Int(line)]].append(row.line)
     }
 
-    static func hash(_ row: TableRow, _ subject: [Int]) -> UInt64 {
+    /// Frees the memory that only ``note(_:_:)`` needs.
+    mutating func finish() { first = [:] }
+
+    /// Returns the lines with the same subject as a row, including its own, or nil if it has no duplicate.
+    func lines(like row: TableRow, _ subject: @autoclosure () -> [Int]) -> [Int]? {
+        repeated.isEmpty ? nil : repeated[hash(row, subject())]
+    }
+
+    private func hash(_ row: TableRow, _ subject: [Int]) -> UInt64 {
         var bytes: [UInt8] = []
         for index in subject {
-            bytes.append(contentsOf: FieldText.code(row.trimmed(index)).utf8)
+            var text = FieldText.code(row.trimmed(index))
+            if let renames, index == renames.column, let sku = try? FieldText.sku(text) {
+                text = (renames.aliases[sku] ?? sku).text
+            }
+            bytes.append(contentsOf: text.utf8)
             bytes.append(0)
         }
         return SipHash128(bytes.span).first
@@ -196,7 +212,7 @@ struct RivalPrices {
 
     /// Throws if a row would get no price, although another column has one.
     func check(_ row: TableRow) throws(FileError) {
-        guard row.isEmpty(chosen), let rival = rivals.first(where: { !row.isEmpty($0) }) else {
+        guard !row.hasAmount(chosen), let rival = rivals.first(where: row.hasAmount) else {
             return
         }
         let (one, other) = (

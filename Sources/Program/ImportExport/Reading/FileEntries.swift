@@ -58,6 +58,9 @@ package final class FileEntries<Rows: RowMapping>: EntrySource {
     /// A row with a number for each of several stores or sizes counts once for each.
     package var recordsRead: Int { state.withLock { $0.rowsRead } }
 
+    /// A remark for the user about the lines that were read so far.
+    package var note: String? { analysis.format.rounded.note }
+
     package func next() async throws -> ImportBatch? {
         try await NIOThreadPool.singleton.runIfActive { [self] in
             try state.withLock { state in try nextBatch(&state) }
@@ -91,7 +94,9 @@ package final class FileEntries<Rows: RowMapping>: EntrySource {
             entry.fields += next.fields
         }
         if case .parsed(let command) = entry.content {
-            entry.content = .command(command, state.identities.identity(of: command))
+            // A line keeps its request id when its item is renamed, or a second import would book it again.
+            let written = entry.alias.map(command.naming) ?? command
+            entry.content = .command(command, state.identities.identity(of: written))
         }
         return entry
     }
@@ -106,7 +111,10 @@ package final class FileEntries<Rows: RowMapping>: EntrySource {
         switch state.reader.exception {
         case nil:
             entry.content = content(of: state.row)
-            if case .parsed = entry.content { entry.completion = rows.completion(of: state.row) }
+            if case .parsed = entry.content {
+                entry.completion = rows.completion(of: state.row)
+                entry.alias = analysis.alias(in: state.row)
+            }
             if keepsFields { entry.fields = [state.row.fields] }
         case .refused(let rejection):
             entry.content = .settled(.refused(rejection))
@@ -126,6 +134,24 @@ package final class FileEntries<Rows: RowMapping>: EntrySource {
             return .parsed(command)
         } catch {
             return .settled(.refused(error))
+        }
+    }
+}
+
+extension Command {
+    /// Returns a stock file's movement with another SKU in its only line, and any other command unchanged.
+    fileprivate func naming(_ sku: SKU) -> Command {
+        switch self {
+        case .receive(var receive):
+            receive.lines[0].sku = sku
+            return .receive(receive)
+        case .adjust(var adjust):
+            adjust.lines[0].sku = sku
+            return .adjust(adjust)
+        case .count(var count):
+            count.lines[0].sku = sku
+            return .count(count)
+        default: return self
         }
     }
 }

@@ -1,4 +1,5 @@
 import CLIOutput
+import Foundation
 import Ledger
 import Tabular
 
@@ -74,6 +75,16 @@ struct NumberText: Equatable {
             + (fraction.isEmpty ? "" : "." + fraction)
     }
 
+    /// Returns whether a text is the number 0, with either decimal separator and any currency sign.
+    static func isZero(_ text: String) -> Bool {
+        // Most amounts begin with another digit, and need no parsing.
+        guard let first = text.utf8.first, !(UInt8(ascii: "1")...UInt8(ascii: "9") ~= first) else {
+            return false
+        }
+        let number = (try? NumberText(text, .point)) ?? (try? NumberText(text, .comma))
+        return number?.quantity == 0
+    }
+
     var hasFraction: Bool {
         digits.utf8.drop { $0 != UInt8(ascii: ".") }.dropFirst().contains {
             $0 != UInt8(ascii: "0")
@@ -130,7 +141,7 @@ struct NumberText: Equatable {
         guard
             groups.count == 1
                 || (groups.dropFirst().allSatisfy { $0.count == 3 })
-                    && 1...3 ~= groups[0].count
+                    && 1...3 ~= groups[0].count && groups[0].first != "0"
         else { throw .otherSign(sign) }
         return (groups.map { text($0) }.joined(), text(fraction))
     }
@@ -186,8 +197,24 @@ enum CurrencyMark {
         mark == "$" || signs[mark] != nil || Money.isCurrency(mark)
     }
 
+    /// Returns the sign or code with which a column's name ends, as in `Cost (€)` or `Price USD`, or nil.
+    static func ending(_ name: String) -> String? {
+        let word = name.split { !$0.isLetter && !$0.isCurrencySymbol }.last.map(String.init) ?? ""
+        // Any three capitals have the form of a code, but `VAT` and `PVP` are none.
+        guard word.contains(where: \.isCurrencySymbol) else {
+            let isCode = Money.isCurrency(word) && Locale.commonISOCurrencyCodes.contains(word)
+            return isCode ? word : nil
+        }
+        return [word, String(word.suffix(1))].first(where: isKnown)
+    }
+
     /// Returns the ISO 4217 code for a sign or code, or nil if it is unknown or ambiguous, like `$`.
     static func currency(_ mark: String) -> String? {
         signs[mark] ?? (Money.isCurrency(mark) ? mark : nil)
     }
+}
+
+extension TableRow {
+    /// Returns whether a cell states a cost or a price; other systems write 0 where nobody has entered one.
+    func hasAmount(_ index: Int) -> Bool { !isEmpty(index) && !NumberText.isZero(trimmed(index)) }
 }

@@ -40,6 +40,8 @@ package protocol RowMapping: Sendable {
 /// A numeric column of an import file.
 package struct NumberField: Sendable {
     var index: Int
+    /// Whether the column has costs or prices.
+    var isAmount = false
     /// For a price, the index of the column that has its currency.
     var currency: Int?
     /// For a quantity, the index of the column that names its item.

@@ -44,7 +44,7 @@ extension Item: Importable {
     ]
 
     package static func identity(_ text: String, _ format: FieldFormat) throws(Rejection) -> SKU {
-        try FieldText.sku(text)
+        try format.sku(text)
     }
 }
 

@@ -38,11 +38,15 @@ package struct OfferRows: RowMapping {
     package var subject: [Int] { [sku, location] }
     package var numbers: [NumberField] { cells.numbers }
 
+    package func skips(_ row: TableRow) -> Bool {
+        !cells.fields.contains { cells.hasValue(row, $0.field, $0.index) }
+    }
+
     package func completion(of row: TableRow) -> LineCompletion? { cells.completion(of: row) }
 
     package func command(of row: TableRow) throws(Rejection) -> Command {
         var offer = SetOffer(
-            sku: try FieldText.sku(row.trimmed(sku)),
+            sku: try format.sku(row.trimmed(sku)),
             location: try format.locationNames.location(row.trimmed(location))
         )
         for (field, index) in cells.fields where cells.hasValue(row, field, index) {

@@ -44,9 +44,11 @@ package struct OnlineRetailRows: RowMapping {
     private let unitPrice: Int
     private let customer: Int
     private let country: Int
+    private let aliases: [SKU: SKU]
 
     package init(_ header: TableHeader, _ format: FieldFormat = FieldFormat()) {
         columnCount = header.count
+        aliases = format.aliases
         invoice = header.required("InvoiceNo")
         stockCode = header.required("StockCode")
         description = header.required("Description")
@@ -58,7 +60,8 @@ package struct OnlineRetailRows: RowMapping {
 
     package func command(of record: TableRow) throws(Rejection) -> Command {
         let line = try line(of: record)
-        let stock = StockLine(sku: line.sku, location: line.location, quantity: line.quantity)
+        let sku = aliases[line.sku] ?? line.sku
+        let stock = StockLine(sku: sku, location: line.location, quantity: line.quantity)
         guard line.quantity < 0 else {
             return .receive(Receive(lines: [stock], document: line.invoice))
         }

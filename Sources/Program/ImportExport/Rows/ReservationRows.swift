@@ -88,7 +88,7 @@ package struct ReservationRows: RowMapping {
                     + "order:REF"
             )
         }
-        let item = try FieldText.sku(row.trimmed(sku))
+        let item = try format.sku(row.trimmed(sku))
         let measure = try format.measure(of: item, row, unit: unit)
         let line = StockLine(
             sku: item,

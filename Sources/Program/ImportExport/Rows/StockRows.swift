@@ -165,7 +165,7 @@ package struct StockRows: RowMapping {
             self.document.map(row.trimmed) ?? "",
             "document"
         )
-        let item = try FieldText.sku(row.trimmed(sku))
+        let item = try format.sku(row.trimmed(sku))
         let place = try format.locationNames.location(row.trimmed(location))
         let word = self.really.map(row.trimmed) ?? ""
         let really =

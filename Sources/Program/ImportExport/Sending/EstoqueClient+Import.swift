@@ -164,6 +164,17 @@ extension EstoqueClient: BatchSender, LedgerReader {
     }
 }
 
+extension EstoqueClient {
+    /// Returns the present SKU for each former SKU of all renamed items.
+    package func allAliases() async throws(EstoqueError) -> [SKU: SKU] {
+        var aliases: [SKU: SKU] = [:]
+        for (alias, sku) in try await ask(ProtoGetMeasuresRequest()).aliases {
+            aliases[SKU(unchecked: alias)] = SKU(unchecked: sku)
+        }
+        return aliases
+    }
+}
+
 extension PastRequest {
     /// Returns nil for a journal row that no request caused, such as an expiry.
     fileprivate init?(_ entry: JournalEntry) {
@@ -183,7 +194,17 @@ extension PastRequest {
             },
             document: entry.document,
             time: entry.logTime,
-            actor: entry.actor
+            actor: entry.actor,
+            sequence: entry.sequence,
+            reverses: entry.reversedSequence
         )
+    }
+}
+
+extension JournalEntry {
+    /// The sequence number of the delivery that the entry took back as a mistake; a return to the supplier has none.
+    fileprivate var reversedSequence: UInt64? {
+        guard kind == "REVERSE_DELIVERY", let reason, reason.isCode(.reversal) else { return nil }
+        return reason.text.split(separator: ":").last.flatMap { UInt64($0) }
     }
 }

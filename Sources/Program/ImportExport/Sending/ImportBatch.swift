@@ -17,6 +17,8 @@ package struct ImportEntry: Sendable {
     package var rows = 1
     var content: Content
     var completion: LineCompletion?
+    /// The former SKU by which the file names the line's item, whose present SKU is in the command.
+    var alias: SKU?
     /// The original cells of each of the entry's rows, if they are needed for `--mend`.
     package var fields: [[String]] = []
 
