@@ -77,7 +77,8 @@ def staff_lists_and_reports_stay_whole_under_a_new_sku_and_unit(cluster: Cluster
 
         assert skus(shop.run("purchase", "receive", "PO1", "sencha=1")) == {"sencha"}
         shop.run("stock", "sell", "sencha@centro=1")
-        for path in ("orders", "levels?sku=tea", "stock-movements?sku=tea", "supplier-items", "purchase-orders", "reports/sales?by=product"):
+        for path in ("orders", "levels?sku=tea", "stock-movements?sku=tea", "supplier-items", "purchase-orders",
+                     "reports/sales?by=product"):
             assert skus(get(path)) == {"sencha"}, path
         assert shop.values() == {("sencha", "centro"): 1000, ("mug", "centro"): 3600}
         assert shop.run("cluster", "verify")["isWell"]
