@@ -122,19 +122,31 @@ extension Sample {
         let costs = OrderCosts(
             invoices: [effect],
             assumptions: [OrderCosts.Assumption(item: item, rate: lot)],
-            awaitsInvoice: true
+            awaitsInvoice: true,
+            isUnordered: true
         )
         let sources = CostSources(
             parts: [
-                CostSources.Part(source: .order(purchaseID), share: 0.1, units: 428, lost: 4.5)
+                CostSources.Part(
+                    origin: CostOrigin(source: .order(purchaseID), location: LocationKey(3)),
+                    share: 0.1,
+                    units: 428,
+                    lost: 4.5
+                )
             ],
             transits: [
                 CostSources.Transit(
                     transfer: 429,
-                    parts: [CostSources.Part(source: .entry(430), share: 1)]
+                    parts: [
+                        CostSources.Part(
+                            origin: CostOrigin(source: .entry(430), location: LocationKey(2)),
+                            share: 1
+                        )
+                    ]
                 )
             ],
-            formerAverage: lot
+            formerAverage: lot,
+            revisions: [CostRevision(average: 27.5, cost: 50, share: 0.5, change: -45)]
         )
         let returned = with(purchaseOrder) { $0.lines[0].returned = 1 }
         let takenBack = with(invoice) { ($0.takenBack, $0.entries) = (time(41), [431]) }

@@ -5,7 +5,7 @@ extension OrderCosts: NumberedRecord {
     static var numbered: [NumberedField<Self>] {
         [
             .init(1, \.invoices, default: []), .init(2, \.assumptions, default: []),
-            .init(3, flag: \.awaitsInvoice),
+            .init(3, flag: \.awaitsInvoice), .init(4, flag: \.isUnordered),
         ]
     }
 }
@@ -43,14 +43,22 @@ extension SupplierLesson: NumberedRecord {
 extension CostSources: NumberedRecord {
     static let numbered: [NumberedField<Self>] = [
         .init(1, \.parts, default: []), .init(2, \.transits, default: []),
-        .init(3, \.formerAverage),
+        .init(3, \.formerAverage), .init(4, \.revisions, default: []),
+    ]
+}
+
+extension CostRevision: NumberedRecord {
+    static let numbered: [NumberedField<Self>] = [
+        .init(1, \.average, default: 0), .init(2, \.cost, default: 0),
+        .init(3, \.share, default: 0), .init(4, \.change, default: 0),
     ]
 }
 
 extension CostSources.Part: NumberedRecord {
     static let numbered: [NumberedField<Self>] = [
-        .init(1, \.source, default: .entry(0)), .init(2, \.share, default: 0),
+        .init(1, \.origin.source, default: .entry(0)), .init(2, \.share, default: 0),
         .init(3, \.units, default: 0), .init(4, \.lost, default: 0),
+        .init(5, \.origin.location, default: LocationKey(0)),
     ]
 }
 
@@ -84,6 +92,13 @@ extension Double: FieldValue {
     init(field cursor: inout ByteCursor, _ bytes: RawSpan) throws(LedgerCodecError) {
         self.init(bitPattern: try cursor.varint(bytes).byteSwapped)
         guard magnitude < 1e30 else { throw .outOfRange }
+    }
+}
+
+extension LocationKey: FieldValue {
+    func write(field bytes: inout [UInt8]) { rawValue.write(field: &bytes) }
+    init(field cursor: inout ByteCursor, _ bytes: RawSpan) throws(LedgerCodecError) {
+        self.init(try UInt32(field: &cursor, bytes))
     }
 }
 

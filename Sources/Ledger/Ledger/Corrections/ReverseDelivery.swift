@@ -90,7 +90,12 @@ extension LedgerRules {
             guard let delivery, delivery.kind == .receive else {
                 return .refused(.deliveryNotFound(command.entry))
             }
-            if lines.isEmpty { lines = try rest(of: delivery, at: command.location, &state) }
+            if lines.isEmpty {
+                guard let rest = try rest(of: delivery, at: command.location, &state) else {
+                    return .refused(.deliveryNotFound(command.entry))
+                }
+                lines = rest
+            }
             pending.document = command.document ?? delivery.document
         }
         let levels: [MergedLine]
@@ -152,10 +157,12 @@ extension LedgerRules {
         }
         // Units that never came are expected again, unless somebody has said that no more will come.
         if !before.isOpen, before.lines.contains(where: { $0.cancelled > 0 }) { order.end() }
+        var costs = try state.costs(of: before)
+        if costs.isUnordered { order.cancelUnannounced(beyond: before, &costs) }
         if case .refused(let refusal) = try takeOut(lines, command, &state, &pending) {
             return .refused(refusal)
         }
-        return try save(order, replacing: before, origin, &state, &pending, &changes)
+        return try save(order, replacing: before, costs: costs, origin, &state, &pending, &changes)
     }
 
     /// Removes the lines' units from stock, and returns their levels.
@@ -196,16 +203,18 @@ extension LedgerRules {
         return shortages.isEmpty ? resolution : .refused(.insufficientStock(shortages))
     }
 
-    /// Returns the units of a delivery at a location that have not been reversed.
+    /// Returns the units of a delivery at a location that have not been reversed, or nil if an item's unit has changed.
     private static func rest<State: LedgerRows>(
         of delivery: JournalRow,
         at location: LocationID,
         _ state: inout State
-    ) throws(State.Failure) -> [DeliveryLine] {
+    ) throws(State.Failure) -> [DeliveryLine]? {
         let place = try state.locationKey(location)
         var lines: [DeliveryLine] = []
         for move in delivery.movements where move.key.location == place {
-            let units = try state.delivered(by: delivery, to: move.key)?.units ?? move.onHand
+            guard let units = try state.delivered(by: delivery, to: move.key)?.units else {
+                return nil
+            }
             guard units > 0, let item = try state.item(move.key.item) else { continue }
             lines.append(DeliveryLine(sku: item.firstSKU, ok: units))
         }

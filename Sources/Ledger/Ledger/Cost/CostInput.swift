@@ -39,7 +39,8 @@ extension PendingLevels {
         from before: CostedUnits,
         to after: CostedUnits
     ) {
-        let correction = CostCorrection(source: source, before: before, after: after)
+        let origin = CostOrigin(source: source, location: key.location)
+        let correction = CostCorrection(origin: origin, before: before, after: after)
         costs.append(CostInput(key: key, correction: correction))
     }
 }

@@ -6,13 +6,19 @@ package enum CostSource: Hashable, Sendable {
     case entry(UInt64)
 }
 
+/// The goods that a source brought to one location; one journal row can bring an item to several, each at its own cost.
+struct CostOrigin: Equatable, Sendable {
+    var source = CostSource.entry(0)
+    var location = LocationKey(0)
+}
+
 /// The recent deliveries that are mixed in a level's average cost, by which a correction follows its goods.
 ///
 /// A sale takes the same fraction of every delivery, so it changes no share and never reads this record. The numbers
 /// are only weights for dividing an amount, and IEEE 754 gives the same result for them on every node.
 public struct CostSources: Equatable, Sendable {
     struct Part: Equatable, Sendable {
-        var source = CostSource.entry(0)
+        var origin = CostOrigin()
         /// The fraction of the costed units on hand, or in one transfer, that came from the source.
         var share = 0.0
         /// The source's units that were sent to the level and not passed on, whether they are there or gone.
@@ -36,8 +42,13 @@ public struct CostSources: Equatable, Sendable {
     var transits: [Transit] = []
     /// The average that the level had when it was last empty, which returns if all its goods are reversed.
     var formerAverage: CostedUnits?
+    /// The latest corrections of sold units, oldest first.
+    var revisions: [CostRevision] = []
 
-    package var sources: [CostSource] { parts.map(\.source) }
+    package var sources: [CostSource] { parts.map(\.origin.source) }
+
+    /// Returns units that the level has sold at their present cost.
+    func revise(_ sold: CostedUnits) -> CostedUnits { revisions.reduce(sold) { $1.revise($0) } }
 
     subscript(transit transfer: UInt64) -> [Part] {
         get { transits.first { $0.transfer == transfer }?.parts ?? [] }
@@ -50,10 +61,10 @@ public struct CostSources: Equatable, Sendable {
 }
 
 extension [CostSources.Part] {
-    subscript(source: CostSource) -> Element {
-        get { first { $0.source == source } ?? Element(source: source) }
+    subscript(origin: CostOrigin) -> Element {
+        get { first { $0.origin == origin } ?? Element(origin: origin) }
         set {
-            if let index = firstIndex(where: { $0.source == source }) {
+            if let index = firstIndex(where: { $0.origin == origin }) {
                 self[index] = newValue
             } else {
                 append(newValue)
@@ -66,7 +77,7 @@ extension [CostSources.Part] {
         guard units > 0 else { return }
         let weight = Double(units) / Double(units + Swift.max(0, present))
         for index in indices { self[index].share *= 1 - weight }
-        for part in other where part.share > 0 { self[part.source].share += part.share * weight }
+        for part in other where part.share > 0 { self[part.origin].share += part.share * weight }
     }
 
     /// Adds the units that a change has brought to the level, which have the shares of `other`.
@@ -76,12 +87,23 @@ extension [CostSources.Part] {
     }
 
     /// Counts the units of one source as those of another.
-    mutating func join(_ old: CostSource, into new: CostSource) {
-        guard let index = firstIndex(where: { $0.source == old }) else { return }
+    mutating func join(_ old: CostOrigin, into new: CostOrigin) {
+        guard let index = firstIndex(where: { $0.origin == old }) else { return }
         let part = remove(at: index)
         self[new].share += part.share
         self[new].units += part.units
         self[new].lost += part.lost
+    }
+
+    /// Counts a fraction of one source's units as units with the shares of `other`.
+    mutating func replace(_ fraction: Double, of origin: CostOrigin, with other: Self) {
+        guard let old = first(where: { $0.origin == origin }) else { return }
+        for part in [Element(origin: origin, share: -1)] + other where part.share != 0 {
+            let weight = fraction * part.share
+            self[part.origin].share += weight * old.share
+            self[part.origin].units += weight * old.units
+            self[part.origin].lost += weight * old.lost
+        }
     }
 
     /// Records that units have gone to another level, and returns their shares.
@@ -93,8 +115,8 @@ extension [CostSources.Part] {
     /// Counts units, whose number may be negative and which have the shares of `other`, as sent to the level or as lost there.
     mutating func count(_ other: Self, sent: Quantity = 0, lost: Quantity = 0) {
         for part in other where part.share > 0 && sent | lost != 0 {
-            self[part.source].units += part.share * Double(sent)
-            self[part.source].lost += part.share * Double(lost)
+            self[part.origin].units += part.share * Double(sent)
+            self[part.origin].lost += part.share * Double(lost)
         }
     }
 }
@@ -127,6 +149,10 @@ extension LedgerRows {
         var sources = before
         let result = body(&sources)
         sources.parts = sources.parts.suffix(CostSources.partsMax)
+        if !sources.revisions.isEmpty, let average = try levelValue(level)?.average {
+            sources.revisions = sources.revisions.filter { !$0.covers(average) }
+                .suffix(CostRevision.countMax)
+        }
         if sources != before {
             let record: StoreRecord? = sources == CostSources() ? nil : .cost(.sources(sources))
             setStoreRecord(record, key: .costSources(level))

@@ -1,6 +1,6 @@
 /// Says that the booked units of a delivery now have another cost, or are fewer.
 struct CostCorrection {
-    var source: CostSource
+    var origin: CostOrigin
     var before: CostedUnits
     var after: CostedUnits
 }
@@ -36,10 +36,10 @@ extension LedgerRules {
         } else {
             if after.amount > 0 { try state.forgetLackOfCost(of: home.item) }
             let known = after.scaled(to: before.units)
-            changes = try spread(known.amount - before.amount, over: places, &state)
+            changes = try spread(known.amount - before.amount, of: correction, over: places, &state)
             var rest = after
             rest.add(-known)
-            changes += try cost(uncosted: rest, from: correction.source, home, &state)
+            changes += try cost(uncosted: rest, from: correction.origin, home, &state)
         }
         return changes.merged
     }
@@ -67,8 +67,8 @@ extension LedgerRules {
         // Less than half a unit is a rounding error: there are no other units.
         let average =
             others < 0.5 ? taken.amount : Int64(rounding: worth / others * Double(taken.units))
-        let former = try state.costSources(move.key).formerAverage
-        var changes = try spread(average - taken.amount, over: places, &state)
+        let sources = try state.costSources(move.key)
+        var changes = try spread(average - taken.amount, of: correction, over: places, &state)
         changes.append(
             try change(move.key, &state) { level, change in
                 let removed = level.remove(
@@ -81,16 +81,37 @@ extension LedgerRules {
                 change.sales = average + extra - removed.amount
                 // A cost that was nothing but a mistake must not price later deliveries.
                 if level.value.units == 0, correction.after.units == 0, removed.units > 0 {
-                    level.average = former
+                    level.average = sources.formerAverage
                 }
             }
         )
         guard taken.units > 0 else { return changes }
-        let rest = Double(correction.after.units) / Double(correction.before.units)
+        // The shares follow the value: wherever the reversed units were, they have become the level's other units.
+        let (origin, reversed) = (
+            correction.origin, Double(taken.units) / Double(correction.before.units)
+        )
+        let isFollowed = sources.parts.contains { $0.origin == origin }
+        var shares = [CostSources.Part(origin: origin, share: 1)]
+        if others >= 0.5 {
+            shares = sources.parts.map { part in
+                let kept = part.share * (part.origin == origin ? 1 - reversed : 1)
+                return CostSources.Part(
+                    origin: part.origin,
+                    share: min(1, kept * Double(stock.units) / others)
+                )
+            }
+        }
         for key in places.map({ $0.key }).withoutRepeats {
-            let growth = key == move.key && others >= 0.5 ? Double(stock.units) / others : nil
-            try state.editSources(key) {
-                $0.shrink(correction.source, to: rest, growth: growth)
+            try state.editSources(key) { sources in
+                sources.parts.replace(reversed, of: origin, with: shares)
+                for index in sources.transits.indices {
+                    sources.transits[index].parts.replace(reversed, of: origin, with: shares)
+                }
+                if key == move.key {
+                    sources.parts.mix(shares, units: others >= 0.5 ? 1 : 0, into: 0)
+                    sources.parts.count(shares, sent: isFollowed ? -taken.units : 0)
+                }
+                if correction.after.units == 0 { sources.parts.removeAll { $0.origin == origin } }
             }
         }
         return changes
@@ -117,7 +138,7 @@ extension LedgerRules {
         }
         for key in state.levels(of: home.item) {
             let sources = try state.costSources(key)
-            guard let part = sources.parts.first(where: { $0.source == correction.source }) else {
+            guard let part = sources.parts.first(where: { $0.origin == correction.origin }) else {
                 continue
             }
             var rest = max(0, part.units)
@@ -125,7 +146,7 @@ extension LedgerRules {
             add(key, .lost, part.lost, of: &rest)
             for transit in sources.transits {
                 let units = try state.transit(.transitValue(transit.transfer, to: key)).units
-                let share = transit.parts[correction.source].share
+                let share = transit.parts[correction.origin].share
                 add(key, .inTransit(transfer: transit.transfer), share * Double(units), of: &rest)
             }
             let onHand = try state.levelValue(key)?.value.units ?? 0
@@ -143,10 +164,23 @@ extension LedgerRules {
     /// Divides a change of cost among the places in proportion to their units, so that the parts add up exactly.
     private static func spread<State: LedgerRows>(
         _ amount: Int64,
+        of correction: CostCorrection,
         over places: [Whereabouts],
         _ state: inout State
     ) throws(State.Failure) -> [ValueChange] {
         let all = places.reduce(0) { $0 + $1.units }
+        var revisions: [(key: LevelKey, revision: CostRevision)] = []
+        for found in places where found.place == .sold && amount != 0 {
+            guard let average = try state.levelValue(found.key)?.average else { continue }
+            let share = try state.costSources(found.key).parts[correction.origin].share
+            let change = Double(amount) / all
+            revisions.append(
+                (
+                    found.key,
+                    CostRevision(of: correction.before, by: change, share: share, in: average)
+                )
+            )
+        }
         var (units, given): (Double, Int64) = (0, 0)
         var changes: [ValueChange] = []
         for (index, found) in places.enumerated() {
@@ -181,13 +215,16 @@ extension LedgerRules {
                 }
             )
         }
+        for (key, revision) in revisions {
+            try state.editSources(key) { $0.revisions.append(revision) }
+        }
         return changes
     }
 
     /// Gives its first cost to a delivery that had none: to the item's uncosted units, at the delivery's level first.
     private static func cost<State: LedgerRows>(
         uncosted lot: CostedUnits,
-        from source: CostSource,
+        from origin: CostOrigin,
         _ home: LevelKey,
         _ state: inout State
     ) throws(State.Failure) -> [ValueChange] {
@@ -200,35 +237,10 @@ extension LedgerRules {
             let opened = try change(key, &state) { level, change in
                 change.flow = level.open(at: part, onHand: level.value.units + part.units)
             }
-            try follow(opened, from: source, isStated: true, &state)
+            try follow(opened, from: origin, isStated: true, &state)
             changes.append(opened)
         }
         return changes
-    }
-}
-
-extension CostSources {
-    /// Leaves only a fraction of a source's units; `growth` is the factor by which the level's shares then rise.
-    fileprivate mutating func shrink(
-        _ source: CostSource,
-        to rest: Double,
-        growth: Double?
-    ) {
-        for index in parts.indices {
-            if parts[index].source == source {
-                parts[index].units *= rest
-                parts[index].lost *= rest
-                parts[index].share *= rest
-            }
-            parts[index].share = min(1, parts[index].share * (growth ?? 1))
-        }
-        for index in transits.indices {
-            for part in transits[index].parts.indices
-            where transits[index].parts[part].source == source {
-                transits[index].parts[part].share *= rest
-            }
-        }
-        if rest == 0 { parts.removeAll { $0.source == source } }
     }
 }
 

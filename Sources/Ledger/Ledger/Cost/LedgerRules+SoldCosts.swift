@@ -1,4 +1,4 @@
-/// The rules that let returned goods come back at the cost with which they left.
+/// The rules that let returned goods come back at the cost with which they left, or with its correction.
 ///
 /// A sale or an order carries that cost for each line, so the cost is retired and restored with its document.
 extension LedgerRules {
@@ -38,7 +38,8 @@ extension LedgerRules {
             guard let index = indices[LineName(sku: line.sku, location: line.location)] else {
                 continue
             }
-            let lot = costs[index].take(line.quantity, of: remaining[index])
+            let lot = try state.costSources(try levelKey(line.sku, line.location, &state))
+                .revise(costs[index].take(line.quantity, of: remaining[index]))
             remaining[index] -= line.quantity
             let key = try levelKey(arrival.sku, arrival.location, &state)
             pending.costs.append(CostInput(key: key, lot: lot))

@@ -67,7 +67,8 @@ extension LedgerRules {
                 // No delivery's cost is left in the average.
                 try state.editSources(input.key) { $0.parts.mix([], units: 1, into: 0) }
             }
-            try follow(opened, from: .entry(row.sequence), isStated: true, &state)
+            let origin = CostOrigin(source: .entry(row.sequence), location: input.key.location)
+            try follow(opened, from: origin, isStated: true, &state)
             return opened
         }
     }
@@ -115,7 +116,8 @@ extension LedgerRules {
             changes.append(changed)
             if let input, let source = input.source {
                 let source = source == .entry(0) ? .entry(row.sequence) : source
-                try follow(changed, from: source, isStated: input.currency != nil, &state)
+                let origin = CostOrigin(source: source, location: move.key.location)
+                try follow(changed, from: origin, isStated: input.currency != nil, &state)
                 if changed.before.units <= 0, changed.flow.units > 0 {
                     try state.editSources(move.key) { $0.formerAverage = former }
                 }
@@ -128,16 +130,16 @@ extension LedgerRules {
         return changes
     }
 
-    /// Records that the units which a change has brought to its level came from `source`.
+    /// Records that the units which a change has brought to its level came from `origin`.
     static func follow<State: LedgerRows>(
         _ change: ValueChange,
-        from source: CostSource,
+        from origin: CostOrigin,
         isStated: Bool,
         _ state: inout State
     ) throws(State.Failure) {
         try state.noteLastCost(at: change.key, isStated: isStated)
         guard change.flow.units > 0 else { return }
-        let whole = [CostSources.Part(source: source, share: 1)]
+        let whole = [CostSources.Part(origin: origin, share: 1)]
         try state.editSources(change.key) { $0.parts.take(whole, with: change) }
     }
 

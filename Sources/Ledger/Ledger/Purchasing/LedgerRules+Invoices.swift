@@ -198,11 +198,13 @@ extension LedgerRows {
         as order: PurchaseOrderID
     ) throws(Failure) {
         setDelivered(DeliveredUnits(), by: units.entry, to: units.level)
+        let old = CostOrigin(source: .entry(units.entry), location: units.level.location)
+        let new = CostOrigin(source: .order(order), location: units.level.location)
         for level in levels(of: units.level.item) {
             try editSources(level) { sources in
-                sources.parts.join(.entry(units.entry), into: .order(order))
+                sources.parts.join(old, into: new)
                 for index in sources.transits.indices {
-                    sources.transits[index].parts.join(.entry(units.entry), into: .order(order))
+                    sources.transits[index].parts.join(old, into: new)
                 }
             }
         }
