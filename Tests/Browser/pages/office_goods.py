@@ -116,7 +116,7 @@ def office_goods_by_weight_are_added_moved_handed_over_and_reported(shop):
 
         go_to(page, "/products/ham").get_by_label("Sold by").select_option("g")
         page.get_by_role("button", name="Save").click()
-        expect(page.locator(".complaint")).to_contain_text("can’t change once a product has had stock")
+        expect(page.locator(".complaint")).to_contain_text("If it has only opening stock, use “Change unit”")
         page.on("dialog", lambda dialog: dialog.accept())
 
         go_to(page, "/stores")
