@@ -167,13 +167,18 @@ struct CostWriter {
     private mutating func flushSales(to connection: Connection) throws(DatabaseError) {
         for (slot, amount, recent) in corrections {
             var sales = recent
-            let stored = try connection.prepare("SELECT cost, unpriced FROM item_sales WHERE item = \(slot.key.item.rawValue)")
+            let stored = try connection.prepare(
+                "SELECT cost, unpriced FROM item_sales WHERE item = \(slot.key.item.rawValue)"
+            )
             if try stored.step() {
                 sales.cost.add(stored.integer(0))
                 sales.unpriced.add(stored.integer(1))
             }
             var added = CostSums()
-            added[.unpricedCost] = -amount.share(max(0, min(sales.unpriced, sales.cost)), of: sales.cost)
+            added[.unpricedCost] = -amount.share(
+                max(0, min(sales.unpriced, sales.cost)),
+                of: sales.cost
+            )
             add(added, to: slot)
         }
         let addSales = try connection.prepare(
@@ -260,7 +265,9 @@ extension DatabaseReader {
 extension JournalRow {
     /// Whether the row takes back goods whose sale had no price, so that the margin never counted them.
     fileprivate var returnsUnpricedSale: Bool {
-        guard kind == .returnGoods, let basket = changedSale?.basket ?? reservation?.basket else { return false }
+        guard kind == .returnGoods, let basket = changedSale?.basket ?? reservation?.basket else {
+            return false
+        }
         return basket.paid == nil && basket.lines.allSatisfy { $0.price == nil }
     }
 }
