@@ -174,4 +174,23 @@ import Testing
         let review = try await chain.review(.init(gtin: coffeeCode))
         #expect(review.deliveries.count == offered && (review.command == nil) == (offered > 0))
     }
+
+    @Test(arguments: [("REVERSAL:1", 1), ("REVERSAL:7", 0), ("SUPPLIER_RETURN:1", 0)])
+    mutating func `a delivery resembles the invoice by the units that were not reversed`(
+        reason: String,
+        offered: Int
+    ) async throws {
+        let (coffee, time) = (chain.catalogue[0].sku, LogTime(microseconds: 0))
+        chain.received = [
+            Delivery(entry: 1, time: time, document: nil, units: [(coffee, 240)]),
+            Delivery(
+                entry: 2,
+                time: time,
+                document: nil,
+                reason: Reference(unchecked: reason),
+                units: [(coffee, -216)]
+            ),
+        ]
+        #expect(try await chain.review(.init(gtin: coffeeCode)).deliveries.count == offered)
+    }
 }

@@ -1,16 +1,26 @@
 package import Ledger
 
-/// Goods that were received without a purchase order.
+/// Goods that were received without a purchase order, or with negative units, a reversal of some.
 package struct Delivery: Equatable, Sendable {
     /// The sequence number of its journal entry.
     package let entry: UInt64
     package let time: LogTime
     /// The reference of its delivery note, if it has one.
     package let document: Reference?
+    let reason: Reference?
     let units: [SKU: Quantity]
 
-    package init(entry: UInt64, time: LogTime, document: Reference?, units: [(SKU, Quantity)]) {
-        (self.entry, self.time, self.document) = (entry, time, document)
+    /// The kinds of the journal entries that bring such goods or take them out again.
+    package static let kinds: [JournalRow.Kind] = [.receive, .reverseDelivery]
+
+    package init(
+        entry: UInt64,
+        time: LogTime,
+        document: Reference?,
+        reason: Reference? = nil,
+        units: [(SKU, Quantity)]
+    ) {
+        (self.entry, self.time, self.document, self.reason) = (entry, time, document, reason)
         self.units = Dictionary(units, uniquingKeysWith: +)
     }
 
@@ -29,10 +39,14 @@ extension [Delivery] {
     func resembling(_ lines: [InvoiceLine]) -> [Delivery] {
         let invoiced = Dictionary(lines.map { ($0.sku, Int128($0.quantity)) }, uniquingKeysWith: +)
         var candidates: [SKU: [(entry: UInt64, units: Int128)]] = [:]
+        let byReason = Dictionary(grouping: self, by: \.reason)
         for delivery in self {
-            for (sku, units) in delivery.units where Int128(units) <= 2 * invoiced[sku, default: 0]
-            {
-                candidates[sku, default: []].append((delivery.entry, Int128(units)))
+            // Units that never came are on no invoice, but those that went back to the supplier are.
+            let reversals = byReason[Reference.reversal.naming(delivery.entry)] ?? []
+            for (sku, booked) in delivery.units {
+                let units = Int128(reversals.reduce(booked) { $0 + $1.units[sku, default: 0] })
+                guard units > 0, units <= 2 * invoiced[sku, default: 0] else { continue }
+                candidates[sku, default: []].append((delivery.entry, units))
             }
         }
         var entries = Set<UInt64>()

@@ -27,6 +27,45 @@ struct CostCorrectionTests {
         try scene.expectSoundRecords()
     }
 
+    @Test mutating func `a correction after a return to the supplier invents no cost of sales`()
+        throws
+    {
+        let entry = scene.entry(.bring(.line(10), for: 500_000))
+        scene.run(.create(.of(4)), .ship(), .arrive(), .undo(3, entry: entry, isReturn: true))
+        scene.run(.recost(1, at: 5_000, entry: entry))
+        #expect(try scene.books().money == [15_000, 0, 0, 0])
+        #expect(try scene.books(at: .south).money == [20_000, 0, 0, 0])
+    }
+
+    @Test(
+        arguments: [(0, 0, 2), (10, 0, 2), (10, 10, 2), (0, 0, 10), (0, 10, 10)]
+            as [(Quantity, Quantity, Quantity)],
+        [50, 50_000] as [Int64]
+    )
+    mutating func `goods that were sold at a wrong cost come back at the corrected one`(
+        units: (before: Quantity, after: Quantity, sold: Quantity),
+        typed: Int64
+    ) throws {
+        if units.before > 0 { scene.run(.bring(.line(units.before), for: units.before * 5_000)) }
+        let entry = scene.entry(.bring(.line(10), for: 10 * typed))
+        scene.run(.sell(as: .sale, .line(units.sold)))
+        if units.after > 0 { scene.run(.bring(.line(units.after), for: units.after * 5_000)) }
+        scene.run(.recost(1, at: 2_500, entry: entry), .recost(1, at: 5_000, entry: entry))
+        scene.run(.back(.back(1)), .back(.back(units.sold - 1)))
+        let all = units.before + 10 + units.after
+        #expect(try scene.books() == LevelBooks(onHand: all, value: all * 5_000))
+        try scene.expectSoundRecords()
+    }
+
+    @Test mutating func `goods that were sold before a wrong delivery come back at their own cost`()
+        throws
+    {
+        scene.run(.bring(.line(10), for: 400), .sell(as: .sale, .line(2)))
+        let entry = scene.entry(.bring(.line(10), for: 5_000))
+        scene.run(.sell(.line(9)), .recost(1, at: 50, entry: entry), .back(.back(2)))
+        #expect(try scene.books() == LevelBooks(onHand: 11, value: 490, costOfSales: 410))
+    }
+
     @Test mutating func `an opening cost is corrected as an opening cost`() throws {
         let line = SetOpeningCost.Line(sku: .apple, location: .north, cost: .euros(cents: 9))
         scene.run(.receive(.line(10)))

@@ -111,6 +111,23 @@ struct LateInvoiceTests {
         try scene.expectSoundRecords()
     }
 
+    @Test
+    mutating func `the reversed goods of an invoice that was taken back are not expected again`()
+        throws
+    {
+        scene.run(
+            BookInvoice("k", order: nil, Self.line(240, for: 240)).command,
+            .deliver(240),
+            .takeBack("k")
+        )
+        scene.run(BookInvoice("k", Self.line(24, for: 240)).command, .undo(216, order: .one))
+        #expect(try scene.books() == LevelBooks(onHand: 24, value: 240))
+        scene.run(.takeBack("k"), .undo(24, order: .one))
+        #expect(try scene.books() == LevelBooks(onHand: 0))
+        #expect(try scene.purchase().state == .cancelled)
+        try scene.expectSoundRecords()
+    }
+
     @Test mutating func `an invoice takes over a delivery that came without an order`() throws {
         let entry = scene.entry(.bring(.line(10), for: 100))
         var invoice = BookInvoice("k", order: nil, Self.line(12, for: 240))

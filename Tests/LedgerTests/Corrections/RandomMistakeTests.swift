@@ -186,6 +186,24 @@ struct RandomMistakeTests {
     }
 
     @Test(arguments: UInt64(1)...30)
+    func `a wrong cost is undone up to rounding after a part of its delivery was reversed`(
+        seed: UInt64
+    ) throws {
+        var twins = TwinLedgers(seed: seed)
+        let (units, cost) = (twins.number(60...90), twins.number(100...9_000))
+        let entry = twins.right.entry(.bring(.line(units), for: cost * units))
+        twins.wrong.run(.bring(.line(units), for: twins.number(1...900_000)))
+        for _ in 1...2 {
+            for _ in 1...4 { twins.trade(.apple, transfers: true) }
+            twins.both(
+                .undo(twins.number(1...15), entry: entry, isReturn: twins.random.once(in: 2))
+            )
+        }
+        twins.wrong.run(.recost(1, at: cost, entry: entry))
+        try twins.expectAlike(within: 6)
+    }
+
+    @Test(arguments: UInt64(1)...30)
     func `any mistakes leave the same stock and the same sum of value, cost of sales and shrinkage`(
         seed: UInt64
     ) throws {

@@ -42,6 +42,7 @@ extension NaiveLedger {
                     "\(wrong) in row \(row.sequence)\n  the ledger: \(found)\n  the model:  \(correction)"
             )
         }
+        correctedItems.insert(correction.sku)
         if correction.trace != nil { tracedCorrections += 1 }
         for (id, change) in changes {
             let pair = Pair(correction.sku, id)
@@ -58,6 +59,14 @@ extension NaiveLedger {
             valuation.flows[.sale, default: 0] += change.sales
             valuation.flows[.adjustment, default: 0] += change.losses
         }
+    }
+
+    /// Returns goods that come back with the current row, at the ledger's cost if a correction may have reached them.
+    func revised(_ lot: CostedUnits, at pair: Pair) -> CostedUnits {
+        guard correctedItems.contains(pair.sku),
+            let change = row?.values.first(where: { $0.key == key(pair) })
+        else { return lot }
+        return CostedUnits(units: lot.units, amount: change.flow.amount)
     }
 
     /// Adopts what no row shows of an entry's corrections: the averages of empty levels, and each transfer's part.
@@ -125,7 +134,8 @@ extension InMemoryLedgerState {
     func rowsToFollow(at position: Position) -> [JournalRow] {
         journal.reversed().prefix { $0.position == position }.reversed().filter { row in
             row.outcome?.isRefusal == false
-                && (row.kind.mayCorrectCosts || [.setOpeningCost, .changeUnit].contains(row.kind)
+                && (row.kind.mayCorrectCosts
+                    || [.setOpeningCost, .changeUnit, .returnGoods].contains(row.kind)
                     || row.kind == .receive && !row.movements.isEmpty)
         }
     }

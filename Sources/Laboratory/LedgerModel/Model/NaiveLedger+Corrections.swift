@@ -105,6 +105,11 @@ extension NaiveLedger {
         if !before.isOpen, before.lines.contains(where: { $0.cancelled > 0 }) {
             purchase.order.end()
         }
+        for line in purchase.order.lines where purchase.isUnordered {
+            let unwanted = max(0, line.open - max(line.coming, before[line.sku].open))
+            purchase.order[line.sku].cancelled += unwanted
+            if unwanted > 0, purchase.order.hasArrivals { purchase.awaitsInvoice = true }
+        }
         try requireOnShelf(lines, for: command)
         for line in lines { addUnavailable(-line.rejected, at: Pair(line.sku, command.location)) }
         return try change(purchase)

@@ -100,6 +100,7 @@ extension NaiveLedger {
             line.cancelled = max(0, line.cancelled - bill.change(of: \.cancelled, line.sku))
             line.open(order.isOpen ? line.coming : 0)
             if !wasEnded, bill.formerState == nil {
+                purchase.isUnordered = true
                 let unwanted = max(0, line.open - line.coming)
                 line.cancelled += unwanted
                 if bill.change(of: \.invoiced, line.sku) > 0 { line.cost = nil }

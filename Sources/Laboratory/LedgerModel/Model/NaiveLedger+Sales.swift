@@ -124,7 +124,12 @@ extension NaiveLedger {
             kept[line.pair]? -= line.quantity
         }
         for (pair, arrival) in zip(arrivals.keys, arrivals.values) {
-            add(arrival.units, at: pair, costed: arrival.lot, as: .customerReturn)
+            add(
+                arrival.units,
+                at: pair,
+                costed: revised(arrival.lot, at: pair),
+                as: .customerReturn
+            )
             if goods.disposition == .damaged { addUnavailable(arrival.units, at: pair) }
         }
     }

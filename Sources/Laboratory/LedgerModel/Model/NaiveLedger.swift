@@ -103,6 +103,8 @@ package struct NaiveLedger: Sendable {
     /// The levels whose average, or whose value in each transfer, the entry's corrections have left open.
     var unsureAverages: Set<Pair> = []
     var unsureLoads: Set<Pair> = []
+    /// The items whose cost was ever corrected.
+    var correctedItems: Set<SKU> = []
     /// The first correction that the ledger has divided wrongly.
     var fault: Disagreement?
     /// The number of corrections in the last entry whose division was checked part by part.

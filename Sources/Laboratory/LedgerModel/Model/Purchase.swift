@@ -23,6 +23,8 @@ struct Purchase: Sendable {
     var assumedCosts: [SKU: CostedUnits] = [:]
     /// Whether the order has closed only because the invoice that created it was taken back.
     var awaitsInvoice = false
+    /// Whether the invoice that created the order was ever taken back while the order had not ended.
+    var isUnordered = false
 
     /// Returns an item's kept units that the invoices price, oldest first, with their cost.
     func billedCost(of sku: SKU) -> CostedUnits {

@@ -75,7 +75,7 @@ extension Reference {
     public static let costCorrection = Reference(unchecked: "COST_CORRECTION")
     public static let openingCostCorrection = Reference(unchecked: "OPENING_COST_CORRECTION")
 
-    func naming(_ entry: UInt64) -> Reference {
+    package func naming(_ entry: UInt64) -> Reference {
         entry == 0 ? self : Reference(unchecked: "\(text):\(entry)")
     }
 

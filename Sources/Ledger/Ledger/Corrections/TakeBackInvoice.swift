@@ -79,6 +79,17 @@ extension LedgerRules {
 }
 
 extension PurchaseOrder {
+    /// Cancels the open units that no invoice announces, except those that an earlier version had open.
+    mutating func cancelUnannounced(beyond earlier: PurchaseOrder?, _ costs: inout OrderCosts) {
+        let hasArrivals = lines.contains { $0.arrived > 0 }
+        for (index, line) in lines.enumerated() {
+            let unwanted = line.open - max(line.announced, earlier?.line(at: index)?.open ?? 0)
+            guard unwanted > 0 else { continue }
+            lines[index].cancelled += unwanted
+            if hasArrivals { costs.awaitsInvoice = true }
+        }
+    }
+
     /// Undoes what an invoice did to the order's quantities and state.
     fileprivate mutating func takeBack(
         _ effects: [InvoiceEffect],
@@ -99,18 +110,16 @@ extension PurchaseOrder {
             lines[index].cancelled = max(0, lines[index].cancelled - cancelled)
             lines[index].expect(isOpen ? lines[index].announced : 0)
         }
-        let hasArrivals = lines.contains { $0.arrived > 0 }
         if wasEnded {
             end()
         } else if effects.contains(where: \.madeOrder) {
             // Nothing but the invoice has asked for these goods, until it is booked again.
-            for index in lines.indices {
-                let unwanted = max(0, lines[index].open - lines[index].announced)
-                lines[index].cancelled += unwanted
-                if billed[items[index]] != nil { lines[index].cost = nil }
-                costs.awaitsInvoice = costs.awaitsInvoice || unwanted > 0 && hasArrivals
-            }
-        } else if effects.contains(where: \.placedDraft), invoices.isEmpty, !hasArrivals {
+            costs.isUnordered = true
+            cancelUnannounced(beyond: nil, &costs)
+            for index in lines.indices where billed[items[index]] != nil { lines[index].cost = nil }
+        } else if effects.contains(where: \.placedDraft), invoices.isEmpty,
+            lines.allSatisfy({ $0.arrived == 0 })
+        {
             state = .draft
         }
     }

@@ -14,6 +14,8 @@ public struct OrderCosts: Equatable, Sendable {
     var assumptions: [Assumption] = []
     /// Whether the order ended only because the invoice that made it was taken back.
     var awaitsInvoice = false
+    /// Whether the invoice that made the order was taken back, so that only other invoices ask for its goods.
+    var isUnordered = false
 
     mutating func assume(_ rate: CostedUnits, for item: ItemKey) {
         assumptions.removeAll { $0.item == item }

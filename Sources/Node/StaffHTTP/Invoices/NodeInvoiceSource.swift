@@ -69,7 +69,7 @@ struct NodeInvoiceSource: InvoiceSource {
             until: period.upperBound,
             pageSize: HistoryQuery.pageSizeMax
         )
-        query.kinds = [.receive]
+        query.kinds = Set(Delivery.kinds)
         var deliveries: [Delivery] = []
         repeat {
             let read = await withCheckedContinuation { continuation in
@@ -83,6 +83,7 @@ struct NodeInvoiceSource: InvoiceSource {
                     entry: entry.row.sequence,
                     time: entry.row.logTime,
                     document: entry.row.document,
+                    reason: entry.row.reason,
                     units: entry.movements.filter { $0.location == location }
                         .map { ($0.sku, $0.movement.onHand) }
                 )

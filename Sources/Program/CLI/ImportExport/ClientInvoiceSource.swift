@@ -44,7 +44,7 @@ struct ClientInvoiceSource: InvoiceSource {
             pageSize: Self.historyPageSize,
             minPosition: position
         )
-        query.kinds = [JournalRow.Kind.receive.word]
+        query.kinds = Delivery.kinds.map(\.word)
         var deliveries: [Delivery] = []
         repeat {
             let page = try await client.history(query).value
@@ -53,6 +53,7 @@ struct ClientInvoiceSource: InvoiceSource {
                     entry: entry.sequence,
                     time: entry.logTime,
                     document: entry.document,
+                    reason: entry.reason,
                     units: entry.movements.filter { $0.location == location }
                         .map { ($0.sku, $0.change.onHand) }
                 )

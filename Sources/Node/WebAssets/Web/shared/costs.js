@@ -41,7 +41,9 @@ export const unitCostOf = (total, quantity, measure) => share(total, wholeUnit(m
 export function parseUnitCost(text, currency) {
   const separator = /^[1-9]\d{0,2}([.,])\d{3}$/.exec(text.trim())?.[1];
   if (separator && !number(0.5).includes(separator)) return Number.NaN;
-  return parseQuantity(text, { decimals: decimalsOf(currency) + EXTRA_DECIMALS });
+  // With both separators, as in "1.500,00", the first one groups thousands in any language.
+  const grouping = /^[1-9]\d{0,2}([.,])\d{3}(?:\1\d{3})*(?!\1)[.,]\d+$/.exec(text.trim())?.[1];
+  return parseQuantity(grouping ? text.replaceAll(grouping, "") : text, { decimals: decimalsOf(currency) + EXTRA_DECIMALS });
 }
 
 /**
