@@ -121,11 +121,14 @@ extension AgentWorld {
         cluster.state.measure(of: sku).total(of: quantity, at: price.amount)
     }
 
-    /// Checks that no agent's fact was quarantined unless a unit has changed, and that each weighed sale was charged its rounded total.
+    /// Checks that no agent's fact was quarantined unless a SKU or unit has changed, and that each weighed sale was charged its rounded total.
     func judgeWeights() throws(Violation) {
         for row in cluster.state.journal {
             guard case .fact(let trace, actor: _, outcome: _) = row.cause else { continue }
-            guard !trace.fate.contains(.quarantined) || statistics.unitChanges > 0 else {
+            guard
+                !trace.fate.contains(.quarantined)
+                    || statistics.renames + statistics.unitChanges > 0
+            else {
                 throw Violation(.ledger, "a fact was quarantined: \(trace.mark)")
             }
             if row.kind == .fulfill, row.movements.contains(where: { $0.onHand < $0.reserved }) {

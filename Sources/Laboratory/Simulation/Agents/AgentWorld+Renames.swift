@@ -74,11 +74,12 @@ extension AgentWorld {
         guard case .fact(let trace, actor: _, outcome: _) = row.cause else { return false }
         // A restored ledger has lost its newest items and names.
         if trace.fate.contains(.unknownItem) { return statistics.clusterRestores > 0 }
-        let names = Set(fact.changes.keys).union(fact.damaged.keys)
-        return trace.fate.contains(.quarantined)
-            && names.contains { sku in
-                statistics.clusterRestores > 0
-                    || !cluster.state.renames.unitChanges(of: sku).isEmpty
+        guard trace.fate.contains(.quarantined) else { return false }
+        let renames = cluster.state.renames
+        // An agent counts pieces of an item whose new SKU it doesn't know yet.
+        return statistics.clusterRestores > 0
+            || Set(fact.changes.keys).union(fact.damaged.keys).contains { sku in
+                renames.first(sku) != sku || !renames.unitChanges(of: sku).isEmpty
             }
     }
 
