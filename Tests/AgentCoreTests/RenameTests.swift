@@ -75,6 +75,26 @@ import Testing
         shop.expectAgreement()
     }
 
+    @Test
+    mutating func `a delivery in a finer former unit leaves no more allotment than the ledger has`()
+    {
+        changeUnit()
+        shop.pass(60_000)
+        shop.pass(60_000)
+        let all = ItemLine(sku: Shop.tea, quantity: LedgerLimits.quantityMax)
+        shop.cluster.apply(.recallAllotment(RecallAllotment(location: Shop.location, lines: [all])))
+        shop.settle()
+        let pieces = ChangeUnit(sku: Shop.tea, measure: Measure(unit: "", decimals: 0))
+        #expect(shop.cluster.apply(.changeUnit(pieces)) == .version(3))
+        shop.cut()
+        #expect(shop.submit(.receive(Receive(lines: [Shop.line(2_000)]))).receipt != nil)
+        shop.reconnect()
+        shop.pass(60_000)
+        shop.pass(60_000)
+        #expect(shop.level().onHand == 102 && shop.stock().usableAllotment == shop.level().allotted)
+        shop.expectAgreement()
+    }
+
     @Test mutating func `an open count follows a change of unit`() {
         let line = CountLine(sku: Shop.tea, location: Shop.location, counted: 97, book: 100)
         shop.submit(.count(Count(lines: [line]))) { $0.countStep = .part }

@@ -21,7 +21,7 @@ import Testing
         chain.list("book")
         let asked = try await chain.match(line)
         #expect(asked.questions == [.itemsDiffer] && asked.item == nil)
-        #expect(said(asked) == ["SOLD_BARCODE coffee", "CODE book"])
+        #expect(said(asked) == ["SOLD_BARCODE coffee", "CODE book", "TAXED_BARCODE coffee"])
         try await chain.teach(line, .init(sku: book))
         #expect(try await chain.match(line).item?.sku == book)
         #expect(try await chain.match(.init(gtin: caseCode)).questions == [.itemsDiffer])

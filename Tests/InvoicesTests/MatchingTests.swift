@@ -170,6 +170,7 @@ import Testing
         #expect(created.isNewSupplier && created.supplier.text == "11222333000181")
         chain.order(1, .closed)
         #expect(try await chain.review(.init(more: "<xPed>PO1</xPed>")).supplier == aurora)
+        chain.orders = []
         guard
             case .batch(let batch)? = try await chain.review(
                 coffee,

@@ -43,7 +43,8 @@ import Testing
         let terms = ProtoReservation(order).terms
         #expect(terms.total.map(\.amount) == [1_000])
         #expect(terms.currentTotal.map(\.amount) == [700])
-        #expect(terms.amountDue.map(\.amount) == [500])
+        // The till took 100 and gave a discount of 100, and a returned unit takes 100 more off.
+        #expect(terms.amountDue.map(\.amount) == [400])
     }
 
     @Test func `a fact has payload version 3 only if it uses a field that 0.2.0 lacks`() {

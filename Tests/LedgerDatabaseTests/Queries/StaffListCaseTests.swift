@@ -147,8 +147,8 @@ struct StaffListCaseTests {
         var shop = try OrderShop()
         try shop.send(.setRetention(SetRetention(days: 8)))
         for customer in 1...3 { try shop.order(customer) }
-        try shop.fulfill(1)
-        try shop.fulfill(2)
+        try shop.complete(1)
+        try shop.complete(2)
         try shop.erase([2])
         try shop.twin.settle()
         let start = shop.twin.memory.header.logTime

@@ -115,6 +115,16 @@ struct OrderShop {
         try send(.fulfill(Fulfill(reservation: Self.id(customer))))
     }
 
+    /// Pays for an order and hands it over, so that it can retire.
+    mutating func complete(_ customer: Int) throws {
+        try send(
+            .markPaid(
+                MarkPaid(reservation: Self.id(customer), payment: Reference(unchecked: "card"))
+            )
+        )
+        try fulfill(customer)
+    }
+
     mutating func erase(_ customers: some Sequence<Int>) throws {
         try send(.eraseRecipients(EraseRecipients(orders: customers.map(Self.id))))
     }

@@ -140,6 +140,7 @@ extension AgentCore {
     private mutating func promote() throws(Rows.Failure) {
         guard let session else { return }
         try endWaits { [measures] in measures[$0] != session.measures[$0] }
+        let earlier = head.mirror == nil || session.isOfRestoredLedger ? nil : measures
         head.mirror = AgentHead.Mirror(position: session.position, known: session.known)
         head.allotmentsUnknownThrough = nil
         staged.clear(session.dropped)
@@ -157,6 +158,11 @@ extension AgentCore {
         }
         review.nextReview = clock.steady
         link.reportSoon()
+        guard let earlier else { return }
+        for entry in try staged.records(.renamed, after: nil, limit: .max) {
+            let sku = SKU(unchecked: entry.name)
+            if earlier[sku] != measures[sku] { try doubtAllotment(of: sku) }
+        }
     }
 
     /// Queues the recalled units to be given back, except those that a pending fact already gives back.

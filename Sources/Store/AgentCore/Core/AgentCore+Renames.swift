@@ -30,6 +30,17 @@ extension AgentCore {
         return try staged.record(AgentKey(.stale, sku.text)) != nil
     }
 
+    /// Learns the allotments from the ledger again, if an item's has grown in a unit that the item no longer has.
+    ///
+    /// The ledger counts such a delivery in the new unit, so it may have allotted fewer steps than the agent has.
+    mutating func doubtAllotment(of sku: SKU) throws(Rows.Failure) {
+        guard try allotment(sku).open > 0 else { return }
+        staged.set(nil, AgentKey(.allotment, sku.text))
+        head.allotmentsUnknownThrough = head.sequence
+        session = nil
+        if link.isUp { renew() }
+    }
+
     /// Returns the decimal places of each line's quantities, or nothing unless one of the items has had others.
     func statedDecimals(of command: Command) -> [Int32] {
         guard !renames.isEmpty else { return [] }

@@ -63,7 +63,7 @@ package struct AgentHead: Equatable, Sendable {
     package var mirror: Mirror?
     /// The sequence of the last fact that must be sent again to a restored ledger, or nil in normal operation.
     ///
-    /// Until the ledger has that fact, the agent's allotments are unknown.
+    /// Until the ledger has that fact, the agent's allotments are unknown. A change of unit can have the same effect.
     package var allotmentsUnknownThrough: UInt64?
     /// The number of the last price edit.
     package var lastEdit: UInt64 = 0

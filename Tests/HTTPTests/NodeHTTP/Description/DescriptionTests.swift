@@ -165,6 +165,9 @@ import Testing
             note: "Roles are now enforced."
         )
         check.check(try parse(String(buffer: detailed)), by: "WriteAnswer")
+        detailed.clear()
+        detailed.writeJSON(HTTPProblem(Refusal.unitKept("tea", .traded, at: nil)).json)
+        check.check(try parse(String(buffer: detailed)), by: "Problem")
         #expect(check.faults == [])
         // A documented property that no response ever has would be a mistake. The back office's responses need a real
         // ledger, so the client checks validate them.

@@ -64,13 +64,14 @@ import Testing
             #expect(response.headers["cache-control"] == "no-store")
             #expect(response.headers["access-control-allow-origin"] == nil)
             let end = """
-                "returned":1,"price":{"amount":400,"currency":"EUR"}}],\
+                "returned":1,"price":{"amount":400,"currency":"EUR"},"total":{"amount":1600,"currency":"EUR"}}],\
                 "expireTime":"1970-01-01T00:00:00.000000Z","maxExpireTime":"1970-01-01T00:00:00.000000Z",\
                 "order":"W7","handover":"DELIVERY",\
                 "recipient":{"name":"Ana Lima","contact":"ana@example.com","address":"Rua 1"},\
                 "agreedTotal":[{"amount":2000,"currency":"EUR"}],"currentTotal":[{"amount":1600,"currency":"EUR"}],\
-                "amountDue":[{"amount":800,"currency":"EUR"}],"payBy":"1970-01-01T00:01:00.000000Z",\
+                "amountDue":[{"amount":750,"currency":"EUR"}],"payBy":"1970-01-01T00:01:00.000000Z",\
                 "tillPayments":[{"receipt":"s1-261225-1","amount":{"amount":700,"currency":"EUR"}}],\
+                "balance":[{"currency":"EUR","total":1100,"paid":700,"refunded":350,"due":750,"owed":0}],\
                 "refunds":[{"id":"back-1","receipt":"s2-261226-4","amount":{"amount":350,"currency":"EUR"}}],\
                 "version":5}
 

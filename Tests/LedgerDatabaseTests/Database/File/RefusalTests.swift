@@ -120,7 +120,7 @@ struct RefusalTests {
     {
         let directory = try TemporaryDirectory()
         var limits = DatabaseLimits()
-        limits.pagesMax = 60
+        limits.pagesMax = 90
         var twin = try Twin(directory.database(limits: limits))
         var history = RandomHistory(seed: 3)
         for entry in history.opening() { try twin.apply(entry) }

@@ -129,7 +129,7 @@ struct ErasureTests {
         try shop.send(.setRetention(SetRetention(days: 8)))
         for customer in 1...2 {
             try shop.order(customer)
-            try shop.fulfill(customer)
+            try shop.complete(customer)
         }
         try shop.erase([1])
         try shop.pass(days: 10)

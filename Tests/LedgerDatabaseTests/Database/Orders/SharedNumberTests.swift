@@ -81,7 +81,7 @@ struct SharedNumberTests {
         var shop = try OrderShop()
         try shop.send(.setRetention(SetRetention(days: 8)))
         try confirm(1, in: &shop)
-        try shop.fulfill(1)
+        try shop.complete(1)
         try shop.pass(days: 10)
         #expect(try shop.twin.state.orders(numbered: Self.number) == [])
         try confirm(2, in: &shop)
