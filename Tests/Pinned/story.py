@@ -335,6 +335,53 @@ def usage(s):
     s.run_together(commands, code=2)
 
 
+def corrections(s):
+    def bill(key):
+        s.ask("staff", "/v1/invoices", {"key": key, "supplier": "clay", "location": "faro", "order": order, "currency": "BRL",
+                                        "lines": [{"sku": "jar", "quantity": 20, "cost": 2400}]})
+        s.settle()
+
+    for sku in ("jar", "nuts"):
+        s.run(f"item upsert {sku} --title {sku} --price 4.00 --currency BRL")
+    s.run("stock receive jar@faro=100 nuts@faro=3 --cost jar=1500.00 --document note-9")
+    s.settle()
+    entry = s.http("staff", "/v1/deliveries?sku=jar")["deliveries"][0]["entry"]
+    s.http("staff", "/v1/deliveries:reverse", {"entry": entry, "location": "faro", "lines": [{"sku": "jar", "ok": 80}], "isReturn": False})
+    s.http("staff", "/v1/deliveries:correct-cost", {"entry": entry, "location": "faro", "currency": "BRL",
+                                                    "lines": [{"sku": "jar", "quantity": 100, "cost": 149}]})
+    s.cli_write("stock reverse note-9 jar=9")
+    s.cli_write("stock return-to-supplier jar=1 --delivery note-9")
+    s.cli_write("cost correct jar=1.50 --delivery note-9")
+    order = json.loads(s.run("purchase create jar=20@1.25 --from clay --to faro --place --output json"))["purchaseOrder"]["order"]
+    s.run(f"purchase receive {order}")
+    s.cli_write(f"purchase return {order} jar=2")
+    s.cli_write(f"purchase reopen {order}")
+    s.cli_write(f"purchase reverse {order} jar=3")
+    bill("inv-2")
+    s.http("staff", "/v1/invoices:take-back", {"key": "inv-2"})
+    bill("inv-3")
+    s.cli_write("purchase take-back inv-3")
+    s.http("staff", "/v1/items:change-unit", {"sku": "nuts", "unit": "kg", "decimals": 3})
+    s.cli_write("item change-unit nuts --unit lb")
+    s.http("staff", "/v1/items:change-unit", {"sku": "jar", "unit": "kg"}, status=409)
+    s.http("staff", "/v1/items:rename", {"sku": "nuts", "newSku": "pecans"})
+    s.cli_write("item rename nuts walnuts")
+
+    s.run("reservation reserve jar@faro=3 --owner customer:eva --id cart-9 --ttl 1h")
+    s.http("staff", "/v1/reservations/cart-9/confirm", {
+        "order": "A-9", "recipient": RECIPIENT, "lineTotals": [{"sku": "jar", "location": "faro", "total": money(1000)}],
+        "shipping": money(490), "discount": money(100)})
+    s.http("staff", "/v1/reservations/cart-9/mark-paid", {"payment": "pay-9", "amount": money(1300)})
+    s.http("staff", "/v1/reservations/cart-9/waive", {"reason": "small"})
+    s.http("staff", "/v1/reservations/cart-9/refund", {"refundId": "refund-9", "amount": money(200), "reason": "late"})
+    s.run("reservation release cart-9 jar@faro=1")
+    s.settle()
+    s.http("staff", "/v1/orders?filter=owed")
+    s.cli("order list --owed")
+    s.cli_write("order refund A-9 --refund-id refund-10 --amount 2.50")
+    s.cli_write("order waive A-9")
+
+
 def till(s):
     def is_idle():
         position = s.peek("staff", "/v1/position")["position"]
@@ -449,52 +496,6 @@ def routing(s):
     s.run(f"order decide {first} --actor ana")
 
 
-def corrections(s):
-    def bill(key):
-        s.ask("staff", "/v1/invoices", {"key": key, "supplier": "clay", "location": "faro", "order": order, "currency": "BRL",
-                                        "lines": [{"sku": "jar", "quantity": 20, "cost": 2400}]})
-        s.settle()
-
-    for sku in ("jar", "nuts"):
-        s.run(f"item upsert {sku} --title {sku} --price 4.00 --currency BRL")
-    s.run("stock receive jar@faro=100 nuts@faro=3 --cost jar=1500.00 --document note-9")
-    s.settle()
-    entry = s.http("staff", "/v1/deliveries?sku=jar")["deliveries"][0]["entry"]
-    s.http("staff", "/v1/deliveries:reverse", {"entry": entry, "location": "faro", "lines": [{"sku": "jar", "ok": 80}], "isReturn": False})
-    s.http("staff", "/v1/deliveries:correct-cost", {"entry": entry, "location": "faro", "currency": "BRL",
-                                                    "lines": [{"sku": "jar", "quantity": 100, "cost": 149}]})
-    s.cli_write("stock reverse note-9 jar=9")
-    s.cli_write("stock return-to-supplier jar=1 --delivery note-9")
-    s.cli_write("cost correct jar=1.50 --delivery note-9")
-    order = json.loads(s.run("purchase create jar=20@1.25 --from clay --to faro --place --output json"))["purchaseOrder"]["order"]
-    s.run(f"purchase receive {order}")
-    s.cli_write(f"purchase return {order} jar=2")
-    s.cli_write(f"purchase reopen {order}")
-    s.cli_write(f"purchase reverse {order} jar=3")
-    bill("inv-2")
-    s.http("staff", "/v1/invoices:take-back", {"key": "inv-2"})
-    bill("inv-3")
-    s.cli_write("purchase take-back inv-3")
-    s.http("staff", "/v1/items:change-unit", {"sku": "nuts", "unit": "kg", "decimals": 3}, status=409)
-    s.cli_write("item change-unit nuts --unit kg", code=1)
-    s.http("staff", "/v1/items:rename", {"sku": "nuts", "newSku": "pecans"})
-    s.cli_write("item rename nuts walnuts")
-
-    s.run("reservation reserve jar@faro=3 --owner customer:eva --id cart-9 --ttl 1h")
-    s.http("staff", "/v1/reservations/cart-9/confirm", {
-        "order": "A-9", "recipient": RECIPIENT, "lineTotals": [{"sku": "jar", "location": "faro", "total": money(1000)}],
-        "shipping": money(490), "discount": money(100)})
-    s.http("staff", "/v1/reservations/cart-9/mark-paid", {"payment": "pay-9", "amount": money(1300)})
-    s.http("staff", "/v1/reservations/cart-9/waive", {"reason": "small"})
-    s.http("staff", "/v1/reservations/cart-9/refund", {"refundId": "refund-9", "amount": money(200), "reason": "late"})
-    s.run("reservation release cart-9 jar@faro=1")
-    s.settle()
-    s.http("staff", "/v1/orders?filter=owed")
-    s.cli("order list --owed")
-    s.cli_write("order refund A-9 --refund-id refund-10 --amount 2.50")
-    s.cli_write("order waive A-9")
-
-
 def roles(s):
     s.cli_write("store recall lisbon tea=1")
     s.run("store revoke lisbon tea --reason lost --yes --actor ana --output json")
@@ -522,5 +523,5 @@ def mistakes(s):
     record_mistakes(s, ["main", "staff"])
 
 
-CHAPTERS = [catalogue, stock, orders, purchasing, imports, reads, lists, command_line, usage, till, till_mistakes, routing, corrections,
+CHAPTERS = [catalogue, stock, orders, purchasing, imports, reads, lists, command_line, usage, corrections, till, till_mistakes, routing,
             roles, mistakes]
