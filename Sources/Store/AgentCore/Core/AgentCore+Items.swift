@@ -27,7 +27,7 @@ extension AgentCore {
             if try self.item(sku)?.state ?? .active != item.state { review.add(sku) }
             if measures[sku] != item.measure {
                 try endWaits { $0 == sku }
-                try doubtAllotment(of: sku)
+                if !item.unitChanges.isEmpty { try doubtAllotment(of: sku) }
             }
             staged.set(.item(item), AgentKey(.item, sku.text))
             for name in item.skus { try set(item.measure, of: name) }

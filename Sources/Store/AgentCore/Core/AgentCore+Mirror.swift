@@ -161,7 +161,10 @@ extension AgentCore {
         guard let earlier else { return }
         for entry in try staged.records(.renamed, after: nil, limit: .max) {
             let sku = SKU(unchecked: entry.name)
-            if earlier[sku] != measures[sku] { try doubtAllotment(of: sku) }
+            guard earlier[sku] != measures[sku], !renames.unitChanges(of: sku).isEmpty else {
+                continue
+            }
+            try doubtAllotment(of: sku)
         }
     }
 
