@@ -77,12 +77,13 @@ class Level:
         self.put(goods, is_estimate=True)
         return goods.value
 
-    def receive(self, units: int, cost: int | None) -> None:
-        if cost is None:
-            cost = self.find(units)
-        else:
-            self.put(Goods(0, units, cost))
-        self.sums["purchases"] += cost
+    def receive(self, units: int, cost: int | None, last_known: Fraction | None) -> None:
+        if cost is None and last_known is None:
+            self.put(Goods(units))
+            return
+        value = cents((last_known or 0) * units) if cost is None else cost
+        self.put(Goods(0, units, value))
+        self.sums["purchases"] += value
 
     def adjust(self, change: int) -> None:
         self.sums["adjustments"] += self.take(-change).value if change < 0 else -self.find(change)
@@ -114,8 +115,11 @@ class Level:
         self.sums["transfers"] += goods.value
         self.put(goods)
 
-    def set_cost(self, cost: Fraction, revalue: bool) -> None:
+    def set_cost(self, cost: Fraction, revalue: bool) -> bool:
+        """Returns whether the level has taken the cost."""
         stock = self.stock
+        revalue = revalue or (self.average == 0 and cost > 0)
+        is_taken = revalue or self.average is None or stock.uncosted != 0
         if self.average is None or stock.uncosted:
             had_stock, value = stock.costed > 0, cents(cost * stock.uncosted)
             stock.merge(Goods(-stock.uncosted, stock.uncosted, value))
@@ -124,3 +128,4 @@ class Level:
         if revalue:
             self.sums["differences"] += cents(cost * stock.costed) - stock.value
             stock.value, self.average = cents(cost * stock.costed), cost
+        return is_taken

@@ -33,6 +33,8 @@ class Trader:
         self.levels: dict[Key, Level] = {}
         self.reserved: dict[Key, int] = {}
         self.skus: list[str] = []
+        #: The store at which each item last got a cost.
+        self.last_costed: dict[str, str] = {}
         #: What customers took and can return: the document's field, its level, and the goods.
         self.sold: list[tuple[dict[str, str], Key, Goods]] = []
         self.orders: list[dict[str, Any]] = []
@@ -69,8 +71,14 @@ class Trader:
     def receive(self, key: Key) -> Commands:
         units = self.units()
         cost = self.random.choice((None, self.random.randint(0, 20), self.random.randint(0, 10**6)))
-        self.levels[key].receive(units, cost)
+        places = [key[1], self.last_costed.get(key[0], key[1]), *STORES]
+        self.levels[key].receive(units, cost, next(filter(None, (self.levels[key[0], place].average for place in places)), None))
+        self.note_cost(key, is_stated=cost is not None)
         return [{"receive": {"lines": [line(*key, units)], "costs": [] if cost is None else [{"cost": euros(cost)}]}}]
+
+    def note_cost(self, key: Key, *, is_stated: bool) -> None:
+        if self.levels[key].average and (is_stated or key[0] not in self.last_costed):
+            self.last_costed[key[0]] = key[1]
 
     def sell(self, key: Key) -> Commands:
         units, origin = self.units(), {"sale_id": new_id()}
@@ -150,7 +158,8 @@ class Trader:
 
     def set_cost(self, key: Key) -> Commands:
         cost, per, revalue = self.random.randint(0, 5_000), self.random.choice((1, 7, 12)), self.random.random() < 0.3
-        self.levels[key].set_cost(Fraction(cost, per), revalue)
+        if self.levels[key].set_cost(Fraction(cost, per), revalue):
+            self.note_cost(key, is_stated=True)
         return [{"set_opening_cost": {"lines": [{"sku": key[0], "location_id": key[1], "cost": euros(cost), "per": per}],
                                       "revalue": revalue}}]
 
