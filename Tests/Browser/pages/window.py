@@ -80,7 +80,8 @@ def the_button_is_under_the_price_and_sold_out_says_where_and_when(shop):
                    lines=[{"sku": sku, "quantity": 2}])
         asking.ask(shop.node, "ShipTransfer", transfer_id=transfer)
         for day, said in (("2999-03-30", ["Expected back in stock on 30 March 2999."]), ("2001-03-04", [])):
-            asking.ask(shop.node, "UpsertItem", sku=sku, title="Tin watering can", state=1, attributes={"restock": day})
+            asking.ask(shop.node, "UpsertItem", sku=sku, title="Tin watering can", state=1, price=650, currency="EUR",
+                       attributes={"restock": day})
             expect(page.locator(".prospects p")).to_have_text(["More stock is on its way to Braga.", *said])
         assert_accessible(page, "sold out")
         page.get_by_role("button", name="In stock at").first.click()

@@ -93,8 +93,15 @@ extension NaiveLedger {
     private mutating func rescaleValue(at pair: Pair, from old: Quantity, to new: Quantity) {
         guard var level = valuation.levels[pair] else { return }
         level.costed.units = rounded(level.costed.units, times: new, over: old)
-        level.average.units *= new / min(old, new)
-        level.average.amount *= old / min(old, new)
+        // Repeated changes make both numbers of the average grow, up to the limits of a level and of an amount.
+        if new >= old {
+            let units = min(level.average.units, LedgerLimits.bucketMax / new)
+            level.average.amount = level.average.cost(of: units)
+            level.average.units = units * (new / old)
+        } else {
+            let amount = rounded(level.average.amount, times: old, over: new)
+            level.average.amount = min(amount, LedgerLimits.totalMax)
+        }
         if level.costed.units == 0 {
             valuation.differences -= level.costed.amount
             level.costed.amount = 0
