@@ -112,7 +112,15 @@ import Testing
         try await NodeCluster.run(1) { cluster in
             let id = cluster.ids[0]
             _ = try await cluster.leader()
-            for command in [Command.item("tea"), .place("shop"), .receive(500, "tea", at: "shop")] {
+            let tea = UpsertItem(
+                sku: SKU(unchecked: "tea"),
+                title: "Tea",
+                price: 650,
+                currency: "EUR"
+            )
+            for command in [
+                Command.upsertItem(tea), .place("shop"), .receive(500, "tea", at: "shop"),
+            ] {
                 try await cluster.commit(command, at: id)
             }
             try await serving(try await cluster.node(id), change: { $0.visitors = .standard }) {

@@ -100,6 +100,8 @@ def an_agent_follows_a_change_of_unit_and_a_rename_that_it_missed(cluster: Clust
         eventually(lambda: at_till("tea").get("unit") == "kg", 30, "the agent has the unit")
         assert agent.sell("tea", 250).status < 300
         eventually(lambda: on_hand("tea") == 3750, 30, "the sale is booked in grams")
+        # History is read from the database, which may lag behind the stock.
+        eventually(lambda: any(one["kind"] == "SELL" for one in ledger.run("history", "--item", "tea")["entries"]), 30, "it has the sale")
         moves = [(entry["kind"], move) for entry in ledger.run("history", "--item", "tea")["entries"] for move in entry["movements"]]
         assert [(kind, move["change"]["onHand"]) for kind, move in moves if kind in ("RECEIVE", "CHANGE_UNIT")] == [
             ("CHANGE_UNIT", "0.000"), ("RECEIVE", "4.000")], moves

@@ -86,7 +86,10 @@ import Testing
     {
         func check<Thing: FieldOwner>(_ thing: Thing, _ blank: Thing) {
             let blank = Mirror(reflecting: blank).children
-            for (one, other) in zip(Mirror(reflecting: thing).children, blank) {
+            // Only a rename or a change of unit sets these, and no edit does.
+            let history = ["aliases", "originalSKU", "unitChanges"]
+            for (one, other) in zip(Mirror(reflecting: thing).children, blank)
+            where !history.contains(one.label ?? "") {
                 #expect(
                     "\(one.value)" != "\(other.value)",
                     "\(Thing.self).fields lacks \(one.label ?? "")"
