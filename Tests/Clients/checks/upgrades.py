@@ -54,6 +54,8 @@ def has_the_purchasing_costs_and_orders(cluster, work, *at):
     for number in ("A-17", "702-118"):
         wanted = json.loads((work / f"order-{number}.json").read_text())["reservation"]
         found = run(cluster, "order", "get", number, *at)["reservation"]
+        # A line has gained its total since.
+        assert all(line.pop("total") for line in found["lines"])
         assert {name: found.get(name) for name in wanted} == wanted, found
     assert run(cluster, "order", "get", "W161", *at)["reservation"]["recipient"]["contact"] == "recipient1@example.com"
     assert run(cluster, "customer", "export", "--contact", "recipient3@example.com", *at)["orders"] == []
