@@ -353,6 +353,15 @@ let connector: [Target] = [
             .nioHTTP1, .nioPosix, .serviceLifecycle,
         ]
     ),
+    module("ShopCore", in: "Sources/Connect", imports: ["Ledger"]),
+    module(
+        "Shops",
+        in: "Sources/Connect",
+        imports: [
+            "CLIOutput", "ConnectSupport", "CSVText", "Ledger", "LedgerAPI", "LedgerClient", "ODBC",
+            "ProcessSupport", "ShopCore", "SQLiteSupport", .logging, .serviceLifecycle,
+        ]
+    ),
     module(
         "Feeds",
         in: "Sources/Connect",
