@@ -139,11 +139,12 @@ class Site:
         # What `cleanup` holds ends with the check, and what `lasting` holds with the whole run.
         self.binary, self.directory, self.cleanup, self.lasting = binary, directory, cleanup, lasting
         directory.mkdir()
-        peer, self.rpc_port, self.http_port, port = (free_port(cleanup) for _ in range(4))
+        peer, self.rpc_port, self.http_port, self.staff_port, port = (free_port(cleanup) for _ in range(5))
         self.node = Server(
             [binary, "node", "start", "--id", "n1", "--data", directory / "n1", "--members", f"n1=127.0.0.1:{peer}",
              "--peer-address", f"127.0.0.1:{peer}", "--rpc-address", f"127.0.0.1:{self.rpc_port}",
-             "--http-address", f"127.0.0.1:{self.http_port}"], self.rpc_port, directory / "node.log", cleanup)
+             "--http-address", f"127.0.0.1:{self.http_port}", "--staff-address", f"127.0.0.1:{self.staff_port}"],
+            self.rpc_port, directory / "node.log", cleanup)
         self.link = Link(self.rpc_port, cleanup)
         self.settings = directory / "connect.toml"
         self.connector = Server([binary.with_name("estoque-connect"), "run", "--config", self.settings], port,
