@@ -67,6 +67,8 @@ import Testing
         .takeBackInvoice: (55, "TAKE_BACK_INVOICE", .admin),
         .renameItem: (56, "RENAME_ITEM", .admin),
         .changeUnit: (57, "CHANGE_UNIT", .admin),
+        .takeBackPayment: (58, "TAKE_BACK_PAYMENT", .store),
+        .reviseOrder: (59, "REVISE_ORDER", .nobody),
     ]
 
     static let samples: [Command] =

@@ -22,7 +22,8 @@ import Testing
                 "Return", "Count", "CreateTransfer", "ShipTransfer", "ReceiveTransfer",
                 "CancelTransfer", "SetOffer", "SetSupplier", "CreatePurchaseOrder",
                 "UpdatePurchaseOrder", "ReceivePurchase", "BookInvoice", "SetReorderPoints",
-                "RefundOrder", "WaiveBalance", "ReverseDelivery", "CorrectCost", "TakeBackInvoice",
+                "RefundOrder", "WaiveBalance", "TakeBackPayment", "ReverseDelivery", "CorrectCost",
+                "TakeBackInvoice",
                 "RenameItem", "ChangeUnit",
                 "AtomicBatch", "Batch", "Session",
             ]
@@ -31,7 +32,7 @@ import Testing
             "estoque.v1.StockService",
             [
                 "GetItem", "BatchGetItems", "GetLocation", "GetStockLevel", "GetAvailability",
-                "GetReservation", "GetSale", "GetTransfer", "GetOffer",
+                "GetOnlineStock", "GetReservation", "GetSale", "GetTransfer", "GetOffer",
             ]
         ),
         (

@@ -111,7 +111,7 @@ import Testing
         #expect(
             Set(fields(order, .bookPaidOrder))
                 .isSuperset(of: [
-                    "source", "lines[0].location_id", "lines[0].price", "payment_reference",
+                    "source", "lines[0].location_id", "lines[0].price",
                 ])
         )
         var goods = ProtoCommand(Samples.request(Samples.goodsBack(refund: Samples.tillPayment)))

@@ -12,6 +12,9 @@ extension Samples {
             reason: .cart
         ).command,
         WaiveBalance(reservation: reservation, reason: .cart).command,
+        TakeBackPayment(reservation: reservation, entry: .payment(document), reason: .cart).command,
+        TakeBackPayment(reservation: reservation, entry: .refund(document)).command,
+        TakeBackPayment(reservation: reservation, entry: .waiver).command,
         ReverseDelivery(order: purchaseID, location: store).command,
         ReverseDelivery(
             entry: 7,

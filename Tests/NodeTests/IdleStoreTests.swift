@@ -20,22 +20,20 @@ import Testing
         _ node: NodeID,
         last: UInt64 = 0,
         hash: FactHash = .start,
-        completeThrough: LogTime? = nil
+        completeThrough: LogTime? = nil,
+        health: SourceHealth? = nil
     ) async throws -> Answer? {
         let node = try await cluster.node(node)
-        let request = Request(
-            "idle",
-            .submitFacts(
-                SubmitFacts(
-                    location: Self.store,
-                    epoch: 1,
-                    firstSequence: last + 1,
-                    previousHash: hash,
-                    facts: [],
-                    completeThrough: completeThrough
-                )
-            )
+        var heartbeat = SubmitFacts(
+            location: Self.store,
+            epoch: 1,
+            firstSequence: last + 1,
+            previousHash: hash,
+            facts: [],
+            completeThrough: completeThrough
         )
+        heartbeat.sourceHealth = health
+        let request = Request("idle", .submitFacts(heartbeat))
         return await withCheckedContinuation { continuation in
             node.answerHeartbeat(request, deadline: .now() + .seconds(30)) {
                 continuation.resume(returning: $0)
@@ -121,6 +119,30 @@ import Testing
             try await eventually("a heartbeat needs the log again") {
                 try await hear(cluster, "n1") == nil
             }
+        }
+    }
+
+    @Test func `a heartbeat goes through the log only if it changes the source's health`()
+        async throws
+    {
+        try await NodeCluster.run(1) { cluster in
+            _ = try await register(cluster)
+            let faulty = SourceHealth(quarantinedRows: 2)
+            #expect(try await hear(cluster, "n1", health: SourceHealth()) != nil)
+            #expect(try await hear(cluster, "n1", health: faulty) == nil)
+            var heartbeat = SubmitFacts(
+                location: Self.store,
+                epoch: 1,
+                firstSequence: 1,
+                previousHash: .start,
+                facts: []
+            )
+            heartbeat.sourceHealth = faulty
+            try await cluster.commit(.submitFacts(heartbeat), at: "n1")
+            #expect(try await agent(cluster, "n1")?.sourceHealth == faulty)
+            #expect(try await hear(cluster, "n1", health: faulty) != nil)
+            #expect(try await hear(cluster, "n1") != nil)
+            #expect(try await hear(cluster, "n1", health: SourceHealth()) == nil)
         }
     }
 

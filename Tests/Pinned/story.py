@@ -380,6 +380,16 @@ def corrections(s):
     s.cli("order list --owed")
     s.cli_write("order refund A-9 --refund-id refund-10 --amount 2.50")
     s.cli_write("order waive A-9")
+    s.cli_write("order take-back A-9 --waiver")
+    s.http("staff", "/v1/reservations/cart-9/take-back", {"refund": "refund-10", "reason": "typo"})
+    s.cli_write("order waive A-9")
+
+    order = {"source": "shop", "number": "S-1", "lines": [{"sku": "jar", "location": "faro", "quantity": 1, "price": money(400)}]}
+    s.http("staff", "/v1/orders", {**order, "revision": 1})
+    s.run("reservation fulfill shop:S-1")
+    s.cli_write("reservation return shop:S-1 jar@faro=1 --void")
+    s.http("staff", "/v1/orders", {**order, "revision": 3, "cancelled": True})
+    s.http("staff", "/v1/orders", {**order, "revision": 2}, status=409)
 
 
 def till(s):

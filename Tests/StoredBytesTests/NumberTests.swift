@@ -18,6 +18,7 @@ struct NumberTests {
             try pins.check(OrderRouting.Step.self, "step of an order")
             try pins.check(OrderWait.Kind.self, "wait of an order")
             try pins.check(OrderAdjustment.Kind.self, "adjustment of an order")
+            try pins.check(TakenBackEntry.Kind.self, "entry taken back")
             try pins.check(UnitObstacle.self, "obstacle to a change of unit")
             try pins.check(Placement.self, "placement")
             try pins.check(ReturnGoods.Disposition.self, "disposition")

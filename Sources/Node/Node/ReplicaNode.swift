@@ -55,8 +55,11 @@ package final class ReplicaNode: LedgerNode {
             for index in requests.indices { completion(index, .noLeader) }
             return
         }
-        // A creator's time zone is only a default, so it must not stop a request during an upgrade.
-        let requests = version < .fourthRelease ? requests.map(\.withoutLocalTime) : requests
+        // A creator's time zone is only a default, and agents repeat their source's health, so neither may stop a
+        // request during an upgrade.
+        let requests =
+            version < .fourthRelease
+            ? requests.map(\.withoutLocalTime.withoutSourceHealth) : requests
         if version < .newest, requests.contains(where: { $0.command.featureVersion > version }) {
             return require(.newest, deadline: deadline) { [self] failure in
                 guard let failure else {

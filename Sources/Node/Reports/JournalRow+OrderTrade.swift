@@ -64,34 +64,84 @@ extension JournalRow {
         return trade
     }
 
-    /// Returns the goodwill and the waivers of a row that neither hands over nor takes back, spread over its order's lines.
+    /// Returns the opposite of the hand-over that the row voids, which is a sale of negative units and no return.
+    func voidedTrade(
+        _ ledger: DatabaseReader,
+        _ measures: [ItemKey: Measure]
+    ) throws(DatabaseError) -> [TradeLine] {
+        guard let order = reservation else { return [] }
+        let voided = Dictionary(movements.map { ($0.key, $0.onHand) }) { first, _ in first }
+        let keys = try order.levelKeys(ledger)
+        let part = keys.map { $0.flatMap { voided[$0] } ?? 0 }
+        let worths = order.worths(
+            ofLast: part,
+            of: zip(order.lines, part).map { $0.fulfilled + $1 }
+        )
+        var (trade, weights) = ([TradeLine](), [Int128]())
+        for (index, key) in keys.enumerated() where part[index] > 0 {
+            guard let key else { continue }
+            var takings = Takings(currency: order.terms?.prices[index]?.currency ?? "")
+            takings.units = -(measures[key.item] ?? .piece).units(in: part[index])
+            takings.quantity = -part[index]
+            takings.gross = Int64(clamping: -worths[index].gross)
+            takings.discounts = Int64(clamping: -worths[index].discount)
+            trade.append(TradeLine(key: key, takings: takings))
+            weights.append(worths[index].net)
+        }
+        trade.spread(order.goodsAdjustments, by: weights)
+        return trade
+    }
+
+    /// Returns the goodwill, waivers and new prices of a row that moves no goods, spread over its order's lines.
     func adjustmentTrade(_ ledger: DatabaseReader) throws(DatabaseError) -> [TradeLine] {
         // A reopened order repeats its last version.
         guard kind != .reopen, let order = reservation else { return [] }
-        let adjustments = order.goodsAdjustments
-        guard !adjustments.isEmpty, let prices = order.terms?.prices else { return [] }
+        let (adjustments, repriced) = (
+            order.goodsAdjustments, order.lastAdjustments { $0 == .repriced }
+        )
+        guard !adjustments.isEmpty || !repriced.isEmpty, let prices = order.terms?.prices else {
+            return []
+        }
         let kept = order.lines.map { $0.requested - $0.released - $0.returned }
         let worths = order.worths(
             of: kept.contains { $0 > 0 } ? kept : order.lines.map(\.requested)
         )
-        var (trade, weights) = ([TradeLine](), [Int128]())
-        for (index, line) in order.lines.enumerated() {
-            guard let price = prices[index], let item = try ledger.itemKey(line.sku),
-                let location = try ledger.locationKey(line.location)
-            else { continue }
-            let key = LevelKey(location: location, item: item)
+        let sold = order.lines.map { $0.fulfilled - $0.returned }
+        let soldWorths = order.worths(of: sold)
+        var (trade, weights, soldWeights) = ([TradeLine](), [Int128](), [Int128]())
+        for (index, key) in try order.levelKeys(ledger).enumerated() {
+            guard let price = prices[index], let key else { continue }
             trade.append(TradeLine(key: key, takings: Takings(currency: price.currency)))
             weights.append(worths[index])
+            // Units whose new price is 0 still have a share.
+            soldWeights.append(max(soldWorths[index], sold[index] > 0 ? 1 : 0))
         }
         trade.spread(adjustments, by: weights)
-        return trade.filter { $0.takings.refunds != 0 }
+        for change in repriced {
+            trade.spread(Int128(change.amount), in: change.currency, by: soldWeights, over: \.gross)
+        }
+        return trade.filter { $0.takings.refunds != 0 || $0.takings.gross != 0 }
     }
 }
 
 extension Reservation {
-    /// The changes of the total that the order's last version made, apart from those of its shipping.
+    /// The changes of the total that the order's last version made, apart from those of its shipping and its prices.
     fileprivate var goodsAdjustments: [Money] {
-        adjustments.filter { $0.version == version && $0.kind != .shipping }.map(\.amount)
+        lastAdjustments { $0 != .shipping && $0 != .repriced }
+    }
+
+    fileprivate func lastAdjustments(_ isWanted: (OrderAdjustment.Kind) -> Bool) -> [Money] {
+        adjustments.filter { $0.version == version && isWanted($0.kind) }.map(\.amount)
+    }
+
+    /// Returns the stock level of each line.
+    fileprivate func levelKeys(_ ledger: DatabaseReader) throws(DatabaseError) -> [LevelKey?] {
+        try lines.map { line throws(DatabaseError) -> LevelKey? in
+            guard let item = try ledger.itemKey(line.sku),
+                let location = try ledger.locationKey(line.location)
+            else { return nil }
+            return LevelKey(location: location, item: item)
+        }
     }
 }
 

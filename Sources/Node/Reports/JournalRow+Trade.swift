@@ -39,6 +39,7 @@ extension JournalRow {
         _ ledger: DatabaseReader,
         _ measures: [ItemKey: Measure]
     ) throws(DatabaseError) -> [TradeLine] {
+        if isVoid { return try voidedTrade(ledger, measures) }
         guard
             kind == .sell || kind == .fulfill || kind == .returnGoods || isTillTrade
                 || isSourceReturn

@@ -152,21 +152,10 @@ struct ReportWriter {
         for movement in row.movements {
             try add(movement, at: time, isSale: isSale && movement.onHand < 0)
         }
-        for (location, lines) in Dictionary(grouping: trade, by: { $0.key.location }) {
-            let printed = try ledger.locationID(location).flatMap(row.printedDay)
-            let day = if let printed { printed } else { try day(of: time, at: location) }
-            var total = Figures()
-            for (index, line) in lines.enumerated() {
-                var takings = line.takings
-                takings.sales = isSale ? 1 : 0
-                try add(takings, day, line.key, with: addSale)
-                // A receipt counts once for its store, however many lines it has.
-                if index > 0 { takings.sales = 0 }
-                total.add(takings)
-            }
-            for takings in total.takings {
-                try add(takings, day, LevelKey(location: location, item: .all), with: addStoreSale)
-            }
+        if row.isVoid {
+            try takeOut(trade, voidedBy: row)
+        } else {
+            try add(trade, of: row, isSale: isSale)
         }
         try returns.add(row, trade: trade)
         try add(row.refusedDemand, at: time)
@@ -180,6 +169,53 @@ struct ReportWriter {
         var days: [Day] = []
         for change in row.values { days.append(try day(of: row.logTime, at: change.key.location)) }
         try costs.add(row, trade: trade, on: days, ledger)
+    }
+
+    private mutating func add(
+        _ trade: [TradeLine],
+        of row: JournalRow,
+        isSale: Bool
+    ) throws(DatabaseError) {
+        for (location, lines) in Dictionary(grouping: trade, by: { $0.key.location }) {
+            let printed = try ledger.locationID(location).flatMap(row.printedDay)
+            let day = if let printed { printed } else { try day(of: row.eventTime, at: location) }
+            var total = Figures()
+            for (index, line) in lines.enumerated() {
+                var takings = line.takings
+                takings.sales = isSale ? 1 : 0
+                try add(takings, day, line.key, with: addSale)
+                // A receipt counts once for its store, however many lines it has.
+                if index > 0 { takings.sales = 0 }
+                total.add(takings)
+            }
+            for takings in total.takings {
+                try add(takings, day, LevelKey(location: location, item: .all), with: addStoreSale)
+            }
+        }
+    }
+
+    /// Takes a voided hand-over out of the day on which it was counted, so that it is no demand either.
+    ///
+    /// It stops counting as a sale of an item, or of a store, once the order has no such units handed over.
+    private func takeOut(_ trade: [TradeLine], voidedBy row: JournalRow) throws(DatabaseError) {
+        let handed = Dictionary(
+            grouping: (row.reservation?.lines ?? []).filter { $0.fulfilled > 0 }
+        ) { $0.sku }
+        var counted: Set<LocationID?> = Set(handed.values.joined().map { $0.location })
+        for (line, day) in zip(trade, try returns.days(voidedBy: row, trade: trade)) {
+            let location = try ledger.locationID(line.key.location)
+            let rest = try ledger.firstSKU(line.key.item).flatMap { handed[$0] } ?? []
+            var takings = line.takings
+            takings.sales = rest.contains { $0.location == location } ? 0 : -1
+            try add(takings, day, line.key, with: addSale)
+            takings.sales = counted.insert(location).inserted ? -1 : 0
+            try add(
+                takings,
+                day,
+                LevelKey(location: line.key.location, item: .all),
+                with: addStoreSale
+            )
+        }
     }
 
     private func add(

@@ -90,6 +90,7 @@ extension JournalEntry {
         case .refused(let problem): Table.Cell("\(kind): \(problem.reason)", .bad)
         case .expired, .cured: Table.Cell(kind, .warning)
         case .done where fact?.fate.isConflict == true: Table.Cell(kind, .warning)
+        case .done where isVoid: Table.Cell("\(kind): VOID")
         case .done, .unknown: Table.Cell(step.map { "\(kind): \($0.word)" } ?? kind)
         }
     }

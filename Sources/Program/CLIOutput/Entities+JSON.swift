@@ -35,7 +35,7 @@ extension Reservation {
             "lines": .array(lines),
             "version": .number(version),
         ]
-        return json + orderJSON + routingJSON(measures)
+        return json + orderJSON(measures) + routingJSON(measures)
     }
 }
 

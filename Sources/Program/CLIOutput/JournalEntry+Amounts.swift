@@ -50,13 +50,27 @@ extension JournalEntry {
                 Money(amount: isRefund ? -amount.amount : amount.amount, currency: amount.currency)
             ]
         }
-        return orderPayment + orderRefund.map { Money(amount: -$0.amount, currency: $0.currency) }
+        let (received, paidBack) = (
+            orderPayment + takenBack(.refund), orderRefund + takenBack(.payment)
+        )
+        return received + paidBack.map { Money(amount: -$0.amount, currency: $0.currency) }
+    }
+
+    /// Returns the amounts of a payment or of a refund that the entry took back.
+    private func takenBack(_ wanted: TakenBackEntry.Kind) -> [Money] {
+        guard kind == JournalRow.Kind.takeBackPayment.word, let last = order?.takenBack.last,
+            last.kind == wanted
+        else { return [] }
+        return last.amounts
     }
 
     /// The amounts that the entry recorded as paid for its order, one for each currency.
     package var orderPayment: [Money] {
         guard var order else { return [] }
         if kind == JournalRow.Kind.fulfill.word { return fact?.payment.map { [$0.amount] } ?? [] }
+        if kind == JournalRow.Kind.reviseOrder.word {
+            return order.payments.filter { $0.time == logTime }.compactMap(\.amount)
+        }
         let payingKinds = [JournalRow.Kind.markPaid.word, JournalRow.Kind.bookPaidOrder.word]
         guard payingKinds.contains(kind), let last = order.payments.last else { return [] }
         guard last.amount == nil else {
@@ -69,8 +83,10 @@ extension JournalEntry {
 
     /// The amounts that the entry recorded as refunded for its order, with or without goods.
     package var orderRefund: [Money] {
-        let refundingKinds = [JournalRow.Kind.returnGoods.word, JournalRow.Kind.refundOrder.word]
-        guard let order, refundingKinds.contains(kind) else { return [] }
+        let refunding: [JournalRow.Kind] = [
+            .returnGoods, .refundOrder, .bookPaidOrder, .reviseOrder,
+        ]
+        guard let order, refunding.contains(where: { $0.word == kind }) else { return [] }
         return order.refunds.filter { $0.version == order.version }.compactMap(\.amount)
     }
 

@@ -6,7 +6,7 @@ import Shapes
 /// JSON output for the prices, payments, refunds and recipients of orders and sales.
 extension Reservation {
     /// The members that only an order has, each left out if there is nothing to say.
-    var orderJSON: JSONValue {
+    func orderJSON(_ measures: Measures) -> JSONValue {
         var json: JSONValue = [:]
         if let recipient { json += ["recipient": recipient.json] }
         if let payment {
@@ -30,7 +30,22 @@ extension Reservation {
             }
             json += ["tillPayments": .array(values)]
         }
+        if let booking {
+            json += ["booking": OrderBooking.shape.json(booking, .commandLine(measures))]
+        }
         return json + Self.moneyShape.json(self, .commandLine()) + refunds.json
+    }
+
+    /// Returns a sentence about the units that the stock didn't cover at the order's last booking, if there are any.
+    func uncoveredNote(_ measures: Measures) -> String? {
+        guard let lines = booking?.uncovered, !lines.isEmpty else { return nil }
+        let units = lines.map {
+            "\(measures[$0.sku].label($0.quantity)) of \($0.sku) at \($0.location)"
+        }
+        return """
+            The order is booked, but the stock didn't cover \(units.joined(separator: ", ")). To see what is \
+            missing now, run: estoque conflict list
+            """
     }
 
     /// Returns the agreed unit price of the line at `index`, or nil if none is recorded.
@@ -90,8 +105,10 @@ extension Table {
             payment.amount.map { ("PAID", payment.reference, $0) }
         }
         rows += order.tillPayments.map { ("PAID", $0.receipt, $0.amount) }
-        rows += order.adjustments.map { ($0.kind.word, nil, $0.amount) }
-        tables += money(rows, order.refunds)
+        // The lines' prices already show a revision.
+        let adjustments = order.adjustments.filter { $0.kind != .repriced && $0.amount.amount != 0 }
+        rows += adjustments.map { ($0.kind.word, nil, $0.amount) }
+        tables += money(rows, order.refunds, takenBack: order.takenBack)
         if order.recipient != nil { tables.append(.recipients(of: [order])) }
         return tables
     }
@@ -246,11 +263,18 @@ extension Table {
     private typealias MoneyRow = (what: String, receipt: Reference?, amount: Money)
 
     /// Returns a table of the payments and refunds, or no table if there are none.
-    private static func money(_ paid: [MoneyRow], _ refunds: [Refund]) -> [Table] {
+    private static func money(
+        _ paid: [MoneyRow],
+        _ refunds: [Refund],
+        takenBack: [TakenBackEntry] = []
+    ) -> [Table] {
         let refunded: [MoneyRow] = refunds.compactMap(\.payment).map {
             ("REFUNDED", $0.receipt, $0.amount)
         }
-        let rows = paid + refunded
+        let undone: [MoneyRow] = takenBack.flatMap { entry in
+            entry.amounts.map { ("\(entry.kind.word) TAKEN BACK", entry.reference, $0) }
+        }
+        let rows = paid + refunded + undone
         guard !rows.isEmpty else { return [] }
         return [
             Table(

@@ -28,7 +28,14 @@ extension Report {
         if case .done = answer.outcome, notes.isEmpty {
             notes = ["Done at position \(answer.position.rawValue)."]
         }
-        if case .reservation(let order) = answer.outcome { notes += order.advice }
+        if case .reservation(let order) = answer.outcome {
+            if case .bookPaidOrder = request.command,
+                let note = order.uncoveredNote(answer.measures)
+            {
+                notes.append(note)
+            }
+            notes += order.advice
+        }
         if case .counted(_, let outdated) = answer.outcome, !outdated.isEmpty {
             notes.append(
                 """

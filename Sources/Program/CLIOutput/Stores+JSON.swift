@@ -23,6 +23,7 @@ extension StoreAgent {
             "factCount": .number(factCount),
             "conflictCount": .number(conflictCount),
             "quarantineCount": .number(quarantineCount),
+            "sourceHealth": sourceHealth.json,
             "version": .number(version),
         ]
     }

@@ -6,8 +6,7 @@ import Shapes
 /// Table output for stores and their allotments, facts and conflicts.
 extension Table {
     package static func stores(_ reports: [StoreReport]) -> Table {
-        Table(
-            of: reports,
+        var columns: [Column<StoreReport>] = [
             .left("LOCATION") { Cell($0.agent.location.text) },
             .left("STATE") { Cell($0.agent.state.word, $0.agent.state == .active ? .plain : .bad) },
             .right("EPOCH") { "\($0.agent.epoch)" },
@@ -19,8 +18,12 @@ extension Table {
             .right("PUT ASIDE") {
                 Cell("\($0.quarantined)", $0.quarantined > 0 ? .warning : .plain)
             },
-            .left("LAST SEEN") { Cell($0.agent.lastSeen.text) }
-        )
+            .left("LAST SEEN") { Cell($0.agent.lastSeen.text) },
+        ]
+        if reports.contains(where: { !$0.agent.sourceHealth.isHealthy }) {
+            columns.append(.left("SOURCE") { $0.agent.sourceHealth.cell })
+        }
+        return Table(of: reports, columns: columns)
     }
 
     /// Returns a table with all details of one store, including its open conflicts and quarantined facts.
@@ -51,6 +54,7 @@ extension Table {
             ("facts put aside", Cell("\(agent.quarantineCount)")),
         ]
         for (name, cell) in rows { table.add(Cell(name), cell) }
+        if !agent.sourceHealth.isHealthy { table.add("source", agent.sourceHealth.cell) }
         return table
     }
 
@@ -104,6 +108,19 @@ extension Table {
             .right("LAST FACT") { _ in "\(receipt.lastSequence)" },
             .left("FATE") { Cell($0.isEmpty ? "applied" : $0) }
         )
+    }
+}
+
+extension SourceHealth {
+    /// Why the store's stock may be wrong, which is empty for a healthy source.
+    fileprivate var cell: Table.Cell {
+        var faults = isHalted ? ["halted"] : []
+        if quarantinedRows > 0 { faults.append("quarantined rows: \(quarantinedRows)") }
+        if differingItems > 0 { faults.append("differing items: \(differingItems)") }
+        if !silentTables.isEmpty {
+            faults.append("silent tables: " + silentTables.joined(separator: ", "))
+        }
+        return Table.Cell(faults.joined(separator: "; "), .bad)
     }
 }
 

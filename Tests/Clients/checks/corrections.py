@@ -24,10 +24,11 @@ def failure(chain: Chain, *arguments: str, code: int = 1) -> str:
     return str(result.stderr)
 
 
-def printed(chain: Chain, *arguments: str) -> str:
+def printed(chain: Chain, *arguments: str, with_notes: bool = False) -> str:
     """Returns a command's tables."""
-    return subprocess.run([chain.binary, *arguments, "--node", f"127.0.0.1:{chain.shop.node.rpc_port}"], capture_output=True, text=True,
-                          timeout=60, check=True, env={"ESTOQUE_TOKEN": chain.shop.node.token}).stdout
+    result = subprocess.run([chain.binary, *arguments, "--node", f"127.0.0.1:{chain.shop.node.rpc_port}"], capture_output=True, text=True,
+                            timeout=60, check=True, env={"ESTOQUE_TOKEN": chain.shop.node.token})
+    return result.stdout + (result.stderr if with_notes else "")
 
 
 def figures(chain: Chain) -> dict[str, int]:

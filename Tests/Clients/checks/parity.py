@@ -48,6 +48,7 @@ TWINS = {
     "/v1/deliveries:reverse": "ReverseDelivery", "/v1/deliveries:correct-cost": "CorrectCost", "/v1/invoices:take-back": "TakeBackInvoice",
     "/v1/items:rename": "RenameItem", "/v1/items:change-unit": "ChangeUnit",
     "/v1/reservations/{hold}/refund": "RefundOrder", "/v1/reservations/{hold}/waive": "WaiveBalance",
+    "/v1/reservations/{hold}/take-back": "TakeBackPayment",
     # Unlike Release and Confirm, these routes are for staff only, as Fulfill is.
     "/v1/reservations/{hold}/cancel": "Fulfill", "/v1/reservations/{hold}/confirm": "Fulfill",
     "/v1/conflicts/5-100000001-0-0/resolve": "ResolveConflict",

@@ -12,11 +12,14 @@ import subprocess
 
 from checks import agents
 from checks.archive import restore
+from checks.asking import TIMEOUT, make_store
 from checks.backup import exported, founded, kill, run
-from checks.cluster import Cluster
+from checks.cluster import Cluster, Node
 from checks.http_reads import http_ask
 from checks.metrics import exposition, samples
 from checks.harness import check, eventually
+from checks.stores import Outbox
+from estoque.v1 import stores_pb2_grpc
 
 RELEASES = pathlib.Path(__file__).parents[2] / "Released"
 RELEASE = os.environ.get("CLIENTS_RELEASE")
@@ -61,6 +64,18 @@ def has_the_purchasing_costs_and_orders(cluster, work, *at):
     assert run(cluster, "customer", "export", "--contact", "recipient3@example.com", *at)["orders"] == []
 
 
+def ignores_the_health_of_a_source(cluster: Cluster, node: Node, location: str) -> None:
+    """While a member has not shown that it reads the newest entries, a connector's heartbeat must still succeed."""
+    stores = stores_pb2_grpc.StoreServiceStub(node.channel)
+    stores.RegisterStore(make_store("RegisterStore", location_id=location, instance="connector"), timeout=TIMEOUT)
+    # The first heartbeat connects the store through the log, and the second is answered from memory.
+    for _ in range(2):
+        heartbeat = make_store("SubmitFacts", **Outbox(location).write(), complete_through_us=1, source_health={"is_halted": True})
+        position = stores.SubmitFacts(heartbeat, timeout=TIMEOUT).position
+    listed = run(cluster, "store", "list", "--min-position", str(position), "--node", f"127.0.0.1:{node.rpc_port}")["stores"]
+    assert [store["sourceHealth"]["healthy"] for store in listed if store["location"] == location] == [True]
+
+
 def the_data_that_the_release_stored_opens_whole(cluster):
     work = unpacked(cluster, "released")
     database = [work / "data/n1" / name for name in ("ledger.sqlite", "ledger.sqlite-wal")]
@@ -86,6 +101,7 @@ def the_data_that_the_release_stored_opens_whole(cluster):
         for node in early:
             old.wait_ready(node, 30)
         run(old, "location", "upsert", "missed", "--name", "Missed by n3", "--node", f"127.0.0.1:{early[0].rpc_port}")
+        ignores_the_health_of_a_source(old, early[0], "missed")
         late.start(old.binary, old.members, settings=("--cluster-id", cluster_id, *OPEN))
         old.wait_ready(late, 30)
         if RELEASE != "0.1.0":

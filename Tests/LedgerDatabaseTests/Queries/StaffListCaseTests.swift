@@ -109,14 +109,14 @@ struct StaffListCaseTests {
             try transfer("forgotten", in: &shop), try transfer("shipped", in: &shop)
         )
         try shop.twin.settle()
-        #expect(try shop.reader.all(LocationList(isSilentOnly: true)).isEmpty)
+        #expect(try shop.reader.all(LocationList(only: .silent)).isEmpty)
         try shop.pass(days: 3)
         #expect(try shop.reader.all(TransferList(.overdue)).isEmpty)
         try shop.send(.shipTransfer(ShipTransfer(transfer: shipped)))
         try shop.pass(days: 1)
         #expect(try shop.reader.all(TransferList(.overdue)).map(\.transfer.id) == [forgotten])
         #expect(
-            try shop.reader.all(LocationList(isSilentOnly: true)).map(\.site.location.id) == [
+            try shop.reader.all(LocationList(only: .silent)).map(\.site.location.id) == [
                 OrderShop.place
             ]
         )

@@ -42,7 +42,7 @@ extension Sample {
             ChangeUnit(sku: tea, measure: kilos),
             ["a version": { $0.expectedVersion = 412 }]
         )
-        return all + commandsWithLaterFields
+        return all + commandsWithLaterFields + revisionCommands
     }
 
     private static var commandsWithLaterFields: Named<Command> {

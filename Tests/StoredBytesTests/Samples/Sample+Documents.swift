@@ -64,6 +64,7 @@ extension Sample {
         ),
         ("order with decimals, payments, refunds and costs", fullOrder),
         ("order with amounts, payments and adjustments", settledOrder),
+        ("order with a booking and an entry taken back", revisedOrder),
         ("hold with waiting units", with(hold) { $0.lines[1].waiting = 40 }),
         (
             "request",

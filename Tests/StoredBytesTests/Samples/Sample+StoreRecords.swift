@@ -48,6 +48,7 @@ extension Sample {
         return [
             ("agent", .agent(agent)),
             ("agent with its link", .agent(linkedAgent)),
+            ("agent with its source's health", .agent(agentOfSource)),
             ("closed epoch", .closedEpoch(closed)),
             ("allotment", .allotment(allotment)),
             ("fact", .fact(hash: hash, fate: .oversold)),

@@ -19,6 +19,8 @@ public enum FactPayload {
     static let missingVersion: UInt32 = 5
     /// The payload format's version for facts about an item whose unit has changed.
     static let decimalsVersion: UInt32 = 6
+    /// The payload format's version for a return that voids a hand-over.
+    static let voidVersion: UInt32 = 7
 
     /// Encodes a fact.
     /// - Parameters:
@@ -91,6 +93,7 @@ extension ProtoFactPayload {
     /// The oldest version that has all of the payload's fields, which the fact's hash covers.
     fileprivate var version: UInt32 {
         switch what {
+        case .return(let message)? where message.voids: FactPayload.voidVersion
         case _ where !decimals.isEmpty: FactPayload.decimalsVersion
         case .reportMissing?: FactPayload.missingVersion
         case .count(let message)? where !message.keepsUnavailable.isEmpty:

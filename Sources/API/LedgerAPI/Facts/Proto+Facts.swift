@@ -21,6 +21,7 @@ extension ProtoSubmitFactsRequest: CommandMessage {
         )
         command.reviewedOrders = reviewedOrders.map { reader.identifier($0, "reviewed_orders") }
         command.reviewedThrough = Position(reviewedThrough)
+        if hasSourceHealth { command.sourceHealth = SourceHealth(sourceHealth) }
         return command
     }
 
@@ -87,6 +88,7 @@ extension ProtoSubmitFactsRequest: CommandMessage {
         isSalvage = command.isSalvage
         reviewedOrders = command.reviewedOrders.map(\.text)
         reviewedThrough = command.reviewedThrough.rawValue
+        if let health = command.sourceHealth { sourceHealth = ProtoSourceHealth(health) }
     }
 }
 

@@ -404,17 +404,39 @@ extension ProtoOrderLine {
     }
 }
 
+extension ShopRefund {
+    init(_ proto: ProtoShopRefund, _ reader: inout FieldReader, at path: @autoclosure () -> String) {
+        if !proto.hasAmount { reader.refuse(path() + "amount", ViolationText.missing) }
+        self.init(
+            id: reader.identifier(proto.refundID, path() + "refund_id"),
+            amount: Money(proto.amount)
+        )
+    }
+}
+
+extension ProtoShopRefund {
+    package init(_ value: ShopRefund) {
+        self.init()
+        self.refundID = value.id.text
+        self.amount = ProtoMoney(value.amount)
+    }
+}
+
 extension BookPaidOrder {
     init(_ proto: ProtoBookPaidOrderRequest, _ reader: inout FieldReader, at path: @autoclosure () -> String) {
         self.init(
             source: reader.identifier(proto.source, path() + "source"),
             number: reader.identifier(proto.number, path() + "number"),
             lines: proto.lines.enumerated().map { index, element in OrderLine(element, &reader, at: path() + "lines[\(index)].") },
-            payment: reader.identifier(proto.paymentReference, path() + "payment_reference"),
+            payment: !proto.paymentReference.isEmpty ? reader.identifier(proto.paymentReference, path() + "payment_reference") : nil,
             recipient: proto.hasRecipient ? proto.recipient.value : nil,
             lineTotals: proto.lineTotals.enumerated().map { index, element in LineTotal(element, &reader, at: path() + "line_totals[\(index)].") },
             shipping: proto.hasShipping ? Money(proto.shipping) : nil,
-            discount: proto.hasDiscount ? Money(proto.discount) : nil
+            discount: proto.hasDiscount ? Money(proto.discount) : nil,
+            revision: proto.hasRevision ? proto.revision : nil,
+            paid: proto.hasPaid ? Money(proto.paid) : nil,
+            isCancelled: proto.isCancelled,
+            refunds: proto.refunds.enumerated().map { index, element in ShopRefund(element, &reader, at: path() + "refunds[\(index)].") }
         )
     }
 }
@@ -425,11 +447,15 @@ extension ProtoBookPaidOrderRequest: CommandMessage {
         self.source = value.source.text
         self.number = value.number.text
         self.lines = value.lines.map { ProtoOrderLine($0) }
-        self.paymentReference = value.payment.text
+        if let some = value.payment { self.paymentReference = some.text }
         if let some = value.recipient { self.recipient = ProtoRecipient(some) }
         self.lineTotals = value.lineTotals.map { ProtoLineTotal($0) }
         if let some = value.shipping { self.shipping = ProtoMoney(some) }
         if let some = value.discount { self.discount = ProtoMoney(some) }
+        if let some = value.revision { self.revision = some }
+        if let some = value.paid { self.paid = ProtoMoney(some) }
+        self.isCancelled = value.isCancelled
+        self.refunds = value.refunds.map { ProtoShopRefund($0) }
     }
 
     func payload(_ reader: inout FieldReader) -> BookPaidOrder {
@@ -2082,6 +2108,80 @@ extension ProtoOrderBalance {
     }
 }
 
+extension OrderBooking {
+    init(_ proto: ProtoOrderBooking, _ reader: inout FieldReader, at path: @autoclosure () -> String) {
+        self.init(
+            revision: proto.revision,
+            lines: proto.lines.enumerated().map { index, element in StockLine(element, &reader, at: path() + "lines[\(index)].") },
+            uncovered: proto.uncovered.enumerated().map { index, element in StockLine(element, &reader, at: path() + "uncovered[\(index)].") }
+        )
+    }
+
+    package init?(_ proto: ProtoOrderBooking) {
+        var reader = FieldReader()
+        self.init(proto, &reader, at: "")
+        guard reader.isClean else { return nil }
+    }
+}
+
+extension ProtoOrderBooking {
+    package init(_ value: OrderBooking) {
+        self.init()
+        self.revision = value.revision
+        self.lines = value.lines.map { ProtoStockLine($0) }
+        self.uncovered = value.uncovered.map { ProtoStockLine($0) }
+    }
+}
+
+extension TakenBackEntry {
+    init(_ proto: ProtoTakenBackEntry, _ reader: inout FieldReader, at path: @autoclosure () -> String) {
+        self.init(
+            kind: reader.choice(proto.kind.rawValue, path() + "kind", else: TakenBackEntry.Kind.payment),
+            reference: !proto.reference.isEmpty ? reader.identifier(proto.reference, path() + "reference") : nil,
+            amounts: proto.amounts.map { element in Money(element) },
+            originalVersion: proto.originalVersion,
+            version: proto.version
+        )
+    }
+
+    package init?(_ proto: ProtoTakenBackEntry) {
+        var reader = FieldReader()
+        self.init(proto, &reader, at: "")
+        guard reader.isClean else { return nil }
+    }
+}
+
+extension ProtoTakenBackEntry {
+    package init(_ value: TakenBackEntry) {
+        self.init()
+        self.kind = ProtoTakenBackEntry.Kind(matching: value.kind)
+        if let some = value.reference { self.reference = some.text }
+        self.amounts = value.amounts.map { ProtoMoney($0) }
+        self.originalVersion = value.originalVersion
+        self.version = value.version
+    }
+}
+
+extension SourceHealth {
+    package init(_ proto: ProtoSourceHealth) {
+        self.init()
+        self.quarantinedRows = proto.quarantinedRows
+        self.differingItems = proto.differingItems
+        self.silentTables = proto.silentTables
+        self.isHalted = proto.isHalted
+    }
+}
+
+extension ProtoSourceHealth {
+    package init(_ value: SourceHealth) {
+        self.init()
+        self.quarantinedRows = value.quarantinedRows
+        self.differingItems = value.differingItems
+        self.silentTables = value.silentTables
+        self.isHalted = value.isHalted
+    }
+}
+
 extension StoreAgent {
     init(_ proto: ProtoStoreAgent, _ reader: inout FieldReader, at path: @autoclosure () -> String) {
         self.init(
@@ -2099,6 +2199,7 @@ extension StoreAgent {
         self.factCount = proto.factCount
         self.conflictCount = proto.conflictCount
         self.quarantineCount = proto.quarantineCount
+        self.sourceHealth = SourceHealth(proto.sourceHealth)
         self.version = proto.version
     }
 
@@ -2125,6 +2226,7 @@ extension ProtoStoreAgent {
         self.factCount = value.factCount
         self.conflictCount = value.conflictCount
         self.quarantineCount = value.quarantineCount
+        self.sourceHealth = ProtoSourceHealth(value.sourceHealth)
         self.version = value.version
     }
 }
@@ -3013,6 +3115,18 @@ extension ProtoSearchOrdersResponse: MeasuredMessage {
     }
 }
 
+extension ProtoGetOnlineStockResponse: MeasuredMessage {
+    package mutating func visitLines(_ visitor: inout LineVisitor) {
+        if !self.levels.isEmpty { visitor.visit(&self.levels) }
+    }
+}
+
+extension ProtoOnlineLevel: MeasuredMessage {
+    package mutating func visitLines(_ visitor: inout LineVisitor) {
+        if self.hasLevel { visitor.visit(&self.level) }
+    }
+}
+
 extension ServicePath {
     package static let listAccess = "/estoque.v1.AccessService/ListAccess"
 }
@@ -3476,6 +3590,19 @@ extension ProtoGetAvailabilityRequest: ConsistencyRequest {}
 extension ProtoGetAvailabilityResponse: StampedResponse {}
 
 extension ServicePath {
+    package static let getOnlineStock = "/estoque.v1.StockService/GetOnlineStock"
+}
+
+extension ProtoGetOnlineStockRequest: MethodRequest {
+    package typealias Response = ProtoGetOnlineStockResponse
+    package static let path = ServicePath.getOnlineStock
+}
+
+extension ProtoGetOnlineStockRequest: ConsistencyRequest {}
+
+extension ProtoGetOnlineStockResponse: StampedResponse {}
+
+extension ServicePath {
     package static let getReservation = "/estoque.v1.StockService/GetReservation"
 }
 
@@ -3667,6 +3794,7 @@ extension ProtoCommand {
         case .reverseDelivery(let message): message
         case .correctCost(let message): message
         case .takeBackInvoice(let message): message
+        case .takeBackPayment(let message): message
         case nil: nil
         }
     }

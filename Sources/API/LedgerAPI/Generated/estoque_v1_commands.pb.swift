@@ -845,6 +845,67 @@ package nonisolated struct ProtoWaiveBalanceRequest: Sendable {
   package init() {}
 }
 
+/// Takes back a payment, a refund or a waiver that was recorded by mistake. The order lists it in taken_back.
+package nonisolated struct ProtoTakeBackPaymentRequest: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  package var requestID: String = String()
+
+  package var actor: String = String()
+
+  package var reservationID: String = String()
+
+  package var entry: ProtoTakeBackPaymentRequest.OneOf_Entry? = nil
+
+  /// The payment_reference of one of the order's payments.
+  package var payment: String {
+    get {
+      if case .payment(let v)? = entry {return v}
+      return String()
+    }
+    set {entry = .payment(newValue)}
+  }
+
+  /// The id of a refund. Goods that came back with it stay returned.
+  package var refund: String {
+    get {
+      if case .refund(let v)? = entry {return v}
+      return String()
+    }
+    set {entry = .refund(newValue)}
+  }
+
+  /// The order's latest waiver; must be true.
+  package var waiver: Bool {
+    get {
+      if case .waiver(let v)? = entry {return v}
+      return false
+    }
+    set {entry = .waiver(newValue)}
+  }
+
+  /// Optional.
+  package var reason: String = String()
+
+  package var validateOnly: Bool = false
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package nonisolated enum OneOf_Entry: Equatable, Sendable {
+    /// The payment_reference of one of the order's payments.
+    case payment(String)
+    /// The id of a refund. Goods that came back with it stay returned.
+    case refund(String)
+    /// The order's latest waiver; must be true.
+    case waiver(Bool)
+
+  }
+
+  package init() {}
+}
+
 /// Moves units of an order to another location, with their prices. If a store with an agent has them, the destination's
 /// units are reserved at once, and the answer's routing.wait shows that the move waits for that store.
 package nonisolated struct ProtoMoveOrderRequest: Sendable {
@@ -1099,6 +1160,10 @@ package nonisolated struct ProtoReturnRequest: Sendable {
   package var hasRefund: Bool {self._refund != nil}
   /// Clears the value of `refund`. Subsequent reads from it will return its default value.
   package mutating func clearRefund() {self._refund = nil}
+
+  /// Undoes a hand-over that was a mistake: the units are on hand and reserved again, and the order is open. It needs a
+  /// reservation_id and DISPOSITION_RESTOCK, and allows no refund.
+  package var voids: Bool = false
 
   package var validateOnly: Bool = false
 
@@ -1762,6 +1827,14 @@ package nonisolated struct ProtoCommand: Sendable {
     set {command = .takeBackInvoice(newValue)}
   }
 
+  package var takeBackPayment: ProtoTakeBackPaymentRequest {
+    get {
+      if case .takeBackPayment(let v)? = command {return v}
+      return ProtoTakeBackPaymentRequest()
+    }
+    set {command = .takeBackPayment(newValue)}
+  }
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package nonisolated enum OneOf_Command: Equatable, Sendable {
@@ -1801,6 +1874,7 @@ package nonisolated struct ProtoCommand: Sendable {
     case reverseDelivery(ProtoReverseDeliveryRequest)
     case correctCost(ProtoCorrectCostRequest)
     case takeBackInvoice(ProtoTakeBackInvoiceRequest)
+    case takeBackPayment(ProtoTakeBackPaymentRequest)
 
   }
 
@@ -1908,8 +1982,8 @@ package nonisolated struct ProtoAnswer: @unchecked Sendable {
     set {_uniqueStorage()._result = .levels(newValue)}
   }
 
-  /// For Reserve, Extend, Confirm, Fulfill, Release, MarkPaid, RefundOrder, WaiveBalance, BookPaidOrder, and a Return
-  /// from a reservation.
+  /// For Reserve, Extend, Confirm, Fulfill, Release, MarkPaid, RefundOrder, WaiveBalance, TakeBackPayment,
+  /// BookPaidOrder, and a Return from a reservation.
   package var reservation: ProtoReservation {
     get {
       if case .reservation(let v)? = _storage._result {return v}
@@ -2045,8 +2119,8 @@ package nonisolated struct ProtoAnswer: @unchecked Sendable {
     /// For Receive, Adjust, Sell, MarkUnavailable, WriteOff and SetStockPolicy, and for ReverseDelivery and CorrectCost
     /// without an order.
     case levels(ProtoStockLevels)
-    /// For Reserve, Extend, Confirm, Fulfill, Release, MarkPaid, RefundOrder, WaiveBalance, BookPaidOrder, and a Return
-    /// from a reservation.
+    /// For Reserve, Extend, Confirm, Fulfill, Release, MarkPaid, RefundOrder, WaiveBalance, TakeBackPayment,
+    /// BookPaidOrder, and a Return from a reservation.
     case reservation(ProtoReservation)
     /// For Count.
     case counted(ProtoCountedLevels)
@@ -3573,6 +3647,100 @@ nonisolated extension ProtoWaiveBalanceRequest: SwiftProtobuf.Message, SwiftProt
   }
 }
 
+nonisolated extension ProtoTakeBackPaymentRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".TakeBackPaymentRequest"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{3}reservation_id\0\u{1}payment\0\u{1}refund\0\u{1}waiver\0\u{1}reason\0\u{4}\u{8}validate_only\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.requestID) }()
+      case 2: try { try decoder.decodeSingularStringField(value: &self.actor) }()
+      case 3: try { try decoder.decodeSingularStringField(value: &self.reservationID) }()
+      case 4: try {
+        var v: String?
+        try decoder.decodeSingularStringField(value: &v)
+        if let v = v {
+          if self.entry != nil {try decoder.handleConflictingOneOf()}
+          self.entry = .payment(v)
+        }
+      }()
+      case 5: try {
+        var v: String?
+        try decoder.decodeSingularStringField(value: &v)
+        if let v = v {
+          if self.entry != nil {try decoder.handleConflictingOneOf()}
+          self.entry = .refund(v)
+        }
+      }()
+      case 6: try {
+        var v: Bool?
+        try decoder.decodeSingularBoolField(value: &v)
+        if let v = v {
+          if self.entry != nil {try decoder.handleConflictingOneOf()}
+          self.entry = .waiver(v)
+        }
+      }()
+      case 7: try { try decoder.decodeSingularStringField(value: &self.reason) }()
+      case 15: try { try decoder.decodeSingularBoolField(value: &self.validateOnly) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
+    if !self.requestID.isEmpty {
+      try visitor.visitSingularStringField(value: self.requestID, fieldNumber: 1)
+    }
+    if !self.actor.isEmpty {
+      try visitor.visitSingularStringField(value: self.actor, fieldNumber: 2)
+    }
+    if !self.reservationID.isEmpty {
+      try visitor.visitSingularStringField(value: self.reservationID, fieldNumber: 3)
+    }
+    switch self.entry {
+    case .payment?: try {
+      guard case .payment(let v)? = self.entry else { preconditionFailure() }
+      try visitor.visitSingularStringField(value: v, fieldNumber: 4)
+    }()
+    case .refund?: try {
+      guard case .refund(let v)? = self.entry else { preconditionFailure() }
+      try visitor.visitSingularStringField(value: v, fieldNumber: 5)
+    }()
+    case .waiver?: try {
+      guard case .waiver(let v)? = self.entry else { preconditionFailure() }
+      try visitor.visitSingularBoolField(value: v, fieldNumber: 6)
+    }()
+    case nil: break
+    }
+    if !self.reason.isEmpty {
+      try visitor.visitSingularStringField(value: self.reason, fieldNumber: 7)
+    }
+    if self.validateOnly != false {
+      try visitor.visitSingularBoolField(value: self.validateOnly, fieldNumber: 15)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoTakeBackPaymentRequest, rhs: ProtoTakeBackPaymentRequest) -> Bool {
+    if lhs.requestID != rhs.requestID {return false}
+    if lhs.actor != rhs.actor {return false}
+    if lhs.reservationID != rhs.reservationID {return false}
+    if lhs.entry != rhs.entry {return false}
+    if lhs.reason != rhs.reason {return false}
+    if lhs.validateOnly != rhs.validateOnly {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
 nonisolated extension ProtoMoveOrderRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".MoveOrderRequest"
   package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{3}reservation_id\0\u{3}destination_location_id\0\u{1}lines\0\u{3}brings_goods\0\u{1}force\0\u{3}by_customer\0\u{4}\u{7}validate_only\0")
@@ -3969,7 +4137,7 @@ nonisolated extension ProtoReturnLine: SwiftProtobuf.Message, SwiftProtobuf._Mes
 
 nonisolated extension ProtoReturnRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".ReturnRequest"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{3}sale_id\0\u{3}reservation_id\0\u{1}lines\0\u{1}disposition\0\u{1}reason\0\u{1}document\0\u{3}return_id\0\u{1}refund\0\u{4}\u{5}validate_only\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{3}sale_id\0\u{3}reservation_id\0\u{1}lines\0\u{1}disposition\0\u{1}reason\0\u{1}document\0\u{3}return_id\0\u{1}refund\0\u{1}voids\0\u{4}\u{4}validate_only\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -4001,6 +4169,7 @@ nonisolated extension ProtoReturnRequest: SwiftProtobuf.Message, SwiftProtobuf._
       case 8: try { try decoder.decodeSingularStringField(value: &self.document) }()
       case 9: try { try decoder.decodeSingularStringField(value: &self.returnID) }()
       case 10: try { try decoder.decodeSingularMessageField(value: &self._refund) }()
+      case 11: try { try decoder.decodeSingularBoolField(value: &self.voids) }()
       case 15: try { try decoder.decodeSingularBoolField(value: &self.validateOnly) }()
       default: break
       }
@@ -4047,6 +4216,9 @@ nonisolated extension ProtoReturnRequest: SwiftProtobuf.Message, SwiftProtobuf._
     try { if let v = self._refund {
       try visitor.visitSingularMessageField(value: v, fieldNumber: 10)
     } }()
+    if self.voids != false {
+      try visitor.visitSingularBoolField(value: self.voids, fieldNumber: 11)
+    }
     if self.validateOnly != false {
       try visitor.visitSingularBoolField(value: self.validateOnly, fieldNumber: 15)
     }
@@ -4063,6 +4235,7 @@ nonisolated extension ProtoReturnRequest: SwiftProtobuf.Message, SwiftProtobuf._
     if lhs.document != rhs.document {return false}
     if lhs.returnID != rhs.returnID {return false}
     if lhs._refund != rhs._refund {return false}
+    if lhs.voids != rhs.voids {return false}
     if lhs.validateOnly != rhs.validateOnly {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
@@ -4652,7 +4825,7 @@ nonisolated extension ProtoAtomicBatchRequest: SwiftProtobuf.Message, SwiftProto
 
 nonisolated extension ProtoCommand: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".Command"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}upsert_item\0\u{3}upsert_location\0\u{1}receive\0\u{1}adjust\0\u{1}sell\0\u{1}reserve\0\u{1}extend\0\u{1}confirm\0\u{1}fulfill\0\u{1}release\0\u{3}mark_unavailable\0\u{3}write_off\0\u{3}set_stock_policy\0\u{1}return\0\u{1}count\0\u{3}create_transfer\0\u{3}ship_transfer\0\u{3}receive_transfer\0\u{3}cancel_transfer\0\u{3}set_offer\0\u{3}atomic_batch\0\u{4}\u{a}mark_paid\0\u{4}\u{5}move_order\0\u{4}\u{2}report_missing\0\u{4}\u{2}set_supplier\0\u{3}create_purchase_order\0\u{3}update_purchase_order\0\u{3}receive_purchase\0\u{3}book_invoice\0\u{3}set_reorder_points\0\u{3}refund_order\0\u{3}waive_balance\0\u{3}reverse_delivery\0\u{3}correct_cost\0\u{3}take_back_invoice\0\u{4}\u{5}set_opening_cost\0\u{c}\u{16}\u{9}\u{c} \u{4}\u{c}%\u{1}\u{c}3\u{1}\u{c}4\u{1}")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}upsert_item\0\u{3}upsert_location\0\u{1}receive\0\u{1}adjust\0\u{1}sell\0\u{1}reserve\0\u{1}extend\0\u{1}confirm\0\u{1}fulfill\0\u{1}release\0\u{3}mark_unavailable\0\u{3}write_off\0\u{3}set_stock_policy\0\u{1}return\0\u{1}count\0\u{3}create_transfer\0\u{3}ship_transfer\0\u{3}receive_transfer\0\u{3}cancel_transfer\0\u{3}set_offer\0\u{3}atomic_batch\0\u{4}\u{a}mark_paid\0\u{4}\u{5}move_order\0\u{4}\u{2}report_missing\0\u{4}\u{2}set_supplier\0\u{3}create_purchase_order\0\u{3}update_purchase_order\0\u{3}receive_purchase\0\u{3}book_invoice\0\u{3}set_reorder_points\0\u{3}refund_order\0\u{3}waive_balance\0\u{3}reverse_delivery\0\u{3}correct_cost\0\u{3}take_back_invoice\0\u{4}\u{5}set_opening_cost\0\u{3}take_back_payment\0\u{c}\u{16}\u{9}\u{c} \u{4}\u{c}%\u{1}\u{c}3\u{1}\u{c}4\u{1}")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -5128,6 +5301,19 @@ nonisolated extension ProtoCommand: SwiftProtobuf.Message, SwiftProtobuf._Messag
           self.command = .setOpeningCost(v)
         }
       }()
+      case 56: try {
+        var v: ProtoTakeBackPaymentRequest?
+        var hadOneofValue = false
+        if let current = self.command {
+          hadOneofValue = true
+          if case .takeBackPayment(let m) = current {v = m}
+        }
+        try decoder.decodeSingularMessageField(value: &v)
+        if let v = v {
+          if hadOneofValue {try decoder.handleConflictingOneOf()}
+          self.command = .takeBackPayment(v)
+        }
+      }()
       default: break
       }
     }
@@ -5282,6 +5468,10 @@ nonisolated extension ProtoCommand: SwiftProtobuf.Message, SwiftProtobuf._Messag
     case .setOpeningCost?: try {
       guard case .setOpeningCost(let v)? = self.command else { preconditionFailure() }
       try visitor.visitSingularMessageField(value: v, fieldNumber: 55)
+    }()
+    case .takeBackPayment?: try {
+      guard case .takeBackPayment(let v)? = self.command else { preconditionFailure() }
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 56)
     }()
     case nil: break
     }

@@ -234,70 +234,152 @@ package nonisolated struct ProtoOrderLine: Sendable {
   fileprivate var _price: ProtoMoney? = nil
 }
 
-/// Creates an order that is confirmed and paid. Missing stock opens a conflict instead of causing a refusal.
-///
-/// The order's reservation id is SOURCE:NUMBER, so an order that is sent again with another request_id is refused with
-/// RESERVATION_EXISTS.
-package nonisolated struct ProtoBookPaidOrderRequest: Sendable {
+/// Money that another shop has paid back for an order.
+package nonisolated struct ProtoShopRefund: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  package var requestID: String = String()
+  /// The refund's identifier in that shop.
+  package var refundID: String = String()
 
-  package var actor: String = String()
-
-  /// The system that took the order, such as a marketplace. It must not contain a colon.
-  package var source: String = String()
-
-  /// The order's number in that system.
-  package var number: String = String()
-
-  package var lines: [ProtoOrderLine] = []
-
-  /// The payment's identifier in the system that took the money.
-  package var paymentReference: String = String()
-
-  /// Optional.
-  package var recipient: ProtoRecipient {
-    get {_recipient ?? ProtoRecipient()}
-    set {_recipient = newValue}
+  package var amount: ProtoMoney {
+    get {_amount ?? ProtoMoney()}
+    set {_amount = newValue}
   }
-  /// Returns true if `recipient` has been explicitly set.
-  package var hasRecipient: Bool {self._recipient != nil}
-  /// Clears the value of `recipient`. Subsequent reads from it will return its default value.
-  package mutating func clearRecipient() {self._recipient = nil}
-
-  /// As in ConfirmRequest. The payment is the resulting total.
-  package var lineTotals: [ProtoLineTotal] = []
-
-  package var shipping: ProtoMoney {
-    get {_shipping ?? ProtoMoney()}
-    set {_shipping = newValue}
-  }
-  /// Returns true if `shipping` has been explicitly set.
-  package var hasShipping: Bool {self._shipping != nil}
-  /// Clears the value of `shipping`. Subsequent reads from it will return its default value.
-  package mutating func clearShipping() {self._shipping = nil}
-
-  package var discount: ProtoMoney {
-    get {_discount ?? ProtoMoney()}
-    set {_discount = newValue}
-  }
-  /// Returns true if `discount` has been explicitly set.
-  package var hasDiscount: Bool {self._discount != nil}
-  /// Clears the value of `discount`. Subsequent reads from it will return its default value.
-  package mutating func clearDiscount() {self._discount = nil}
-
-  package var validateOnly: Bool = false
+  /// Returns true if `amount` has been explicitly set.
+  package var hasAmount: Bool {self._amount != nil}
+  /// Clears the value of `amount`. Subsequent reads from it will return its default value.
+  package mutating func clearAmount() {self._amount = nil}
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
 
-  fileprivate var _recipient: ProtoRecipient? = nil
-  fileprivate var _shipping: ProtoMoney? = nil
-  fileprivate var _discount: ProtoMoney? = nil
+  fileprivate var _amount: ProtoMoney? = nil
+}
+
+/// States an order of another shop as it is now, paid or not. Missing stock opens a conflict instead of causing a
+/// refusal, and the answer's booking.uncovered lists it.
+///
+/// The order's reservation id is SOURCE:NUMBER. Without a revision, an order that is sent again with another request_id
+/// is refused with RESERVATION_EXISTS.
+package nonisolated struct ProtoBookPaidOrderRequest: @unchecked Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  package var requestID: String {
+    get {_storage._requestID}
+    set {_uniqueStorage()._requestID = newValue}
+  }
+
+  package var actor: String {
+    get {_storage._actor}
+    set {_uniqueStorage()._actor = newValue}
+  }
+
+  /// The system that took the order, such as a marketplace. It must not contain a colon.
+  package var source: String {
+    get {_storage._source}
+    set {_uniqueStorage()._source = newValue}
+  }
+
+  /// The order's number in that system.
+  package var number: String {
+    get {_storage._number}
+    set {_uniqueStorage()._number = newValue}
+  }
+
+  package var lines: [ProtoOrderLine] {
+    get {_storage._lines}
+    set {_uniqueStorage()._lines = newValue}
+  }
+
+  /// The latest payment's identifier in the system that took the money. If empty, the order is unpaid, and never expires.
+  package var paymentReference: String {
+    get {_storage._paymentReference}
+    set {_uniqueStorage()._paymentReference = newValue}
+  }
+
+  /// Optional.
+  package var recipient: ProtoRecipient {
+    get {_storage._recipient ?? ProtoRecipient()}
+    set {_uniqueStorage()._recipient = newValue}
+  }
+  /// Returns true if `recipient` has been explicitly set.
+  package var hasRecipient: Bool {_storage._recipient != nil}
+  /// Clears the value of `recipient`. Subsequent reads from it will return its default value.
+  package mutating func clearRecipient() {_uniqueStorage()._recipient = nil}
+
+  /// As in ConfirmRequest.
+  package var lineTotals: [ProtoLineTotal] {
+    get {_storage._lineTotals}
+    set {_uniqueStorage()._lineTotals = newValue}
+  }
+
+  package var shipping: ProtoMoney {
+    get {_storage._shipping ?? ProtoMoney()}
+    set {_uniqueStorage()._shipping = newValue}
+  }
+  /// Returns true if `shipping` has been explicitly set.
+  package var hasShipping: Bool {_storage._shipping != nil}
+  /// Clears the value of `shipping`. Subsequent reads from it will return its default value.
+  package mutating func clearShipping() {_uniqueStorage()._shipping = nil}
+
+  package var discount: ProtoMoney {
+    get {_storage._discount ?? ProtoMoney()}
+    set {_uniqueStorage()._discount = newValue}
+  }
+  /// Returns true if `discount` has been explicitly set.
+  package var hasDiscount: Bool {_storage._discount != nil}
+  /// Clears the value of `discount`. Subsequent reads from it will return its default value.
+  package mutating func clearDiscount() {_uniqueStorage()._discount = nil}
+
+  /// Any number that rises with each change of the order in the shop. A higher one than the ledger has revises the order,
+  /// and any other changes nothing, so revisions may arrive in any order.
+  package var revision: UInt64 {
+    get {_storage._revision ?? 0}
+    set {_uniqueStorage()._revision = newValue}
+  }
+  /// Returns true if `revision` has been explicitly set.
+  package var hasRevision: Bool {_storage._revision != nil}
+  /// Clears the value of `revision`. Subsequent reads from it will return its default value.
+  package mutating func clearRevision() {_uniqueStorage()._revision = nil}
+
+  /// All that the shop has received for the order. If absent, it is the total. A new payment_reference records what this
+  /// exceeds the order's payments by.
+  package var paid: ProtoMoney {
+    get {_storage._paid ?? ProtoMoney()}
+    set {_uniqueStorage()._paid = newValue}
+  }
+  /// Returns true if `paid` has been explicitly set.
+  package var hasPaid: Bool {_storage._paid != nil}
+  /// Clears the value of `paid`. Subsequent reads from it will return its default value.
+  package mutating func clearPaid() {_uniqueStorage()._paid = nil}
+
+  /// Cancels the units that have not been handed over.
+  package var isCancelled: Bool {
+    get {_storage._isCancelled}
+    set {_uniqueStorage()._isCancelled = newValue}
+  }
+
+  /// All refunds so far. Those with a new id are recorded.
+  package var refunds: [ProtoShopRefund] {
+    get {_storage._refunds}
+    set {_uniqueStorage()._refunds = newValue}
+  }
+
+  package var validateOnly: Bool {
+    get {_storage._validateOnly}
+    set {_uniqueStorage()._validateOnly = newValue}
+  }
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+
+  fileprivate var _storage = _StorageClass.defaultInstance
 }
 
 package nonisolated struct ProtoSetOrderPolicyRequest: Sendable {
@@ -777,9 +859,9 @@ nonisolated extension ProtoOrderLine: SwiftProtobuf.Message, SwiftProtobuf._Mess
   }
 }
 
-nonisolated extension ProtoBookPaidOrderRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
-  package static let protoMessageName: String = _protobuf_package + ".BookPaidOrderRequest"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{1}source\0\u{1}number\0\u{1}lines\0\u{3}payment_reference\0\u{1}recipient\0\u{3}line_totals\0\u{1}shipping\0\u{1}discount\0\u{4}\u{5}validate_only\0")
+nonisolated extension ProtoShopRefund: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".ShopRefund"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}refund_id\0\u{1}amount\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -787,17 +869,8 @@ nonisolated extension ProtoBookPaidOrderRequest: SwiftProtobuf.Message, SwiftPro
       // allocates stack space for every case branch when no optimizations are
       // enabled. https://github.com/apple/swift-protobuf/issues/1034
       switch fieldNumber {
-      case 1: try { try decoder.decodeSingularStringField(value: &self.requestID) }()
-      case 2: try { try decoder.decodeSingularStringField(value: &self.actor) }()
-      case 3: try { try decoder.decodeSingularStringField(value: &self.source) }()
-      case 4: try { try decoder.decodeSingularStringField(value: &self.number) }()
-      case 5: try { try decoder.decodeRepeatedMessageField(value: &self.lines) }()
-      case 6: try { try decoder.decodeSingularStringField(value: &self.paymentReference) }()
-      case 7: try { try decoder.decodeSingularMessageField(value: &self._recipient) }()
-      case 8: try { try decoder.decodeRepeatedMessageField(value: &self.lineTotals) }()
-      case 9: try { try decoder.decodeSingularMessageField(value: &self._shipping) }()
-      case 10: try { try decoder.decodeSingularMessageField(value: &self._discount) }()
-      case 15: try { try decoder.decodeSingularBoolField(value: &self.validateOnly) }()
+      case 1: try { try decoder.decodeSingularStringField(value: &self.refundID) }()
+      case 2: try { try decoder.decodeSingularMessageField(value: &self._amount) }()
       default: break
       }
     }
@@ -808,54 +881,186 @@ nonisolated extension ProtoBookPaidOrderRequest: SwiftProtobuf.Message, SwiftPro
     // allocates stack space for every if/case branch local when no optimizations
     // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
     // https://github.com/apple/swift-protobuf/issues/1182
-    if !self.requestID.isEmpty {
-      try visitor.visitSingularStringField(value: self.requestID, fieldNumber: 1)
+    if !self.refundID.isEmpty {
+      try visitor.visitSingularStringField(value: self.refundID, fieldNumber: 1)
     }
-    if !self.actor.isEmpty {
-      try visitor.visitSingularStringField(value: self.actor, fieldNumber: 2)
-    }
-    if !self.source.isEmpty {
-      try visitor.visitSingularStringField(value: self.source, fieldNumber: 3)
-    }
-    if !self.number.isEmpty {
-      try visitor.visitSingularStringField(value: self.number, fieldNumber: 4)
-    }
-    if !self.lines.isEmpty {
-      try visitor.visitRepeatedMessageField(value: self.lines, fieldNumber: 5)
-    }
-    if !self.paymentReference.isEmpty {
-      try visitor.visitSingularStringField(value: self.paymentReference, fieldNumber: 6)
-    }
-    try { if let v = self._recipient {
-      try visitor.visitSingularMessageField(value: v, fieldNumber: 7)
+    try { if let v = self._amount {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 2)
     } }()
-    if !self.lineTotals.isEmpty {
-      try visitor.visitRepeatedMessageField(value: self.lineTotals, fieldNumber: 8)
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoShopRefund, rhs: ProtoShopRefund) -> Bool {
+    if lhs.refundID != rhs.refundID {return false}
+    if lhs._amount != rhs._amount {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoBookPaidOrderRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".BookPaidOrderRequest"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{1}source\0\u{1}number\0\u{1}lines\0\u{3}payment_reference\0\u{1}recipient\0\u{3}line_totals\0\u{1}shipping\0\u{1}discount\0\u{1}revision\0\u{1}paid\0\u{3}is_cancelled\0\u{1}refunds\0\u{3}validate_only\0")
+
+  fileprivate class _StorageClass {
+    var _requestID: String = String()
+    var _actor: String = String()
+    var _source: String = String()
+    var _number: String = String()
+    var _lines: [ProtoOrderLine] = []
+    var _paymentReference: String = String()
+    var _recipient: ProtoRecipient? = nil
+    var _lineTotals: [ProtoLineTotal] = []
+    var _shipping: ProtoMoney? = nil
+    var _discount: ProtoMoney? = nil
+    var _revision: UInt64? = nil
+    var _paid: ProtoMoney? = nil
+    var _isCancelled: Bool = false
+    var _refunds: [ProtoShopRefund] = []
+    var _validateOnly: Bool = false
+
+      // This property is used as the initial default value for new instances of the type.
+      // The type itself is protecting the reference to its storage via CoW semantics.
+      // This will force a copy to be made of this reference when the first mutation occurs;
+      // hence, it is safe to mark this as `nonisolated(unsafe)`.
+      static nonisolated(unsafe) let defaultInstance = _StorageClass()
+
+    private init() {}
+
+    init(copying source: _StorageClass) {
+      _requestID = source._requestID
+      _actor = source._actor
+      _source = source._source
+      _number = source._number
+      _lines = source._lines
+      _paymentReference = source._paymentReference
+      _recipient = source._recipient
+      _lineTotals = source._lineTotals
+      _shipping = source._shipping
+      _discount = source._discount
+      _revision = source._revision
+      _paid = source._paid
+      _isCancelled = source._isCancelled
+      _refunds = source._refunds
+      _validateOnly = source._validateOnly
     }
-    try { if let v = self._shipping {
-      try visitor.visitSingularMessageField(value: v, fieldNumber: 9)
-    } }()
-    try { if let v = self._discount {
-      try visitor.visitSingularMessageField(value: v, fieldNumber: 10)
-    } }()
-    if self.validateOnly != false {
-      try visitor.visitSingularBoolField(value: self.validateOnly, fieldNumber: 15)
+  }
+
+  fileprivate mutating func _uniqueStorage() -> _StorageClass {
+    if !isKnownUniquelyReferenced(&_storage) {
+      _storage = _StorageClass(copying: _storage)
+    }
+    return _storage
+  }
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    _ = _uniqueStorage()
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      while let fieldNumber = try decoder.nextFieldNumber() {
+        // The use of inline closures is to circumvent an issue where the compiler
+        // allocates stack space for every case branch when no optimizations are
+        // enabled. https://github.com/apple/swift-protobuf/issues/1034
+        switch fieldNumber {
+        case 1: try { try decoder.decodeSingularStringField(value: &_storage._requestID) }()
+        case 2: try { try decoder.decodeSingularStringField(value: &_storage._actor) }()
+        case 3: try { try decoder.decodeSingularStringField(value: &_storage._source) }()
+        case 4: try { try decoder.decodeSingularStringField(value: &_storage._number) }()
+        case 5: try { try decoder.decodeRepeatedMessageField(value: &_storage._lines) }()
+        case 6: try { try decoder.decodeSingularStringField(value: &_storage._paymentReference) }()
+        case 7: try { try decoder.decodeSingularMessageField(value: &_storage._recipient) }()
+        case 8: try { try decoder.decodeRepeatedMessageField(value: &_storage._lineTotals) }()
+        case 9: try { try decoder.decodeSingularMessageField(value: &_storage._shipping) }()
+        case 10: try { try decoder.decodeSingularMessageField(value: &_storage._discount) }()
+        case 11: try { try decoder.decodeSingularUInt64Field(value: &_storage._revision) }()
+        case 12: try { try decoder.decodeSingularMessageField(value: &_storage._paid) }()
+        case 13: try { try decoder.decodeSingularBoolField(value: &_storage._isCancelled) }()
+        case 14: try { try decoder.decodeRepeatedMessageField(value: &_storage._refunds) }()
+        case 15: try { try decoder.decodeSingularBoolField(value: &_storage._validateOnly) }()
+        default: break
+        }
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every if/case branch local when no optimizations
+      // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+      // https://github.com/apple/swift-protobuf/issues/1182
+      if !_storage._requestID.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._requestID, fieldNumber: 1)
+      }
+      if !_storage._actor.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._actor, fieldNumber: 2)
+      }
+      if !_storage._source.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._source, fieldNumber: 3)
+      }
+      if !_storage._number.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._number, fieldNumber: 4)
+      }
+      if !_storage._lines.isEmpty {
+        try visitor.visitRepeatedMessageField(value: _storage._lines, fieldNumber: 5)
+      }
+      if !_storage._paymentReference.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._paymentReference, fieldNumber: 6)
+      }
+      try { if let v = _storage._recipient {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 7)
+      } }()
+      if !_storage._lineTotals.isEmpty {
+        try visitor.visitRepeatedMessageField(value: _storage._lineTotals, fieldNumber: 8)
+      }
+      try { if let v = _storage._shipping {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 9)
+      } }()
+      try { if let v = _storage._discount {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 10)
+      } }()
+      try { if let v = _storage._revision {
+        try visitor.visitSingularUInt64Field(value: v, fieldNumber: 11)
+      } }()
+      try { if let v = _storage._paid {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 12)
+      } }()
+      if _storage._isCancelled != false {
+        try visitor.visitSingularBoolField(value: _storage._isCancelled, fieldNumber: 13)
+      }
+      if !_storage._refunds.isEmpty {
+        try visitor.visitRepeatedMessageField(value: _storage._refunds, fieldNumber: 14)
+      }
+      if _storage._validateOnly != false {
+        try visitor.visitSingularBoolField(value: _storage._validateOnly, fieldNumber: 15)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
 
   package static func ==(lhs: ProtoBookPaidOrderRequest, rhs: ProtoBookPaidOrderRequest) -> Bool {
-    if lhs.requestID != rhs.requestID {return false}
-    if lhs.actor != rhs.actor {return false}
-    if lhs.source != rhs.source {return false}
-    if lhs.number != rhs.number {return false}
-    if lhs.lines != rhs.lines {return false}
-    if lhs.paymentReference != rhs.paymentReference {return false}
-    if lhs._recipient != rhs._recipient {return false}
-    if lhs.lineTotals != rhs.lineTotals {return false}
-    if lhs._shipping != rhs._shipping {return false}
-    if lhs._discount != rhs._discount {return false}
-    if lhs.validateOnly != rhs.validateOnly {return false}
+    if lhs._storage !== rhs._storage {
+      let storagesAreEqual: Bool = withExtendedLifetime((lhs._storage, rhs._storage)) { (_args: (_StorageClass, _StorageClass)) in
+        let _storage = _args.0
+        let rhs_storage = _args.1
+        if _storage._requestID != rhs_storage._requestID {return false}
+        if _storage._actor != rhs_storage._actor {return false}
+        if _storage._source != rhs_storage._source {return false}
+        if _storage._number != rhs_storage._number {return false}
+        if _storage._lines != rhs_storage._lines {return false}
+        if _storage._paymentReference != rhs_storage._paymentReference {return false}
+        if _storage._recipient != rhs_storage._recipient {return false}
+        if _storage._lineTotals != rhs_storage._lineTotals {return false}
+        if _storage._shipping != rhs_storage._shipping {return false}
+        if _storage._discount != rhs_storage._discount {return false}
+        if _storage._revision != rhs_storage._revision {return false}
+        if _storage._paid != rhs_storage._paid {return false}
+        if _storage._isCancelled != rhs_storage._isCancelled {return false}
+        if _storage._refunds != rhs_storage._refunds {return false}
+        if _storage._validateOnly != rhs_storage._validateOnly {return false}
+        return true
+      }
+      if !storagesAreEqual {return false}
+    }
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

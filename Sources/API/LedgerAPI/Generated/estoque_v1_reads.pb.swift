@@ -533,6 +533,141 @@ package nonisolated struct ProtoGetAvailabilityResponse: Sendable {
   fileprivate var _stamp: ProtoReadStamp? = nil
 }
 
+package nonisolated struct ProtoGetOnlineStockRequest: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// 1 to 100 SKUs.
+  package var skus: [String] = []
+
+  /// If empty, all locations are returned.
+  package var locationIds: [String] = []
+
+  package var consistency: ProtoConsistency {
+    get {_consistency ?? ProtoConsistency()}
+    set {_consistency = newValue}
+  }
+  /// Returns true if `consistency` has been explicitly set.
+  package var hasConsistency: Bool {self._consistency != nil}
+  /// Clears the value of `consistency`. Subsequent reads from it will return its default value.
+  package mutating func clearConsistency() {self._consistency = nil}
+
+  /// 1 to 100 single levels, in place of skus and location_ids.
+  package var levels: [ProtoGetOnlineStockRequest.Level] = []
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package nonisolated struct Level: Sendable {
+    // SwiftProtobuf.Message conformance is added in an extension below. See the
+    // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+    // methods supported on all messages.
+
+    package var sku: String = String()
+
+    package var locationID: String = String()
+
+    package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+    package init() {}
+  }
+
+  package init() {}
+
+  fileprivate var _consistency: ProtoConsistency? = nil
+}
+
+package nonisolated struct ProtoGetOnlineStockResponse: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// In the order requested, and then by location id. Unknown SKUs, and locations that never had the item, are omitted.
+  package var levels: [ProtoOnlineLevel] = []
+
+  package var stamp: ProtoReadStamp {
+    get {_stamp ?? ProtoReadStamp()}
+    set {_stamp = newValue}
+  }
+  /// Returns true if `stamp` has been explicitly set.
+  package var hasStamp: Bool {self._stamp != nil}
+  /// Clears the value of `stamp`. Subsequent reads from it will return its default value.
+  package mutating func clearStamp() {self._stamp = nil}
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+
+  fileprivate var _stamp: ProtoReadStamp? = nil
+}
+
+/// What a sales channel may show of one item at one location.
+package nonisolated struct ProtoOnlineLevel: @unchecked Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// Has the item's present SKU.
+  package var level: ProtoStockLevel {
+    get {_storage._level ?? ProtoStockLevel()}
+    set {_uniqueStorage()._level = newValue}
+  }
+  /// Returns true if `level` has been explicitly set.
+  package var hasLevel: Bool {_storage._level != nil}
+  /// Clears the value of `level`. Subsequent reads from it will return its default value.
+  package mutating func clearLevel() {_uniqueStorage()._level = nil}
+
+  /// The part of level.allotted that the store's agent can return; the rest is held by tills or frozen. Absent if the
+  /// location has no agent.
+  package var allotment: Int64 {
+    get {_storage._allotment ?? 0}
+    set {_uniqueStorage()._allotment = newValue}
+  }
+  /// Returns true if `allotment` has been explicitly set.
+  package var hasAllotment: Bool {_storage._allotment != nil}
+  /// Clears the value of `allotment`. Subsequent reads from it will return its default value.
+  package mutating func clearAllotment() {_uniqueStorage()._allotment = nil}
+
+  /// Whether the item is active, and the location is active and sells online.
+  package var offered: Bool {
+    get {_storage._offered}
+    set {_uniqueStorage()._offered = newValue}
+  }
+
+  /// False if the store has an agent, and that agent is offline.
+  package var connected: Bool {
+    get {_storage._connected}
+    set {_uniqueStorage()._connected = newValue}
+  }
+
+  /// The numbers of Availability, without its cap.
+  package var available: Int64 {
+    get {_storage._available}
+    set {_uniqueStorage()._available = newValue}
+  }
+
+  package var guaranteed: Int64 {
+    get {_storage._guaranteed}
+    set {_uniqueStorage()._guaranteed = newValue}
+  }
+
+  /// The location's price, or else the item's; absent if neither has one.
+  package var price: ProtoMoney {
+    get {_storage._price ?? ProtoMoney()}
+    set {_uniqueStorage()._price = newValue}
+  }
+  /// Returns true if `price` has been explicitly set.
+  package var hasPrice: Bool {_storage._price != nil}
+  /// Clears the value of `price`. Subsequent reads from it will return its default value.
+  package mutating func clearPrice() {_uniqueStorage()._price = nil}
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+
+  fileprivate var _storage = _StorageClass.defaultInstance
+}
+
 package nonisolated struct ProtoGetReservationRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -1416,6 +1551,241 @@ nonisolated extension ProtoGetAvailabilityResponse: SwiftProtobuf.Message, Swift
   package static func ==(lhs: ProtoGetAvailabilityResponse, rhs: ProtoGetAvailabilityResponse) -> Bool {
     if lhs.availabilities != rhs.availabilities {return false}
     if lhs._stamp != rhs._stamp {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoGetOnlineStockRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".GetOnlineStockRequest"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}skus\0\u{3}location_ids\0\u{1}consistency\0\u{1}levels\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeRepeatedStringField(value: &self.skus) }()
+      case 2: try { try decoder.decodeRepeatedStringField(value: &self.locationIds) }()
+      case 3: try { try decoder.decodeSingularMessageField(value: &self._consistency) }()
+      case 4: try { try decoder.decodeRepeatedMessageField(value: &self.levels) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
+    if !self.skus.isEmpty {
+      try visitor.visitRepeatedStringField(value: self.skus, fieldNumber: 1)
+    }
+    if !self.locationIds.isEmpty {
+      try visitor.visitRepeatedStringField(value: self.locationIds, fieldNumber: 2)
+    }
+    try { if let v = self._consistency {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 3)
+    } }()
+    if !self.levels.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.levels, fieldNumber: 4)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoGetOnlineStockRequest, rhs: ProtoGetOnlineStockRequest) -> Bool {
+    if lhs.skus != rhs.skus {return false}
+    if lhs.locationIds != rhs.locationIds {return false}
+    if lhs._consistency != rhs._consistency {return false}
+    if lhs.levels != rhs.levels {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoGetOnlineStockRequest.Level: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = ProtoGetOnlineStockRequest.protoMessageName + ".Level"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}sku\0\u{3}location_id\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.sku) }()
+      case 2: try { try decoder.decodeSingularStringField(value: &self.locationID) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.sku.isEmpty {
+      try visitor.visitSingularStringField(value: self.sku, fieldNumber: 1)
+    }
+    if !self.locationID.isEmpty {
+      try visitor.visitSingularStringField(value: self.locationID, fieldNumber: 2)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoGetOnlineStockRequest.Level, rhs: ProtoGetOnlineStockRequest.Level) -> Bool {
+    if lhs.sku != rhs.sku {return false}
+    if lhs.locationID != rhs.locationID {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoGetOnlineStockResponse: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".GetOnlineStockResponse"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}levels\0\u{1}stamp\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeRepeatedMessageField(value: &self.levels) }()
+      case 2: try { try decoder.decodeSingularMessageField(value: &self._stamp) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
+    if !self.levels.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.levels, fieldNumber: 1)
+    }
+    try { if let v = self._stamp {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 2)
+    } }()
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoGetOnlineStockResponse, rhs: ProtoGetOnlineStockResponse) -> Bool {
+    if lhs.levels != rhs.levels {return false}
+    if lhs._stamp != rhs._stamp {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoOnlineLevel: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".OnlineLevel"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}level\0\u{1}allotment\0\u{1}offered\0\u{1}connected\0\u{1}available\0\u{1}guaranteed\0\u{1}price\0")
+
+  fileprivate class _StorageClass {
+    var _level: ProtoStockLevel? = nil
+    var _allotment: Int64? = nil
+    var _offered: Bool = false
+    var _connected: Bool = false
+    var _available: Int64 = 0
+    var _guaranteed: Int64 = 0
+    var _price: ProtoMoney? = nil
+
+      // This property is used as the initial default value for new instances of the type.
+      // The type itself is protecting the reference to its storage via CoW semantics.
+      // This will force a copy to be made of this reference when the first mutation occurs;
+      // hence, it is safe to mark this as `nonisolated(unsafe)`.
+      static nonisolated(unsafe) let defaultInstance = _StorageClass()
+
+    private init() {}
+
+    init(copying source: _StorageClass) {
+      _level = source._level
+      _allotment = source._allotment
+      _offered = source._offered
+      _connected = source._connected
+      _available = source._available
+      _guaranteed = source._guaranteed
+      _price = source._price
+    }
+  }
+
+  fileprivate mutating func _uniqueStorage() -> _StorageClass {
+    if !isKnownUniquelyReferenced(&_storage) {
+      _storage = _StorageClass(copying: _storage)
+    }
+    return _storage
+  }
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    _ = _uniqueStorage()
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      while let fieldNumber = try decoder.nextFieldNumber() {
+        // The use of inline closures is to circumvent an issue where the compiler
+        // allocates stack space for every case branch when no optimizations are
+        // enabled. https://github.com/apple/swift-protobuf/issues/1034
+        switch fieldNumber {
+        case 1: try { try decoder.decodeSingularMessageField(value: &_storage._level) }()
+        case 2: try { try decoder.decodeSingularInt64Field(value: &_storage._allotment) }()
+        case 3: try { try decoder.decodeSingularBoolField(value: &_storage._offered) }()
+        case 4: try { try decoder.decodeSingularBoolField(value: &_storage._connected) }()
+        case 5: try { try decoder.decodeSingularInt64Field(value: &_storage._available) }()
+        case 6: try { try decoder.decodeSingularInt64Field(value: &_storage._guaranteed) }()
+        case 7: try { try decoder.decodeSingularMessageField(value: &_storage._price) }()
+        default: break
+        }
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every if/case branch local when no optimizations
+      // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+      // https://github.com/apple/swift-protobuf/issues/1182
+      try { if let v = _storage._level {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 1)
+      } }()
+      try { if let v = _storage._allotment {
+        try visitor.visitSingularInt64Field(value: v, fieldNumber: 2)
+      } }()
+      if _storage._offered != false {
+        try visitor.visitSingularBoolField(value: _storage._offered, fieldNumber: 3)
+      }
+      if _storage._connected != false {
+        try visitor.visitSingularBoolField(value: _storage._connected, fieldNumber: 4)
+      }
+      if _storage._available != 0 {
+        try visitor.visitSingularInt64Field(value: _storage._available, fieldNumber: 5)
+      }
+      if _storage._guaranteed != 0 {
+        try visitor.visitSingularInt64Field(value: _storage._guaranteed, fieldNumber: 6)
+      }
+      try { if let v = _storage._price {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 7)
+      } }()
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoOnlineLevel, rhs: ProtoOnlineLevel) -> Bool {
+    if lhs._storage !== rhs._storage {
+      let storagesAreEqual: Bool = withExtendedLifetime((lhs._storage, rhs._storage)) { (_args: (_StorageClass, _StorageClass)) in
+        let _storage = _args.0
+        let rhs_storage = _args.1
+        if _storage._level != rhs_storage._level {return false}
+        if _storage._allotment != rhs_storage._allotment {return false}
+        if _storage._offered != rhs_storage._offered {return false}
+        if _storage._connected != rhs_storage._connected {return false}
+        if _storage._available != rhs_storage._available {return false}
+        if _storage._guaranteed != rhs_storage._guaranteed {return false}
+        if _storage._price != rhs_storage._price {return false}
+        return true
+      }
+      if !storagesAreEqual {return false}
+    }
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

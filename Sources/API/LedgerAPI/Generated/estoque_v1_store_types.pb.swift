@@ -44,55 +44,126 @@ package nonisolated struct ProtoStoreSettings: Sendable {
   package init() {}
 }
 
-/// The ledger's record of a store's agent.
-package nonisolated struct ProtoStoreAgent: Sendable {
+/// What a connector says about the database from which it reads a store's stock. All zeros mean that it is healthy.
+package nonisolated struct ProtoSourceHealth: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  package var locationID: String = String()
+  /// The rows that could not be booked, and wait for a person.
+  package var quarantinedRows: UInt64 = 0
+
+  /// The items whose stock differs from the store's own balances.
+  package var differingItems: UInt64 = 0
+
+  /// The configured tables that get no events.
+  package var silentTables: [String] = []
+
+  /// Whether the connector has stopped reading until a person acts.
+  package var isHalted: Bool = false
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+}
+
+/// The ledger's record of a store's agent.
+package nonisolated struct ProtoStoreAgent: @unchecked Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  package var locationID: String {
+    get {_storage._locationID}
+    set {_uniqueStorage()._locationID = newValue}
+  }
 
   /// Starts at 1, and increases whenever allotments are revoked or another agent takes over.
-  package var epoch: UInt32 = 0
+  package var epoch: UInt32 {
+    get {_storage._epoch}
+    set {_uniqueStorage()._epoch = newValue}
+  }
 
   /// The id of the agent's database, generated when that database was created.
-  package var instance: String = String()
+  package var instance: String {
+    get {_storage._instance}
+    set {_uniqueStorage()._instance = newValue}
+  }
 
-  package var state: ProtoStoreAgent.State = .unspecified
+  package var state: ProtoStoreAgent.State {
+    get {_storage._state}
+    set {_uniqueStorage()._state = newValue}
+  }
 
   package var settings: ProtoStoreSettings {
-    get {_settings ?? ProtoStoreSettings()}
-    set {_settings = newValue}
+    get {_storage._settings ?? ProtoStoreSettings()}
+    set {_uniqueStorage()._settings = newValue}
   }
   /// Returns true if `settings` has been explicitly set.
-  package var hasSettings: Bool {self._settings != nil}
+  package var hasSettings: Bool {_storage._settings != nil}
   /// Clears the value of `settings`. Subsequent reads from it will return its default value.
-  package mutating func clearSettings() {self._settings = nil}
+  package mutating func clearSettings() {_uniqueStorage()._settings = nil}
 
   /// The sequence number and hash of the last fact accepted. The number is 0 if there is none yet.
-  package var lastSequence: UInt64 = 0
+  package var lastSequence: UInt64 {
+    get {_storage._lastSequence}
+    set {_uniqueStorage()._lastSequence = newValue}
+  }
 
-  package var lastHash: Data = Data()
+  package var lastHash: Data {
+    get {_storage._lastHash}
+    set {_uniqueStorage()._lastHash = newValue}
+  }
 
   /// When the cluster last had contact with the agent.
-  package var lastSeenUs: UInt64 = 0
+  package var lastSeenUs: UInt64 {
+    get {_storage._lastSeenUs}
+    set {_uniqueStorage()._lastSeenUs = newValue}
+  }
 
   /// The ledger has every fact that happened at the store up to this time.
-  package var knownThroughUs: UInt64 = 0
+  package var knownThroughUs: UInt64 {
+    get {_storage._knownThroughUs}
+    set {_uniqueStorage()._knownThroughUs = newValue}
+  }
 
   /// The units allotted to the agent, including those of earlier epochs. Read it from ListStores, which counts a measured
   /// item in whole units. A command's answer has the ledger's own check sum, which counts steps.
-  package var allottedUnits: Int64 = 0
+  package var allottedUnits: Int64 {
+    get {_storage._allottedUnits}
+    set {_uniqueStorage()._allottedUnits = newValue}
+  }
 
-  package var factCount: UInt64 = 0
+  package var factCount: UInt64 {
+    get {_storage._factCount}
+    set {_uniqueStorage()._factCount = newValue}
+  }
 
   /// The number of facts that opened a conflict.
-  package var conflictCount: UInt64 = 0
+  package var conflictCount: UInt64 {
+    get {_storage._conflictCount}
+    set {_uniqueStorage()._conflictCount = newValue}
+  }
 
   /// The number of facts that were quarantined.
-  package var quarantineCount: UInt64 = 0
+  package var quarantineCount: UInt64 {
+    get {_storage._quarantineCount}
+    set {_uniqueStorage()._quarantineCount = newValue}
+  }
 
-  package var version: UInt64 = 0
+  package var version: UInt64 {
+    get {_storage._version}
+    set {_uniqueStorage()._version = newValue}
+  }
+
+  package var sourceHealth: ProtoSourceHealth {
+    get {_storage._sourceHealth ?? ProtoSourceHealth()}
+    set {_uniqueStorage()._sourceHealth = newValue}
+  }
+  /// Returns true if `sourceHealth` has been explicitly set.
+  package var hasSourceHealth: Bool {_storage._sourceHealth != nil}
+  /// Clears the value of `sourceHealth`. Subsequent reads from it will return its default value.
+  package mutating func clearSourceHealth() {_uniqueStorage()._sourceHealth = nil}
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -138,7 +209,7 @@ package nonisolated struct ProtoStoreAgent: Sendable {
 
   package init() {}
 
-  fileprivate var _settings: ProtoStoreSettings? = nil
+  fileprivate var _storage = _StorageClass.defaultInstance
 }
 
 /// Identifies one fact of one store.
@@ -667,9 +738,9 @@ nonisolated extension ProtoStoreSettings: SwiftProtobuf.Message, SwiftProtobuf._
   }
 }
 
-nonisolated extension ProtoStoreAgent: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
-  package static let protoMessageName: String = _protobuf_package + ".StoreAgent"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}location_id\0\u{1}epoch\0\u{1}instance\0\u{1}state\0\u{1}settings\0\u{3}last_sequence\0\u{3}last_hash\0\u{3}last_seen_us\0\u{3}known_through_us\0\u{3}allotted_units\0\u{3}fact_count\0\u{3}conflict_count\0\u{3}quarantine_count\0\u{1}version\0")
+nonisolated extension ProtoSourceHealth: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".SourceHealth"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}quarantined_rows\0\u{3}differing_items\0\u{3}silent_tables\0\u{3}is_halted\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -677,90 +748,204 @@ nonisolated extension ProtoStoreAgent: SwiftProtobuf.Message, SwiftProtobuf._Mes
       // allocates stack space for every case branch when no optimizations are
       // enabled. https://github.com/apple/swift-protobuf/issues/1034
       switch fieldNumber {
-      case 1: try { try decoder.decodeSingularStringField(value: &self.locationID) }()
-      case 2: try { try decoder.decodeSingularUInt32Field(value: &self.epoch) }()
-      case 3: try { try decoder.decodeSingularStringField(value: &self.instance) }()
-      case 4: try { try decoder.decodeSingularEnumField(value: &self.state) }()
-      case 5: try { try decoder.decodeSingularMessageField(value: &self._settings) }()
-      case 6: try { try decoder.decodeSingularUInt64Field(value: &self.lastSequence) }()
-      case 7: try { try decoder.decodeSingularBytesField(value: &self.lastHash) }()
-      case 8: try { try decoder.decodeSingularUInt64Field(value: &self.lastSeenUs) }()
-      case 9: try { try decoder.decodeSingularUInt64Field(value: &self.knownThroughUs) }()
-      case 10: try { try decoder.decodeSingularInt64Field(value: &self.allottedUnits) }()
-      case 11: try { try decoder.decodeSingularUInt64Field(value: &self.factCount) }()
-      case 12: try { try decoder.decodeSingularUInt64Field(value: &self.conflictCount) }()
-      case 13: try { try decoder.decodeSingularUInt64Field(value: &self.quarantineCount) }()
-      case 14: try { try decoder.decodeSingularUInt64Field(value: &self.version) }()
+      case 1: try { try decoder.decodeSingularUInt64Field(value: &self.quarantinedRows) }()
+      case 2: try { try decoder.decodeSingularUInt64Field(value: &self.differingItems) }()
+      case 3: try { try decoder.decodeRepeatedStringField(value: &self.silentTables) }()
+      case 4: try { try decoder.decodeSingularBoolField(value: &self.isHalted) }()
       default: break
       }
     }
   }
 
   package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
-    // The use of inline closures is to circumvent an issue where the compiler
-    // allocates stack space for every if/case branch local when no optimizations
-    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
-    // https://github.com/apple/swift-protobuf/issues/1182
-    if !self.locationID.isEmpty {
-      try visitor.visitSingularStringField(value: self.locationID, fieldNumber: 1)
+    if self.quarantinedRows != 0 {
+      try visitor.visitSingularUInt64Field(value: self.quarantinedRows, fieldNumber: 1)
     }
-    if self.epoch != 0 {
-      try visitor.visitSingularUInt32Field(value: self.epoch, fieldNumber: 2)
+    if self.differingItems != 0 {
+      try visitor.visitSingularUInt64Field(value: self.differingItems, fieldNumber: 2)
     }
-    if !self.instance.isEmpty {
-      try visitor.visitSingularStringField(value: self.instance, fieldNumber: 3)
+    if !self.silentTables.isEmpty {
+      try visitor.visitRepeatedStringField(value: self.silentTables, fieldNumber: 3)
     }
-    if self.state != .unspecified {
-      try visitor.visitSingularEnumField(value: self.state, fieldNumber: 4)
+    if self.isHalted != false {
+      try visitor.visitSingularBoolField(value: self.isHalted, fieldNumber: 4)
     }
-    try { if let v = self._settings {
-      try visitor.visitSingularMessageField(value: v, fieldNumber: 5)
-    } }()
-    if self.lastSequence != 0 {
-      try visitor.visitSingularUInt64Field(value: self.lastSequence, fieldNumber: 6)
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoSourceHealth, rhs: ProtoSourceHealth) -> Bool {
+    if lhs.quarantinedRows != rhs.quarantinedRows {return false}
+    if lhs.differingItems != rhs.differingItems {return false}
+    if lhs.silentTables != rhs.silentTables {return false}
+    if lhs.isHalted != rhs.isHalted {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoStoreAgent: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".StoreAgent"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}location_id\0\u{1}epoch\0\u{1}instance\0\u{1}state\0\u{1}settings\0\u{3}last_sequence\0\u{3}last_hash\0\u{3}last_seen_us\0\u{3}known_through_us\0\u{3}allotted_units\0\u{3}fact_count\0\u{3}conflict_count\0\u{3}quarantine_count\0\u{1}version\0\u{3}source_health\0")
+
+  fileprivate class _StorageClass {
+    var _locationID: String = String()
+    var _epoch: UInt32 = 0
+    var _instance: String = String()
+    var _state: ProtoStoreAgent.State = .unspecified
+    var _settings: ProtoStoreSettings? = nil
+    var _lastSequence: UInt64 = 0
+    var _lastHash: Data = Data()
+    var _lastSeenUs: UInt64 = 0
+    var _knownThroughUs: UInt64 = 0
+    var _allottedUnits: Int64 = 0
+    var _factCount: UInt64 = 0
+    var _conflictCount: UInt64 = 0
+    var _quarantineCount: UInt64 = 0
+    var _version: UInt64 = 0
+    var _sourceHealth: ProtoSourceHealth? = nil
+
+      // This property is used as the initial default value for new instances of the type.
+      // The type itself is protecting the reference to its storage via CoW semantics.
+      // This will force a copy to be made of this reference when the first mutation occurs;
+      // hence, it is safe to mark this as `nonisolated(unsafe)`.
+      static nonisolated(unsafe) let defaultInstance = _StorageClass()
+
+    private init() {}
+
+    init(copying source: _StorageClass) {
+      _locationID = source._locationID
+      _epoch = source._epoch
+      _instance = source._instance
+      _state = source._state
+      _settings = source._settings
+      _lastSequence = source._lastSequence
+      _lastHash = source._lastHash
+      _lastSeenUs = source._lastSeenUs
+      _knownThroughUs = source._knownThroughUs
+      _allottedUnits = source._allottedUnits
+      _factCount = source._factCount
+      _conflictCount = source._conflictCount
+      _quarantineCount = source._quarantineCount
+      _version = source._version
+      _sourceHealth = source._sourceHealth
     }
-    if !self.lastHash.isEmpty {
-      try visitor.visitSingularBytesField(value: self.lastHash, fieldNumber: 7)
+  }
+
+  fileprivate mutating func _uniqueStorage() -> _StorageClass {
+    if !isKnownUniquelyReferenced(&_storage) {
+      _storage = _StorageClass(copying: _storage)
     }
-    if self.lastSeenUs != 0 {
-      try visitor.visitSingularUInt64Field(value: self.lastSeenUs, fieldNumber: 8)
+    return _storage
+  }
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    _ = _uniqueStorage()
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      while let fieldNumber = try decoder.nextFieldNumber() {
+        // The use of inline closures is to circumvent an issue where the compiler
+        // allocates stack space for every case branch when no optimizations are
+        // enabled. https://github.com/apple/swift-protobuf/issues/1034
+        switch fieldNumber {
+        case 1: try { try decoder.decodeSingularStringField(value: &_storage._locationID) }()
+        case 2: try { try decoder.decodeSingularUInt32Field(value: &_storage._epoch) }()
+        case 3: try { try decoder.decodeSingularStringField(value: &_storage._instance) }()
+        case 4: try { try decoder.decodeSingularEnumField(value: &_storage._state) }()
+        case 5: try { try decoder.decodeSingularMessageField(value: &_storage._settings) }()
+        case 6: try { try decoder.decodeSingularUInt64Field(value: &_storage._lastSequence) }()
+        case 7: try { try decoder.decodeSingularBytesField(value: &_storage._lastHash) }()
+        case 8: try { try decoder.decodeSingularUInt64Field(value: &_storage._lastSeenUs) }()
+        case 9: try { try decoder.decodeSingularUInt64Field(value: &_storage._knownThroughUs) }()
+        case 10: try { try decoder.decodeSingularInt64Field(value: &_storage._allottedUnits) }()
+        case 11: try { try decoder.decodeSingularUInt64Field(value: &_storage._factCount) }()
+        case 12: try { try decoder.decodeSingularUInt64Field(value: &_storage._conflictCount) }()
+        case 13: try { try decoder.decodeSingularUInt64Field(value: &_storage._quarantineCount) }()
+        case 14: try { try decoder.decodeSingularUInt64Field(value: &_storage._version) }()
+        case 15: try { try decoder.decodeSingularMessageField(value: &_storage._sourceHealth) }()
+        default: break
+        }
+      }
     }
-    if self.knownThroughUs != 0 {
-      try visitor.visitSingularUInt64Field(value: self.knownThroughUs, fieldNumber: 9)
-    }
-    if self.allottedUnits != 0 {
-      try visitor.visitSingularInt64Field(value: self.allottedUnits, fieldNumber: 10)
-    }
-    if self.factCount != 0 {
-      try visitor.visitSingularUInt64Field(value: self.factCount, fieldNumber: 11)
-    }
-    if self.conflictCount != 0 {
-      try visitor.visitSingularUInt64Field(value: self.conflictCount, fieldNumber: 12)
-    }
-    if self.quarantineCount != 0 {
-      try visitor.visitSingularUInt64Field(value: self.quarantineCount, fieldNumber: 13)
-    }
-    if self.version != 0 {
-      try visitor.visitSingularUInt64Field(value: self.version, fieldNumber: 14)
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every if/case branch local when no optimizations
+      // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+      // https://github.com/apple/swift-protobuf/issues/1182
+      if !_storage._locationID.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._locationID, fieldNumber: 1)
+      }
+      if _storage._epoch != 0 {
+        try visitor.visitSingularUInt32Field(value: _storage._epoch, fieldNumber: 2)
+      }
+      if !_storage._instance.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._instance, fieldNumber: 3)
+      }
+      if _storage._state != .unspecified {
+        try visitor.visitSingularEnumField(value: _storage._state, fieldNumber: 4)
+      }
+      try { if let v = _storage._settings {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 5)
+      } }()
+      if _storage._lastSequence != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._lastSequence, fieldNumber: 6)
+      }
+      if !_storage._lastHash.isEmpty {
+        try visitor.visitSingularBytesField(value: _storage._lastHash, fieldNumber: 7)
+      }
+      if _storage._lastSeenUs != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._lastSeenUs, fieldNumber: 8)
+      }
+      if _storage._knownThroughUs != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._knownThroughUs, fieldNumber: 9)
+      }
+      if _storage._allottedUnits != 0 {
+        try visitor.visitSingularInt64Field(value: _storage._allottedUnits, fieldNumber: 10)
+      }
+      if _storage._factCount != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._factCount, fieldNumber: 11)
+      }
+      if _storage._conflictCount != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._conflictCount, fieldNumber: 12)
+      }
+      if _storage._quarantineCount != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._quarantineCount, fieldNumber: 13)
+      }
+      if _storage._version != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._version, fieldNumber: 14)
+      }
+      try { if let v = _storage._sourceHealth {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 15)
+      } }()
     }
     try unknownFields.traverse(visitor: &visitor)
   }
 
   package static func ==(lhs: ProtoStoreAgent, rhs: ProtoStoreAgent) -> Bool {
-    if lhs.locationID != rhs.locationID {return false}
-    if lhs.epoch != rhs.epoch {return false}
-    if lhs.instance != rhs.instance {return false}
-    if lhs.state != rhs.state {return false}
-    if lhs._settings != rhs._settings {return false}
-    if lhs.lastSequence != rhs.lastSequence {return false}
-    if lhs.lastHash != rhs.lastHash {return false}
-    if lhs.lastSeenUs != rhs.lastSeenUs {return false}
-    if lhs.knownThroughUs != rhs.knownThroughUs {return false}
-    if lhs.allottedUnits != rhs.allottedUnits {return false}
-    if lhs.factCount != rhs.factCount {return false}
-    if lhs.conflictCount != rhs.conflictCount {return false}
-    if lhs.quarantineCount != rhs.quarantineCount {return false}
-    if lhs.version != rhs.version {return false}
+    if lhs._storage !== rhs._storage {
+      let storagesAreEqual: Bool = withExtendedLifetime((lhs._storage, rhs._storage)) { (_args: (_StorageClass, _StorageClass)) in
+        let _storage = _args.0
+        let rhs_storage = _args.1
+        if _storage._locationID != rhs_storage._locationID {return false}
+        if _storage._epoch != rhs_storage._epoch {return false}
+        if _storage._instance != rhs_storage._instance {return false}
+        if _storage._state != rhs_storage._state {return false}
+        if _storage._settings != rhs_storage._settings {return false}
+        if _storage._lastSequence != rhs_storage._lastSequence {return false}
+        if _storage._lastHash != rhs_storage._lastHash {return false}
+        if _storage._lastSeenUs != rhs_storage._lastSeenUs {return false}
+        if _storage._knownThroughUs != rhs_storage._knownThroughUs {return false}
+        if _storage._allottedUnits != rhs_storage._allottedUnits {return false}
+        if _storage._factCount != rhs_storage._factCount {return false}
+        if _storage._conflictCount != rhs_storage._conflictCount {return false}
+        if _storage._quarantineCount != rhs_storage._quarantineCount {return false}
+        if _storage._version != rhs_storage._version {return false}
+        if _storage._sourceHealth != rhs_storage._sourceHealth {return false}
+        return true
+      }
+      if !storagesAreEqual {return false}
+    }
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -132,6 +132,16 @@ package nonisolated struct ProtoSubmitFactsRequest: Sendable {
   /// The position of the mirror in which the agent saw those orders.
   package var reviewedThrough: UInt64 = 0
 
+  /// If absent, the store's source_health is unchanged. A cluster below feature version 10 ignores it.
+  package var sourceHealth: ProtoSourceHealth {
+    get {_sourceHealth ?? ProtoSourceHealth()}
+    set {_sourceHealth = newValue}
+  }
+  /// Returns true if `sourceHealth` has been explicitly set.
+  package var hasSourceHealth: Bool {self._sourceHealth != nil}
+  /// Clears the value of `sourceHealth`. Subsequent reads from it will return its default value.
+  package mutating func clearSourceHealth() {self._sourceHealth = nil}
+
   package var validateOnly: Bool = false
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -139,12 +149,13 @@ package nonisolated struct ProtoSubmitFactsRequest: Sendable {
   package init() {}
 
   fileprivate var _completeThroughUs: UInt64? = nil
+  fileprivate var _sourceHealth: ProtoSourceHealth? = nil
 }
 
 /// The content of a fact. The fact's kind is the field number of the `what` member that is set.
 ///
-/// A payload has version 4 if it is `measured`, otherwise version 3 if it uses releases_rest, return_id or refund,
-/// otherwise version 2 if it has a payment, and otherwise version 1.
+/// A payload has the highest version that applies: 7 if it voids a hand-over, 6 with decimals, 5 with report_missing or
+/// keeps_unavailable, 4 if it is `measured`, 3 with releases_rest, return_id or refund, 2 with a payment, and otherwise 1.
 ///
 /// A payload with unknown fields is quarantined, so that a node never ignores data that it can't read.
 package nonisolated struct ProtoFactPayload: @unchecked Sendable {
@@ -548,36 +559,30 @@ package nonisolated struct ProtoListStoresRequest: Sendable {
 }
 
 /// A store's agent, with the number of issues that need an operator.
-package nonisolated struct ProtoStoreReport: @unchecked Sendable {
+package nonisolated struct ProtoStoreReport: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
   package var agent: ProtoStoreAgent {
-    get {_storage._agent ?? ProtoStoreAgent()}
-    set {_uniqueStorage()._agent = newValue}
+    get {_agent ?? ProtoStoreAgent()}
+    set {_agent = newValue}
   }
   /// Returns true if `agent` has been explicitly set.
-  package var hasAgent: Bool {_storage._agent != nil}
+  package var hasAgent: Bool {self._agent != nil}
   /// Clears the value of `agent`. Subsequent reads from it will return its default value.
-  package mutating func clearAgent() {_uniqueStorage()._agent = nil}
+  package mutating func clearAgent() {self._agent = nil}
 
   /// The numbers of open conflicts and of quarantined facts, each capped at 1,000.
-  package var openConflicts: UInt32 {
-    get {_storage._openConflicts}
-    set {_uniqueStorage()._openConflicts = newValue}
-  }
+  package var openConflicts: UInt32 = 0
 
-  package var quarantined: UInt32 {
-    get {_storage._quarantined}
-    set {_uniqueStorage()._quarantined = newValue}
-  }
+  package var quarantined: UInt32 = 0
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
 
-  fileprivate var _storage = _StorageClass.defaultInstance
+  fileprivate var _agent: ProtoStoreAgent? = nil
 }
 
 package nonisolated struct ProtoListStoresResponse: Sendable {
@@ -958,7 +963,7 @@ nonisolated extension ProtoSubmittedFact: SwiftProtobuf.Message, SwiftProtobuf._
 
 nonisolated extension ProtoSubmitFactsRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".SubmitFactsRequest"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{3}location_id\0\u{1}epoch\0\u{3}first_sequence\0\u{3}previous_hash\0\u{1}facts\0\u{3}complete_through_us\0\u{3}is_salvage\0\u{3}reviewed_orders\0\u{3}reviewed_through\0\u{4}\u{4}validate_only\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{3}location_id\0\u{1}epoch\0\u{3}first_sequence\0\u{3}previous_hash\0\u{1}facts\0\u{3}complete_through_us\0\u{3}is_salvage\0\u{3}reviewed_orders\0\u{3}reviewed_through\0\u{3}source_health\0\u{4}\u{3}validate_only\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -977,6 +982,7 @@ nonisolated extension ProtoSubmitFactsRequest: SwiftProtobuf.Message, SwiftProto
       case 9: try { try decoder.decodeSingularBoolField(value: &self.isSalvage) }()
       case 10: try { try decoder.decodeRepeatedStringField(value: &self.reviewedOrders) }()
       case 11: try { try decoder.decodeSingularUInt64Field(value: &self.reviewedThrough) }()
+      case 12: try { try decoder.decodeSingularMessageField(value: &self._sourceHealth) }()
       case 15: try { try decoder.decodeSingularBoolField(value: &self.validateOnly) }()
       default: break
       }
@@ -1021,6 +1027,9 @@ nonisolated extension ProtoSubmitFactsRequest: SwiftProtobuf.Message, SwiftProto
     if self.reviewedThrough != 0 {
       try visitor.visitSingularUInt64Field(value: self.reviewedThrough, fieldNumber: 11)
     }
+    try { if let v = self._sourceHealth {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 12)
+    } }()
     if self.validateOnly != false {
       try visitor.visitSingularBoolField(value: self.validateOnly, fieldNumber: 15)
     }
@@ -1039,6 +1048,7 @@ nonisolated extension ProtoSubmitFactsRequest: SwiftProtobuf.Message, SwiftProto
     if lhs.isSalvage != rhs.isSalvage {return false}
     if lhs.reviewedOrders != rhs.reviewedOrders {return false}
     if lhs.reviewedThrough != rhs.reviewedThrough {return false}
+    if lhs._sourceHealth != rhs._sourceHealth {return false}
     if lhs.validateOnly != rhs.validateOnly {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
@@ -1756,81 +1766,41 @@ nonisolated extension ProtoStoreReport: SwiftProtobuf.Message, SwiftProtobuf._Me
   package static let protoMessageName: String = _protobuf_package + ".StoreReport"
   package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}agent\0\u{3}open_conflicts\0\u{1}quarantined\0")
 
-  fileprivate class _StorageClass {
-    var _agent: ProtoStoreAgent? = nil
-    var _openConflicts: UInt32 = 0
-    var _quarantined: UInt32 = 0
-
-      // This property is used as the initial default value for new instances of the type.
-      // The type itself is protecting the reference to its storage via CoW semantics.
-      // This will force a copy to be made of this reference when the first mutation occurs;
-      // hence, it is safe to mark this as `nonisolated(unsafe)`.
-      static nonisolated(unsafe) let defaultInstance = _StorageClass()
-
-    private init() {}
-
-    init(copying source: _StorageClass) {
-      _agent = source._agent
-      _openConflicts = source._openConflicts
-      _quarantined = source._quarantined
-    }
-  }
-
-  fileprivate mutating func _uniqueStorage() -> _StorageClass {
-    if !isKnownUniquelyReferenced(&_storage) {
-      _storage = _StorageClass(copying: _storage)
-    }
-    return _storage
-  }
-
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
-    _ = _uniqueStorage()
-    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
-      while let fieldNumber = try decoder.nextFieldNumber() {
-        // The use of inline closures is to circumvent an issue where the compiler
-        // allocates stack space for every case branch when no optimizations are
-        // enabled. https://github.com/apple/swift-protobuf/issues/1034
-        switch fieldNumber {
-        case 1: try { try decoder.decodeSingularMessageField(value: &_storage._agent) }()
-        case 2: try { try decoder.decodeSingularUInt32Field(value: &_storage._openConflicts) }()
-        case 3: try { try decoder.decodeSingularUInt32Field(value: &_storage._quarantined) }()
-        default: break
-        }
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularMessageField(value: &self._agent) }()
+      case 2: try { try decoder.decodeSingularUInt32Field(value: &self.openConflicts) }()
+      case 3: try { try decoder.decodeSingularUInt32Field(value: &self.quarantined) }()
+      default: break
       }
     }
   }
 
   package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
-    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
-      // The use of inline closures is to circumvent an issue where the compiler
-      // allocates stack space for every if/case branch local when no optimizations
-      // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
-      // https://github.com/apple/swift-protobuf/issues/1182
-      try { if let v = _storage._agent {
-        try visitor.visitSingularMessageField(value: v, fieldNumber: 1)
-      } }()
-      if _storage._openConflicts != 0 {
-        try visitor.visitSingularUInt32Field(value: _storage._openConflicts, fieldNumber: 2)
-      }
-      if _storage._quarantined != 0 {
-        try visitor.visitSingularUInt32Field(value: _storage._quarantined, fieldNumber: 3)
-      }
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
+    try { if let v = self._agent {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 1)
+    } }()
+    if self.openConflicts != 0 {
+      try visitor.visitSingularUInt32Field(value: self.openConflicts, fieldNumber: 2)
+    }
+    if self.quarantined != 0 {
+      try visitor.visitSingularUInt32Field(value: self.quarantined, fieldNumber: 3)
     }
     try unknownFields.traverse(visitor: &visitor)
   }
 
   package static func ==(lhs: ProtoStoreReport, rhs: ProtoStoreReport) -> Bool {
-    if lhs._storage !== rhs._storage {
-      let storagesAreEqual: Bool = withExtendedLifetime((lhs._storage, rhs._storage)) { (_args: (_StorageClass, _StorageClass)) in
-        let _storage = _args.0
-        let rhs_storage = _args.1
-        if _storage._agent != rhs_storage._agent {return false}
-        if _storage._openConflicts != rhs_storage._openConflicts {return false}
-        if _storage._quarantined != rhs_storage._quarantined {return false}
-        return true
-      }
-      if !storagesAreEqual {return false}
-    }
+    if lhs._agent != rhs._agent {return false}
+    if lhs.openConflicts != rhs.openConflicts {return false}
+    if lhs.quarantined != rhs.quarantined {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

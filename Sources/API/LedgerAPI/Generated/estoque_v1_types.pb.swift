@@ -649,6 +649,22 @@ package nonisolated struct ProtoReservation: @unchecked Sendable {
     set {_uniqueStorage()._balance = newValue}
   }
 
+  /// Absent unless BookPaidOrder made the order.
+  package var booking: ProtoOrderBooking {
+    get {_storage._booking ?? ProtoOrderBooking()}
+    set {_uniqueStorage()._booking = newValue}
+  }
+  /// Returns true if `booking` has been explicitly set.
+  package var hasBooking: Bool {_storage._booking != nil}
+  /// Clears the value of `booking`. Subsequent reads from it will return its default value.
+  package mutating func clearBooking() {_uniqueStorage()._booking = nil}
+
+  /// The payments, refunds and waivers that were taken back, oldest first.
+  package var takenBack: [ProtoTakenBackEntry] {
+    get {_storage._takenBack}
+    set {_uniqueStorage()._takenBack = newValue}
+  }
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package nonisolated enum State: SwiftProtobuf.Enum, Swift.CaseIterable {
@@ -717,6 +733,93 @@ package nonisolated struct ProtoReservation: @unchecked Sendable {
   fileprivate var _storage = _StorageClass.defaultInstance
 }
 
+/// What another shop last stated about its order.
+package nonisolated struct ProtoOrderBooking: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// 0 if the shop gave none.
+  package var revision: UInt64 = 0
+
+  /// Empty once the order is cancelled.
+  package var lines: [ProtoStockLine] = []
+
+  /// The units that the last booking added and that the stock didn't cover.
+  package var uncovered: [ProtoStockLine] = []
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+}
+
+/// A payment, a refund or a waiver that was recorded by mistake, and no longer counts.
+package nonisolated struct ProtoTakenBackEntry: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  package var kind: ProtoTakenBackEntry.Kind = .unspecified
+
+  /// The identifier of the payment or the refund.
+  package var reference: String = String()
+
+  /// The money that was recorded, or the change that the waiver made to the total, for each currency.
+  package var amounts: [ProtoMoney] = []
+
+  /// The version of the order after the refund or the waiver; 0 for a payment.
+  package var originalVersion: UInt64 = 0
+
+  /// The version of the order after the entry was taken back, which its opposite adjustments have too.
+  package var version: UInt64 = 0
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package nonisolated enum Kind: SwiftProtobuf.Enum, Swift.CaseIterable {
+    package typealias RawValue = Int
+    case unspecified // = 0
+    case payment // = 1
+    case refund // = 2
+    case waiver // = 3
+    case UNRECOGNIZED(Int)
+
+    package init() {
+      self = .unspecified
+    }
+
+    package init?(rawValue: Int) {
+      switch rawValue {
+      case 0: self = .unspecified
+      case 1: self = .payment
+      case 2: self = .refund
+      case 3: self = .waiver
+      default: self = .UNRECOGNIZED(rawValue)
+      }
+    }
+
+    package var rawValue: Int {
+      switch self {
+      case .unspecified: return 0
+      case .payment: return 1
+      case .refund: return 2
+      case .waiver: return 3
+      case .UNRECOGNIZED(let i): return i
+      }
+    }
+
+    // The compiler won't synthesize support with the UNRECOGNIZED case.
+    package static let allCases: [ProtoTakenBackEntry.Kind] = [
+      .unspecified,
+      .payment,
+      .refund,
+      .waiver,
+    ]
+
+  }
+
+  package init() {}
+}
+
 /// The money of an order in one currency: paid − refunded − owed + due = total.
 package nonisolated struct ProtoOrderBalance: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
@@ -774,6 +877,9 @@ package nonisolated struct ProtoOrderAdjustment: Sendable {
     case lapsed // = 3
     case shipping // = 4
     case overpaid // = 5
+
+    /// A revision changed the worth of units that had left. Only the reports count it, because the lines show it already.
+    case repriced // = 6
     case UNRECOGNIZED(Int)
 
     package init() {
@@ -788,6 +894,7 @@ package nonisolated struct ProtoOrderAdjustment: Sendable {
       case 3: self = .lapsed
       case 4: self = .shipping
       case 5: self = .overpaid
+      case 6: self = .repriced
       default: self = .UNRECOGNIZED(rawValue)
       }
     }
@@ -800,6 +907,7 @@ package nonisolated struct ProtoOrderAdjustment: Sendable {
       case .lapsed: return 3
       case .shipping: return 4
       case .overpaid: return 5
+      case .repriced: return 6
       case .UNRECOGNIZED(let i): return i
       }
     }
@@ -812,6 +920,7 @@ package nonisolated struct ProtoOrderAdjustment: Sendable {
       .lapsed,
       .shipping,
       .overpaid,
+      .repriced,
     ]
 
   }
@@ -2161,7 +2270,7 @@ nonisolated extension ProtoReservationLine: SwiftProtobuf.Message, SwiftProtobuf
 
 nonisolated extension ProtoReservation: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".Reservation"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}reservation_id\0\u{1}owner\0\u{1}state\0\u{1}lines\0\u{3}expire_time_us\0\u{3}max_expire_time_us\0\u{3}order_reference\0\u{1}version\0\u{1}recipient\0\u{1}payment\0\u{1}terms\0\u{3}till_payments\0\u{1}refunds\0\u{1}routing\0\u{3}at_risk\0\u{1}payments\0\u{1}adjustments\0\u{1}balance\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}reservation_id\0\u{1}owner\0\u{1}state\0\u{1}lines\0\u{3}expire_time_us\0\u{3}max_expire_time_us\0\u{3}order_reference\0\u{1}version\0\u{1}recipient\0\u{1}payment\0\u{1}terms\0\u{3}till_payments\0\u{1}refunds\0\u{1}routing\0\u{3}at_risk\0\u{1}payments\0\u{1}adjustments\0\u{1}balance\0\u{1}booking\0\u{3}taken_back\0")
 
   fileprivate class _StorageClass {
     var _reservationID: String = String()
@@ -2182,6 +2291,8 @@ nonisolated extension ProtoReservation: SwiftProtobuf.Message, SwiftProtobuf._Me
     var _payments: [ProtoOrderPayment] = []
     var _adjustments: [ProtoOrderAdjustment] = []
     var _balance: [ProtoOrderBalance] = []
+    var _booking: ProtoOrderBooking? = nil
+    var _takenBack: [ProtoTakenBackEntry] = []
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -2210,6 +2321,8 @@ nonisolated extension ProtoReservation: SwiftProtobuf.Message, SwiftProtobuf._Me
       _payments = source._payments
       _adjustments = source._adjustments
       _balance = source._balance
+      _booking = source._booking
+      _takenBack = source._takenBack
     }
   }
 
@@ -2246,6 +2359,8 @@ nonisolated extension ProtoReservation: SwiftProtobuf.Message, SwiftProtobuf._Me
         case 16: try { try decoder.decodeRepeatedMessageField(value: &_storage._payments) }()
         case 17: try { try decoder.decodeRepeatedMessageField(value: &_storage._adjustments) }()
         case 18: try { try decoder.decodeRepeatedMessageField(value: &_storage._balance) }()
+        case 19: try { try decoder.decodeSingularMessageField(value: &_storage._booking) }()
+        case 20: try { try decoder.decodeRepeatedMessageField(value: &_storage._takenBack) }()
         default: break
         }
       }
@@ -2312,6 +2427,12 @@ nonisolated extension ProtoReservation: SwiftProtobuf.Message, SwiftProtobuf._Me
       if !_storage._balance.isEmpty {
         try visitor.visitRepeatedMessageField(value: _storage._balance, fieldNumber: 18)
       }
+      try { if let v = _storage._booking {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 19)
+      } }()
+      if !_storage._takenBack.isEmpty {
+        try visitor.visitRepeatedMessageField(value: _storage._takenBack, fieldNumber: 20)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -2339,6 +2460,8 @@ nonisolated extension ProtoReservation: SwiftProtobuf.Message, SwiftProtobuf._Me
         if _storage._payments != rhs_storage._payments {return false}
         if _storage._adjustments != rhs_storage._adjustments {return false}
         if _storage._balance != rhs_storage._balance {return false}
+        if _storage._booking != rhs_storage._booking {return false}
+        if _storage._takenBack != rhs_storage._takenBack {return false}
         return true
       }
       if !storagesAreEqual {return false}
@@ -2350,6 +2473,100 @@ nonisolated extension ProtoReservation: SwiftProtobuf.Message, SwiftProtobuf._Me
 
 nonisolated extension ProtoReservation.State: SwiftProtobuf._ProtoNameProviding {
   package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0STATE_UNSPECIFIED\0\u{1}STATE_HELD\0\u{1}STATE_CONFIRMED\0\u{1}STATE_FULFILLED\0\u{1}STATE_RELEASED\0\u{1}STATE_EXPIRED\0\u{1}STATE_REQUESTED\0")
+}
+
+nonisolated extension ProtoOrderBooking: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".OrderBooking"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}revision\0\u{1}lines\0\u{1}uncovered\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularUInt64Field(value: &self.revision) }()
+      case 2: try { try decoder.decodeRepeatedMessageField(value: &self.lines) }()
+      case 3: try { try decoder.decodeRepeatedMessageField(value: &self.uncovered) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.revision != 0 {
+      try visitor.visitSingularUInt64Field(value: self.revision, fieldNumber: 1)
+    }
+    if !self.lines.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.lines, fieldNumber: 2)
+    }
+    if !self.uncovered.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.uncovered, fieldNumber: 3)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoOrderBooking, rhs: ProtoOrderBooking) -> Bool {
+    if lhs.revision != rhs.revision {return false}
+    if lhs.lines != rhs.lines {return false}
+    if lhs.uncovered != rhs.uncovered {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoTakenBackEntry: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".TakenBackEntry"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}kind\0\u{1}reference\0\u{1}amounts\0\u{3}original_version\0\u{1}version\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularEnumField(value: &self.kind) }()
+      case 2: try { try decoder.decodeSingularStringField(value: &self.reference) }()
+      case 3: try { try decoder.decodeRepeatedMessageField(value: &self.amounts) }()
+      case 4: try { try decoder.decodeSingularUInt64Field(value: &self.originalVersion) }()
+      case 5: try { try decoder.decodeSingularUInt64Field(value: &self.version) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.kind != .unspecified {
+      try visitor.visitSingularEnumField(value: self.kind, fieldNumber: 1)
+    }
+    if !self.reference.isEmpty {
+      try visitor.visitSingularStringField(value: self.reference, fieldNumber: 2)
+    }
+    if !self.amounts.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.amounts, fieldNumber: 3)
+    }
+    if self.originalVersion != 0 {
+      try visitor.visitSingularUInt64Field(value: self.originalVersion, fieldNumber: 4)
+    }
+    if self.version != 0 {
+      try visitor.visitSingularUInt64Field(value: self.version, fieldNumber: 5)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoTakenBackEntry, rhs: ProtoTakenBackEntry) -> Bool {
+    if lhs.kind != rhs.kind {return false}
+    if lhs.reference != rhs.reference {return false}
+    if lhs.amounts != rhs.amounts {return false}
+    if lhs.originalVersion != rhs.originalVersion {return false}
+    if lhs.version != rhs.version {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoTakenBackEntry.Kind: SwiftProtobuf._ProtoNameProviding {
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0KIND_UNSPECIFIED\0\u{1}KIND_PAYMENT\0\u{1}KIND_REFUND\0\u{1}KIND_WAIVER\0")
 }
 
 nonisolated extension ProtoOrderBalance: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
@@ -2452,7 +2669,7 @@ nonisolated extension ProtoOrderAdjustment: SwiftProtobuf.Message, SwiftProtobuf
 }
 
 nonisolated extension ProtoOrderAdjustment.Kind: SwiftProtobuf._ProtoNameProviding {
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0KIND_UNSPECIFIED\0\u{1}KIND_GOODWILL\0\u{1}KIND_WAIVED\0\u{1}KIND_LAPSED\0\u{1}KIND_SHIPPING\0\u{1}KIND_OVERPAID\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0KIND_UNSPECIFIED\0\u{1}KIND_GOODWILL\0\u{1}KIND_WAIVED\0\u{1}KIND_LAPSED\0\u{1}KIND_SHIPPING\0\u{1}KIND_OVERPAID\0\u{1}KIND_REPRICED\0")
 }
 
 nonisolated extension ProtoLineTotal: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {

@@ -27,6 +27,10 @@ extension Reservation {
             guard let routed = OrderRouting(proto.routing) else { return nil }
             routing = routed
         }
+        if proto.hasBooking {
+            guard let stated = OrderBooking(proto.booking) else { return nil }
+            booking = stated
+        }
         isAtRisk = proto.atRisk
         guard let whole = withAmounts(of: proto) else { return nil }
         self = whole

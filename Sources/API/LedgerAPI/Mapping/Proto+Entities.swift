@@ -33,6 +33,7 @@ extension ProtoReservation {
         version = reservation.version
         setAmounts(of: reservation)
         if let routed = reservation.routing { routing = ProtoOrderRouting(routed) }
+        if let stated = reservation.booking { booking = ProtoOrderBooking(stated) }
         atRisk = reservation.isAtRisk
     }
 }

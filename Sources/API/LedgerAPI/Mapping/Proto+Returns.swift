@@ -20,7 +20,8 @@ extension ProtoReturnRequest: CommandMessage {
             reason: reader.optionalIdentifier(reason, "reason"),
             document: reader.optionalIdentifier(document, "document"),
             returnID: reader.optionalIdentifier(returnID, "return_id"),
-            refund: hasRefund ? Payment(refund, &reader, at: "refund.") : nil
+            refund: hasRefund ? Payment(refund, &reader, at: "refund.") : nil,
+            voids: voids
         )
     }
 
@@ -36,5 +37,6 @@ extension ProtoReturnRequest: CommandMessage {
         document = command.document?.text ?? ""
         returnID = command.returnID?.text ?? ""
         if let payment = command.refund { refund = ProtoPayment(payment) }
+        voids = command.voids
     }
 }

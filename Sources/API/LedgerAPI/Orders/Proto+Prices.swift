@@ -9,6 +9,7 @@ extension ProtoReservation {
         refunds = order.refunds.map(ProtoRefund.init)
         payments = order.payments.map(ProtoOrderPayment.init)
         adjustments = order.adjustments.map(ProtoOrderAdjustment.init)
+        takenBack = order.takenBack.map(ProtoTakenBackEntry.init)
         guard let agreed = order.terms else { return }
         balance = order.balance.map(ProtoOrderBalance.init)
         for (index, price) in zip(lines.indices, agreed.prices) {
@@ -66,10 +67,11 @@ extension Reservation {
         guard let atTills = proto.tillPayments.mapAll(TillPayment.init),
             let payments = proto.payments.mapAll(OrderPayment.init),
             let adjustments = proto.adjustments.mapAll(OrderAdjustment.init),
+            let takenBack = proto.takenBack.mapAll(TakenBackEntry.init),
             let refunds = proto.refunds.mapAll(Refund.init)
         else { return nil }
         (order.tillPayments, order.payments) = (atTills, payments)
-        order.adjustments = adjustments
+        (order.adjustments, order.takenBack) = (adjustments, takenBack)
         order.refunds = refunds
         return order
     }
@@ -77,6 +79,7 @@ extension Reservation {
     /// Whether the reservation has prices, payments or refunds, which a hold never has.
     var hasAmounts: Bool {
         terms != nil || payment != nil || !tillPayments.isEmpty || !refunds.isEmpty
+            || !takenBack.isEmpty
     }
 }
 

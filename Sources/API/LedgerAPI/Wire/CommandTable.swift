@@ -52,12 +52,14 @@ extension CommandMethod.Declaration {
         case .setReorderPoints: Self(45, member: Member.setReorderPoints)
         case .refundOrder: Self(46, member: Member.refundOrder)
         case .waiveBalance: Self(47, member: Member.waiveBalance)
+        case .takeBackPayment: Self(56, member: Member.takeBackPayment)
         case .reverseDelivery: Self(48, member: Member.reverseDelivery)
         case .correctCost: Self(49, member: Member.correctCost)
         case .takeBackInvoice: Self(50, member: Member.takeBackInvoice)
         case .renameItem: Self(51, ProtoRenameItemRequest.self, ServicePath.ledger)
         case .changeUnit: Self(52, ProtoChangeUnitRequest.self, ServicePath.ledger)
-        case .expire, .returnAllotment, .setAsideFact, .reopen, .disconnectStore: nil
+        case .expire, .returnAllotment, .setAsideFact, .reopen, .disconnectStore, .reviseOrder:
+            nil
         }
     }
 }

@@ -75,7 +75,9 @@ extension EstoqueClient {
         return ReadResult(page, of: answer)
     }
 
-    /// Books an order that was paid elsewhere, even if the stock is missing.
+    /// Books an order of another shop, or a later revision of it, even if the stock is missing.
+    ///
+    /// The order's `booking` says which units the stock didn't cover.
     public func bookPaidOrder(
         _ command: BookPaidOrder,
         id: RequestID = .mint()

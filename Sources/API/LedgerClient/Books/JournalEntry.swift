@@ -77,6 +77,11 @@ public struct JournalEntry: Equatable, Sendable {
         if case .done(.erased(let orders)) = result { orders } else { [] }
     }
 
+    /// Whether the entry undoes a hand-over, which unlike a return reserves its units again.
+    public var isVoid: Bool {
+        kind == JournalRow.Kind.returnGoods.word && movements.contains { $0.change.reserved > 0 }
+    }
+
     /// The money that was paid back, if the entry records a return with a refund.
     public var refund: Payment? {
         guard kind == JournalRow.Kind.returnGoods.word else { return nil }

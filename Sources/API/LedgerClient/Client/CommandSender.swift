@@ -129,6 +129,14 @@ extension CommandSender {
         try await reservation(.waiveBalance(command), id)
     }
 
+    /// Takes back a payment, a refund or a waiver that was recorded by mistake.
+    public func takeBackPayment(
+        _ command: TakeBackPayment,
+        id: RequestID = .mint()
+    ) async throws(EstoqueError) -> Applied<Reservation> {
+        try await reservation(.takeBackPayment(command), id)
+    }
+
     /// Moves an order, or some of its units, to another location.
     public func moveOrder(
         _ command: MoveOrder,

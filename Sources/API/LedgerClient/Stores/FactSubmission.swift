@@ -42,6 +42,8 @@ public struct FactSubmission: Equatable, Sendable {
     public var reviewedOrders: [ReservationID] = []
     /// The position of the mirror in which the agent saw those orders.
     public var reviewedThrough = Position(0)
+    /// What the store's connector says about its source; nil leaves the ledger's record unchanged.
+    public var sourceHealth: SourceHealth?
 
     /// Creates a submission, whose facts must have consecutive sequence numbers.
     public init(
@@ -82,6 +84,7 @@ public struct FactSubmission: Equatable, Sendable {
             isSalvage: isSalvage
         )
         (command.reviewedOrders, command.reviewedThrough) = (reviewedOrders, reviewedThrough)
+        command.sourceHealth = sourceHealth
         return command
     }
 }

@@ -23,6 +23,31 @@ extension OrderPayment: Shaped {
     }
 }
 
+extension OrderBooking: Shaped {
+    package static let shape = Shape<Self> {
+        Property("revision", .count) { $0.revision }.about("0 if the shop gave none.")
+        Property("lines", .list(of: .object(StockLine.shape))) { $0.lines }
+            .about("The units as the shop stated them last; empty once the order is cancelled.")
+        Property("uncovered", .list(of: .object(StockLine.shape))) { $0.uncovered }
+            .about("The units that the last booking added and that the stock didn't cover.")
+    }
+}
+
+extension TakenBackEntry: Shaped {
+    package static let shape = Shape<Self> {
+        let kinds = (0...UInt8.max).compactMap(Kind.init(rawValue:))
+        Property("kind", .word(kinds.map(\.word))) { $0.kind.word }
+        Property("reference", .optional(.identifier)) { $0.reference }
+            .about("The id of the payment or the refund.")
+        Property("amounts", .total) { $0.amounts }
+            .about("The money that was recorded, or the change that the waiver made to the total.")
+    }
+}
+
+extension TakenBackEntry.Kind {
+    package var word: String { "\(self)".uppercased() }
+}
+
 extension OrderAdjustment: Shaped {
     package static let shape = Shape<Self> {
         let kinds = (0...UInt8.max).compactMap(Kind.init(rawValue:))
@@ -48,7 +73,20 @@ extension Reservation {
         Property("payments", .unlessEmpty(.object(OrderPayment.shape))) { $0.payments }
             .about("The payments that no till took, oldest first.")
         Property("adjustments", .unlessEmpty(.object(OrderAdjustment.shape))) { $0.adjustments }
-            .about("The changes of the total that don't follow from the lines, such as goodwill.")
+            .about(
+                "The changes of the total that don't follow from the lines, such as goodwill. Leave `REPRICED` out of sums: the lines include it."
+            )
+        Property("waiver", .unlessEmpty(.knownPrice)) { $0.latestWaiverAmounts }
+            .about("The change that the latest waiver made to the total, unless it was taken back.")
+        Property("takenBack", .unlessEmpty(.object(TakenBackEntry.shape))) { $0.takenBack }
+            .about("The payments, refunds and waivers that were taken back, oldest first.")
+    }
+
+    private var latestWaiverAmounts: [Money] {
+        guard let version = latestWaiver else { return [] }
+        let amounts = adjustments.filter { $0.version == version }.map(\.amount)
+        return Dictionary(amounts.map { ($0.currency, $0.amount) }) { $0.plus($1) }
+            .sorted { $0.key < $1.key }.map { Money(amount: $0.value, currency: $0.key) }
     }
 }
 

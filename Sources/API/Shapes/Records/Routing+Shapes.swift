@@ -32,14 +32,16 @@ extension OrderWait: Shaped {
         Property("decideBy", .ifAny(.time)) { $0.decideBy }
             .about("When a request is decided without its stores.")
         Property("destination", .ifAny(.identifier)) { $0.destination }
-        Property("lines", .unlessEmpty(.object(units))) { $0.lines }
+        Property("lines", .unlessEmpty(.object(StockLine.shape))) { $0.lines }
             .about("The units to move or to cancel.")
-        Property("backing", .unlessEmpty(.object(units))) { $0.backing }
+        Property("backing", .unlessEmpty(.object(StockLine.shape))) { $0.backing }
             .about("The units that are reserved for the order at other locations.")
         Property("bringsGoods", .ifAny(.flag)) { $0.bringsGoods ? true : Bool?.none }
     }
+}
 
-    private static let units = Shape<StockLine>(sku: \.sku) {
+extension StockLine {
+    static let shape = Shape<Self>(sku: \.sku) {
         Property("sku", .identifier) { $0.sku }
         Property("location", .identifier) { $0.location }
         Property.measure

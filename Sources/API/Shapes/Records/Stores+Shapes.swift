@@ -10,6 +10,23 @@ extension FactMark: Shaped {
     }
 }
 
+extension SourceHealth: Shaped {
+    package static let shape = Shape<Self> {
+        Property("healthy", .flag) { $0.isHealthy }
+            .about(
+                "False if the store's connector says that the stock may be wrong. True without a connector."
+            )
+        Property("quarantinedRows", .count) { $0.quarantinedRows }
+            .about("The rows of the store's database that could not be booked.")
+        Property("differingItems", .count) { $0.differingItems }
+            .about("The items whose stock differs from the store's own balances.")
+        Property("silentTables", .texts) { $0.silentTables }
+            .about("The configured tables that get no events.")
+        Property("halted", .flag) { $0.isHalted }
+            .about("Whether the connector has stopped reading until a person acts.")
+    }
+}
+
 extension Conflict {
     package static let shape = Shape<(key: StoreRecordKey, conflict: Self)>(sku: \.conflict.sku) {
         Property("conflict", .text) { $0.key.description }

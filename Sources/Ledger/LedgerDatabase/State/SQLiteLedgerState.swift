@@ -181,6 +181,8 @@ package struct SQLiteLedgerState: LedgerState {
             // The journal row that created the reservation contains it, so nothing else needs to be stored.
             created = nil
         } else if let reservation = row.reservation {
+            // The list of closed orders reads the `reservation` table, so one that is booked as cancelled needs a row.
+            if row.kind == .bookPaidOrder, !reservation.isOpen { settleCreated() }
             carry(reservation, row.sequence, row.logTime)
             note(reservation, in: row.sequence)
             noteOrderNumber(in: row)

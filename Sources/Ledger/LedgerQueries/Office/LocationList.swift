@@ -15,9 +15,15 @@ package struct LocationList: ListQuery {
         package var quarantined: Int
     }
 
-    package var isSilentOnly: Bool
+    package enum Filter: String, CaseIterable, Sendable {
+        case silent
+        /// The locations in use whose connector says that their stock may be wrong.
+        case unhealthy
+    }
 
-    package init(isSilentOnly: Bool = false) { self.isSilentOnly = isSilentOnly }
+    package var filter: Filter?
+
+    package init(only filter: Filter? = nil) { self.filter = filter }
 
     package func page(in context: ListContext) throws -> ListPage<Row> {
         let first = try context.cursor()?[0] ?? 0
@@ -29,10 +35,15 @@ package struct LocationList: ListQuery {
             }
             context.decodesLeft -= 1
             let site = try context.site(key)
-            let isSilent =
-                site.location.state != .closed
-                && site.agent.map { $0.lastSeen < now.earlier(by: StoreSummary.silence) } == true
-            guard isSilent || !isSilentOnly else { continue }
+            let agent = site.location.state == .closed ? nil : site.agent
+            let isSilent = agent.map { $0.lastSeen < now.earlier(by: StoreSummary.silence) } == true
+            let isListed =
+                switch filter {
+                case .silent?: isSilent
+                case .unhealthy?: agent?.sourceHealth.isHealthy == false
+                case nil: true
+                }
+            guard isListed else { continue }
             let row = Row(
                 site: site,
                 isSilent: isSilent,

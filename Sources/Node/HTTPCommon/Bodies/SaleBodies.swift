@@ -48,6 +48,7 @@ extension ByteBuffer {
         writePayments(of: reservation)
         writeMoney(of: reservation)
         writeRefunds(reservation.refunds)
+        if let booking = reservation.booking { write(",\"booking\":", booking, .http(measures)) }
         if reservation.isAtRisk { writeStaticString(",\"atRisk\":true") }
         if let routing = reservation.routing { write(",\"routing\":", routing, .http(measures)) }
         writeVersion(reservation.version)
@@ -119,7 +120,9 @@ extension ByteBuffer {
 
     private mutating func writeMoney(of order: Reservation) {
         // Holds are the hot path, and have no money.
-        guard order.terms != nil || !order.payments.isEmpty else { return }
+        guard order.terms != nil || !order.payments.isEmpty || !order.takenBack.isEmpty else {
+            return
+        }
         for member in Reservation.moneyShape.json(order, .http).members {
             writeText(",", member.name)
             writeStaticString(":")

@@ -87,6 +87,9 @@ extension StoreReport {
             .about(
                 "Whether holds are released automatically when a late fact has taken their stock."
             )
+        Property("sourceHealth", .object(SourceHealth.shape, named: "SourceHealth")) {
+            $0.store.agent.sourceHealth
+        }
         Property("version", .version) { $0.store.agent.version }
     }
 

@@ -54,8 +54,9 @@ extension BodyMembers {
         return Money(amount: amount, currency: currency)
     }
 
+    /// Parses a required amount, whose schema allows no null.
     package func price(_ name: String) -> Money {
-        required(name, price(ifAny: name)) ?? Money(amount: 0, currency: "")
+        required(name, price(ifAny: name, OpenAPI.ref("Money"))) ?? Money(amount: 0, currency: "")
     }
 
     /// Parses `"recipient":{"name":…,"contact":…,"address":…}`, or returns nil if the member is absent.

@@ -73,6 +73,7 @@ extension RequestBody<Command> {
             "sale",
             "or reservation is required, and not both"
         )
+        let about = "The hand-over was a mistake, so the units are reserved for the order again."
         return .returnGoods(
             ReturnGoods(
                 origin: order.map { .reservation($0) } ?? .sale(sale ?? SaleID(unchecked: "-")),
@@ -81,7 +82,8 @@ extension RequestBody<Command> {
                 reason: body.reason(),
                 document: body.document(),
                 returnID: body.identifier(ifAny: "returnId"),
-                refund: refund.map { $0.payment(receipt: $0.identifier("receipt")) }
+                refund: refund.map { $0.payment(receipt: $0.identifier("receipt")) },
+                voids: body.store == nil && body.flag("voids", about)
             )
         )
     }

@@ -5,8 +5,10 @@ import NodeInterface
 extension LedgerTally {
     /// The labels are cached because building one uses reflection, and samples are collected ten times a second.
     private static let reasons = Refusal.Reason.allCases.map { ($0, $0.label) }
-    private static let kinds = JournalRow.Kind.allCases.filter { $0 != .expire && $0 != .reopen }
-        .map { ($0, $0.label) }
+    private static let kinds = JournalRow.Kind.allCases.filter {
+        ![.expire, .reopen, .reviseOrder].contains($0)
+    }
+    .map { ($0, $0.label) }
 
     var samples: [NodeMetrics.Sample] {
         let holds: [(state: String, count: UInt64)] = [

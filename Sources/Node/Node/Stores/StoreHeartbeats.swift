@@ -20,8 +20,8 @@ final class StoreHeartbeats {
     /// Answers an idle agent's heartbeat without a log entry; a quorum must have just confirmed the state.
     ///
     /// Returns nil if the heartbeat must go through the log: because none has been logged for a while, because it
-    /// reconnects the store, follows a stock count or decides orders, or because it would be refused, which may have side
-    /// effects.
+    /// reconnects the store, follows a stock count, decides orders or changes the source's health, or because it would be
+    /// refused, which may have side effects.
     func answer(_ request: Request) -> Answer? {
         let read: ReadResult<Answer?> = node.reads.stamped { () throws(SQLiteLedgerState.Failure) in
             guard case .submitFacts(let command) = request.command, command.reviewedOrders.isEmpty,
@@ -30,11 +30,18 @@ final class StoreHeartbeats {
             else { return nil }
             let now = node.ledgerTime
             let written = agent.lastSeen.advanced(by: Milliseconds(node.limits.contactMilliseconds))
-            let reconnects =
-                !agent.link.isConnected
-                && node.withCore { $0.featureVersion >= FeatureVersion.thirdRelease.rawValue }
-            guard now < written, !reconnects, !agent.hasUnorderedCount else { return nil }
-            var answer = try LedgerRules.validate(request, on: &node.core.machine.state)
+            let version = FeatureVersion(active: node.withCore { $0.featureVersion })
+            let reconnects = !agent.link.isConnected && version >= .thirdRelease
+            let changesHealth =
+                version >= .fourthRelease
+                && command.sourceHealth.map { $0 != agent.sourceHealth } == true
+            guard now < written, !reconnects, !changesHealth, !agent.hasUnorderedCount else {
+                return nil
+            }
+            var answer = try LedgerRules.validate(
+                request.withoutSourceHealth,
+                on: &node.core.machine.state
+            )
             guard case .facts = answer.outcome else { return nil }
             answer.validated = false
             answer.logTime = now
@@ -99,6 +106,17 @@ final class StoreHeartbeats {
             return
         }
         node.shared.connectionCapacities.record(freeSlots, of: peer)
+    }
+}
+
+extension Request {
+    /// The request without a report on a store's source, which a cluster below ``FeatureVersion/fourthRelease`` can't read.
+    var withoutSourceHealth: Request {
+        guard case .submitFacts(var submission) = command else { return self }
+        submission.sourceHealth = nil
+        var request = self
+        request.command = .submitFacts(submission)
+        return request
     }
 }
 

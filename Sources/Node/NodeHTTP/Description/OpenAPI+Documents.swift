@@ -17,10 +17,11 @@ extension OpenAPI {
             reservation + (Reservation.moneyShape.schema["properties"] ?? [:]),
             optional: Reservation.moneyShape.optionalNames + [
                 "handover", "recipient", "agreedTotal", "currentTotal", "amountDue", "payBy",
-                "expired", "payment", "tillPayments", "refunds", "atRisk", "routing",
+                "expired", "payment", "tillPayments", "refunds", "booking", "atRisk", "routing",
             ]
         ),
         "OrderBalance": OrderBalance.shape.schema,
+        "OrderBooking": OrderBooking.shape.schema,
         "OrderRouting": OrderRouting.shape.schema,
         "Transfer": Transfer.shape.schema,
         "Sale": closed(
@@ -77,6 +78,7 @@ extension OpenAPI {
             "description": "What stores' tills have taken for the order, after discounts.",
         ],
         "refunds": list(of: "Refund"),
+        "booking": ref("OrderBooking"),
         "atRisk": typed(
             "boolean",
             "Whether the order may not be filled. Only a lookup of the order says so."

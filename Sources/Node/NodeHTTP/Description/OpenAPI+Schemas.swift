@@ -10,6 +10,13 @@ extension OpenAPI {
     /// All schemas, each of which lists every property that it allows; a test validates real responses against them.
     static let schemas = basics + catalogue + documents + movements + stores + carts + staff
 
+    private static let money: JSONValue = [
+        "amount": [
+            "type": "integer", "format": "int64", "description": "In minor units, such as cents.",
+        ],
+        "currency": ["type": "string", "pattern": "^[A-Z]{3}$", "description": "ISO 4217."],
+    ]
+
     private static let basics: JSONValue = [
         "Identifier": [
             "type": "string",
@@ -37,18 +44,11 @@ extension OpenAPI {
             "type": "string", "format": "date-time",
             "description": "A time by the ledger's clock, in UTC, with microseconds.",
         ],
+        "Money": closed(money),
         "Price": [
             "description": "Null if there is no price.",
             "type": ["object", "null"],
-            "properties": [
-                "amount": [
-                    "type": "integer", "format": "int64",
-                    "description": "In minor units, such as cents.",
-                ],
-                "currency": [
-                    "type": "string", "pattern": "^[A-Z]{3}$", "description": "ISO 4217.",
-                ],
-            ],
+            "properties": money,
             "required": ["amount", "currency"],
             "additionalProperties": false,
         ],

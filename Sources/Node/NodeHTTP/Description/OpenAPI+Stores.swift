@@ -11,6 +11,7 @@ extension OpenAPI {
     static let stores: JSONValue = [
         "Store": StoreReport.shape.schema,
         "StoreList": page("stores", of: "Store"),
+        "SourceHealth": SourceHealth.shape.schema,
         "Conflict": Conflict.shape.schema,
         "ConflictList": page("conflicts", of: "Conflict"),
         "FactMark": [

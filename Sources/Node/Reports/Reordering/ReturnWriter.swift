@@ -65,6 +65,18 @@ struct ReturnWriter {
         }
     }
 
+    /// Returns the day from which each line of a void's trade is taken: that of its hand-over, or else the row's own.
+    func days(voidedBy row: JournalRow, trade: [TradeLine]) throws(DatabaseError) -> [Day] {
+        let handOvers = Dictionary(grouping: (try? sales(returnedBy: row)) ?? []) { $0.key }
+        return try trade.map { line throws(DatabaseError) -> Day in
+            for day in handOvers[line.key] ?? []
+            where try remaining(on: day) >= -line.takings.quantity {
+                return day.day
+            }
+            return try day(of: row, at: line.key.location)
+        }
+    }
+
     /// Returns the hand-overs of the sale or the order that a return names, newest first, or nil if it names none.
     private func sales(returnedBy row: JournalRow) throws(DatabaseError) -> [SalesDay]? {
         let (sale, order) = (row.changedSale?.id, row.reservation?.id)

@@ -84,5 +84,16 @@ extension StaffHandler {
             example: "/v1/reservations/2c80e766-d348-43e6-847c-fe45112c746e/waive",
             body: .waiveBalance
         ),
+        command(
+            .takeBackPayment,
+            path: "/v1/reservations/{reservation}/take-back",
+            need: .books,
+            id: "takeBackPayment",
+            summary: "Takes back a payment, a refund or a waiver that was recorded by mistake",
+            description:
+                "Give the id of a `payment` or of a `refund`, or set `waiver`. The order then lists the entry in `takenBack`.",
+            example: "/v1/reservations/2c80e766-d348-43e6-847c-fe45112c746e/take-back",
+            body: .takeBackPayment
+        ),
     ]
 }

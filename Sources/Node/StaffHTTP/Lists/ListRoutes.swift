@@ -177,12 +177,16 @@ extension StaffHandler {
             id: "listLocationStatus",
             summary: "Locations with their connection and backlog",
             parameters: [
-                choice("filter", "Only stores that have not been seen for a minute.", ["silent"]),
+                choice(
+                    "filter",
+                    "Only stores that have not been seen for a minute, or only those whose source isn't healthy.",
+                    LocationList.Filter.allCases.map(\.rawValue)
+                ),
                 "location",
             ],
             as: .locations
         ) { query throws(HTTPProblem) in
-            LocationList(isSilentOnly: try query.choice("filter", of: ["silent"]) != nil)
+            LocationList(only: try query.choice("filter"))
         },
         list(
             "/v1/open-conflicts",
@@ -257,6 +261,7 @@ extension OpenAPI {
     private static let attention = closed([
         "conflicts": part(ListTable.conflicts.schemaName),
         "silentStores": part(ListTable.locations.schemaName),
+        "unhealthySources": part(ListTable.locations.schemaName),
         "ordersAtRisk": part(ListTable.orders.schemaName),
         "pickUpsToSend": part(ListTable.orders.schemaName),
         "moneyDue": part(ListTable.orders.schemaName),

@@ -21,6 +21,9 @@ extension ListTable<LocationList.Row> {
         Property("facts", .integer) { $0.site.agent?.factCount ?? 0 }
         Property("quarantined", .integer) { $0.quarantined }
         Property("openConflicts", .integer) { $0.openConflicts }
+        Property("sourceHealth", .ifAny(.object(SourceHealth.shape, named: "SourceHealth"))) {
+            $0.site.agent?.sourceHealth
+        }.about("Absent if the location has no agent.").onlyInJSON
     }
 }
 

@@ -67,7 +67,8 @@ extension StaffCall {
         }
         let parts: JSONValue = [
             "conflicts": try await part(ConflictList(), .conflicts),
-            "silentStores": try await part(LocationList(isSilentOnly: true), .locations),
+            "silentStores": try await part(LocationList(only: .silent), .locations),
+            "unhealthySources": try await part(LocationList(only: .unhealthy), .locations),
             "ordersAtRisk": try await part(OrderList(.only(.atRisk)), .orders),
             "pickUpsToSend": try await part(OrderList(.only(.toSend)), .orders),
             "moneyDue": try await part(OrderList(.only(.due)), .orders),

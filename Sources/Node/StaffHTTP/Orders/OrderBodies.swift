@@ -41,6 +41,24 @@ extension RequestBody<Command> {
         .waiveBalance(WaiveBalance(reservation: body.subject(), reason: body.reason()))
     }
 
+    static let takeBackPayment = Self("TakeBackPaymentRequest") { body in
+        let payment: Reference? = body.identifier(ifAny: "payment")
+        let refund: Reference? = body.identifier(ifAny: "refund")
+        let isWaiver = body.flag("waiver", "Takes back the order's latest waiver.")
+        body.check(
+            [payment != nil, refund != nil, isWaiver].count(where: { $0 }) == 1,
+            "payment",
+            "or refund or waiver is required, and only one of them"
+        )
+        return .takeBackPayment(
+            TakeBackPayment(
+                reservation: body.subject(),
+                entry: payment.map { .payment($0) } ?? refund.map { .refund($0) } ?? .waiver,
+                reason: body.reason()
+            )
+        )
+    }
+
     static let cancelOrder = Self("CancelOrderRequest") { body in
         .release(
             Release(
@@ -95,10 +113,23 @@ extension RequestBody<Command> {
                     price: line.price("price")
                 )
             },
-            payment: body.identifier("payment"),
+            payment: body.identifier(ifAny: "payment"),
             recipient: body.recipient()
         )
         (order.lineTotals, order.shipping, order.discount) = body.orderAmounts()
+        order.revision = body.revision()
+        let paid: JSONValue = [
+            "description": "All that the shop has received. The default is the total."
+        ]
+        order.paid = body.price(ifAny: "paid", OpenAPI.ref("Price") + paid)
+        order.isCancelled = body.flag(
+            "cancelled",
+            "Cancels the units that have not been handed over."
+        )
+        let refunds = body.objects(ifAny: "refunds", OpenAPI.typed("array", "All refunds so far."))
+        order.refunds = (refunds ?? []).map {
+            ShopRefund(id: $0.identifier("id"), amount: $0.price("amount"))
+        }
         return .bookPaidOrder(order)
     }
 
@@ -156,6 +187,14 @@ extension RequestBody<OrderSearch> {
 }
 
 extension BodyMembers {
+    fileprivate func revision() -> UInt64? {
+        let about =
+            "Any number that rises with each change of the order in the shop. `cancelled` needs it."
+        return integer(ifAny: "revision", OpenAPI.fromOne + ["description": .text(about)]).flatMap {
+            UInt64(exactly: $0) ?? fail("revision", "must be 1 or more")
+        }
+    }
+
     fileprivate func orderUnits() -> StockLine {
         StockLine(
             sku: identifier("sku"),

@@ -12,7 +12,7 @@ extension OpenAPI {
             .cancelTransfer, .cancelOrder, .resolution, .batch, .pickUp, .markPaid, .paidOrder,
             .transfer, .shipment, .arrival, .item, .location, .moveOrder, .decideOrder,
             .reportMissing, .confirmation, .refundOrder, .waiveBalance, .reversal, .costCorrection,
-            .takeBackInvoice, .renameItem, .changeUnit,
+            .takeBackInvoice, .takeBackPayment, .renameItem, .changeUnit,
         ]) + answers
 
     private static let answers: JSONValue = [

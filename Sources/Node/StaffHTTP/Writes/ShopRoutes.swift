@@ -34,7 +34,7 @@ extension StaffHandler {
             description:
                 """
                 Give either `sale` or `reservation`. Set `soldAt` if a line was sold at another location. A `refund` is \
-                refused if it exceeds what is left of the payment.
+                refused if it exceeds what is left of the payment. `voids` needs a `reservation`, and allows no `refund`.
                 """,
             body: .returnGoods,
             problems: [.volumeMissing]
@@ -129,10 +129,12 @@ extension StaffHandler {
             path: "/v1/orders",
             label: "paid_order",
             id: "bookPaidOrder",
-            summary: "Books an order that was paid elsewhere, such as on a marketplace",
+            summary: "Books an order of another shop or a marketplace, or a later revision of it",
             description: """
-                The order is never refused for lack of stock: missing units open a conflict. The same `source` and \
-                `number` are booked only once, and get RESERVATION_EXISTS afterwards.
+                The order is never refused for lack of stock: missing units open a conflict, and the answer lists them \
+                in `booking.uncovered`. Without `payment`, the order is unpaid. After each change, send the whole order with \
+                a higher `revision`; one that isn't higher changes nothing. Without `revision`, the same `source` and \
+                `number` get RESERVATION_EXISTS.
                 """,
             body: .paidOrder
         ),

@@ -11,12 +11,12 @@ struct OrderCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "order",
         abstract:
-            "Find, move, refund and decide orders, book paid ones, and set how long orders wait.",
+            "Find, move, refund and decide orders, book those of other shops, and set how long orders wait.",
         discussion:
             "An order is a confirmed reservation, so 'estoque reservation' pays, fulfils and releases it.",
         subcommands: [
             OrderGet.self, OrderFind.self, OrderListing.self, OrderRefund.self, OrderWaive.self,
-            OrderMove.self, OrderDecide.self, OrderNotFound.self,
+            OrderTakeBack.self, OrderMove.self, OrderDecide.self, OrderNotFound.self,
             OrderBook.self,
             OrderPolicyCommand.self,
         ]
@@ -160,10 +160,11 @@ extension SaleOrOrder {
 struct OrderBook: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "book",
-        abstract: "Book an order that was paid elsewhere, even if the stock is missing.",
+        abstract:
+            "Book an order of another shop, or a later revision of it, even if the stock is missing.",
         discussion: """
-            Missing stock opens a conflict. The order's reservation id is SOURCE:NUMBER, so an order is booked only \
-            once (RESERVATION_EXISTS).
+            Missing stock opens a conflict. The order's reservation id is SOURCE:NUMBER. After each change, give the \
+            whole order with a higher --revision. Without it, an order is booked only once (RESERVATION_EXISTS).
 
             Example: estoque order book 702-118 TEA-250@store-7=2:4.90 --currency EUR --source market --payment pi_3Mtw
             """
@@ -185,8 +186,39 @@ struct OrderBook: AsyncParsableCommand {
     @Option(help: "The system that took the order, such as a marketplace.")
     var source: Reference
 
-    @Option(help: "The payment's id in the system that took the money.")
-    var payment: Reference
+    @Option(
+        help:
+            "The latest payment's id in the system that took the money. Without it, the order is unpaid."
+    )
+    var payment: Reference?
+
+    @Option(
+        help: ArgumentHelp(
+            "All that the shop has received (default: the total). Needs --payment.",
+            valueName: "amount"
+        )
+    )
+    var paid: String?
+
+    @Option(
+        help: ArgumentHelp(
+            "A number that rises with each change of the order. One that isn't higher changes nothing.",
+            valueName: "number"
+        )
+    )
+    var revision: UInt64?
+
+    @Flag(help: "The shop has cancelled the order. Needs --revision.")
+    var cancelled = false
+
+    @Option(
+        name: .customLong("refund"),
+        help: ArgumentHelp(
+            "Money that the shop has paid back. Repeat it for each refund so far.",
+            valueName: "id=amount"
+        )
+    )
+    var refunds: [String] = []
 
     @OptionGroup var amounts: OrderAmountOptions
     @OptionGroup var recipient: RecipientOptions
@@ -198,9 +230,18 @@ struct OrderBook: AsyncParsableCommand {
         try lines.map { try Arguments.orderLine($0, currency: currency) }
     }
 
+    private func refund(_ text: String, in currency: String) throws -> ShopRefund {
+        let form = "ID=AMOUNT, such as re_3Mtw=4.90"
+        let (name, amount) = try Arguments.namedAmount(text, form: form)
+        guard let id = Reference(String(name)) else { throw ValidationError(text, mustBe: form) }
+        return ShopRefund(id: id, amount: try Arguments.money(amount, currency, of: "--refund"))
+    }
+
     func run() async throws {
         let currency = try await write.currency(currency)
         let (lines, amounts) = (try orderLines(in: currency), try amounts.amounts(in: currency))
+        let paid = try paid.map { try Arguments.money($0, currency, of: "--paid") }
+        let refunds = try refunds.map { try refund($0, in: currency) }
         try await write.run(naming: lines.skus) { measures, _ in
             BookPaidOrder(
                 source: source,
@@ -210,7 +251,11 @@ struct OrderBook: AsyncParsableCommand {
                 recipient: recipient.value,
                 lineTotals: amounts.lineTotals,
                 shipping: amounts.shipping,
-                discount: amounts.discount
+                discount: amounts.discount,
+                revision: revision,
+                paid: paid,
+                isCancelled: cancelled,
+                refunds: refunds
             ).command
         }
     }

@@ -65,6 +65,52 @@ struct OrderWaive: AsyncParsableCommand {
     }
 }
 
+struct OrderTakeBack: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "take-back",
+        abstract: "Take back a payment, a refund or a waiver that was recorded by mistake.",
+        discussion: """
+            The order's money is then as if the entry had never been recorded, and the order lists it as taken back. For \
+            money that really went back to the customer, use 'estoque order refund'.
+
+            Example: estoque order take-back W1042 --payment pi_3Mtw --reason typo
+            """
+    )
+
+    @OptionGroup var target: OrderTarget
+
+    @Option(
+        help: ArgumentHelp("The payment's id, which 'estoque order get' shows.", valueName: "id")
+    )
+    var payment: Reference?
+
+    @Option(name: .customLong("refund-id"), help: ArgumentHelp("The refund's id.", valueName: "id"))
+    var refundID: Reference?
+
+    @Flag(help: "Take back the order's latest waiver.")
+    var waiver = false
+
+    @Option(help: "A reason code, such as typo.")
+    var reason: Reference?
+
+    @OptionGroup var write: WriteOptions
+
+    func validate() throws {
+        guard [payment != nil, refundID != nil, waiver].count(where: { $0 }) == 1 else {
+            throw ValidationError("give exactly one of --payment, --refund-id and --waiver")
+        }
+    }
+
+    func run() async throws {
+        let command = TakeBackPayment(
+            reservation: try await target.resolved(write.connection),
+            entry: payment.map { .payment($0) } ?? refundID.map { .refund($0) } ?? .waiver,
+            reason: reason
+        )
+        try await write.run(command.command)
+    }
+}
+
 /// The options with the amounts of an order that don't follow from its unit prices.
 struct OrderAmountOptions: ParsableArguments {
     @Option(
@@ -93,7 +139,7 @@ struct OrderAmountOptions: ParsableArguments {
         in currency: String
     ) throws -> (lineTotals: [LineTotal], shipping: Money?, discount: Money?) {
         func money(_ text: String, _ option: String) throws -> Money {
-            try Arguments.money(text, currency, named: "\(option) '\(Printable.text(text))'")
+            try Arguments.money(text, currency, of: option)
         }
         let totals = try lineTotals.map { text in
             let form = "SKU@LOCATION=AMOUNT, such as TEA-250@store-7=10.00"
@@ -150,7 +196,14 @@ struct OrderCurrencyOption: ParsableArguments {
             return nil
         }
         let currency = try await resolved(of: document, write)
-        return try Arguments.money(text, currency, named: "\(option) '\(Printable.text(text))'")
+        return try Arguments.money(text, currency, of: option)
+    }
+}
+
+extension Arguments {
+    /// Parses the decimal amount of an option.
+    static func money(_ text: String, _ currency: String, of option: String) throws -> Money {
+        try money(text, currency, named: "\(option) '\(Printable.text(text))'")
     }
 }
 

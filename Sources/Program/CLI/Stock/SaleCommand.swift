@@ -128,7 +128,8 @@ struct ReturnOptions: ParsableArguments {
         return Payment(receipt: refundID, currency: money.currency, tenders: tenders)
     }
 
-    func run(_ origin: ReturnGoods.Origin, _ write: WriteOptions) async throws {
+    func run(_ origin: ReturnGoods.Origin, voids: Bool = false, _ write: WriteOptions) async throws
+    {
         let refund = try await payment(origin, write)
         try await write.run(naming: lines.skus) { measures, _ in
             ReturnGoods(
@@ -146,7 +147,8 @@ struct ReturnOptions: ParsableArguments {
                 reason: reason,
                 document: document.document,
                 returnID: refundID,
-                refund: refund
+                refund: refund,
+                voids: voids
             ).command
         }
     }
@@ -163,9 +165,24 @@ struct ReservationReturn: AsyncParsableCommand {
 
     @OptionGroup var target: OrderTarget
     @OptionGroup var goods: ReturnOptions
+
+    @Flag(
+        name: .customLong("void"),
+        help:
+            "The hand-over was a mistake: reserve the units for the order again, and count no sale."
+    )
+    var voids = false
+
     @OptionGroup var write: WriteOptions
 
+    func validate() throws {
+        guard !voids || !goods.damaged && goods.refund == nil && goods.to == nil else {
+            throw ValidationError("--void can't be combined with --damaged, --refund or --to")
+        }
+    }
+
     func run() async throws {
-        try await goods.run(.reservation(try await target.resolved(write.connection)), write)
+        let id = try await target.resolved(write.connection)
+        try await goods.run(.reservation(id), voids: voids, write)
     }
 }

@@ -21,6 +21,18 @@ extension WriteSample {
             OrderPayment(reference: "pi_1", time: LogTime(microseconds: 1), amount: euros(500))
         ]
         order.adjustments = [OrderAdjustment(kind: .goodwill, amount: euros(-50), version: 2)]
+        order.adjustments.append(OrderAdjustment(kind: .waived, amount: euros(-1), version: 3))
+        order.takenBack = [
+            TakenBackEntry(
+                kind: .payment,
+                reference: "pi_0",
+                amounts: [euros(9)],
+                originalVersion: 0,
+                version: 4
+            )
+        ]
+        let units = [StockLine(sku: "tea", location: "s1", quantity: 3)]
+        order.booking = OrderBooking(revision: 2, lines: units, uncovered: units)
         let writes: [(path: String, body: String, command: Command)] = [
             (
                 "/v1/reservations/r%2F1/confirm",
@@ -69,6 +81,27 @@ extension WriteSample {
                 "/v1/reservations/r%2F1/waive", #"{"reason":"small"}"#,
                 WaiveBalance(reservation: "r/1", reason: "small").command
             ),
+            (
+                "/v1/reservations/r%2F1/take-back", #"{"payment":"pi_0","reason":"typo"}"#,
+                TakeBackPayment(reservation: "r/1", entry: .payment("pi_0"), reason: "typo").command
+            ),
+            (
+                "/v1/reservations/r%2F1/take-back", #"{"refund":"re_1"}"#,
+                TakeBackPayment(reservation: "r/1", entry: .refund("re_1")).command
+            ),
+            (
+                "/v1/reservations/r%2F1/take-back", #"{"waiver":true}"#,
+                TakeBackPayment(reservation: "r/1", entry: .waiver).command
+            ),
+            (
+                "/v1/returns",
+                #"{"location":"s1","reservation":"r/1","voids":true,"lines":[{"sku":"tea","quantity":1}]}"#,
+                ReturnGoods(
+                    origin: .reservation("r/1"),
+                    lines: [ReturnLine(sku: "tea", soldAt: "s1", quantity: 1, location: "s1")],
+                    voids: true
+                ).command
+            ),
         ]
         return reversals
             + writes.map {
@@ -104,6 +137,25 @@ extension WriteSample {
     ]
 
     static let correctionsOfAdmins = [
+        WriteSample(
+            path: "/v1/orders",
+            body: """
+                {"source":"m","number":"1","payment":"p","revision":2,"cancelled":true,"paid":{"amount":500,"currency":"EUR"},\
+                "refunds":[{"id":"re_1","amount":{"amount":50,"currency":"EUR"}}],\
+                "lines":[{"sku":"tea","location":"s1","quantity":3,"price":{"amount":400,"currency":"EUR"}}]}
+                """,
+            command: BookPaidOrder(
+                source: "m",
+                number: "1",
+                lines: [OrderLine(sku: "tea", location: "s1", quantity: 3, price: euros(400))],
+                payment: "p",
+                revision: 2,
+                paid: euros(500),
+                isCancelled: true,
+                refunds: [ShopRefund(id: "re_1", amount: euros(50))]
+            ).command,
+            outcome: .done
+        ),
         costCorrection(#""entry":42"#, order: nil, entry: 42),
         costCorrection(#""order":"PO7""#, order: PurchaseOrderID(number: 7), entry: 0),
         WriteSample(

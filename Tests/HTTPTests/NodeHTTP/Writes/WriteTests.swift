@@ -69,7 +69,7 @@ import Testing
         try await withServer(node, authorizer: staff.authorizer) { server in
             for sample in WriteSample.all() {
                 node.with { $0.submitResult = .answered(HoldTests.answer(sample.outcome)) }
-                let isOfAdmins = WriteSample.ofAdmins.contains { $0.path == sample.path }
+                let isOfAdmins = WriteSample.ofAdmins.contains { $0.command == sample.command }
                 for role in [nil] + AccessRole.allCases.map(Optional.some) {
                     node.with { $0.submitted = [] }
                     let answer = try await post(server, sample.path, sample.body, by: role)
@@ -124,6 +124,8 @@ import Testing
             "decimals must be 0 to 4"
         ),
         ("/v1/reservations/r-1/refund", "{}", "refundId is required"),
+        ("/v1/reservations/r-1/take-back", "{}", "payment or refund or waiver is required"),
+        ("/v1/reservations/r-1/take-back", #"{"payment":"p","waiver":true}"#, "only one of them"),
         (
             "/v1/suppliers:upsert",
             #"{"supplier":"s","items":[{"sku":"tea","packCostFraction":1}]}"#,

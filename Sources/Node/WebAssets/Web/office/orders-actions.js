@@ -13,7 +13,8 @@ import { money, t } from "../shared/text.js";
 
 /** @typedef {API.ListedOrder["lines"][number]} Line */
 /**
- * @typedef {API.ListedOrder & { agreedTotal?: API.Price[], adjustments?: { kind: string, amount: API.Price }[] }} WholeOrder
+ * @typedef {API.ListedOrder
+ *   & Partial<Pick<API.Reservation, "agreedTotal" | "adjustments" | "payments" | "tillPayments" | "refunds" | "waiver" | "takenBack">>} WholeOrder
  *   An order of the list, with the amounts that only its own route has.
  */
 
@@ -164,7 +165,7 @@ export function takeReturn(order, soldAt, lines) {
       await write("/v1/returns", {
         reservation: order.reservation, location, disposition, returnId,
         lines: units.entered().map(({ sku, quantity }) => ({ sku, quantity, soldAt })),
-        refund: amount ? { receipt: returnId, currency, tenders: [{ label: "OTHER", amount }] } : undefined,
+        refund: amount ? { receipt: returnId, currency, tenders: [{ label: "EXTERNAL", amount }] } : undefined,
       });
       return t("orderReturnDone");
     },

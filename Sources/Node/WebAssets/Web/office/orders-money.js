@@ -109,7 +109,8 @@ function waive(order) {
  * @param {string} currency
  */
 function extras({ shipping, discount, adjustments = [] }, currency) {
-  const own = adjustments.filter(({ amount }) => amount.currency === currency);
+  // The lines' prices already show a revision.
+  const own = adjustments.filter(({ kind, amount }) => kind !== "REPRICED" && amount.currency === currency);
   /** @type {[string, number][]} */
   const parts = [
     [t("orderShipping"), shipping?.currency === currency ? shipping.amount : 0],

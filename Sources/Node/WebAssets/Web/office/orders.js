@@ -7,6 +7,7 @@ import { locationName, may, read, readRows, url } from "./data.js";
 import { filter, locationFilter, searchFilter, toolbar } from "./forms.js";
 import { sum, titleOf } from "./lines.js";
 import { cancel, erase, fulfil, isDelivery, locationsOf, numberOf, returnable, takeReturn } from "./orders-actions.js";
+import { entriesCard } from "./orders-entries.js";
 import { moneyCards, paymentBadge, totalOf } from "./orders-money.js";
 import { mayMove, move, reportMissing } from "./orders-move.js";
 import { isOpen, readyLines, routingBadge, routingNotices } from "./orders-routing.js";
@@ -112,6 +113,7 @@ function details(order) {
     order.otherLines > 0 && notice("info", t("orderOtherLines", { count: order.otherLines })),
     locationsOf(order.lines).map((location) => goods(order, location)),
     moneyCards(order, mayChange(order)),
+    entriesCard(order, mayChange(order)),
   ];
 }
 
@@ -128,7 +130,8 @@ function showOrder(view, id) {
     const orders = (await read("/v1/orders", { number: id })).orders;
     // Only the whole order says why its total has changed, and the page is useful without that.
     const whole = orders.length === 1 ? await read(`/v1/orders/${segment(orders[0].reservation)}`).catch(() => null) : null;
-    return orders.map((order) => ({ ...order, agreedTotal: whole?.agreedTotal, adjustments: whole?.adjustments }));
+    const { agreedTotal, adjustments, payments, tillPayments, refunds, waiver, takenBack } = whole ?? {};
+    return orders.map((order) => ({ ...order, agreedTotal, adjustments, payments, tillPayments, refunds, waiver, takenBack }));
   };
   view.add(view.live(load, (orders) => {
     const [order] = orders;

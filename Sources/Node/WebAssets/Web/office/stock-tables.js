@@ -52,7 +52,8 @@ const orderOf = ({ kind, reason, document }) => (/PURCHASE/.test(kind) || (kind 
 function causeCell(movement) {
   const { kind, reason, document, transfer, sequence, location } = movement;
   const { code, entry } = splitReason(reason);
-  const kindName = code === "SUPPLIER_RETURN" ? t("stockKindSupplierReturn") : named(`stockKind_${kind}`, "stockKindOther");
+  const isVoid = kind === "RETURN" && movement.reserved > 0;
+  const kindName = code === "SUPPLIER_RETURN" ? t("stockKindSupplierReturn") : isVoid ? t("stockKindVoid") : named(`stockKind_${kind}`, "stockKindOther");
   const label = kind === "RECEIVE" ? sourceName({ entry: sequence, location }) : kindName;
   // Other programs' reasons are shown as they are, and the ledger's own codes not at all.
   const why = hasText(`stockReason_${code}`) ? t(`stockReason_${code}`) : kind !== "TAKE_BACK_INVOICE" && !/^[A-Z_]+$/.test(code) && reason;

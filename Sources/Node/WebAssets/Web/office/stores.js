@@ -3,6 +3,7 @@ import { h } from "../shared/dom.js";
 import { loadLocations, locationName, may, url } from "./data.js";
 import { dialog, field, filter, input, Invalid, locationFilter, toolbar } from "./forms.js";
 import { ago, badge, button, card, emptyState, link, locationCell, when } from "./parts.js";
+import { sourceFaults } from "./sources.js";
 import { write } from "./write.js";
 import { t } from "../shared/text.js";
 
@@ -29,8 +30,9 @@ function backlog({ connected, knownThrough, behindMs }) {
 }
 
 /** @param {API.LocationStatus} store */
-function attention({ location, frozen, silent, openConflicts, quarantined }) {
+function attention({ location, frozen, silent, openConflicts, quarantined, sourceHealth }) {
   const steps = [
+    ...(sourceHealth?.healthy === false ? [h("span", {}, badge("bad", t("sourceUnhealthy"))), ...sourceFaults(sourceHealth).map(note), note(t("sourceAdvice"))] : []),
     openConflicts > 0 && link(url("/office/conflicts", { location }), t("storesConflicts", { count: openConflicts })),
     frozen ? note(t("storesFrozenAdvice")) : silent && note(t("storesSilentAdvice")),
     quarantined > 0 && note(t("storesQuarantined", { count: quarantined })),
@@ -68,7 +70,7 @@ function editSettings({ location, version, ...store }) {
 export function show(view) {
   view.title(t("officeScreen_stores"), { lead: t("storesIntro") });
   view.add(card(null,
-    toolbar(filter(view, "filter", t("storesShow"), [["", t("storesAll")], ["silent", t("storesSilentOnly")]]), locationFilter(view)),
+    toolbar(filter(view, "filter", t("storesShow"), [["", t("storesAll")], ["silent", t("storesSilentOnly")], ["unhealthy", t("sourceUnhealthy")]]), locationFilter(view)),
     view.list({
       path: "/v1/location-status", parameters: () => ({ filter: view.query.filter, location: view.query.location }), member: "locations",
       label: t("officeScreen_stores"), key: (store) => store.location,
@@ -79,7 +81,10 @@ export function show(view) {
         { label: t("storesAttention"), cell: attention },
         may("catalogue") && { label: t("officeActions"), kind: "actions", cell: (store) => button(t("storesSettings"), () => editSettings(store)) },
       ],
-      empty: () => (view.query.filter ? emptyState(t("storesNoneSilent"), t("storesNoneSilentHint"))
-        : emptyState(t("storesNone"), t("storesNoneHint"), may("catalogue") && link("/office/files?kind=locations", t("storesNoneNext"), "button"))),
+      empty: () => {
+        if (view.query.filter === "unhealthy") return emptyState(t("storesNoneUnhealthy"));
+        if (view.query.filter) return emptyState(t("storesNoneSilent"), t("storesNoneSilentHint"));
+        return emptyState(t("storesNone"), t("storesNoneHint"), may("catalogue") && link("/office/files?kind=locations", t("storesNoneNext"), "button"));
+      },
     })));
 }

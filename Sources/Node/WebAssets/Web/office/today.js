@@ -6,6 +6,7 @@ import { shareBar } from "./chart.js";
 import { allLocations, locationName, may, read, readReport, today, url } from "./data.js";
 import { amounts, unsettled } from "./orders-actions.js";
 import { ago, badge, card, emptyState, figures, link, locationCell, notice, table } from "./parts.js";
+import { sourceFaults } from "./sources.js";
 import { dateFormat, money, named, number, t } from "../shared/text.js";
 
 /** The number of stores whose sales are listed; the reports have all of them. */
@@ -28,6 +29,8 @@ const TASKS = [
   { name: "conflicts", tone: "bad", href: "/office/conflicts", row: (conflict) => [
     url("/office/conflicts", { location: conflict.location }),
     [named(CONFLICT_TITLES.get(conflict.kind), "conflictOther"), conflict.title || conflict.sku].filter(Boolean).join(": "), locationName(conflict.location)] },
+  { name: "unhealthySources", tone: "bad", href: "/office/stores?filter=unhealthy", row: (store) => [
+    url("/office/stores", { location: store.location }), locationName(store.location), sourceFaults(store.sourceHealth).join(" ")] },
   { name: "silentStores", tone: "warn", href: "/office/stores", row: (store) => [
     "/office/stores", locationName(store.location), store.lastSeen ? t("todayLastSeen", { time: ago(store.lastSeen) }) : t("officeNeverReported")] },
   { name: "pickUpsToSend", tone: "warn", href: "/office/orders?state=to_send", row: (order) => orderRow(order, t("orderToSend", { store: locationName(order.routing.pickUp) })) },
