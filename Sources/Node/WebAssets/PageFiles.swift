@@ -46,20 +46,27 @@ package struct PageFiles: Sendable {
             "words.js",
             ByteBuffer(string: "export const words = {\n\(words.joined())};\n")
         )
+        // The tag's script gets its texts at once, because it runs on pages of other origins.
+        let tagTexts = languages.map { "\"\($0)\": \(texts("tag", $0))" }.joined(separator: ", ")
+        let script = files["tag/main.js"].map { String(buffer: $0.body) } ?? ""
+        files[Self.tag] = File(Self.tag, ByteBuffer(string: "\(script)define({\(tagTexts)});\n"))
         self.files = files
     }
 
     /// The file of all the back office's pages.
     package static let office = "office/index.html"
     package static let operations = "ops/index.html"
+    /// The script that adds `<estoque-availability>` to the pages of other sites.
+    package static let tag = "availability.js"
     static let storefront = "shop/index.html"
     private static let store = Array(storefront.utf8)
 
-    /// Returns the name of the HTML file for a page's path, or nil if the path isn't a page.
+    /// Returns the name of the file for the path of a page or of the tag's script, or nil for any other path.
     ///
     /// All storefront pages share one file, whose script chooses the view from the URL.
     package static func page(at path: ArraySlice<UInt8>) -> ArraySlice<UInt8>? {
         if path.elementsEqual("/".utf8) || path.elementsEqual("/cart".utf8) { return store[...] }
+        if path.elementsEqual("/availability.js".utf8) { return ArraySlice(tag.utf8) }
         if path.elementsEqual("/ops".utf8) { return ArraySlice(operations.utf8) }
         if path.elementsEqual("/office".utf8) || path.starts(with: "/office/".utf8) {
             return ArraySlice(office.utf8)

@@ -12,13 +12,23 @@ package struct PageResponder {
     package init(_ storefront: Storefront = Storefront()) { self.storefront = storefront }
 
     /// Serves the file with this name, preferring the storefront's customized version.
-    package func respond(to request: HTTPRequest, file name: String) -> HTTPResponse {
+    ///
+    /// With `isShared`, pages of other origins may load the file.
+    package func respond(
+        to request: HTTPRequest,
+        file name: String,
+        isShared: Bool = false
+    ) -> HTTPResponse {
         guard let file = storefront.files[name] ?? files.files[name] else {
             return HTTPProblem.notFound.reply.response(isShared: false)
         }
         let encodings = request[header: "accept-encoding"] ?? ""
         let compressed = Gzip.isAccepted(encodings) ? file.compressed : nil
         var headers = Self.securityHeaders
+        if isShared {
+            headers.replaceOrAdd(name: "cross-origin-resource-policy", value: "cross-origin")
+            headers.add(name: "access-control-allow-origin", value: "*")
+        }
         let isStorefront = name == PageFiles.storefront
         let policy =
             isStorefront || name == PageFiles.office

@@ -47,6 +47,6 @@ extension PageResponder {
         guard target.route == .page || !name.hasSuffix(".html") else {
             return HTTPProblem.notFound.reply.response(isShared: true)
         }
-        return respond(to: request, file: name)
+        return respond(to: request, file: name, isShared: name == PageFiles.tag)
     }
 }
