@@ -33,12 +33,11 @@ package enum Feed: String, CaseIterable, Sendable {
             try await write("store_code\tid\tavailability\tquantity\tprice\n")
         }
         var leftOut = 0
-        for location in list.locations where includes(location) {
-            try await list.read(location.id) { rows in
-                let lines = rows.compactMap(line)
-                leftOut += rows.count - lines.count
-                if !lines.isEmpty { try await write(lines.joined()) }
-            }
+        try await list.read { all in
+            let rows = all.filter { includes($0.location) }
+            let lines = rows.compactMap { line($0, at: list.position) }
+            leftOut += rows.count - lines.count
+            if !lines.isEmpty { try await write(lines.joined()) }
         }
         return leftOut
     }
@@ -49,19 +48,23 @@ package enum Feed: String, CaseIterable, Sendable {
     }
 
     /// Returns a row's line, or nil if the format can't hold the row.
-    func line(_ row: StockListRow) -> String? {
+    private func line(_ row: StockListRow, at position: Position) -> String? {
         switch self {
         case .stock:
             let json: JSONValue = [
-                "sku": .string(row.sku.text), "location": .string(row.location.text),
-                "available": row.measure.json(row.available), "price": row.price?.json ?? .null,
+                "sku": .string(row.sku.text), "location": .string(row.location.id.text),
+                "available": row.measure.json(row.stock.available),
+                "connected": .bool(row.stock.isConnected), "price": row.price?.json ?? .null,
+                "position": .number(position.rawValue),
             ]
             let alias: JSONValue = row.aliasOf.map { ["aliasOf": .string($0.text)] } ?? [:]
             return (json + row.measure.members + alias).rendered + "\n"
         case .localInventory:
             guard row.sku.text.count <= Self.googleIDLengthMax else { return nil }
+            var stock = row.stock
+            stock.isOffered = row.location.state == .active
             // Google's quantity is a whole number, and the price is for one whole unit.
-            let units = row.available / row.measure.one
+            let units = stock.available / row.measure.one
             let availability =
                 switch units {
                 case 3...: "in_stock"
@@ -70,7 +73,7 @@ package enum Feed: String, CaseIterable, Sendable {
                 }
             let price = row.price?.text
             let cells = [
-                row.location.text, row.sku.text, availability, "\(units)", price ?? "",
+                row.location.id.text, row.sku.text, availability, "\(units)", price ?? "",
             ]
             return cells.map(Self.quotedIfNeeded).joined(separator: "\t") + "\n"
         }

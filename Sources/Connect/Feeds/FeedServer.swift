@@ -47,6 +47,7 @@ package struct FeedServer: Component {
             headers: [
                 "Content-Type": feed.contentType, "Cache-Control": "no-store",
                 "X-Content-Type-Options": "nosniff",
+                "Estoque-Position": "\(list.position.rawValue)",
             ],
             body: .stream { send in
                 let leftOut: Int

@@ -1,93 +1,70 @@
 import ConnectSupport
 import Ledger
+import LedgerAPI
 import LedgerClient
 
 /// One item at one location, as a sales channel may show it.
 struct StockListRow: Equatable, Sendable {
     var sku: SKU
-    var location: LocationID
-    /// The units that may be sold, as in `/v1/availability` but without its cap.
-    var available: Quantity
+    var location: Location
+    var stock: OnlineStock
     /// The location's price, or else the item's, or nil if neither has one.
     var price: Money?
-    var measure = Measure.piece
+    var measure: Measure
     /// The item's present SKU, if the row repeats another for the channels that still know an alias.
     var aliasOf: SKU?
 }
 
-/// Reads the stock of all active items, one location at a time, so that memory follows the catalogue and not the chain.
+/// Reads the stock of all active items, a few at a time, so that memory grows with neither the catalogue nor the chain.
 struct StockList {
-    let client: EstoqueClient
-    /// The position that every page includes; later pages may also include later writes.
-    private let position: Position
-    let locations: [Location]
-    /// The price of each active item.
-    private let prices: [SKU: Money?]
-    private let measures: Measures
-    private let renames: Renames
+    private let client: EstoqueClient
+    /// The position that every row includes; a row may also include later writes.
+    let position: Position
+    private let locations: [LocationID: Location]
+
+    /// About as many levels as one request reads, so that it doesn't keep a node from its writes for long.
+    private static let levelsPerRequest = 2_000
 
     init(client: EstoqueClient) async throws {
         self.client = client
         position = try await client.currentPosition()
-        let first = PageRequest.large(from: position)
-        locations = try await first.allRows { try await client.locations($0) }
-            .filter { $0.state != .closed }
-        var prices: [SKU: Money?] = [:]
-        var measures = Measures()
-        var renames = Renames()
-        try await first.forEachPage {
+        let all = try await PageRequest.large(from: position).allRows {
+            try await client.locations($0)
+        }
+        locations = Dictionary(all.filter { $0.state != .closed }.map { ($0.id, $0) }) { $1 }
+    }
+
+    /// Passes the rows of the open locations to `body` in chunks, by item and then by location.
+    func read(body: ([StockListRow]) async throws -> Void) async throws {
+        let fitting = Self.levelsPerRequest / max(1, locations.count)
+        let size = min(max(1, fitting), APILimits.skusPerReadMax)
+        try await PageRequest.large(from: position).forEachPage {
             try await client.searchItems(includeArchived: false, page: $0)
         } body: { items, _ in
-            for item in items {
-                let price = Money(amount: item.price, currency: item.currency)
-                prices.updateValue(item.currency.isEmpty ? nil : price, forKey: item.sku)
-                measures[item.sku] = item.measure
-                renames.note(item)
+            for start in stride(from: 0, to: items.count, by: size) {
+                try await body(rows(of: items[start...].prefix(size)))
             }
-        }
-        self.prices = prices
-        self.measures = measures
-        self.renames = renames
-    }
-
-    /// Passes the rows of one location to `body`, a page at a time.
-    func read(_ location: LocationID, body: ([StockListRow]) async throws -> Void) async throws {
-        let first = PageRequest.large(from: position)
-        var ownPrices: [SKU: Money] = [:]
-        for offer in try await first.allRows(of: { try await client.offers(at: location, $0) }) {
-            ownPrices[offer.sku] = offer.price
-        }
-        // A lost agent's database may have sold the frozen units, so no channel may show them.
-        var frozen: [SKU: Quantity] = [:]
-        let allotments = try await first.allRows { try await client.allotments(at: location, $0) }
-        for view in allotments where view.allotment.frozen > 0 {
-            frozen[view.sku] = view.allotment.frozen
-        }
-        try await first.forEachPage {
-            try await client.levels(at: location, $0)
-        } body: { levels, _ in
-            try await body(
-                levels.compactMap { view -> StockListRow? in
-                    guard let itemPrice = prices[view.sku] else { return nil }
-                    let allotted = view.level.allotted - frozen[view.sku, default: 0]
-                    return StockListRow(
-                        sku: view.sku,
-                        location: location,
-                        available: max(0, view.level.availableOnline + allotted),
-                        price: ownPrices[view.sku] ?? itemPrice,
-                        measure: measures[view.sku]
-                    )
-                }.flatMap(underEverySKU)
-            )
         }
     }
 
-    private func underEverySKU(_ row: StockListRow) -> [StockListRow] {
-        [row]
-            + renames.aliases(of: row.sku).map { alias in
-                var copy = row
-                (copy.sku, copy.aliasOf) = (alias, row.sku)
-                return copy
+    private func rows(of items: ArraySlice<Item>) async throws -> [StockListRow] {
+        let aliases = Dictionary(items.map { ($0.sku, $0.aliases) }) { $1 }
+        let found = try await client.onlineStock(
+            of: items.map(\.sku),
+            .session(minPosition: position)
+        )
+        return found.value.flatMap { level -> [StockListRow] in
+            guard let location = locations[level.location] else { return [] }
+            return ([level.sku] + aliases[level.sku, default: []]).map { sku in
+                StockListRow(
+                    sku: sku,
+                    location: location,
+                    stock: level.stock,
+                    price: level.price,
+                    measure: found.measures[level.sku],
+                    aliasOf: sku == level.sku ? nil : level.sku
+                )
             }
+        }
     }
 }

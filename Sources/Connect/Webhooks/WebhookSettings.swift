@@ -73,6 +73,8 @@ struct EventFilter: Sendable {
 
     var wantsConflicts: Bool { !types.isDisjoint(with: [.conflictOpened, .conflictClosed]) }
 
+    func includes(_ location: LocationID) -> Bool { locations?.contains(location) ?? true }
+
     /// Returns whether the endpoint wants the event; one without a location concerns every location.
     func accepts(_ event: WebhookEvent) -> Bool {
         types.contains(event.type)
@@ -91,7 +93,7 @@ extension EventFilter {
                     let known = EventType.selectable.map(\.rawValue).joined(separator: ", ")
                     throw table.error(
                         "events",
-                        "may list stock, order, price and conflict, or single types: \(known)"
+                        "may list stock, order, price, item, location and conflict, or single types: \(known)"
                     )
                 }
                 types.formUnion(named)

@@ -92,10 +92,10 @@ struct LevelTotals: Equatable {
     mutating func count(_ located: LocatedLevel, in measure: Measure, times: Int64 = 1) {
         versions &+= UInt64(bitPattern: times) &* (located.level.version &+ located.place.version)
         guard located.place.sellsOnline else { return }
-        let shelf = located.shelf
-        units += times * shelf.shownOnline(in: measure)
-        guaranteed += times * located.level.shownOnline(in: measure)
-        if shelf.takesBackorders { takingBackorders += times }
+        let online = located.online
+        units += times * min(online.available, measure.shownMax)
+        guaranteed += times * min(online.guaranteed, measure.shownMax)
+        if located.shelf.takesBackorders { takingBackorders += times }
         guard let agent = located.contributingAgent else { return }
         if agent.isConnected { connectedStores += times } else { offlineStores += times }
     }
@@ -104,7 +104,7 @@ struct LevelTotals: Equatable {
 extension LocatedLevel {
     /// The store's agent, if the store has units for the digital channel.
     fileprivate var contributingAgent: LocationInfo.Agent? {
-        place.sellsOnline && level.availableOnline + allotment > 0 ? place.agent : nil
+        online.available > 0 ? place.agent : nil
     }
 }
 
@@ -121,11 +121,6 @@ extension Measure {
 }
 
 extension StockLevel {
-    /// The units available online, clamped so that one location's deficit doesn't reduce another location's stock.
-    fileprivate func shownOnline(in measure: Measure) -> Quantity {
-        min(max(availableOnline, 0), measure.shownMax)
-    }
-
     /// Whether a backorder would still be accepted at this level.
     fileprivate var takesBackorders: Bool {
         backorderLimit > 0 && available + backorderLimit > 0

@@ -125,6 +125,16 @@ package struct LocatedLevel: Equatable, Sendable {
         self.allotment = allotment
     }
 
+    /// What a sales channel may show of the level, provided that its item is active.
+    package var online: OnlineStock {
+        OnlineStock(
+            level,
+            allotment: place.agent == nil ? nil : allotment,
+            isOffered: place.sellsOnline,
+            isConnected: place.agent?.isConnected ?? true
+        )
+    }
+
     /// The level with the agent's allotment counted as available, since those units are on the shelf.
     package var shelf: StockLevel { level.returning(allotment) }
 }

@@ -27,7 +27,7 @@ package final class LocationInfo: Equatable, Sendable {
         self.location = location.id
         name = location.name
         kind = location.kind
-        sellsOnline = location.sellsOnline && location.state == .active
+        sellsOnline = location.isOnline
         version = location.version + (agent.map { UInt64($0.epoch) + $0.link.version } ?? 0)
         self.agent = agent.map {
             Agent(

@@ -33,8 +33,8 @@ def the_feeds_list_uncapped_stock_and_own_prices_for_callers_with_a_role(cluster
             assert list(csv.reader(text.splitlines(), delimiter="\t")) == [
                 ["store_code", "id", "availability", "quantity", "price"],
                 ["north", "lamp", "in_stock", "500", "25.00 EUR"],
-                ["north", "tea", "out_of_stock", "0", "4.50 EUR"],
                 ["south", "lamp", "limited_availability", "2", "27.00 EUR"],
+                ["north", "tea", "out_of_stock", "0", "4.50 EUR"],
                 ["south", '12"-pan', "in_stock", "3", ""]], text
             connector.run("feed", "local-inventory", ledger.directory / "inventory.tsv")
             assert (ledger.directory / "inventory.tsv").read_text() == text

@@ -84,9 +84,9 @@ class Receiver:
 
 
 @contextlib.contextmanager
-def connected(ledger, *receivers, name="connector"):
+def connected(ledger, *receivers, name="connector", top=""):
     """Runs a connector, from the moment at which each endpoint has its starting position."""
-    with Connector(ledger, name, sections="".join(receiver.section for receiver in receivers)) as connector:
+    with Connector(ledger, name, top=top, sections="".join(receiver.section for receiver in receivers)) as connector:
         with contextlib.closing(sqlite3.connect(connector.data / "webhooks.sqlite")) as database:
             eventually(lambda: database.execute("SELECT count(*) FROM progress").fetchall() == [(len(receivers),)], 20, "a start")
         yield connector

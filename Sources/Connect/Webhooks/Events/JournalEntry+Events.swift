@@ -1,8 +1,23 @@
 import CLIOutput
+import Crypto
 import JSON
 import Ledger
 import LedgerAPI
 import LedgerClient
+
+/// What the events of some rows need that the journal doesn't record, as it is at the time of reading.
+struct EventContext {
+    /// The edited items, under each of their SKUs.
+    var items: [SKU: Item] = [:]
+    /// The edited locations.
+    var locations: [LocationID: Location] = [:]
+    /// The minimums of the lowered levels.
+    var minimums: [LevelIdentifiers: Quantity] = [:]
+    /// The stock of the reported levels.
+    var stock: [LevelIdentifiers: OnlineStock] = [:]
+    /// The former SKUs of each renamed item, under which it is reported too, for the receivers that know only those.
+    var aliases: [SKU: [SKU]] = [:]
+}
 
 /// Derives events from the journal, which serves as the outbox of every endpoint.
 extension JournalEntry {
@@ -19,24 +34,56 @@ extension JournalEntry {
         kind == "CHANGE_UNIT" ? [] : movements.filter { $0.change.sellable < 0 }.map(\.level)
     }
 
-    /// Returns the row's events, given the current state of ``editedItem`` and the minimums of ``loweredLevels``.
+    /// The location that this row created or edited.
+    var editedLocation: LocationID? {
+        guard isOf(.upsertLocation), case .done = result else { return nil }
+        return document.map { LocationID(unchecked: $0.text) }
+    }
+
+    /// The levels whose movements send `stock.changed`.
+    var reportedLevels: [LevelIdentifiers] { movements.filter(isReported).map(\.level) }
+
+    /// Returns the row's events.
     ///
-    /// `before` is the ``routedOrder`` as it was before this row. `aliases` has the former SKUs of each renamed item,
-    /// under which its stock and price are reported too, for the receivers that know only those.
+    /// `before` is the ``routedOrder`` as it was before this row. `affected` has the levels whose available units the
+    /// row changed without moving them.
     func events(
-        items: [SKU: Item],
-        minimums: [LevelIdentifiers: Quantity],
+        _ context: EventContext,
         before: Reservation?,
-        aliases: [SKU: [SKU]] = [:]
+        affected: [(level: OnlineLevel, measure: Measure)]
     ) -> [WebhookEvent] {
-        var events = orderEvents(since: before) + priceEvents(items, aliases)
-        for (index, movement) in movements.enumerated() {
-            events += EventName.all(of: movement.sku, aliases).compactMap {
-                stockEvent(movement, index: index, $0)
-            }
+        var events = orderEvents(since: before) + priceEvents(context.items, context.aliases)
+        events += itemEvents(context.aliases) + locationEvents(context.locations)
+        for (index, movement) in movements.enumerated() where isReported(movement) {
+            let stock =
+                context.stock[movement.level]?.with(movement.after) ?? OnlineStock(movement.after)
+            events += stockEvents(
+                OnlineLevel(sku: movement.sku, location: movement.location, stock: stock),
+                in: measures[movement.sku],
+                onHandChange: isOf(.changeUnit) ? 0 : movement.change.onHand,
+                suffix: "\(index)",
+                context.aliases
+            )
+        }
+        for (level, measure) in affected {
+            // The levels may differ when the row is read again, so an index would give one id to two of them.
+            let digest = SHA256.hash(data: Array("\(level.location) \(level.sku)".utf8))
+            let number = digest.prefix(8).reduce(UInt64(0)) { $0 << 8 | UInt64($1) }
+            events += stockEvents(level, in: measure, suffix: "level\(number)", context.aliases)
         }
         return events
-            + movements.enumerated().compactMap { lowEvent($1, index: $0, minimums[$1.level]) }
+            + movements.enumerated().compactMap {
+                lowEvent($1, index: $0, context.minimums[$1.level])
+            }
+    }
+
+    private func isReported(_ movement: Movement) -> Bool {
+        let change = movement.change
+        // An agent's allotment stays on sale, unlike the allotted units that a till holds or that are frozen.
+        let allotted = isOf(.grantAllotment) || isOf(.returnAllotment) ? 0 : change.allotted
+        return change.onHand | change.reserved | change.unavailable | change.incoming | allotted
+            != 0
+            || isOf(.setStockPolicy) || isOf(.changeUnit)
     }
 
     /// Returns the event for a movement that starts above the minimum and ends at or below it.
@@ -62,34 +109,65 @@ extension JournalEntry {
         )
     }
 
-    private func stockEvent(_ movement: Movement, index: Int, _ name: EventName) -> WebhookEvent? {
-        let (change, balance) = (movement.change, movement.balance)
-        // Allotted units stay on sale, so moving them changes nothing for other systems.
-        let changes = [change.onHand, change.reserved, change.unavailable, change.incoming]
-        let setsPolicy = kind == "SET_STOCK_POLICY" || kind == "CHANGE_UNIT"
-        guard changes.contains(where: { $0 != 0 }) || setsPolicy else { return nil }
-        let available =
-            balance.onHand - balance.reserved - balance.unavailable - movement.safetyStock
-        let measure = measures[movement.sku]
-        let data: JSONValue = [
-            "sku": .string(name.sku.text),
-            "location": .string(movement.location.text),
-            "available": measure.json(max(0, available)),
-            "onHand": measure.json(balance.onHand),
-            "reserved": measure.json(balance.reserved),
-            "unavailable": measure.json(balance.unavailable),
-            "incoming": measure.json(balance.incoming),
-            "onHandChange": measure.json(kind == "CHANGE_UNIT" ? 0 : change.onHand),
-            "cause": .string(kind),
-            "document": .text(document?.text),
+    private func stockEvents(
+        _ online: OnlineLevel,
+        in measure: Measure,
+        onHandChange: Quantity = 0,
+        suffix: String,
+        _ aliases: [SKU: [SKU]]
+    ) -> [WebhookEvent] {
+        let level = online.stock.level
+        return EventName.all(of: online.sku, aliases).map { name in
+            let data: JSONValue = [
+                "sku": .string(name.sku.text),
+                "location": .string(online.location.text),
+                "available": measure.json(online.stock.available),
+                "connected": .bool(online.stock.isConnected),
+                "onHand": measure.json(level.onHand),
+                "reserved": measure.json(level.reserved),
+                "unavailable": measure.json(level.unavailable),
+                "incoming": measure.json(level.incoming),
+                "onHandChange": measure.json(onHandChange),
+                "cause": .string(kind),
+                "document": .text(document?.text),
+            ]
+            return event(
+                .stockChanged,
+                suffix: suffix + name.suffix,
+                about: "\(online.location) \(name.sku)",
+                at: [online.location],
+                data + measure.members + name.members
+            )
+        }
+    }
+
+    private func itemEvents(_ aliases: [SKU: [SKU]]) -> [WebhookEvent] {
+        guard case .item(let sku) = offeringChange else { return [] }
+        return EventName.all(of: sku, aliases).map { name in
+            let data: JSONValue = ["sku": .string(name.sku.text)]
+            return event(
+                reason == .offered ? .itemRestored : .itemArchived,
+                suffix: "item\(name.suffix)",
+                about: name.sku.text,
+                at: [],
+                data + name.members
+            )
+        }
+    }
+
+    private func locationEvents(_ locations: [LocationID: Location]) -> [WebhookEvent] {
+        guard let id = document.map({ LocationID(unchecked: $0.text) }) else { return [] }
+        let data: JSONValue = ["location": .string(id.text)]
+        if let isConnected = connectsStore {
+            let type: EventType = isConnected ? .locationConnected : .locationDisconnected
+            return [event(type, suffix: "link", about: "\(id) link", at: [id], data)]
+        }
+        guard editedLocation != nil, let location = locations[id] else { return [] }
+        let state: JSONValue = [
+            "name": .string(location.name), "state": .string(location.state.word),
+            "online": .bool(location.isOnline),
         ]
-        return event(
-            .stockChanged,
-            suffix: "\(index)\(name.suffix)",
-            about: "\(movement.location) \(name.sku)",
-            at: [movement.location],
-            data + measure.members + name.members
-        )
+        return [event(.locationUpdated, suffix: "location", about: id.text, at: [id], data + state)]
     }
 
     private func orderEvents(since before: Reservation?) -> [WebhookEvent] {
@@ -105,6 +183,7 @@ extension JournalEntry {
                 switch type {
                 case .orderPaid: ["amounts": .array(orderPayment.map(\.json))]
                 case .orderRefunded: ["amounts": .array(orderRefund.map(\.json))]
+                case .orderTakenBack: order.takenBack.last?.eventMembers ?? [:]
                 default: [:]
                 }
             var event = event(
@@ -195,6 +274,23 @@ private struct EventName {
 
 extension JournalEntry.Movement {
     fileprivate var level: LevelIdentifiers { LevelIdentifiers(sku, at: location) }
+
+    fileprivate var after: StockLevel {
+        var level = StockLevel()
+        (level.onHand, level.reserved) = (balance.onHand, balance.reserved)
+        (level.allotted, level.unavailable) = (balance.allotted, balance.unavailable)
+        (level.incoming, level.safetyStock) = (balance.incoming, safetyStock)
+        return level
+    }
+}
+
+extension TakenBackEntry {
+    fileprivate var eventMembers: JSONValue {
+        [
+            "entry": .string("\(kind)".uppercased()), "reference": .text(reference?.text),
+            "amounts": .array(amounts.map(\.json)),
+        ]
+    }
 }
 
 extension JournalEntry.Buckets {

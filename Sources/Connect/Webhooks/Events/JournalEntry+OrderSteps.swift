@@ -10,7 +10,7 @@ extension JournalEntry {
     /// for, which confirms it.
     var routedOrder: Reservation? {
         let kinds = ["FULFILL", "RELEASE", "MOVE_ORDER", "DECIDE_ORDER", "REPORT_MISSING"]
-        return order?.routing != nil && kinds.contains(kind) ? order : nil
+        return order?.routing != nil && kinds.contains(kind) || isOf(.reviseOrder) ? order : nil
     }
 
     /// Returns the types of the row's order events; `before` is the ``routedOrder`` before this row, if it is known.
@@ -19,7 +19,13 @@ extension JournalEntry {
         let steps = routedOrder?.steps(since: before)
         switch kind {
         case "CONFIRM": return [order.state == .requested ? .orderRequested : .orderConfirmed]
-        case "BOOK_PAID_ORDER": return [.orderConfirmed, .orderPaid]
+        case "BOOK_PAID_ORDER":
+            return [order.state == .released ? .orderCancelled : .orderConfirmed]
+                + moneyEventTypes(isPaid: !order.payments.isEmpty)
+        case "REVISE_ORDER":
+            return [.orderRevised] + (steps ?? []).filter { $0 == .orderCancelled }
+                + moneyEventTypes(isPaid: !orderPayment.isEmpty)
+        case "TAKE_BACK_PAYMENT": return [.orderTakenBack]
         case "MARK_PAID": return [.orderPaid]
         case "FULFILL":
             // One hand-over can also take the payment, and cancel the units that stay on the shelf.
@@ -28,6 +34,7 @@ extension JournalEntry {
                 ?? movements.contains { $0.change.reserved < $0.change.onHand }
             return (fact?.payment == nil ? [] : [.orderPaid]) + [.orderFulfilled]
                 + (cancelsRest ? [.orderCancelled] : [])
+        case "RETURN" where isVoid: return [.orderReopened]
         case "RETURN": return [.orderReturned] + (orderRefund.isEmpty ? [] : [.orderRefunded])
         case "REFUND_ORDER": return [.orderRefunded]
         case "WAIVE_BALANCE": return [.orderUpdated]
@@ -35,6 +42,11 @@ extension JournalEntry {
         case "RELEASE" where steps == nil: return order.wasConfirmed ? [.orderCancelled] : []
         default: return steps.map { $0.isEmpty ? [.orderUpdated] : $0 } ?? []
         }
+    }
+
+    /// Returns the events for the money that came with another shop's order.
+    private func moneyEventTypes(isPaid: Bool) -> [EventType] {
+        (isPaid ? [.orderPaid] : []) + (orderRefund.isEmpty ? [] : [.orderRefunded])
     }
 }
 

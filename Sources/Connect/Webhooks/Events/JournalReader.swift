@@ -101,28 +101,35 @@ struct JournalReader: Sendable {
         var cursor = cursor
         do throws(EstoqueError) {
             let (entries, position) = try await changes(after: cursor.position, at: node)
-            let items = try await editedItems(in: entries, at: position)
-            let minimums = try await minimums(for: entries, through: position)
             // Old rows have today's SKUs, so a backlog may show a rename before the reader reaches its row.
             if position < present.position || entries.contains(where: \.isRename) {
                 self.aliases = nil
             }
-            let aliases = try await currentAliases(for: entries)
+            let online = OnlineStockReader(client: client, filter: filter)
+            var context = EventContext()
+            context.items = try await editedItems(in: entries, at: position)
+            context.locations = try await editedLocations(in: entries, at: position)
+            context.minimums = try await minimums(for: entries, through: position)
+            context.stock = try await online.stock(movedBy: entries)
+            context.aliases = try await currentAliases(for: entries)
             var events: [WebhookEvent] = []
-            for entry in entries {
+            var end = position
+            for (index, entry) in entries.enumerated() {
+                // One row can have an event for each item of a location, so a batch may have to end early.
+                if events.count >= EventQueue.capacity, entries[index - 1].position < entry.position
+                {
+                    end = entries[index - 1].position
+                    break
+                }
                 let before = try await orderBefore(entry)
-                events += entry.events(
-                    items: items,
-                    minimums: minimums,
-                    before: before,
-                    aliases: aliases
-                )
+                let affected = try await online.levels(affectedBy: entry)
+                events += entry.events(context, before: before, affected: affected)
             }
-            cursor.position = max(cursor.position, position)
+            cursor.position = max(cursor.position, end)
             return Batch(
                 events: events.filter(filter.accepts),
                 cursor: cursor,
-                hasMore: !entries.isEmpty && position < present.position
+                hasMore: !entries.isEmpty && end < present.position
             )
         } catch {
             guard error.reason == .notKept else { throw error }
@@ -190,9 +197,8 @@ struct JournalReader: Sendable {
     private mutating func currentAliases(
         for entries: [JournalEntry]
     ) async throws(EstoqueError) -> [SKU: [SKU]] {
-        guard !entries.isEmpty,
-            filter.types.contains(.stockChanged) || filter.types.contains(.priceUpdated)
-        else { return [:] }
+        let repeated: [EventType] = [.stockChanged, .priceUpdated, .itemArchived, .itemRestored]
+        guard !entries.isEmpty, !filter.types.isDisjoint(with: repeated) else { return [:] }
         if let aliases { return aliases }
         var found: [SKU: [SKU]] = [:]
         for (alias, sku) in try await client.ask(ProtoGetMeasuresRequest()).aliases.sorted(by: <) {
@@ -200,6 +206,18 @@ struct JournalReader: Sendable {
         }
         aliases = found
         return found
+    }
+
+    private func editedLocations(
+        in entries: [JournalEntry],
+        at position: Position
+    ) async throws(EstoqueError) -> [LocationID: Location] {
+        guard filter.types.contains(.locationUpdated) else { return [:] }
+        var locations: [LocationID: Location] = [:]
+        for id in Set(entries.compactMap(\.editedLocation)) where filter.includes(id) {
+            locations[id] = try await client.location(id, .session(minPosition: position)).value
+        }
+        return locations
     }
 
     private func editedItems(

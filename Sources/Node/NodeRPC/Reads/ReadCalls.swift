@@ -8,6 +8,7 @@ import NodeInterface
 extension LedgerServices {
     func registerReads(in router: inout GRPCRouter) {
         registerItemReads(in: &router)
+        registerOnlineStock(in: &router)
         registerLookups(in: &router)
     }
 

@@ -34,9 +34,14 @@ struct CompareCommand: AsyncParsableCommand {
     var asOf: TimeArgument
 
     @Flag(
-        help:
-            "Compare with all units on the shelf. By default, reserved and damaged ones are left out."
+        help: """
+            Compare with the units that could be sold in the store. By default, only those that were available online \
+            count, which leaves out safety stock and the locations that don't sell online.
+            """
     )
+    var sellable = false
+
+    @Flag(help: "Compare with all units on the shelf, also the reserved and damaged ones.")
     var onHand = false
 
     @Option(
@@ -70,6 +75,9 @@ struct CompareCommand: AsyncParsableCommand {
     private static let examplesMax = 10
 
     func validate() throws {
+        guard !(onHand && sellable) else {
+            throw ValidationError("--on-hand and --sellable exclude each other: choose one")
+        }
         for text in map { _ = try ColumnMap.parsed(text) }
     }
 
@@ -153,7 +161,7 @@ struct CompareCommand: AsyncParsableCommand {
             with: client,
             from: position,
             asOf: asOf.time,
-            onHand: onHand
+            basis: onHand ? .onHand : sellable ? .sellable : .available
         ) { level in
             var record = [level.sku.text, level.location.text]
             record += [level.shown, level.actual, level.shown - level.actual].map(

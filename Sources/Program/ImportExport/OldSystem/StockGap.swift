@@ -77,8 +77,6 @@ package struct StockComparison: Sendable {
     package private(set) var unknownSKUs: [SKU] = []
 
     private let shown: ShownStock
-    /// Whether the file is compared with all units on the shelf, and not only with those that could be sold.
-    private let comparesOnHand: Bool
 
     /// Runs the comparison, and passes each level that differs to `onDifference`.
     package init(
@@ -86,21 +84,20 @@ package struct StockComparison: Sendable {
         with client: EstoqueClient,
         from position: Position,
         asOf time: LogTime,
-        onHand: Bool,
+        basis: StockBasis,
         onDifference: (StockDifference) throws -> Void
     ) async throws {
-        (self.shown, comparesOnHand) = (shown, onHand)
+        self.shown = shown
+        let ledger = try await PastStock(basis, at: shown.locations, asOf: time, client, position)
         let ownPrices = try await Self.ownPrices(at: shown.locations, client, position)
         var unknown = Set(shown.units.keys)
         try await PageRequest.large(from: position).forEachPage {
             try await client.searchItems(includeArchived: true, page: $0)
         } body: { items, _ in
-            let past = try await client.read(Set(items.map(\.sku))) { client, sku in
-                try await client.stock(of: sku, asOf: .time(time)).value.levels
-            }
+            let past = try await ledger.units(of: items)
             for item in items {
                 unknown.remove(item.sku)
-                for level in levels(of: item, past[item.sku] ?? [], ownPrices[item.sku] ?? [:]) {
+                for level in levels(of: item, past[item.sku] ?? [:], ownPrices[item.sku] ?? [:]) {
                     gaps[level.location, default: StockGap()].add(level)
                     total.add(level)
                     if level.shown != level.actual { try onDifference(level) }
@@ -112,14 +109,9 @@ package struct StockComparison: Sendable {
 
     private func levels(
         of item: Item,
-        _ past: [LevelView],
+        _ actual: [LocationID: Quantity],
         _ ownPrices: [LocationID: Money]
     ) -> [StockDifference] {
-        var actual: [LocationID: Quantity] = [:]
-        for view in past where shown.locations.contains(view.location) {
-            let notForSale = comparesOnHand ? 0 : view.level.reserved + view.level.unavailable
-            actual[view.location] = max(0, view.level.onHand - notForSale)
-        }
         let listed = shown.units[item.sku] ?? [:]
         let price = item.currency.isEmpty ? nil : Money(amount: item.price, currency: item.currency)
         return Set(actual.keys).union(listed.keys).sorted().map {

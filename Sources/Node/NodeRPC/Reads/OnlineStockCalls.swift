@@ -1,0 +1,67 @@
+import GRPCWire
+import Ledger
+import LedgerAPI
+import NIOCore
+import NodeInterface
+
+extension LedgerServices {
+    func registerOnlineStock(in router: inout GRPCRouter) {
+        router.method { (request: ProtoGetOnlineStockRequest, call) throws(InvalidRequest) in
+            let wanted = try selection(of: request)
+            node.items(
+                wanted.map(\.sku),
+                consistency: try Consistency(request.consistency),
+                deadline: deadline(of: call),
+                completion: reply(to: call) {
+                    (read, response: inout ProtoGetOnlineStockResponse) in
+                    for (item, view) in zip(wanted, read.value) {
+                        guard let view else { continue }
+                        let levels = item.locations?.compactMap(view.level) ?? view.levels
+                        response.levels += levels.map { ProtoOnlineLevel($0, of: view) }
+                    }
+                }
+            )
+        }
+    }
+
+    /// Returns each requested item with its locations, which are nil for all.
+    private func selection(
+        of request: ProtoGetOnlineStockRequest
+    ) throws(InvalidRequest) -> [(sku: SKU, locations: [LocationID]?)] {
+        guard !request.levels.isEmpty else {
+            var ids = Set<LocationID>()
+            for text in request.locationIds { ids.insert(try identifier(text, "location_ids")) }
+            let locations = ids.isEmpty ? nil : ids.sorted()
+            return try skus(request.skus).map { ($0, locations) }
+        }
+        guard request.skus.isEmpty, request.locationIds.isEmpty,
+            request.levels.count <= APILimits.skusPerReadMax
+        else {
+            throw InvalidRequest(
+                field: "levels",
+                "must be at most \(APILimits.skusPerReadMax), and come without skus and location_ids"
+            )
+        }
+        var wanted: [(sku: SKU, locations: [LocationID]?)] = []
+        for level in request.levels {
+            let sku: SKU = try identifier(level.sku, "levels.sku")
+            let location: LocationID = try identifier(level.locationID, "levels.location_id")
+            wanted.append((sku, [location]))
+        }
+        return wanted
+    }
+}
+
+extension ProtoOnlineLevel {
+    fileprivate init(_ located: LocatedLevel, of view: ItemView) {
+        self.init()
+        let location = located.place.location
+        var stock = located.online
+        if view.item.state != .active { stock.isOffered = false }
+        level = ProtoStockLevel(sku: view.item.sku, location: location, level: located.level)
+        if let units = stock.allotment { allotment = units }
+        (offered, connected) = (stock.isOffered, stock.isConnected)
+        (available, guaranteed) = (stock.available, stock.guaranteed)
+        if let money = view.price(at: location) { price = ProtoMoney(money) }
+    }
+}
