@@ -6,6 +6,7 @@ extension LedgerRules {
         _ command: UpsertItem,
         _ origin: CommandOrigin,
         _ state: inout State,
+        _ pending: inout PendingLevels,
         _ changes: inout LedgerChanges
     ) throws(State.Failure) -> Outcome {
         let known = try state.itemKey(command.sku)
@@ -56,12 +57,16 @@ extension LedgerRules {
         }
         state.setItem(item, key: key)
         changes.items.append(key)
+        let wasActive = current.map { $0.state == .active }
+        pending.reason = .offering(from: wasActive, to: item.state == .active, origin)
         return .version(item.version)
     }
 
     static func upsert<State: LedgerRows>(
         _ command: UpsertLocation,
+        _ origin: CommandOrigin,
         _ state: inout State,
+        _ pending: inout PendingLevels,
         _ changes: inout LedgerChanges
     ) throws(State.Failure) -> Outcome {
         let known = try state.locationKey(command.id)
@@ -89,6 +94,7 @@ extension LedgerRules {
         }
         state.setLocation(location, key: key)
         changes.locations.append(key)
+        pending.reason = .offering(from: current?.isOnline, to: location.isOnline, origin)
         return .version(location.version)
     }
 

@@ -20,6 +20,7 @@ enum MethodPermissions {
             // Clients need the status to choose a node. The members are shown only with `.operations`.
             ServicePath.getStatus: .goods,
             ServicePath.getReservation: .holds,
+            ServicePath.getOnlineStock: .books,
             ServicePath.getStockValue: .books,
             ServicePath.getCosts: .books,
             ServicePath.getSale: .books,
