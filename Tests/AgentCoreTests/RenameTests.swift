@@ -95,6 +95,19 @@ import Testing
         shop.expectAgreement()
     }
 
+    @Test mutating func `the ledger sets aside what a delivery in the former unit has allotted`() {
+        changeUnit()
+        shop.cut()
+        #expect(shop.submit(.receive(Receive(lines: [Shop.line(5)]))).receipt != nil)
+        #expect(shop.sell(2).receipt != nil)
+        shop.reconnect()
+        shop.pass(60_000)
+        shop.pass(60_000)
+        #expect(shop.level().onHand == 103_000)
+        #expect(shop.stock().usableAllotment == shop.level().allotted)
+        shop.expectAgreement()
+    }
+
     @Test mutating func `an open count follows a change of unit`() {
         let line = CountLine(sku: Shop.tea, location: Shop.location, counted: 97, book: 100)
         shop.submit(.count(Count(lines: [line]))) { $0.countStep = .part }

@@ -15,7 +15,7 @@ final class Chain {
     var now = time("2026-03-01T12:00:00Z")
     /// The version whose rules apply to the next entries.
     var featureVersion = FeatureVersion.newest
-    private var state: SQLiteLedgerState
+    private(set) var state: SQLiteLedgerState
     private let writer: TransactionWriter
     private var facts: [LocationID: UInt64] = [:]
     private var ids = 0

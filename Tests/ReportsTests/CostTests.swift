@@ -113,6 +113,60 @@ extension Chain {
         #expect([total.revenue, total.uncostedRevenue, total.margin] == [0, 0, 0])
     }
 
+    @Test(arguments: [false, true])
+    func `a first cost brings the goods that were sold without one into purchases and margin`(
+        hasOtherCosts: Bool
+    ) async throws {
+        let chain = try Chain(units: 0)
+        if hasOtherCosts { try chain.buy(line(.cup, 1), for: 0) }
+        try chain.send(.receive(Receive(lines: [line(.tea, 10)])))
+        let entry = chain.state.header.journalSequence
+        try chain.sell([(.tea, 3, 650)], discount: 50)
+        try chain.send(.sell(Sell(lines: [line(.tea, 1)])))
+        #expect(
+            try await chain.costs().ranking.total.uncostedRevenue == (hasOtherCosts ? 1_900 : 0)
+        )
+        for cost in [20, 30] as [Int64] {
+            let lines = [PurchaseLine(sku: .tea, quantity: 1, cost: cost)]
+            try chain.send(
+                .correctCost(
+                    CorrectCost(entry: entry, location: .lisbon, lines: lines, currency: "EUR")
+                )
+            )
+            let report = try await chain.costs()
+            let total = report.ranking.total
+            #expect(
+                [total.purchases, total.costOfSales, report.valueAfter]
+                    == [10, 4, 6].map { $0 * cost }
+            )
+            #expect(
+                [total.revenue, total.uncostedRevenue, total.unpricedCost] == [1_900, 0, cost]
+            )
+            #expect(total.margin == 1_900 - 3 * cost)
+        }
+    }
+
+    @Test func `a delivery's cost takes the place of its units' opening cost`() async throws {
+        let chain = try Chain(units: 0)
+        try chain.send(.receive(Receive(lines: [line(.tea, 10)])))
+        let entry = chain.state.header.journalSequence
+        let cost = Money(amount: 5, currency: "EUR")
+        try chain.send(
+            .setOpeningCost(
+                SetOpeningCost(lines: [.init(sku: .tea, location: .lisbon, cost: cost)])
+            )
+        )
+        let lines = [PurchaseLine(sku: .tea, quantity: 10, cost: 200)]
+        try chain.send(
+            .correctCost(
+                CorrectCost(entry: entry, location: .lisbon, lines: lines, currency: "EUR")
+            )
+        )
+        let report = try await chain.costs()
+        let total = report.ranking.total
+        #expect([total.opening, total.purchases, report.valueAfter] == [0, 200, 200])
+    }
+
     @Test func `a late sale counts on the day of its booking, so a closed period never changes`()
         async throws
     {

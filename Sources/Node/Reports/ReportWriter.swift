@@ -168,7 +168,7 @@ struct ReportWriter {
         guard !row.values.isEmpty else { return }
         var days: [Day] = []
         for change in row.values { days.append(try day(of: row.logTime, at: change.key.location)) }
-        try costs.add(row, trade: trade, on: days, ledger)
+        try costs.add(row, trade: trade, on: days, ledger, measures)
     }
 
     private mutating func add(

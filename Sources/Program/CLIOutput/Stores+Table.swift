@@ -135,6 +135,10 @@ extension Conflict {
             return
                 "stock moved during a count: count again, or --apply these units if they moved before it"
         }
+        if kind == .unmatched, let wanted {
+            return
+                "delivered at \(wanted.text), which is not in the ledger's currency: run 'estoque cost correct'"
+        }
         if let mismatch { return mismatch.word }
         if kind == .edit {
             return "the store asked for \(wanted?.text ?? "no price of its own")"

@@ -162,6 +162,11 @@ def a_total_typed_as_a_unit_cost(week):
 
     expect(cell(week.go("/costs/margin?by=level"), "dress@centro", "Margin")).to_have_text("-R$1,400.20")
     row(week.go("/costs?by=level"), "dress@sul").get_by_role("button", name="Correct cost").click()
+    for typed in ("1.500,00", "1,500.00"):
+        enter(page.get_by_role("dialog"), {"Unit cost: Dress": typed})
+        expect(page.get_by_label("Total cost: Dress")).to_have_value("15000.00")
+        enter(page.get_by_role("dialog"), {"Total cost: Dress": typed})
+        expect(page.get_by_label("Unit cost: Dress")).to_have_value("150.00")
     enter(page.get_by_role("dialog"), {"Total cost: Dress": "900"})
     expect(page.get_by_label("Unit cost: Dress")).to_have_value("90.00")
     week.look("cost")

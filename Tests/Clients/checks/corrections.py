@@ -41,8 +41,8 @@ def figures(chain: Chain) -> dict[str, int]:
 def a_reversed_delivery_is_no_shrinkage_and_is_found_by_its_document(cluster: Cluster) -> None:
     with chain_of(cluster, "reversed") as chain:
         manager = chain.shop.of("manager")
-        chain.run("settings", "set", "--currency", "BRL")
-        chain.run("stock", "receive", "tea@centro=100", "--cost", "tea=1500.00", "--document", "8812")
+        # The ledger's setting stays empty, so the later costs take the currency of this first one.
+        chain.run("stock", "receive", "tea@centro=100", "--cost", "tea=1500.00", "--currency", "BRL", "--document", "8812")
         advice = failure(chain, "stock", "adjust", "tea@centro=-90", "--reason", "correction", "--document", "8812")
         assert "estoque stock reverse 8812 tea=90" in advice, advice
         reversal = ("stock", "reverse", "8812", "tea=90", "--request-id", new_id())

@@ -25,6 +25,31 @@ struct StaffListCaseTests {
         return id
     }
 
+    @Test func `an item that was only ever expected is not sold out`() throws {
+        var shop = try OrderShop()
+        let (sku, farm) = (SKU(unchecked: "vase"), SupplierID(unchecked: "farm"))
+        let invoice = BookInvoice(
+            key: InvoiceKey(unchecked: "k"),
+            supplier: farm,
+            location: OrderShop.place,
+            order: nil,
+            currency: "EUR",
+            lines: [InvoiceLine(sku: sku, quantity: 2, cost: 100)]
+        )
+        let vase = [StockLine(sku: sku, location: OrderShop.place, quantity: 1)]
+        try shop.send(.upsertItem(UpsertItem(sku: sku, title: "Vase")))
+        try shop.send(.setSupplier(SetSupplier(supplier: farm, name: "Farm", currency: "EUR")))
+        let steps: [(command: Command, soldOut: [SKU])] = [
+            (.bookInvoice(invoice), []), (.takeBackInvoice(TakeBackInvoice(key: invoice.key)), []),
+            (.receive(Receive(lines: vase)), []), (.sell(Sell(lines: vase)), [sku]),
+        ]
+        for (command, soldOut) in steps {
+            try shop.send(command)
+            try shop.twin.settle()
+            #expect(try shop.reader.all(LevelList(filter: .soldOut)).map(\.item.sku) == soldOut)
+        }
+    }
+
     @Test func `a filter follows a level whose change is still pending`() throws {
         var shop = try OrderShop()
         func filters() throws -> [LevelFilter] {

@@ -23,6 +23,15 @@ struct StaffListTests {
         }
     }
 
+    /// Whether a level has had units on hand or reserved, up to its version in the row.
+    private static func wasStocked(_ row: LevelList.Row, in ledger: ListedLedger) -> Bool {
+        ledger.journal.lazy.flatMap(\.movements).contains { move in
+            move.onHand | move.reserved != 0 && move.after.version <= row.level.version
+                && ledger.contents.items[move.key.item]?.sku == row.item.sku
+                && ledger.contents.locations[move.key.location]?.id == row.site.location.id
+        }
+    }
+
     @Test(arguments: seeds)
     func `levels match the ledger, now and at a past position`(seed: UInt64) throws {
         let ledger = try ListedLedger(seed: seed)
@@ -32,9 +41,11 @@ struct StaffListTests {
         #expect(past != ledger.contents.levels)
         for view in ledger.views {
             for filter in [nil] + LevelFilter.allCases.map(Optional.some) {
-                let expected = ledger.levels(ledger.contents.levels, view).filter {
-                    Self.passes($0, filter)
+                func isListed(_ row: LevelList.Row) -> Bool {
+                    Self.passes(row, filter)
+                        && (filter != .soldOut || Self.wasStocked(row, in: ledger))
                 }
+                let expected = ledger.levels(ledger.contents.levels, view).filter(isListed)
                 #expect(try ledger.all(LevelList(filter: filter), view) == expected)
                 #expect(
                     try ledger.all(LevelList(sku: sku, filter: filter), view)
@@ -42,7 +53,7 @@ struct StaffListTests {
                 )
                 let found = try ledger.all(LevelList(text: "sku-", filter: filter), view)
                 #expect(found.count == expected.count && found.allSatisfy(expected.contains))
-                var then = ledger.levels(past, view).filter { Self.passes($0, filter) }
+                var then = ledger.levels(past, view).filter(isListed)
                 for index in then.indices { then[index].site.agent = nil }
                 #expect(
                     try ledger.all(LevelList(filter: filter, moment: .position(position)), view)

@@ -136,7 +136,11 @@ struct LateInvoiceTests {
         #expect(
             try scene.books() == LevelBooks(onHand: 5, incoming: 2, value: 100, costOfSales: 100)
         )
-        scene.expectRefused(.undo(1, entry: entry), .exceedsDelivered(.apple, allowed: 0, .piece))
+        let whole = ReverseDelivery(entry: entry, location: .north).command
+        for command in [.undo(1, entry: entry), whole, .recost(1, at: 5, entry: entry)] {
+            let refusal = try #require(scene.send(command).outcome.refusal)
+            #expect("\(refusal)".contains("purchase order PO1"))
+        }
         scene.run(.takeBack("k"))
         #expect(try scene.books() == LevelBooks(onHand: 5, value: 50, costOfSales: 50))
         #expect(scene.send(invoice.command).outcome.refusal?.reason == .malformed)

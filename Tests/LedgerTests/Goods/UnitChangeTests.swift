@@ -103,6 +103,29 @@ import Testing
         #expect(scene.send(request).outcome == .version(2))
     }
 
+    @Test mutating func `a fact in the old unit moves the allotment in whole units`() throws {
+        scene.run(Self.change())
+        scene.report(&chain, .told(.receive(.line(5)), rights: [-5]))
+        #expect(scene.level().allotted == 5_000)
+        #expect(scene.report(&chain, .sale(2, rights: 2, as: "pieces")) == [[]])
+        scene.report(&chain, .returning(1))
+        #expect(scene.level().allotted == 2_000)
+        var grams = Fact.returning(1_500)
+        (grams.handlesMeasured, grams.decimals) = (true, [3])
+        scene.report(&chain, grams)
+        #expect(scene.level().allotted == 500)
+        try scene.expectSoundJournal()
+    }
+
+    @Test mutating func `a hold with only waiting units keeps the unit`() throws {
+        scene.run(.grant(10))
+        try scene.disconnectStore()
+        scene.run(.request(.first, .line(2)))
+        #expect(try scene.reservation(.first).lines.map(\.waiting) == [2])
+        scene.report(&chain, .returning(10))
+        #expect(obstacle() == .traded)
+    }
+
     @Test mutating func `a fact in the old unit is booked in whole units, or else quarantined`()
         throws
     {

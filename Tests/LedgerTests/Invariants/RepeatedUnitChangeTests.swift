@@ -10,7 +10,7 @@ struct RepeatedUnitChangeTests {
             .upsertItem(UpsertItem(sku: .apple, title: "Apple")),
             .upsertLocation(UpsertLocation(id: .north, name: "North")), .bring(.line(6), for: 600),
         ]
-        for _ in 1...12 {
+        for _ in 1...30 {
             for measure in [Measure(unit: "m", decimals: 2), Measure(unit: "", decimals: 0)] {
                 commands.append(.changeUnit(ChangeUnit(sku: .apple, measure: measure)))
             }
@@ -34,6 +34,8 @@ struct RepeatedUnitChangeTests {
             _ = model.apply(entry, at: Position(number), beside: state)
         }
         try model.checkEverything(of: state)
+        let key = LevelKey(location: LocationKey(1), item: ItemKey(1))
+        #expect(state.levelValue(key)?.average?.scaled(to: 1).amount == 100)
         #expect(state.journal.last?.values.map(\.after.amount) == [1_000])
     }
 }

@@ -2450,6 +2450,7 @@ extension PurchaseOrderLine {
         self.rejected = proto.rejected
         self.returned = proto.returned
         self.cancelled = proto.cancelled
+        self.costFraction = proto.costFraction
         self.invoiced = proto.invoiced
         self.invoicedCost = proto.invoicedCost
         self.dueCost = proto.dueCost
@@ -2470,6 +2471,7 @@ extension ProtoPurchaseOrderLine {
         self.returned = value.returned
         self.cancelled = value.cancelled
         if let some = value.cost { self.cost = some }
+        self.costFraction = value.costFraction
         self.invoiced = value.invoiced
         self.invoicedCost = value.invoicedCost
         self.dueCost = value.dueCost

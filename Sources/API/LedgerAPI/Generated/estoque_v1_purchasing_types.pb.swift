@@ -228,6 +228,9 @@ package nonisolated struct ProtoPurchaseOrderLine: Sendable {
   /// The part of received and rejected that went back to the supplier.
   package var returned: Int64 = 0
 
+  /// The ten-thousandths of a minor unit, from -5000 to 5000, by which the cost differs from the rounded `cost`.
+  package var costFraction: Int64 = 0
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
@@ -339,6 +342,7 @@ package nonisolated struct ProtoSetSupplierRequest: Sendable {
   /// Clears the value of `currency`. Subsequent reads from it will return its default value.
   package mutating func clearCurrency() {self._currency = nil}
 
+  /// A new supplier's default is 7.
   package var leadDays: UInt32 {
     get {_leadDays ?? 0}
     set {_leadDays = newValue}
@@ -1079,7 +1083,7 @@ nonisolated extension ProtoPurchaseOrder.State: SwiftProtobuf._ProtoNameProvidin
 
 nonisolated extension ProtoPurchaseOrderLine: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".PurchaseOrderLine"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}sku\0\u{1}unit\0\u{1}decimals\0\u{1}ordered\0\u{1}surplus\0\u{1}received\0\u{1}rejected\0\u{1}cancelled\0\u{1}open\0\u{1}cost\0\u{1}invoiced\0\u{3}invoiced_cost\0\u{3}due_cost\0\u{1}returned\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}sku\0\u{1}unit\0\u{1}decimals\0\u{1}ordered\0\u{1}surplus\0\u{1}received\0\u{1}rejected\0\u{1}cancelled\0\u{1}open\0\u{1}cost\0\u{1}invoiced\0\u{3}invoiced_cost\0\u{3}due_cost\0\u{1}returned\0\u{3}cost_fraction\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1101,6 +1105,7 @@ nonisolated extension ProtoPurchaseOrderLine: SwiftProtobuf.Message, SwiftProtob
       case 12: try { try decoder.decodeSingularInt64Field(value: &self.invoicedCost) }()
       case 13: try { try decoder.decodeSingularInt64Field(value: &self.dueCost) }()
       case 14: try { try decoder.decodeSingularInt64Field(value: &self.returned) }()
+      case 15: try { try decoder.decodeSingularInt64Field(value: &self.costFraction) }()
       default: break
       }
     }
@@ -1153,6 +1158,9 @@ nonisolated extension ProtoPurchaseOrderLine: SwiftProtobuf.Message, SwiftProtob
     if self.returned != 0 {
       try visitor.visitSingularInt64Field(value: self.returned, fieldNumber: 14)
     }
+    if self.costFraction != 0 {
+      try visitor.visitSingularInt64Field(value: self.costFraction, fieldNumber: 15)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -1171,6 +1179,7 @@ nonisolated extension ProtoPurchaseOrderLine: SwiftProtobuf.Message, SwiftProtob
     if lhs.invoicedCost != rhs.invoicedCost {return false}
     if lhs.dueCost != rhs.dueCost {return false}
     if lhs.returned != rhs.returned {return false}
+    if lhs.costFraction != rhs.costFraction {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

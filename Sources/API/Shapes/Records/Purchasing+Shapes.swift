@@ -68,18 +68,18 @@ extension PurchaseOrderLine: Shaped {
         Property("invoicedCost", .cost) { $0.invoicedCost }
         Property("returned", .units) { $0.returned }
             .about("The part of `received` and `rejected` that went back to the supplier.")
-        Property("unitCost", .exactCost) { $0.unitCost(of: $0.ordered, costing: $0.cost ?? 0) }
+        Property("unitCost", .exactCost) { $0.unitCost(of: $0.ordered, costing: $0.exactCost ?? 0) }
             .about("The ordered cost of one whole unit, as a decimal number such as `0.0149`.")
         Property("invoicedUnitCost", .exactCost) {
-            $0.unitCost(of: $0.invoiced, costing: $0.invoicedCost)
+            let exact = Int128($0.invoicedCost) * Int128(SupplierItem.fractionsPerMinorUnit)
+            return $0.unitCost(of: $0.invoiced, costing: exact)
         }.about("The average cost of one whole unit on the invoices, in the form of `unitCost`.")
         Property.measure(onCommandLine: true)
     }
 
     /// Returns the cost of one whole unit in ten-thousandths of a minor unit, or nil if there is none.
-    private func unitCost(of quantity: Quantity, costing total: Int64) -> Int128? {
-        guard quantity > 0, total > 0 else { return nil }
-        let exact = Int128(total) * Int128(SupplierItem.fractionsPerMinorUnit)
+    private func unitCost(of quantity: Quantity, costing exact: Int128) -> Int128? {
+        guard quantity > 0, exact > 0 else { return nil }
         return exact.share(Int128(measure.one), of: Int128(quantity), rounding: .nearest)
     }
 }

@@ -13,6 +13,8 @@ extension NaiveLedger {
         var total: ClosedRange<Int64>
         /// The change of the costed units at each location.
         var units: [LocationID: Quantity] = [:]
+        /// The units that get their first cost, of which any may be among the uncosted ones on hand.
+        var firstCosted: Quantity = 0
         /// Whether all parts have the sign of the total, as they have unless units are added or removed.
         var isOneWay = false
         /// Where the delivery's units are, if that is known.
@@ -44,6 +46,11 @@ extension NaiveLedger {
         }
         correctedItems.insert(correction.sku)
         if correction.trace != nil { tracedCorrections += 1 }
+        if correction.firstCosted > 0 {
+            valuation.costedLate.insert(correction.sku)
+            valuation.unsureOpenings.insert(correction.sku)
+            unsureLoads.formUnion(locations.keys.map { Pair(correction.sku, $0) })
+        }
         for (id, change) in changes {
             let pair = Pair(correction.sku, id)
             let costed = CostedUnits(units: change.after.units, amount: change.after.amount)
@@ -58,6 +65,7 @@ extension NaiveLedger {
             valuation.flows[correction.flow, default: 0] += change.flow.amount
             valuation.flows[.sale, default: 0] += change.sales
             valuation.flows[.adjustment, default: 0] += change.losses
+            valuation.flows[.opening, default: 0] += change.opening
         }
     }
 
@@ -66,10 +74,12 @@ extension NaiveLedger {
         guard correctedItems.contains(pair.sku),
             let change = row?.values.first(where: { $0.key == key(pair) })
         else { return lot }
-        return CostedUnits(units: lot.units, amount: change.flow.amount)
+        let units = valuation.costedLate.contains(pair.sku) ? change.flow.units : 0
+        return CostedUnits(units: max(units, lot.units), amount: change.flow.amount)
     }
 
-    /// Adopts what no row shows of an entry's corrections: the averages of empty levels, and each transfer's part.
+    /// Adopts what no row shows of an entry's corrections: the averages of empty levels, and the parts of each
+    /// transfer and opening cost.
     mutating func adoptRest(from ledger: InMemoryLedgerState) {
         var ledger = ledger
         for pair in unsureAverages {
@@ -81,10 +91,21 @@ extension NaiveLedger {
         }
         for shipment in valuation.inTransit.keys where unsureLoads.contains(shipment.destination) {
             let name = StoreRecordKey.transitValue(shipment.transfer, to: key(shipment.destination))
-            guard case .cost(.transit(_, let amount))? = ledger.storeRecord(name) else { continue }
+            guard case .cost(.transit(let units, let amount))? = ledger.storeRecord(name) else {
+                continue
+            }
             valuation.inTransit[shipment]?.amount = amount
+            guard valuation.costedLate.contains(shipment.destination.sku) else { continue }
+            valuation.inTransit[shipment]?.units = units
         }
-        (unsureAverages, unsureLoads) = ([], [])
+        for (entry, delivery) in zip(deliveries.keys, deliveries.values) where delivery.isOpening {
+            for pair in delivery.goods.keys where valuation.unsureOpenings.contains(pair.sku) {
+                let name = StoreRecordKey.delivered(by: entry, to: key(pair))
+                guard case .cost(.delivered(let left))? = ledger.storeRecord(name) else { continue }
+                deliveries[entry]?.goods[pair] = (left.units, left.cost)
+            }
+        }
+        (unsureAverages, unsureLoads, valuation.unsureOpenings) = ([], [], [])
     }
 
     private func mistake(
@@ -93,15 +114,20 @@ extension NaiveLedger {
     ) -> String? {
         let total = changes.values.reduce(0) { $0 + $1.flow.amount }
         guard correction.total.contains(total) else { return "the total of a correction" }
+        var first = correction.firstCosted
         for id in locations.keys {
             let costed = valuation.levels[Pair(correction.sku, id)]?.costed ?? CostedUnits()
             let change = changes[id]
             let after = change?.after.units ?? costed.units
-            guard after - costed.units == correction.units[id] ?? 0,
+            let added = after - costed.units - (correction.units[id] ?? 0)
+            let uncosted = onHand(Pair(correction.sku, id)) - costed.units
+            defer { first -= added }
+            guard (0...max(0, min(first, uncosted))).contains(added),
+                change?.opening ?? 0 == 0 || correction.firstCosted > 0,
                 change?.before.amount ?? costed.amount == costed.amount
             else { return "the costed units at \(id)" }
             let parts = change?.parts ?? [0, 0, 0, 0]
-            guard parts.reduce(0, +) == change?.flow.amount ?? 0 else {
+            guard parts.reduce(0, +) == (change?.flow.amount ?? 0) + (change?.opening ?? 0) else {
                 return "the sum of the parts at \(id)"
             }
             if correction.isOneWay,

@@ -142,6 +142,18 @@ extension NaiveLedger {
             if isSale {
                 remove(-conflict.quantity, at: pair, as: .sale)
             } else {
+                if let cost = conflict.cost, !isCostCurrency(cost.currency),
+                    let mark = conflict.cause
+                {
+                    var foreign = newConflict(
+                        .unmatched,
+                        of: conflict.sku,
+                        at: pair.location,
+                        cause: mark
+                    )
+                    (foreign.mismatch, foreign.wanted) = (.malformed, cost)
+                    conflicts[key(mark, line: LedgerLimits.factLinesMax)] = foreign
+                }
                 row = takeRow(of: .receive)
                 purchase([pair.line(conflict.quantity)], costing: [conflict.cost])
             }

@@ -9,6 +9,8 @@ extension NaiveLedger {
         let time: LogTime
         let isOpening: Bool
         var goods = Table<Pair, Goods>()
+        /// The levels whose goods an invoice's order has taken over.
+        var adopted: Set<Pair> = []
     }
 
     /// Records what the current journal row has brought to a level.
@@ -42,6 +44,10 @@ extension NaiveLedger {
         if entry > 0 {
             let delivery = try delivery(entry, at: location)
             try require(!delivery.isOpening, else: .deliveryNotFound(entry))
+            for pair in delivery.adopted where pair.location == location {
+                let isNamed = lines.isEmpty || lines.contains { $0.sku == pair.sku }
+                try require(!isNamed || goods(of: entry, at: pair) == nil, else: .anyMalformed)
+            }
             for pair in delivery.goods.keys where command.lines.isEmpty && pair.location == location
             {
                 let rest = try require(goods(of: entry, at: pair), else: .deliveryNotFound(entry))
@@ -53,7 +59,9 @@ extension NaiveLedger {
             let pair = Pair(line.sku, location)
             addUnavailable(-line.rejected, at: pair)
             guard entry > 0 else {
-                remove(line.units, at: pair, as: .purchase)
+                if remove(line.units, at: pair, as: .purchase).units < line.units {
+                    valuation.returnedUncosted.insert(pair.sku)
+                }
                 continue
             }
             var goods = try require(goods(of: entry, at: pair), else: .deliveryNotFound(entry))
@@ -190,15 +198,15 @@ extension NaiveLedger {
             let line = purchase.order[right.sku]
             try require(max(line.ordered, line.keptUnits) > line.invoiced, else: .anyMalformed)
             if line.ordered > 0 {
-                purchase.order[right.sku].cost = right.rate.cost(of: line.ordered)
+                purchase.order[right.sku].setCost(like: right)
             } else {
-                purchase.assumedCosts[right.sku] = right.rate
+                (purchase.assumedCosts[right.sku], purchase.uncosted[right.sku]) = (right.rate, 0)
             }
         }
         return try change(purchase)
     }
 
-    /// Gives a delivery another cost, which for units that had none goes to the item's uncosted units on hand.
+    /// Gives a delivery another cost, or its first one, which is booked in full wherever the units are.
     mutating func correct(
         _ source: DeliveryTraces.Source,
         at home: Pair,
@@ -207,32 +215,29 @@ extension NaiveLedger {
         as flow: ValueFlow = .purchase
     ) {
         let sku = home.sku
-        var total = right.cost(of: wrong.units) - wrong.amount
-        var first = CostedUnits(
-            units: right.units - wrong.units,
-            amount: right.amount - right.cost(of: wrong.units)
-        )
-        var units: [LocationID: Quantity] = [:]
-        let order = ([home.location] + locations.keys).distinct
-        for id in order {
-            let pair = Pair(sku, id)
-            let part = first.take(onHand(pair) - (valuation.levels[pair]?.costed.units ?? 0))
-            if part.units > 0 { units[id] = part.units }
-            total += part.amount
-        }
-        var correction = Correction(sku: sku, flow: flow, total: total...total, units: units)
-        correction.isOneWay = units.isEmpty
-        if let trace = valuation.traces[sku]?[source], units.isEmpty,
+        let total = right.amount - wrong.amount
+        var correction = Correction(sku: sku, flow: flow, total: total...total)
+        correction.firstCosted = right.units - wrong.units
+        correction.isOneWay = correction.firstCosted == 0
+        if correction.isOneWay, let trace = valuation.traces[sku]?[source],
             abs(trace.values.reduce(0, +) - Double(wrong.units)) < 0.01
         {
             correction.trace = trace
         }
-        adopt(correction)
-        for id in order where units[id] != nil {
-            noteCost(at: Pair(sku, id), isStated: true)
-            valuation.traces[sku, default: DeliveryTraces()].add(0, from: source, at: id)
-            valuation.traces[sku]?.forget()
+        guard correction.firstCosted > 0 else { return adopt(correction) }
+        if valuation.returnedUncosted.contains(sku) {
+            correction.total = (right.cost(of: wrong.units) - wrong.amount)...total
         }
+        let before = valuation.levels
+        adopt(correction)
+        for id in ([home.location] + locations.keys).distinct {
+            let pair = Pair(sku, id)
+            guard valuation.levels[pair]?.costed.units ?? 0 > before[pair]?.costed.units ?? 0
+            else { continue }
+            noteCost(at: pair, isStated: true)
+        }
+        valuation.traces[sku, default: DeliveryTraces()].add(0, from: source, at: home.location)
+        valuation.traces[sku]?.forget()
     }
 }
 

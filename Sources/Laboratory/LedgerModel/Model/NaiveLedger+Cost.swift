@@ -23,6 +23,12 @@ struct Valuation: Sendable {
     /// The location at which each item last got a cost.
     var lastCosted: [SKU: LocationID] = [:]
     var traces: [SKU: DeliveryTraces] = [:]
+    /// The items of which a delivery has got its first cost after it came.
+    var costedLate: Set<SKU> = []
+    /// The items of which uncosted units went back in a return that names no delivery.
+    var returnedUncosted: Set<SKU> = []
+    /// The items whose opening costs may have lost units to a delivery in this entry.
+    var unsureOpenings: Set<SKU> = []
 }
 
 /// Returns `amount × part ÷ whole`, with a half rounded away from zero.

@@ -34,6 +34,7 @@ extension NaiveLedger {
         let placed = try rest.place(command)
         try rest.requireOnline(placed, mayRequest: command.mayRequest)
         hold.add(placed, waiting: rest.unpromisable(placed))
+        awaited.formUnion(hold.lines.filter { $0.waiting == $0.requested }.map(\.pair))
         soldCosts[.reservation(id)] = nil
         let outcome = change(hold)
         finishChange(touching: kept.map { ($0 + hold.lines.map(\.pair)).distinct } ?? [])

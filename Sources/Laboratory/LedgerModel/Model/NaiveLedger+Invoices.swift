@@ -71,6 +71,7 @@ extension NaiveLedger {
                 taken[pair]?.paid.put(goods.costed)
                 taken[pair]?.sources.append(.entry(entry, at: pair.location))
                 deliveries[entry]?.goods[pair] = (0, CostedUnits())
+                deliveries[entry]?.adopted.insert(pair)
             }
             try require(purchase.order != before, else: .anyMalformed)
         }

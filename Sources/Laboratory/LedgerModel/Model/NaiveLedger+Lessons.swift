@@ -91,10 +91,6 @@ extension SupplierItem {
         packCost.map { $0 * 10_000 + packCostFraction }.flatMap { $0 > 0 ? $0 : nil }
     }
 
-    func exactCost(of quantity: Quantity) -> Int64? {
-        fractions.map { rounded($0, times: quantity, over: packSize * 10_000) }
-    }
-
     /// Gives the pack the cost that its quantity has in another entry.
     mutating func takeCost(of other: SupplierItem?) {
         (packCost, packCostFraction) = (nil, 0)

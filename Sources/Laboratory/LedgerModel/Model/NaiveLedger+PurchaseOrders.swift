@@ -39,7 +39,10 @@ extension NaiveLedger {
             lines.map { Pair($0.sku, order.location) },
             to: order.state == .draft ? .add : .record
         )
-        if order.state == .draft { order.lines = [] }
+        if order.state == .draft {
+            let former = order.lines
+            order.lines = lines.map { ($0.cost == nil ? [] : former)[$0.sku] }
+        }
         for line in order.lines where !lines.contains(where: { $0.sku == line.sku }) {
             order[line.sku].reorder(min(line.arrived, line.ordered))
         }
@@ -51,9 +54,12 @@ extension NaiveLedger {
     }
 
     private func add(_ line: PurchaseLine, to order: inout PurchaseOrder) {
-        let listed = supplierItems[order.supplier]?[line.sku]?.first?.exactCost(of: line.quantity)
+        let listed = supplierItems[order.supplier]?[line.sku]?.first
         order[line.sku].reorder(line.quantity)
-        order[line.sku].cost = line.cost ?? order[line.sku].cost ?? listed
+        if line.cost != order[line.sku].cost { order[line.sku].setCost(like: line) }
+        guard order[line.sku].cost == nil, let listed, let pack = listed.packCost else { return }
+        let exact = pack * 10_000 + listed.packCostFraction
+        if exact > 0 { order[line.sku].setCost(exact, per: listed.packSize) }
     }
 
     private func reopen(_ order: inout PurchaseOrder, for lines: [PurchaseLine]?) throws(Refused) {
@@ -65,7 +71,16 @@ extension NaiveLedger {
         for line in lines ?? [] {
             let old = order[line.sku]
             order[line.sku].open(line.quantity)
-            if max(old.ordered, old.arrived, old.invoiced) == 0 { add(line, to: &order) }
+            if max(old.ordered, old.arrived, old.invoiced) == 0 {
+                add(line, to: &order)
+                continue
+            }
+            var same = old
+            same.reorder(line.quantity)
+            guard line.cost != nil, line.cost != same.cost else { continue }
+            try require(old.cost == nil || old.keptUnits <= old.invoiced, else: .anyMalformed)
+            if old.ordered == 0 { order[line.sku].reorder(old.arrived + order[line.sku].open) }
+            order[line.sku].setCost(like: line)
         }
         try require(order.lines.contains { $0.open > 0 }, else: .anyMalformed)
     }
@@ -200,7 +215,6 @@ extension NaiveLedger {
     /// Books the difference in the number and the cost of an item's kept units.
     private mutating func bookGoods(of sku: SKU, _ purchase: inout Purchase, since before: Purchase)
     {
-        var before = before
         let (pair, kept) = (Pair(sku, purchase.order.location), purchase.order[sku].keptUnits)
         let units = kept - before.order[sku].keptUnits
         guard isCostCurrency(purchase.order.currency) else {
@@ -208,10 +222,15 @@ extension NaiveLedger {
             return
         }
         var isStated = true
-        if units > 0, purchase.cost(of: sku).units < kept, let rate = lastKnownCost(at: pair) {
-            (purchase.assumedCosts[sku], before.assumedCosts[sku], isStated) = (rate, rate, false)
+        let old = before.cost(of: sku)
+        if units > 0, purchase.cost(of: sku).units < kept, purchase.assumedCosts[sku] == nil,
+            let rate = lastKnownCost(at: pair)
+        {
+            (purchase.assumedCosts[sku], isStated) = (rate, false)
+            purchase.uncosted[sku] = kept - units - old.units
         }
-        let (old, new) = (before.cost(of: sku), purchase.cost(of: sku))
+        let new = purchase.cost(of: sku)
+        if purchase.assumedCosts[sku] != nil { purchase.uncosted[sku] = kept - new.units }
         let source = DeliveryTraces.Source.order(purchase.order.id)
         if units > 0 {
             let lot = CostedUnits(units: new.units - old.units, amount: new.amount - old.amount)

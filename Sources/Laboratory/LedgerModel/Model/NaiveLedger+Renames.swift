@@ -39,7 +39,19 @@ extension NaiveLedger {
         let isChanged = lines.map { items[$0.sku]?.unitChanges.isEmpty == false }
         var totals = fact.totals
         if totals.isEmpty { totals = zip(lines, fact.prices).map { abs($0.units) * $1.amount } }
-        if fact.command.kind != .returnAllotment {
+        /// Returns allotted units in the present unit, rounded down.
+        func allotted(_ index: Int, _ units: Quantity) -> Quantity {
+            guard isChanged[index], !reported.handlesMeasured || !reported.decimals.isEmpty else {
+                return units
+            }
+            let old = powerOfTen(reported.decimals.isEmpty ? 0 : Int(reported.decimals[index]))
+            let exact = Double(units * stepsPerUnit(of: lines[index].sku)) / Double(old)
+            return Quantity(exact.rounded(.down))
+        }
+        fact.rights = fact.rights.enumerated().map(allotted)
+        if fact.command.kind == .returnAllotment {
+            fact.command = fact.command.withFactLines(lines.indices.map { [$0] }, convert: allotted)
+        } else {
             let lacksDecimals = zip(lines, isChanged).contains { line, isChanged in
                 // An agent that doesn't know of decimal places has counted pieces.
                 fact.handlesMeasured

@@ -6,7 +6,9 @@ extension NaiveLedger {
 
     mutating func set(_ edit: SetSettings) throws(Refused) -> Outcome {
         if let fixed = valuation.currency, let new = edit.currency, !["", fixed].contains(new) {
-            let hasCosts = valuation.differences != 0 || valuation.flows.values.contains { $0 != 0 }
+            let hasCosts =
+                valuation.differences != 0 || valuation.flows.values.contains { $0 != 0 }
+                || valuation.levels.values.contains { $0.average.amount != 0 }
             try require(!hasCosts && !purchaseOrders.contains(where: \.isOpen), else: .anyMalformed)
             valuation.currency = new
         }

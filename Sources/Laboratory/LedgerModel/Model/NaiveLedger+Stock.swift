@@ -6,6 +6,9 @@ extension NaiveLedger {
         try requireUsual(delivery.lines, unless: delivery.really)
         try require(delivery.lines.map(\.pair), to: .add)
         if booking == nil { try requireCostCurrency(delivery.costs.compactMap { $0?.currency }) }
+        if delivery.costs.contains(where: { $0.map { !isCostCurrency($0.currency) } == true }) {
+            booking?.mismatch = (.malformed, nil)
+        }
         purchase(delivery.lines, costing: delivery.costs)
         return .levels(views(sums(delivery.lines).map(\.pair)))
     }

@@ -11,7 +11,7 @@ extension NaiveLedger {
         supplier.taxID = command.taxID ?? supplier.taxID
         supplier.contact = command.contact ?? supplier.contact
         supplier.currency = command.currency ?? supplier.currency
-        supplier.leadDays = command.leadDays ?? supplier.leadDays
+        supplier.leadDays = command.leadDays ?? suppliers[id]?.leadDays ?? 7
         supplier.tolerance = command.tolerance ?? supplier.tolerance
         supplier.version += 1
         try require(!supplier.currency.isEmpty, else: .anyMalformed)

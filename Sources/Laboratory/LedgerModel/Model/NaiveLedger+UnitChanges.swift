@@ -21,6 +21,7 @@ extension NaiveLedger {
         }
         let horizon = retention.horizon
         try refuse(.traded) { pair in
+            if awaited.contains(pair) { return true }
             guard let trade = histories[pair]?.lastTrade else { return false }
             return trade.time >= horizon && level(pair).version - trade.version < 1_000
         }
@@ -93,15 +94,11 @@ extension NaiveLedger {
     private mutating func rescaleValue(at pair: Pair, from old: Quantity, to new: Quantity) {
         guard var level = valuation.levels[pair] else { return }
         level.costed.units = rounded(level.costed.units, times: new, over: old)
-        // Repeated changes make both numbers of the average grow, up to the limits of a level and of an amount.
-        if new >= old {
-            let units = min(level.average.units, LedgerLimits.bucketMax / new)
-            level.average.amount = level.average.cost(of: units)
-            level.average.units = units * (new / old)
-        } else {
-            let amount = rounded(level.average.amount, times: old, over: new)
-            level.average.amount = min(amount, LedgerLimits.totalMax)
+        var (units, amount) = (level.average.units * new, level.average.amount * old)
+        while units.isMultiple(of: 10), amount.isMultiple(of: 10) {
+            (units, amount) = (units / 10, amount / 10)
         }
+        level.average = CostedUnits(units: units, amount: amount)
         if level.costed.units == 0 {
             valuation.differences -= level.costed.amount
             level.costed.amount = 0

@@ -21,6 +21,8 @@ struct Purchase: Sendable {
     var bills: [Bill] = []
     /// The costs of the units that neither an invoice nor the order prices.
     var assumedCosts: [SKU: CostedUnits] = [:]
+    /// The units that had arrived before a cost was assumed, which it doesn't price.
+    var uncosted: [SKU: Quantity] = [:]
     /// Whether the order has closed only because the invoice that created it was taken back.
     var awaitsInvoice = false
     /// Whether the invoice that created the order was ever taken back while the order had not ended.
@@ -49,8 +51,10 @@ struct Purchase: Sendable {
         guard let rate = rates.compactMap(\.self).first(where: { $0.units > 0 }) else {
             return billed
         }
-        let further = rate.cost(of: line.keptUnits) - rate.cost(of: billed.units)
-        return CostedUnits(units: line.keptUnits, amount: billed.amount + further)
+        let left = line.cost == nil ? uncosted[sku] ?? 0 : 0
+        let units = max(billed.units, line.keptUnits - left)
+        let further = rate.cost(of: units) - rate.cost(of: billed.units)
+        return CostedUnits(units: units, amount: billed.amount + further)
     }
 }
 
@@ -93,11 +97,26 @@ extension PurchaseOrderLine {
         surplus += max(0, units - open)
     }
 
+    /// Prices the ordered units, given the cost of others in ten-thousandths of a minor unit.
+    mutating func setCost(_ fractions: Int64, per units: Quantity) {
+        let exact = rounded(fractions, times: ordered, over: units)
+        let whole = rounded(exact, times: 1, over: 10_000)
+        cost = whole
+        costFraction = exact - whole * 10_000
+    }
+
+    mutating func setCost(like line: PurchaseLine) {
+        if let total = line.cost { setCost(total * 10_000, per: line.quantity) }
+    }
+
     /// Orders another quantity, at the same cost for each unit.
     mutating func reorder(_ units: Quantity) {
         guard units != ordered else { return }
-        cost = min(units, ordered) > 0 ? cost.map { rounded($0, times: units, over: ordered) } : nil
-        (ordered, cancelled) = (units, 0)
+        let old = self
+        (ordered, cancelled, cost) = (units, 0, nil)
+        if let total = old.cost, min(units, old.ordered) > 0 {
+            setCost(total * 10_000 + old.costFraction, per: old.ordered)
+        }
         surplus = max(0, arrived - units, invoiced - units)
     }
 }

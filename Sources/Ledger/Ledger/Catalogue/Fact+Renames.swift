@@ -9,13 +9,27 @@ extension Fact {
         return fact.inPresentSteps(renames, measure)?.withOneLinePerItem()
     }
 
-    /// Allotments are counters that both sides must move alike, so ``rights`` and returned allotments stay as they are.
     private func inPresentSteps(_ renames: Renames, _ measure: (SKU) -> Measure) -> Fact? {
         let skus = command.physicalLines.map(\.sku)
         let isChanged = skus.map { !renames.unitChanges(of: $0).isEmpty }
-        guard command.kind != .returnAllotment, isChanged.contains(true) else { return self }
-        guard !handlesMeasured || !decimals.isEmpty else { return nil }
+        guard isChanged.contains(true) else { return self }
+        let isReturn = command.kind == .returnAllotment
+        guard !handlesMeasured || !decimals.isEmpty else { return isReturn ? self : nil }
+        func places(_ index: Int) -> Int { decimals.isEmpty ? 0 : Int(decimals[index]) }
+        // Rounding down leaves a part of a step allotted, so the agent never has more than the ledger sets aside.
+        func allotted(_ index: Int, _ units: Quantity) -> Quantity {
+            guard isChanged[index] else { return units }
+            let former = Measure(unit: "", decimals: places(index)).one
+            let (steps, rest) = (units * measure(skus[index]).one)
+                .quotientAndRemainder(dividingBy: former)
+            return rest < 0 ? steps - 1 : steps
+        }
         var fact = self
+        fact.rights = rights.enumerated().map(allotted)
+        if isReturn {
+            fact.command.regroupLines(skus.indices.map { [$0] }, allotted)
+            return fact
+        }
         if !handlesMeasured {
             guard zip(skus, isChanged).allSatisfy({ $1 || !measure($0).isMeasured }) else {
                 return nil
@@ -25,8 +39,7 @@ extension Fact {
         var fits = true
         fact.command.regroupLines(skus.indices.map { [$0] }) { index, quantity in
             guard isChanged[index] else { return quantity }
-            let places = decimals.isEmpty ? 0 : Int(decimals[index])
-            let steps = measure(skus[index]).steps(quantity, withDecimals: places)
+            let steps = measure(skus[index]).steps(quantity, withDecimals: places(index))
             if steps?.magnitude ?? .max > LedgerLimits.quantityMax.magnitude { fits = false }
             return fits ? steps ?? 0 : 0
         }

@@ -137,7 +137,9 @@ extension LedgerRules {
     ) throws(State.Failure) -> (UnitObstacle, LocationID?)? {
         let horizon = try state.retention().horizon
         var unexplained: LocationID?
-        for found in levels where found.level.version > 0 {
+        for found in levels {
+            if try state.levelOrders(found.key).wasAwaited { return (.traded, found.location) }
+            guard found.level.version > 0 else { continue }
             // Each movement raises a level's version by one. Not every node has the rows before the horizon.
             let limit = min(Int(clamping: found.level.version), openingRowsMax)
             let rows = try state.journalRows(moving: found.key, limit: limit)

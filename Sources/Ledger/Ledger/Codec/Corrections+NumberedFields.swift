@@ -13,6 +13,7 @@ extension OrderCosts: NumberedRecord {
 extension OrderCosts.Assumption: NumberedRecord {
     static let numbered: [NumberedField<Self>] = [
         .init(1, \.item, default: ItemKey(0)), .init(2, \.rate, default: CostedUnits()),
+        .init(3, \.uncosted, default: 0),
     ]
 }
 
@@ -44,6 +45,7 @@ extension CostSources: NumberedRecord {
     static let numbered: [NumberedField<Self>] = [
         .init(1, \.parts, default: []), .init(2, \.transits, default: []),
         .init(3, \.formerAverage), .init(4, \.revisions, default: []),
+        .init(5, \.soldUncosted, default: CostedUnits()),
     ]
 }
 
@@ -189,7 +191,20 @@ extension Invoice: HasNumberedFields {
 }
 
 extension PurchaseOrder: HasNumberedFields {
-    static let numbered: [NumberedField<Self>] = [.init(1, \.returnedUnits, default: [])]
+    static let numbered: [NumberedField<Self>] = [
+        .init(1, \.returnedUnits, default: []), .init(2, \.costFractions, default: []),
+    ]
+
+    /// The fraction of each line's cost, or an empty list if there are none.
+    private var costFractions: [Int64] {
+        get { lines.contains { $0.costFraction != 0 } ? lines.map(\.costFraction) : [] }
+        set {
+            let half = SupplierItem.fractionsPerMinorUnit / 2
+            for (index, fraction) in zip(lines.indices, newValue) where lines[index].cost != nil {
+                lines[index].costFraction = max(-half, min(fraction, half))
+            }
+        }
+    }
 
     /// The returned units of each line, or an empty list if there are none.
     private var returnedUnits: [Quantity] {
@@ -206,9 +221,12 @@ extension PurchaseOrder: HasNumberedFields {
 struct ValueCorrections: NumberedRecord {
     var sales: [Int64] = []
     var losses: [Int64] = []
+    var openings: [Int64] = []
+    var costedSales: [CostedSales] = []
 
     static let numbered: [NumberedField<Self>] = [
         .init(1, \.sales, default: []), .init(2, \.losses, default: []),
+        .init(3, \.openings, default: []), .init(4, \.costedSales, default: []),
     ]
 }
 
@@ -217,5 +235,30 @@ extension ValueCorrections {
         self.init()
         if changes.contains(where: { $0.sales != 0 }) { sales = changes.map(\.sales) }
         if changes.contains(where: { $0.losses != 0 }) { losses = changes.map(\.losses) }
+        if changes.contains(where: { $0.opening != 0 }) { openings = changes.map(\.opening) }
+        if changes.contains(where: { $0.costedSales != CostedSales() }) {
+            costedSales = changes.map(\.costedSales)
+        }
     }
+
+    func apply(to changes: inout [ValueChange]) throws(LedgerCodecError) {
+        let limit = 3 * StockValue.amountMax
+        let amounts =
+            sales + losses + openings + costedSales.flatMap { [$0.cost, $0.untracedCost] }
+        guard amounts.allSatisfy((-limit...limit).contains),
+            costedSales.allSatisfy({ $0.firstRow <= $0.lastRow && $0.units >= 0 })
+        else { throw .outOfRange }
+        for (index, amount) in zip(changes.indices, sales) { changes[index].sales = amount }
+        for (index, amount) in zip(changes.indices, losses) { changes[index].losses = amount }
+        for (index, amount) in zip(changes.indices, openings) { changes[index].opening = amount }
+        for (index, sold) in zip(changes.indices, costedSales) { changes[index].costedSales = sold }
+    }
+}
+
+extension CostedSales: NumberedRecord {
+    static let numbered: [NumberedField<Self>] = [
+        .init(1, \.firstRow, default: 0), .init(2, \.lastRow, default: 0),
+        .init(3, \.units, default: 0), .init(4, \.cost, default: 0),
+        .init(5, \.untracedCost, default: 0),
+    ]
 }

@@ -103,7 +103,7 @@ extension LedgerRules {
                 return .refused(.malformed("lines[\(number)]", cause))
             }
             if old.ordered > 0 {
-                order.lines[index].cost = line.rate.amount.cost(of: old.ordered, per: line.quantity)
+                order.lines[index].price(like: line)
             } else {
                 costs.assume(line.rate, for: levels[number].key.item)
             }
@@ -126,6 +126,7 @@ extension LedgerRules {
             guard var goods = try state.delivered(by: delivery, to: level.key) else {
                 return .refused(.deliveryNotFound(command.entry))
             }
+            if let refusal = goods.adoption(of: level.sku) { return .refused(refusal) }
             guard goods.units > 0 else {
                 let cause =
                     "has no units that entry \(command.entry) brought and that are still booked"

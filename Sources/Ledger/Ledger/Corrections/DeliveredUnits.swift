@@ -5,6 +5,18 @@ public struct DeliveredUnits: Equatable, Sendable {
     package var units: Quantity = 0
     /// The costed units among them.
     package var cost = CostedUnits()
+    /// The purchase order that an invoice has made for the units, under which they are booked since.
+    var order: PurchaseOrderID?
+
+    /// Returns the refusal that names the order, if the units belong to one.
+    func adoption(of sku: SKU) -> Refusal? {
+        order.map {
+            .malformed(
+                "entry",
+                "has given its \(sku) to purchase order \($0) with an invoice; reverse, return or correct the goods of \($0) instead"
+            )
+        }
+    }
 }
 
 extension DeliveredUnits {
@@ -18,6 +30,7 @@ extension DeliveredUnits {
 extension DeliveredUnits: NumberedRecord {
     static let numbered: [NumberedField<Self>] = [
         .init(1, \.units, default: 0), .init(2, \.cost, default: CostedUnits()),
+        .init(3, \.order),
     ]
 }
 

@@ -38,7 +38,8 @@ extension ReverseDelivery: LedgerCommand {
     static var scope: CommandScope { .batchable }
     package var command: Command { .reverseDelivery(self) }
     var featureVersion: FeatureVersion { .fourthRelease }
-    var reach: Set<CommandReach>? { [.location(location)] }
+    /// A return that names no delivery could remove any stock without shrinkage, so it needs a manager.
+    var reach: Set<CommandReach>? { order == nil && entry == 0 ? nil : [.location(location)] }
     var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote {
         JournalNote(
@@ -89,6 +90,9 @@ extension LedgerRules {
             delivery = try state.delivery(command.entry, at: command.location)
             guard let delivery, delivery.kind == .receive else {
                 return .refused(.deliveryNotFound(command.entry))
+            }
+            if let refusal = try adoption(of: delivery, for: command, &state) {
+                return .refused(refusal)
             }
             if lines.isEmpty {
                 guard let rest = try rest(of: delivery, at: command.location, &state) else {
@@ -201,6 +205,26 @@ extension LedgerRules {
         }
         guard excesses.isEmpty else { return .refused(.exceedsUnavailable(excesses)) }
         return shortages.isEmpty ? resolution : .refused(.insufficientStock(shortages))
+    }
+
+    /// Returns the refusal for the first of the command's items that an invoice's order has taken over.
+    private static func adoption<State: LedgerRows>(
+        of delivery: JournalRow,
+        for command: ReverseDelivery,
+        _ state: inout State
+    ) throws(State.Failure) -> Refusal? {
+        let place = try state.locationKey(command.location)
+        let named = Set(command.lines.map(\.sku))
+        for move in delivery.movements where move.key.location == place {
+            guard let item = try state.item(move.key.item),
+                named.isEmpty || named.contains(item.firstSKU),
+                let refusal = try state.delivered(by: delivery, to: move.key)?.adoption(
+                    of: item.sku
+                )
+            else { continue }
+            return refusal
+        }
+        return nil
     }
 
     /// Returns the units of a delivery at a location that have not been reversed, or nil if an item's unit has changed.

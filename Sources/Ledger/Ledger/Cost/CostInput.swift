@@ -33,14 +33,18 @@ extension PendingLevels {
     }
 
     /// Records that the units which a delivery brought to a level have another cost now, or are fewer.
+    ///
+    /// `adopted` has the deliveries without an order whose units an order has just taken over.
     mutating func correct(
         _ source: CostSource,
         at key: LevelKey,
         from before: CostedUnits,
-        to after: CostedUnits
+        to after: CostedUnits,
+        adopted: [UInt64] = []
     ) {
         let origin = CostOrigin(source: source, location: key.location)
-        let correction = CostCorrection(origin: origin, before: before, after: after)
+        var correction = CostCorrection(origin: origin, before: before, after: after)
+        correction.entries = if case .entry(let entry) = source { [entry] } else { adopted }
         costs.append(CostInput(key: key, correction: correction))
     }
 }

@@ -44,11 +44,21 @@ public struct CostSources: Equatable, Sendable {
     var formerAverage: CostedUnits?
     /// The latest corrections of sold units, oldest first.
     var revisions: [CostRevision] = []
+    /// The units that were sold without a cost and have got one since, at which they come back.
+    var soldUncosted = CostedUnits()
 
     package var sources: [CostSource] { parts.map(\.origin.source) }
 
     /// Returns units that the level has sold at their present cost.
     func revise(_ sold: CostedUnits) -> CostedUnits { revisions.reduce(sold) { $1.revise($0) } }
+
+    /// Counts a fraction of one source's units, on hand and in transit, as units with the shares of `other`.
+    mutating func replace(_ fraction: Double, of origin: CostOrigin, with other: [Part]) {
+        parts.replace(fraction, of: origin, with: other)
+        for index in transits.indices {
+            transits[index].parts.replace(fraction, of: origin, with: other)
+        }
+    }
 
     subscript(transit transfer: UInt64) -> [Part] {
         get { transits.first { $0.transfer == transfer }?.parts ?? [] }
@@ -181,6 +191,19 @@ extension LedgerRows {
             if let cost = try levelValue(other)?.average?.ifKnown { return cost }
         }
         return nil
+    }
+
+    /// Whether any item has a last known cost, which an empty level keeps although it has no value.
+    mutating func knowsAnyCost() throws(Failure) -> Bool {
+        for item in stride(from: 1, through: header.lastItemKey, by: 1).map({ ItemKey($0) }) {
+            guard case .cost(.lastCosted(let location))? = try storeRecord(.lastCosted(item)),
+                location.rawValue > 0
+            else { continue }
+            if try lastKnownCost(at: LevelKey(location: location, item: item)) != nil {
+                return true
+            }
+        }
+        return false
     }
 
     /// Records where ``lastKnownCost(at:)`` finds an item's cost; the location 0 says that it has none.

@@ -3,10 +3,12 @@ struct CostCorrection {
     var origin: CostOrigin
     var before: CostedUnits
     var after: CostedUnits
+    /// The journal rows that brought the units without an order.
+    var entries: [UInt64] = []
 }
 
 /// Where some of a delivery's units are now.
-private struct Whereabouts {
+struct Whereabouts {
     enum Place: Equatable {
         case onHand
         case inTransit(transfer: UInt64)
@@ -39,7 +41,7 @@ extension LedgerRules {
             changes = try spread(known.amount - before.amount, of: correction, over: places, &state)
             var rest = after
             rest.add(-known)
-            changes += try cost(uncosted: rest, from: correction.origin, home, &state)
+            changes += try cost(uncosted: rest, of: correction, home, &state)
         }
         return changes.merged
     }
@@ -103,10 +105,7 @@ extension LedgerRules {
         }
         for key in places.map({ $0.key }).withoutRepeats {
             try state.editSources(key) { sources in
-                sources.parts.replace(reversed, of: origin, with: shares)
-                for index in sources.transits.indices {
-                    sources.transits[index].parts.replace(reversed, of: origin, with: shares)
-                }
+                sources.replace(reversed, of: origin, with: shares)
                 if key == move.key {
                     sources.parts.mix(shares, units: others >= 0.5 ? 1 : 0, into: 0)
                     sources.parts.count(shares, sent: isFollowed ? -taken.units : 0)
@@ -118,7 +117,7 @@ extension LedgerRules {
     }
 
     /// Returns where the units of a delivery are, which add up to at least its units.
-    private static func whereabouts<State: LedgerRows>(
+    static func whereabouts<State: LedgerRows>(
         of correction: CostCorrection,
         _ home: LevelKey,
         _ state: inout State
@@ -162,7 +161,7 @@ extension LedgerRules {
     }
 
     /// Divides a change of cost among the places in proportion to their units, so that the parts add up exactly.
-    private static func spread<State: LedgerRows>(
+    static func spread<State: LedgerRows>(
         _ amount: Int64,
         of correction: CostCorrection,
         over places: [Whereabouts],
@@ -220,28 +219,6 @@ extension LedgerRules {
         }
         return changes
     }
-
-    /// Gives its first cost to a delivery that had none: to the item's uncosted units, at the delivery's level first.
-    private static func cost<State: LedgerRows>(
-        uncosted lot: CostedUnits,
-        from origin: CostOrigin,
-        _ home: LevelKey,
-        _ state: inout State
-    ) throws(State.Failure) -> [ValueChange] {
-        var rest = lot
-        var changes: [ValueChange] = []
-        for key in ([home] + state.levels(of: home.item)).withoutRepeats where rest.units > 0 {
-            let uncosted = try state.level(key).onHand - (state.levelValue(key)?.value.units ?? 0)
-            guard uncosted > 0 else { continue }
-            let part = rest.take(min(uncosted, rest.units), of: rest.units)
-            let opened = try change(key, &state) { level, change in
-                change.flow = level.open(at: part, onHand: level.value.units + part.units)
-            }
-            try follow(opened, from: origin, isStated: true, &state)
-            changes.append(opened)
-        }
-        return changes
-    }
 }
 
 extension [ValueChange] {
@@ -259,6 +236,8 @@ extension [ValueChange] {
             joined[index].flow.add(change.flow)
             joined[index].sales += change.sales
             joined[index].losses += change.losses
+            joined[index].opening += change.opening
+            joined[index].costedSales.add(change.costedSales)
         }
         return joined
     }

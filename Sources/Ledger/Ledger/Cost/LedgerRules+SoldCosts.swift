@@ -31,15 +31,23 @@ extension LedgerRules {
         _ state: inout State,
         _ pending: inout PendingLevels
     ) throws(State.Failure) {
-        guard !costs.isEmpty else { return }
+        guard try state.costTotals() != nil else { return }
+        if costs.isEmpty { costs = basket.lines.map { _ in CostedUnits() } }
         let indices = Dictionary(zip(basket.names, costs.indices)) { first, _ in first }
         var remaining = basket.lines.map { $0.units - $0.returned }
         for (line, arrival) in zip(sold, back) {
             guard let index = indices[LineName(sku: line.sku, location: line.location)] else {
                 continue
             }
-            let lot = try state.costSources(try levelKey(line.sku, line.location, &state))
-                .revise(costs[index].take(line.quantity, of: remaining[index]))
+            let seller = try levelKey(line.sku, line.location, &state)
+            let sources = try state.costSources(seller)
+            var lot = sources.revise(costs[index].take(line.quantity, of: remaining[index]))
+            if lot.units < line.quantity, sources.soldUncosted.units > 0 {
+                let late = try state.editSources(seller) { [lot] in
+                    $0.soldUncosted.take(line.quantity - lot.units, of: $0.soldUncosted.units)
+                }
+                lot.add(sources.revise(late))
+            }
             remaining[index] -= line.quantity
             let key = try levelKey(arrival.sku, arrival.location, &state)
             pending.costs.append(CostInput(key: key, lot: lot))

@@ -143,11 +143,21 @@ public struct LevelValue: Equatable, Sendable {
     mutating func recount(from old: Quantity, to new: Quantity) -> Int64 {
         value.units = value.units.share(new, of: old, rounding: .nearest)
         average = average.map { cost in
-            guard new >= old else {
-                return CostedUnits(units: cost.units, amount: cost.amount.share(old, of: new))
-            }
-            let fitting = cost.scaled(to: min(cost.units, LedgerLimits.bucketMax / new))
-            return CostedUnits(units: fitting.units * (new / old), amount: fitting.amount)
+            // In lowest terms, the numbers don't grow with each change.
+            let (units, amount) = (
+                Int128(cost.units) * Int128(new), Int128(cost.amount) * Int128(old)
+            )
+            var (divisor, rest) = (units, abs(amount))
+            while rest != 0 { (divisor, rest) = (rest, divisor % rest) }
+            let lowest = (units: units / max(1, divisor), amount: amount / max(1, divisor))
+            let excess = max(
+                lowest.units / Int128(LedgerLimits.bucketMax),
+                lowest.amount / Int128(StockValue.amountMax)
+            )
+            return CostedUnits(
+                units: Quantity(max(1, lowest.units / (excess + 1))),
+                amount: Int64(cappedValue: lowest.amount / (excess + 1))
+            )
         }
         let difference = value.units == 0 ? -value.amount : 0
         value.amount += difference

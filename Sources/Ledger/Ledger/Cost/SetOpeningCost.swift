@@ -117,6 +117,8 @@ extension LedgerRules {
     }
 
     /// Passes on the costs of a delivery's lines, or returns the refusal of their currency.
+    ///
+    /// A fact with costs in another currency is booked without them, and opens a conflict.
     static func purchase<State: LedgerRows>(
         _ command: Receive,
         _ origin: CommandOrigin,
@@ -141,7 +143,9 @@ extension LedgerRules {
                 pending.purchase(line.quantity, at: key, costing: cost)
             }
         }
-        return pending.isFact ? nil : refusal
+        guard pending.isFact else { return refusal }
+        if origin.featureVersion >= .fourthRelease { pending.mismatch = refusal?.reason }
+        return nil
     }
 
     private static func refusal<State: LedgerRows>(

@@ -104,7 +104,7 @@ extension ValueChange {
     /// Returns what is wrong with the change, given the row's movement of the same level.
     fileprivate func violation(of move: Movement?) -> String? {
         let change = after.total - before.total
-        let explained = flow.amount + difference + sales + losses
+        let explained = flow.amount + difference + sales + losses + opening
         guard change == explained else {
             return "the value changed by \(change), but its flow and difference are \(explained)"
         }

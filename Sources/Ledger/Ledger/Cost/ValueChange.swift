@@ -1,6 +1,6 @@
 /// What a journal row did to the value of one stock level.
 ///
-/// Invariant: `after.total − before.total = flow.amount + difference + sales + losses`.
+/// Invariant: `after.total − before.total = flow.amount + difference + sales + losses + opening`.
 package struct ValueChange: Equatable, Sendable {
     package var key: LevelKey
     package var before: StockValue
@@ -13,6 +13,13 @@ package struct ValueChange: Equatable, Sendable {
     package var sales: Int64 = 0
     /// The same for units that became shrinkage.
     package var losses: Int64 = 0
+    /// The opening cost that the delivery's own cost has replaced, which is negative.
+    package var opening: Int64 = 0
+    /// The part of `sales` that gives sold units their first cost.
+    package var costedSales = CostedSales()
+
+    /// Whether the change has any of the parts that only corrections have.
+    var hasCorrections: Bool { sales | losses | opening != 0 || costedSales != CostedSales() }
 }
 
 /// The reason why value enters or leaves a stock level.
@@ -73,6 +80,7 @@ public struct CostTotals: Equatable, Sendable {
             flows[flow] &+= change.flow.amount
             flows[ValueFlow.sale.rawValue] &+= change.sales
             flows[ValueFlow.adjustment.rawValue] &+= change.losses
+            flows[ValueFlow.opening.rawValue] &+= change.opening
             differences &+= change.difference
         }
     }

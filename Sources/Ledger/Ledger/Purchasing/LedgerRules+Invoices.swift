@@ -69,12 +69,19 @@ extension LedgerRules {
         for (index, cost) in costs.ofLines(order, items).enumerated() {
             guard let old = paid[items[index]] else { continue }
             let key = try levelKey(order.lines[index].sku, order.location, &state)
-            pending.correct(.order(order.id), at: key, from: old, to: cost)
+            pending.correct(
+                .order(order.id),
+                at: key,
+                from: old,
+                to: cost,
+                adopted: command.entries
+            )
         }
         try remember(command, for: order.id, &state)
         let lessons = try learn(from: command, found.number, origin, &state)
         guard origin.featureVersion >= .fourthRelease, !lessons.isEmpty else { return outcome }
         try raiseVersion(of: found, &state)
+        costs = try state.costs(of: order)
         costs.invoices[costs.invoices.count - 1].lessons = lessons
         try state.setPurchasing(.orderCosts(costs), key: .orderCosts(order.id))
         return outcome
@@ -197,7 +204,7 @@ extension LedgerRows {
         _ units: AdoptedUnits,
         as order: PurchaseOrderID
     ) throws(Failure) {
-        setDelivered(DeliveredUnits(), by: units.entry, to: units.level)
+        setDelivered(DeliveredUnits(order: order), by: units.entry, to: units.level)
         let old = CostOrigin(source: .entry(units.entry), location: units.level.location)
         let new = CostOrigin(source: .order(order), location: units.level.location)
         for level in levels(of: units.level.item) {

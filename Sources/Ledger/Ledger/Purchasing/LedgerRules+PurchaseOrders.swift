@@ -115,13 +115,27 @@ extension LedgerRules {
         guard merged.count == lines.count else {
             return .malformed("lines", "must not name an item twice")
         }
-        if order.state == .draft { order.lines = [] }
+        if order.state == .draft {
+            // A line whose cost is stated again may keep the fraction of that cost.
+            let former = Dictionary(order.lines.map { ($0.sku, $0) }) { first, _ in first }
+            order.lines = lines.map { line in
+                let isKept = line.cost != nil && origin.featureVersion >= .fourthRelease
+                return (isKept ? former[line.sku] : nil)
+                    ?? PurchaseOrderLine(sku: line.sku, ordered: 0)
+            }
+        }
         let indices = order.lineIndices(of: lines.map(\.sku))
         for (number, (line, index)) in zip(lines, indices).enumerated() {
             let old = order.lines[index]
             if adding {
                 order.lines[index].expect(line.quantity)
-                guard old.ordered == 0, old.arrived == 0, old.invoiced == 0 else { continue }
+                guard old.ordered == 0, old.arrived == 0, old.invoiced == 0 else {
+                    if order.lines[index].reprice(like: line) { continue }
+                    return .malformed(
+                        "lines[\(number)].cost",
+                        "differs from that of the units that arrived; leave it out, correct their cost, or create another order"
+                    )
+                }
             }
             guard line.quantity >= min(old.arrived, old.ordered) else {
                 let arrived = state.measure(of: line.sku).label(old.arrived)
@@ -131,11 +145,15 @@ extension LedgerRules {
                 )
             }
             let listed = try state.supplierItems(supplier, merged[number].key.item).first
-            let price =
-                origin.featureVersion >= .fourthRelease
-                ? listed?.cost(of: line.quantity) : listed?.wholeCost(of: line.quantity)
             order.lines[index].order(line.quantity)
-            order.lines[index].cost = line.cost ?? order.lines[index].cost ?? price
+            if line.cost != nil {
+                // An editor sends the rounded total of each line that it hasn't changed.
+                if line.cost != order.lines[index].cost { order.lines[index].cost = line.cost }
+            } else if origin.featureVersion < .fourthRelease {
+                order.lines[index].cost = listed?.wholeCost(of: line.quantity)
+            } else if order.lines[index].cost == nil, let listed, let exact = listed.exactPackCost {
+                order.lines[index].price(at: exact, per: listed.packSize)
+            }
         }
         for index in Set(order.lines.indices).subtracting(indices).sorted() where !adding {
             order.lines[index].order(min(order.lines[index].arrived, order.lines[index].ordered))

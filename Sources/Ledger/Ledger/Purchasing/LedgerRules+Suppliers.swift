@@ -10,6 +10,9 @@ extension LedgerRules {
         if let expected = command.expectedVersion, expected != supplier.version {
             return .refused(.versionMismatch(current: supplier.version))
         }
+        if found == nil, origin.featureVersion >= .fourthRelease {
+            supplier.leadDays = Supplier.leadDaysIfUnknown
+        }
         supplier.edit(command)
         if supplier.currency.isEmpty { supplier.currency = try state.settings().currency }
         guard !supplier.name.isEmpty else { return .refused(.supplierNotFound(supplier.id)) }

@@ -7,6 +7,8 @@ public struct OrderCosts: Equatable, Sendable {
     struct Assumption: Equatable, Sendable {
         var item = ItemKey(0)
         var rate = CostedUnits()
+        /// The units that had arrived before any cost was known, and stay uncosted until one is stated.
+        var uncosted: Quantity = 0
     }
 
     /// The invoices that count, oldest first.
@@ -17,9 +19,9 @@ public struct OrderCosts: Equatable, Sendable {
     /// Whether the invoice that made the order was taken back, so that only other invoices ask for its goods.
     var isUnordered = false
 
-    mutating func assume(_ rate: CostedUnits, for item: ItemKey) {
+    mutating func assume(_ rate: CostedUnits, for item: ItemKey, except uncosted: Quantity = 0) {
         assumptions.removeAll { $0.item == item }
-        assumptions.append(Assumption(item: item, rate: rate))
+        assumptions.append(Assumption(item: item, rate: rate, uncosted: uncosted))
     }
 
     /// Returns for each line, whose item is in `items`, the cost of the units that have arrived and were kept.
@@ -27,18 +29,20 @@ public struct OrderCosts: Equatable, Sendable {
     /// The invoices price units in the order of their booking. Further units have the order's cost, or else the
     /// assumed one, or else the invoices' average. Without any of these they are uncosted.
     func ofLines(_ order: PurchaseOrder, _ items: [ItemKey]) -> [CostedUnits] {
-        let assumed = Dictionary(assumptions.map { ($0.item, $0.rate) }) { first, _ in first }
+        let assumed = Dictionary(assumptions.map { ($0.item, $0) }) { first, _ in first }
         let billed = billed(order, items)
         return order.lines.indices.map { index in
             let line = order.lines[index]
             var cost = billed[index]
             let average = CostedUnits(units: line.invoiced, amount: line.invoicedCost)
             let ordered = line.cost.map { CostedUnits(units: line.ordered, amount: $0) }
-            guard let rate = ordered?.ifAny ?? assumed[items[index]] ?? average.ifKnown else {
+            let assumption = ordered?.ifAny == nil ? assumed[items[index]] : nil
+            guard let rate = ordered?.ifAny ?? assumption?.rate ?? average.ifKnown else {
                 return cost
             }
-            let rest = rate.scaled(to: line.kept).amount - rate.scaled(to: cost.units).amount
-            cost.add(CostedUnits(units: line.kept - cost.units, amount: rest))
+            let costed = max(cost.units, line.kept - (assumption?.uncosted ?? 0))
+            let rest = rate.scaled(to: costed).amount - rate.scaled(to: cost.units).amount
+            cost.add(CostedUnits(units: costed - cost.units, amount: rest))
             return cost
         }
     }
@@ -148,18 +152,27 @@ extension LedgerRules {
         guard let before, before.state != .draft, let place = try state.locationKey(order.location)
         else { return costs }
         let isForeign = try state.costCurrency() ?? order.currency != order.currency
-        let priced = costs.ofLines(order, items)
+        guard !isForeign else { return costs }
+        let (old, priced) = (stored.ofLines(before, items), costs.ofLines(order, items))
+        let assumed = Set(costs.assumptions.map(\.item))
         var unpriced = Set<Int>()
         for (index, line) in order.lines.enumerated()
-        where line.kept > before.line(at: index)?.kept ?? 0 && priced[index].units < line.kept {
+        where priced[index].units < line.kept && !assumed.contains(items[index]) {
+            let kept = before.line(at: index)?.kept ?? 0
             let key = LevelKey(location: place, item: items[index])
-            guard !isForeign, let rate = try state.lastKnownCost(at: key) else { continue }
-            costs.assume(rate, for: key.item)
-            stored.assume(rate, for: key.item)
+            guard line.kept > kept, let rate = try state.lastKnownCost(at: key) else { continue }
+            costs.assume(rate, for: key.item, except: kept > 0 ? kept - old[index].units : 0)
             unpriced.insert(index)
         }
-        guard !isForeign else { return costs }
-        let (old, new) = (stored.ofLines(before, items), costs.ofLines(order, items))
+        let new = costs.ofLines(order, items)
+        // A unit that has got a cost keeps one, and one that has left takes no later delivery's.
+        let uncosted = Dictionary(zip(items, zip(order.lines, new).map { $0.kept - $1.units })) {
+            first,
+            _ in first
+        }
+        for index in costs.assumptions.indices {
+            costs.assumptions[index].uncosted = uncosted[costs.assumptions[index].item] ?? 0
+        }
         for (index, line) in order.lines.enumerated() {
             let key = LevelKey(location: place, item: items[index])
             let was = index < old.count ? old[index] : CostedUnits()

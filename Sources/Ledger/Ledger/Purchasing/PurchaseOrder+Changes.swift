@@ -72,8 +72,34 @@ extension PurchaseOrderLine {
     /// Changes the ordered quantity, at the same cost for each unit.
     mutating func order(_ quantity: Quantity) {
         guard quantity != ordered else { return }
-        cost = quantity > 0 && ordered > 0 ? cost?.cost(of: quantity, per: ordered) : nil
-        (ordered, cancelled) = (quantity, 0)
+        let (exact, former) = (exactCost, ordered)
+        (ordered, cancelled, cost) = (quantity, 0, nil)
         surplus = max(0, max(arrived, invoiced) - ordered)
+        if let exact, former > 0, quantity > 0 { price(at: exact, per: former) }
+    }
+
+    /// Prices the ordered quantity, given the cost of another one in ten-thousandths of a minor unit.
+    mutating func price(at exact: Int128, per quantity: Quantity) {
+        let scaled = exact.share(Int128(ordered), of: Int128(quantity), rounding: .nearest)
+        let (rounded, fraction) = SupplierItem.split(exactCost: scaled)
+        cost = rounded
+        costFraction = fraction
+    }
+
+    /// Prices the ordered quantity at the unit cost of a command's line, if that has one.
+    mutating func price(like line: PurchaseLine) {
+        guard let cost = line.cost else { return }
+        price(at: Int128(cost) * Int128(SupplierItem.fractionsPerMinorUnit), per: line.quantity)
+    }
+
+    /// Gives a reopened line the cost of `line`, or returns false if that would change the cost of goods that came.
+    mutating func reprice(like line: PurchaseLine) -> Bool {
+        var expected = self
+        expected.order(line.quantity)
+        guard line.cost != nil, line.cost != expected.cost else { return true }
+        guard cost == nil || kept <= invoiced else { return false }
+        if ordered == 0 { order(arrived + open) }
+        price(like: line)
+        return true
     }
 }

@@ -159,7 +159,9 @@ public struct PurchaseOrderLine: Equatable, Sendable {
     /// The quantity that is not expected any more.
     public var cancelled: Quantity = 0
     /// The total cost of the ordered quantity in minor units, or nil if it is unknown.
-    public var cost: Int64?
+    public var cost: Int64? { didSet { costFraction = 0 } }
+    /// The ten-thousandths of a minor unit, from −5,000 to 5,000, by which the cost differs from the rounded `cost`.
+    public var costFraction: Int64 = 0
     /// The quantity on the order's invoices.
     public var invoiced: Quantity = 0
     /// The total cost of the invoiced quantity, in minor units.
@@ -171,6 +173,11 @@ public struct PurchaseOrderLine: Equatable, Sendable {
         self.sku = sku
         self.ordered = ordered
         self.cost = cost
+    }
+
+    /// The total cost in ten-thousandths of a minor unit, or nil if it is unknown.
+    public var exactCost: Int128? {
+        cost.map { Int128($0) * Int128(SupplierItem.fractionsPerMinorUnit) + Int128(costFraction) }
     }
 
     public var arrived: Quantity { received + rejected }

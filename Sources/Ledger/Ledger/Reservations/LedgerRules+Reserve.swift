@@ -72,6 +72,9 @@ extension LedgerRules {
             state.setReservation(replaced.releasedWhole(), previous: replaced)
             if origin.movesUnchangedLines { pending.countAllAsChanged() }
         }
+        for line in reservation.lines where line.waiting == line.requested {
+            try state.changeLevelOrders(try levelKey(line, &state)) { $0.wasAwaited = true }
+        }
         state.setReservation(reservation, previous: nil)
         return .reservation(reservation)
     }

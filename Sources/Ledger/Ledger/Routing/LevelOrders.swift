@@ -6,6 +6,8 @@ public struct LevelOrders: Equatable, Sendable {
     package var missing: Quantity = 0
     /// The orders that got units here after their creation, newest first, which ``PromiseSearch`` doesn't find.
     var movedIn: [ReservationID] = []
+    /// Whether a hold has had only waiting units here, which no movement shows.
+    var wasAwaited = false
 
     static let movedInMax = 64
 }
@@ -13,7 +15,7 @@ public struct LevelOrders: Equatable, Sendable {
 extension LevelOrders: NumberedRecord {
     static let numbered: [NumberedField<Self>] = [
         .init(1, \.requested, default: 0), .init(2, \.missing, default: 0),
-        .init(3, \.movedIn, default: []),
+        .init(3, \.movedIn, default: []), .init(4, flag: \.wasAwaited),
     ]
 }
 

@@ -127,7 +127,8 @@ extension LedgerRules {
         if let currency = command.currency, !currency.isEmpty, let totals = try state.costTotals(),
             totals.currency != currency
         {
-            guard totals == CostTotals(currency: totals.currency), try !hasOpenPurchases(&state)
+            guard totals == CostTotals(currency: totals.currency), try !hasOpenPurchases(&state),
+                try !state.knowsAnyCost()
             else {
                 let cause =
                     "must be \(totals.currency), because costs or open purchase orders are in it and would change their meaning"

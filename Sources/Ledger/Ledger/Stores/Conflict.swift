@@ -11,7 +11,7 @@ public struct Conflict: Equatable, Sendable {
         ///
         /// If `mismatch` is `countOutdated`, the conflict instead warns that a count may already include a booked
         /// movement. If it is `alreadyPaid` or `exceedsPayment`, the fact was booked, but a till took or refunded too
-        /// much money.
+        /// much money. If the conflict has `wanted`, a delivery was booked without its costs in another currency.
         case unmatched = 4
         /// Both the store and the cluster changed the same price, and the ledger kept the cluster's.
         case edit = 5
@@ -39,7 +39,7 @@ public struct Conflict: Equatable, Sendable {
     public var promises: [ReservationID] = []
     /// The reason why the fact didn't match its document, or nil if the kind is not `unmatched`.
     public var mismatch: Refusal.Reason?
-    /// The price that the store tried to set, if the kind is `edit`.
+    /// The price that the store tried to set, if the kind is `edit`, or else a cost in another currency.
     public var wanted: Money?
     /// The total cost of the pending units, if an unknown item was delivered with one.
     package var cost: Money?

@@ -113,7 +113,7 @@ extension LedgerRules {
     }
 
     /// Opens the conflict about a fact that doesn't match the document that it names.
-    private static func openConflict<State: LedgerRows>(
+    static func openConflict<State: LedgerRows>(
         _ mismatch: Refusal.Reason,
         of command: Command,
         sku: SKU?,
@@ -134,6 +134,11 @@ extension LedgerRules {
             quantity: units
         )
         (conflict.mismatch, conflict.damaged) = (mismatch, damaged)
+        if case .receive(let delivery) = command, mismatch == .malformed,
+            let index = delivery.costs.firstIndex(where: { $0 != nil })
+        {
+            (conflict.sku, conflict.wanted) = (delivery.lines[index].sku, delivery.costs[index])
+        }
         if case .fulfill(let handOver) = command, origin.featureVersion >= .fourthRelease {
             conflict.promises = [handOver.reservation]
         }

@@ -137,7 +137,16 @@ extension LedgerRules {
         try pending.write(to: &state, &changes)
         if let cost {
             let goods = StockLine(sku: line.sku, location: line.location, quantity: line.quantity)
-            _ = try purchase(Receive(lines: [goods], costs: [cost]), origin, &state, &pending)
+            let delivery = Receive(lines: [goods], costs: [cost])
+            _ = try purchase(delivery, origin, &state, &pending)
+            if let mismatch = pending.mismatch {
+                let (mark, key) = (trade.mark, line.key.location)
+                // The fact's other lines may have opened this conflict already.
+                let last = LedgerLimits.factLinesMax
+                _ = try state.storeRecord(.factConflict(key, mark.epoch, mark.sequence, line: last))
+                let command = delivery.command
+                openConflict(mismatch, of: command, sku: nil, units: 0, mark, key, origin, &state)
+            }
         }
         var trace = trade
         let document = trace.document.take()

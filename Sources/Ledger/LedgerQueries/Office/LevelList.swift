@@ -18,6 +18,8 @@ package struct LevelList: ListQuery {
 
     /// The number of decoded records that the lookup of a past level counts as, because it searches the journal index.
     static let pastLevelCost = 8
+    /// The maximum number of changes of a level that is checked for never having had stock.
+    private static let emptyChangesMax: UInt64 = 16
 
     package var sku: SKU?
     /// Words of a title, the beginning of a SKU, or a barcode; it is ignored if there is a `sku`.
@@ -72,6 +74,7 @@ package struct LevelList: ListQuery {
         guard filter?.matches(level, in: item.measure, minimum: limits?.minimum) ?? true else {
             return nil
         }
+        if filter == .soldOut, try wasNeverStocked(level, at: key, context) { return nil }
         var row = Row(
             item: item,
             site: try context.site(key.location),
@@ -81,6 +84,35 @@ package struct LevelList: ListQuery {
         if end != nil { row.site.agent = nil }
         let isDiscontinued = row.item.isArchived || row.site.location.state == .closed
         return isDiscontinued && filter?.findsShortages == true ? nil : row
+    }
+
+    /// Whether a level has only ever expected goods, or got a stock policy.
+    private func wasNeverStocked(
+        _ level: StockLevel,
+        at key: LevelKey,
+        _ context: ListContext
+    ) throws -> Bool {
+        let (cut, last) = (try context.reader.rows.cut().sequence, context.header.journalSequence)
+        guard level.onHand | level.reserved == 0, level.version <= Self.emptyChangesMax, cut < last
+        else { return false }
+        let sequences = try context.reader.sequences(
+            IndexTermRange(IndexTerm(key)),
+            in: cut + 1...last,
+            newestFirst: false,
+            limit: 2 * Int(Self.emptyChangesMax)
+        )
+        var version: UInt64 = 0
+        for sequence in sequences where version < level.version {
+            let row = try context.reader.anyRow(sequence)
+            context.decodesLeft -= 1
+            guard let move = row.movements.first(where: { $0.key == key }) else { continue }
+            // Each movement raises the version by one, so a gap means that earlier rows are gone.
+            guard move.onHand | move.reserved == 0, move.after.version == version + 1 else {
+                return false
+            }
+            version += 1
+        }
+        return version == level.version
     }
 
     /// Passes the levels of the selected items to `take` until it refuses one, and returns where to continue.

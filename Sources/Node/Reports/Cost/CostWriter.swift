@@ -104,7 +104,8 @@ struct CostWriter {
         _ row: JournalRow,
         trade: [TradeLine],
         on days: [Day],
-        _ ledger: DatabaseReader
+        _ ledger: DatabaseReader,
+        _ measures: [ItemKey: Measure]
     ) throws(DatabaseError) {
         if currency == nil { currency = try ledger.costCurrency() }
         let moves = Dictionary(row.movements.map { ($0.key, $0.onHand) }) { first, _ in first }
@@ -127,11 +128,25 @@ struct CostWriter {
             }
             added[.sales] += change.sales
             added[.adjustments] += change.losses
+            added[.opening] += change.opening
             let slot = Slot(day: day, key: change.key)
-            add(added, to: slot)
-            if change.sales != 0 {
-                corrections.append((slot, change.sales, itemSales[change.key.item] ?? ItemSales()))
+            let first = change.costedSales.cost + change.costedSales.untracedCost
+            if change.sales + first != 0 {
+                let sales = itemSales[change.key.item] ?? ItemSales()
+                corrections.append((slot, change.sales + first, sales))
             }
+            if first != 0 || change.costedSales.lastRow > 0 {
+                let late = try change.costedSales.sums(
+                    at: change.key,
+                    in: currency,
+                    ledger,
+                    measures
+                )
+                added.add(late)
+                itemSales[change.key.item, default: ItemSales()].cost.add(first)
+                itemSales[change.key.item]?.unpriced.add(late[.unpricedCost])
+            }
+            add(added, to: slot)
             if change.after != change.before { values[change.key] = change.after }
         }
     }
@@ -264,7 +279,7 @@ extension DatabaseReader {
 
 extension JournalRow {
     /// Whether the row takes back goods whose sale had no price, so that the margin never counted them.
-    fileprivate var returnsUnpricedSale: Bool {
+    var returnsUnpricedSale: Bool {
         guard kind == .returnGoods, let basket = changedSale?.basket ?? reservation?.basket else {
             return false
         }

@@ -136,7 +136,7 @@ struct CostCorrect: AsyncParsableCommand {
 
     func run() async throws {
         let currency = try await write.currency(currency) { client in
-            guard let order else { return nil }
+            guard let order else { return await client.costCurrency() }
             return try await client.knownPurchaseOrder(order).currency
         }
         let costs = try lines.map { text -> (sku: SKU, cost: TypedCost) in

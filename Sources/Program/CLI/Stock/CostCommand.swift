@@ -50,7 +50,7 @@ struct CostSet: AsyncParsableCommand {
     @OptionGroup var write: WriteOptions
 
     func run() async throws {
-        let currency = try await write.currency(currency)
+        let currency = try await write.currency(currency) { await $0.costCurrency() }
         let lines = try lines.map { text in
             let form = "SKU@LOCATION=COST, such as TEA-250@store-7=2.10"
             let (name, cost) = try pack.cost(text, in: currency, form: form)
@@ -130,7 +130,7 @@ struct DeliveryCostOptions: ParsableArguments {
     func costs(of skus: [SKU], _ write: WriteOptions) async throws -> [Money?] {
         var found = [Money?](repeating: nil, count: skus.count)
         guard !costs.isEmpty else { return found }
-        let currency = try await write.currency(currency)
+        let currency = try await write.currency(currency) { await $0.costCurrency() }
         for text in costs {
             let (name, amount) = try Arguments.namedAmount(
                 text,
@@ -231,5 +231,16 @@ struct CostShrinkage: AsyncParsableCommand {
             onlyShrinkage: true,
             showing: ["shrinkage", "writeOffs", "adjustments", "lostInTransit"]
         )
+    }
+}
+
+extension EstoqueClient {
+    /// Returns the currency of the ledger's costs, or nil if it has none or doesn't show them to the caller.
+    func costCurrency() async -> String? {
+        // The setting is cheaper to read than a report, and always agrees with the costs.
+        if let set = try? await settingsIfServed(.linearizable).currency, !set.isEmpty {
+            return set
+        }
+        return try? await stockValue(CostSelection(by: .store, limit: 1), .linearizable).currency
     }
 }

@@ -117,7 +117,7 @@ extension SupplierRows: PurchasingRows {
             next.taxID = edit.taxID ?? next.taxID
             next.contact = edit.contact ?? next.contact
             next.currency = edit.currency ?? next.currency
-            next.leadDays = edit.leadDays ?? next.leadDays
+            next.leadDays = edit.leadDays ?? present?.leadDays ?? Supplier.leadDaysIfUnknown
             next.tolerance = edit.tolerance ?? next.tolerance
             let record = PlannedEntry.Record(
                 noun: "supplier",

@@ -32,7 +32,7 @@ extension AgentCore {
 
     /// Learns the allotments from the ledger again, if an item's has grown in a unit that the item no longer has.
     ///
-    /// The ledger counts such a delivery in the new unit, so it may have allotted fewer steps than the agent has.
+    /// The ledger counts such a delivery in the new unit, so it has allotted other steps than the agent has.
     mutating func doubtAllotment(of sku: SKU) throws(Rows.Failure) {
         guard try allotment(sku).open > 0 else { return }
         staged.set(nil, AgentKey(.allotment, sku.text))
@@ -101,7 +101,7 @@ extension BasketLookup: NamesItems {
 extension SourceEntry {
     /// Returns the entry under first SKUs, as several entries if it would otherwise name an item twice.
     func split(underFirstSKUs renames: Renames) -> [SourceEntry] {
-        guard !renames.isEmpty else { return [self] }
+        guard !renames.isEmpty || Set(lines.map(\.sku)).count < lines.count else { return [self] }
         var entries: [SourceEntry] = []
         var counts: [SKU: Int] = [:]
         for var line in lines {
@@ -109,7 +109,7 @@ extension SourceEntry {
             let index = counts[line.sku, default: 0]
             counts[line.sku] = index + 1
             if index == entries.count {
-                entries.append(SourceEntry(kind, lines: [], document: document))
+                entries.append(with([]))
             }
             entries[index].lines.append(line)
         }

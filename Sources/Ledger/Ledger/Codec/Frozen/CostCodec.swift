@@ -40,7 +40,7 @@ extension [UInt8] {
 
     /// Appends a row's changes of value; a count of 0 announces numbered fields, because a mark could be a count.
     mutating func append(values changes: [ValueChange]) {
-        if changes.contains(where: { $0.sales | $0.losses != 0 }) {
+        if changes.contains(where: \.hasCorrections) {
             append(count: 0)
             ValueCorrections(of: changes).write(field: &self)
         }
@@ -112,16 +112,7 @@ extension ByteCursor {
         }
         guard !changes.isEmpty else { throw .notCanonical }
         guard corrections != ValueCorrections() else { return changes }
-        let limit = 3 * StockValue.amountMax
-        guard (corrections.sales + corrections.losses).allSatisfy((-limit...limit).contains) else {
-            throw .outOfRange
-        }
-        for (index, amount) in zip(changes.indices, corrections.sales) {
-            changes[index].sales = amount
-        }
-        for (index, amount) in zip(changes.indices, corrections.losses) {
-            changes[index].losses = amount
-        }
+        try corrections.apply(to: &changes)
         guard corrections == ValueCorrections(of: changes) else { throw .notCanonical }
         return changes
     }

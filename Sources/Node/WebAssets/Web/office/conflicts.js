@@ -32,7 +32,7 @@ const CONFLICTS_MAX = 100;
 const wording = ({ location, sku, title, quantity, wanted, price, mismatch, ...measure }) => ({
   store: locationName(location), product: title || sku || t("conflictSomeGoods"), change: signed(quantity, measure),
   count: isMeasured(measure) ? formatQuantity(Math.abs(quantity), measure) : Math.abs(quantity),
-  price: unitPrice(wanted, measure), current: unitPrice(price, measure) || t("conflictCataloguePrice"), why: mismatch ? reasonLabel(mismatch) : t("reasonOther"),
+  total: unitPrice(wanted, {}), price: unitPrice(wanted, measure), current: unitPrice(price, measure) || t("conflictCataloguePrice"), why: mismatch ? reasonLabel(mismatch) : t("reasonOther"),
 });
 
 /**
@@ -92,6 +92,7 @@ function explainMismatch(conflict) {
   const checked = decide(conflict, "DISMISS", "checked", "conflictChecked");
   if (mismatch === "ALREADY_PAID") return { title: "conflictPaid", decisions: [checked], steps: [movements(conflict)] };
   if (mismatch === "EXCEEDS_PAYMENT") return { title: "conflictRefund", decisions: [checked], steps: [movements(conflict)] };
+  if (conflict.wanted) return { title: "conflictCurrency", decisions: [checked], steps: [movements(conflict)] };
   const text = conflict.orders.length > 0 ? "conflictHandOverText" : null;
   if (mismatch !== "COUNT_OUTDATED") return { title: "conflictUnmatched", text, decisions: [checked], steps: [movements(conflict)] };
   if (quantity === 0) return { title: "conflictCount", text: "conflictCountEvenText", decisions: [checked], steps: [count(conflict)] };

@@ -1,7 +1,7 @@
 // How costs are shown and entered. A unit cost and its total stand side by side, so that neither is taken for the other.
-import { MINOR_UNIT, parseUnitCost, share, totalCost, unitCostInput, unitCostOf, unitCostText } from "../shared/costs.js";
+import { MINOR_UNIT, parseUnitCost, share, totalCost, ungrouped, unitCostInput, unitCostOf, unitCostText } from "../shared/costs.js";
 import { h } from "../shared/dom.js";
-import { isMeasured, parseQuantity, quantityText, unitSymbol } from "../shared/measure.js";
+import { isMeasured, parseQuantity, quantityText, unitSymbol, wholeUnit } from "../shared/measure.js";
 import { readReport, session } from "./data.js";
 import { field, input, Invalid } from "./forms.js";
 import { titleOf } from "./lines.js";
@@ -25,6 +25,18 @@ export const totalCell = (total, currency) => (total ? money({ amount: total, cu
  */
 export const unitCostCell = (total, quantity, currency, measure) => (total && quantity > 0
   ? unitCostText(share(unitCostOf(Math.round(total * MINOR_UNIT), quantity, measure), 1, MINOR_UNIT), currency, measure) : unknown());
+
+/**
+ * Returns the cost of some quantity of an order's line. The total of a few units has lost the fraction of their cost.
+ * @param {API.ListedPurchaseOrder["lines"][number]} line
+ * @param {string} currency
+ * @returns {{ cost: number | null, quantity: number }}
+ */
+export function rateOf(line, currency) {
+  const unitCost = Math.round(Number(line.unitCost ?? 0) * 10 ** decimalsOf(currency) * MINOR_UNIT);
+  return unitCost > 0 && totalCost(unitCost, line.ordered, line) === line.cost
+    ? { cost: unitCost, quantity: wholeUnit(line) * MINOR_UNIT } : { cost: line.cost, quantity: line.ordered };
+}
 
 /** @param {Measured} measure */
 export const unitCostLabel = (measure) => (isMeasured(measure) ? t("costPerMeasure", { unit: unitSymbol(measure) }) : t("costPerUnit"));
@@ -73,7 +85,7 @@ export function costFields(item, currency, quantity, start) {
   function follow() {
     const units = quantity();
     if (typed === "total") {
-      const amount = parseQuantity(total.value, minor());
+      const amount = parseQuantity(ungrouped(total.value), minor());
       unit.set(units > 0 && amount >= 0 ? unitCostOf(amount, units, item) : null);
     } else if (typed === "unit") {
       const cost = parseUnitCost(unit.control.value, currency());
@@ -87,7 +99,7 @@ export function costFields(item, currency, quantity, start) {
   function get() {
     follow();
     if (typed === "unit") unit.get();
-    const amount = total.value.trim() ? parseQuantity(total.value, minor()) : null;
+    const amount = total.value.trim() ? parseQuantity(ungrouped(total.value), minor()) : null;
     if (Number.isNaN(amount)) throw new Invalid(t("officeBadNumber", { example: quantityText(1250, minor()) }), total);
     return amount;
   }

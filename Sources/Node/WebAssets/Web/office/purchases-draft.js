@@ -4,7 +4,7 @@ import { MINOR_UNIT } from "../shared/costs.js";
 import { h } from "../shared/dom.js";
 import { formatQuantity, measureOf, parseQuantity, wholeUnit } from "../shared/measure.js";
 import { exactPackCost, readSuppliers } from "./buying.js";
-import { costColumns, costFields } from "./cost-fields.js";
+import { costColumns, costFields, rateOf } from "./cost-fields.js";
 import { myLocations, readRows } from "./data.js";
 import { dialog, field, input, Invalid, locationOptions, productPicker, select } from "./forms.js";
 import { productName, titleOf } from "./lines.js";
@@ -45,7 +45,7 @@ function linesEditor({ supplier, currency }, given) {
   const offers = readRows("/v1/supplier-items", "items", { supplier }, Infinity).then(({ rows }) => rows, () => /** @type {any[]} */ ([]));
   /** @type {Map<string, Line>} */
   const lines = new Map(given.map((line) => [line.sku,
-    lineFields(line, currency, { quantity: line.ordered, pack: line.packSize, rate: { cost: line.cost, quantity: line.ordered } })]));
+    lineFields(line, currency, { quantity: line.ordered, pack: line.packSize, rate: rateOf(line, currency) })]));
   const listed = h("div");
 
   /** @param {string} sku */

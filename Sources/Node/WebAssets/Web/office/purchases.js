@@ -1,7 +1,7 @@
 // The back office's screen "Purchases": the list of purchase orders, and one order as it is shown and printed.
 import { h } from "../shared/dom.js";
 import { dayText, orderLink, readSuppliers, supplierLink } from "./buying.js";
-import { totalCell, unitCostCell } from "./cost-fields.js";
+import { rateOf, totalCell, unitCostCell } from "./cost-fields.js";
 import { locationName, may, read, session, today } from "./data.js";
 import { filter, locationFilter, toolbar } from "./forms.js";
 import { badge, button, card, emptyState, facts, failureText, locationCell, productCell, table, toast, when } from "./parts.js";
@@ -68,7 +68,10 @@ function details(order, invoices) {
         quantityColumn("purchaseOrdered", "ordered"), optional("purchaseInvoiced", "invoiced"), optional("purchaseGood", "received"),
         optional("purchaseDamaged", "rejected"), optional("purchaseReturned", "returned"), optional("purchaseSurplus", "surplus"), optional("purchaseCancelled", "cancelled"),
         hasChanged && quantityColumn("purchaseOpen", "open"),
-        { label: t("costPerUnit"), kind: "number", cell: (line) => unitCostCell(line.cost, line.ordered, currency, line) },
+        { label: t("costPerUnit"), kind: "number", cell: (line) => {
+          const { cost, quantity } = rateOf(line, currency);
+          return unitCostCell(cost, quantity, currency, line);
+        } },
         { label: t("costTotal"), kind: "number", cell: (line) => totalCell(line.cost, currency) },
         lines.some((line) => line.invoiced) && { label: t("purchaseInvoicedCost"), kind: "number", cell: (line) => invoicedCell(line, currency) },
       ],

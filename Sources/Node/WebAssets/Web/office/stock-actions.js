@@ -3,7 +3,7 @@ import { segment } from "../shared/api.js";
 import { h } from "../shared/dom.js";
 import { formatQuantity, isMeasured, measureOf, parseQuantity } from "../shared/measure.js";
 import { costColumns, costFields, currencyField, unitCostLabel } from "./cost-fields.js";
-import { locationName, read } from "./data.js";
+import { locationName, may, read } from "./data.js";
 import { deliveryField, recentDeliveries, takeOut } from "./deliveries.js";
 import { checkbox, dialog, field, input, Invalid, locationOptions, productPicker, select } from "./forms.js";
 import { productName, titleOf } from "./lines.js";
@@ -162,7 +162,9 @@ function askDelivery({ sku, location }, label, other) {
  * @returns {Action}
  */
 function takeOutAction(level, isReturn) {
-  const delivery = askDelivery(level, t("deliveryWhich"), isReturn ? t("deliveryUnknown") : undefined);
+  // Only a manager may return goods without naming their delivery.
+  const mayOmit = isReturn && may("purchasing");
+  const delivery = askDelivery(level, t("deliveryWhich"), mayOmit ? t("deliveryUnknown") : undefined);
   const asksDamaged = isReturn && level.unavailable > 0;
   const good = quantityField(level, asksDamaged ? { min: 0, required: false } : {});
   const damaged = quantityField(level, { min: 0, max: level.unavailable, required: false });
@@ -171,7 +173,7 @@ function takeOutAction(level, isReturn) {
       asksDamaged && field(labelIn(t("purchaseDamaged"), level), damaged.control))],
     async send() {
       const source = await delivery.get();
-      if (!source && !isReturn) throw new Invalid(t("deliveryNoneRecent"));
+      if (!source && !mayOmit) throw new Invalid(t("deliveryNoneRecent"));
       const line = { ...level, ok: good.get() ?? 0, rejected: damaged.get() ?? 0 };
       if (!line.ok && !line.rejected) throw new Invalid(t("linesNothing"), good.control);
       return takeOut(source ?? level, isReturn, [line]);
