@@ -6,7 +6,7 @@ import Testing
 @Suite struct RandomLedgerTests {
     @Test func `the generator knows every command and every kind of fact`() {
         let commands = JournalRow.Kind.allCases.filter {
-            ![.expire, .reopen, .setAsideFact, .returnAllotment].contains($0)
+            ![.expire, .reopen, .reviseOrder, .setAsideFact, .returnAllotment].contains($0)
         }
         #expect(Set(CommandGenerator.weights.map(\.kind)) == Set(commands))
         let facts = JournalRow.Kind.allCases.filter(\.isPhysical)

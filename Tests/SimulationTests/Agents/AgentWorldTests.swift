@@ -39,6 +39,7 @@ import Testing
         #expect(total.purchases > 0 && total.deliveries > total.lateDeliveries)
         #expect(total.lateDeliveries > 0)
         #expect(total.paidAtTills > 0 && total.paidElsewhere > 0 && total.unpaid > 0)
+        #expect(total.revisions > 0 && total.voids > 0)
         #expect(total.valuedMovements > 100 && total.costDifferences > 0)
         #expect(total.refunds > 0 && total.refundsRefused > 0)
         #expect(total.exchanges > 0 && total.unmatchedDamage > 0)

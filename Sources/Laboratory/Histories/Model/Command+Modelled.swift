@@ -27,7 +27,8 @@ extension Command {
             .setSupplier,
             .createPurchaseOrder,
             .updatePurchaseOrder, .receivePurchase, .bookInvoice, .setReorderPoints, .moveOrder,
-            .decideOrder, .reportMissing, .refundOrder, .waiveBalance, .reverseDelivery,
+            .decideOrder, .reportMissing, .refundOrder, .waiveBalance, .takeBackPayment,
+            .reverseDelivery,
             .correctCost, .takeBackInvoice, .renameItem, .changeUnit:
             false
         }

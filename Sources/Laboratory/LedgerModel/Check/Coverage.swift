@@ -3,7 +3,7 @@ package import Ledger
 /// Counts how often each command, fact, refusal, conflict, step of an order, change of money and fault occurred, to show what a run has not tested.
 package struct Coverage: Hashable, Sendable {
     package enum Topic: String, CaseIterable, Sendable {
-        case accepted, refused, facts, refusals, conflicts, steps, money, faults
+        case accepted, refused, facts, refusals, conflicts, steps, edits, money, faults
     }
 
     /// A correction of a cost whose every part the model has checked.
@@ -32,7 +32,8 @@ package struct Coverage: Hashable, Sendable {
         expect(CommandGenerator.factKinds, of: .facts)
         expect(Refusal.Reason.allCases.filter { !exceptions.contains($0) }, of: .refusals)
         expect(Conflict.Kind.allCases, of: .conflicts)
-        expect([OrderAdjustment.Kind.goodwill, .waived, .lapsed, .shipping, .overpaid], of: .money)
+        expect((0...UInt8.max).compactMap(OrderAdjustment.Kind.init(rawValue:)), of: .money)
+        expect(NaiveLedger.OrderEvent.allCases, of: .edits)
         expect([Self.tracedCorrection], of: .money)
         expectSteps()
     }
@@ -60,6 +61,7 @@ package struct Coverage: Hashable, Sendable {
     /// Counts the conflicts that the model's last entry has opened, and what it did to orders and to costs.
     package mutating func countLastEntry(of model: NaiveLedger) {
         for step in model.steps { count(step, of: .steps) }
+        for event in model.events { count(event, of: .edits) }
         for kind in model.adjustments { count(kind, of: .money) }
         if model.tracedCorrections > 0 {
             count(Self.tracedCorrection, of: .money, times: model.tracedCorrections)

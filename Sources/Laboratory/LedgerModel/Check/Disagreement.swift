@@ -64,6 +64,7 @@ extension Reservation {
         (plain.recipient, plain.terms, plain.payment) = (recipient, terms, payment)
         (plain.tillPayments, plain.refunds, plain.routing) = (tillPayments, refunds, routing)
         (plain.payments, plain.adjustments, plain.unsettled) = (payments, adjustments, unsettled)
+        (plain.booking, plain.takenBack) = (booking, takenBack)
         return plain
     }
 }

@@ -177,6 +177,7 @@ extension NaiveLedger {
                 sums[row.valueFlow, default: 0] += change.flow.amount
                 sums[.sale, default: 0] += change.sales
                 sums[.adjustment, default: 0] += change.losses
+                sums[.opening, default: 0] += change.opening
                 differences += change.difference
             }
         }

@@ -32,6 +32,12 @@ extension CommandGenerator {
             fact.handlesMeasured = lines.contains { ledger.isMeasured($0.sku) } && !rarely(15)
             addDecimals(to: &fact)
             fact.rightsEpoch = rarely(10) ? 1 : ledger.stores[store]?.agent.epoch ?? 0
+            // A void has neither a payment nor a change of the allotment.
+            if case .returnGoods(let goods) = fact.command, goods.voids,
+                fact.violations(at: store).isEmpty
+            {
+                return fact
+            }
             if fact.command.kind != .returnAllotment, !rarely(3) {
                 fact.rights = lines.map { chance.pick([0, -$0.units, -$0.units, 1 - $0.units]) }
             }
@@ -77,6 +83,14 @@ extension CommandGenerator {
                 handOver.reservation = order.id
                 handOver.lines = order.lines.filter { $0.location == store }.map {
                     $0.pair.line(part(of: $0.requested))
+                }
+            }
+            let moved = unfinished { $0.routing?.formerLocations.contains(store) == true }
+            // It may also hand over units that were moved away.
+            if let order = moved.last.flatMap({ ledger.reservations[$0] }), rarely(2) {
+                handOver.reservation = order.id
+                handOver.lines = order.outstandingLines.totals.at(store).prefix(2).map {
+                    $0.pair.line(part(of: $0.quantity))
                 }
             }
             return .fulfill(handOver)

@@ -1,6 +1,6 @@
 import Ledger
 
-/// Generates the amounts of orders, and their payments, refunds and waivers.
+/// Generates the amounts of orders, their payments, refunds and waivers, and the taking back of those.
 extension CommandGenerator {
     /// Sometimes returns totals for an order's lines, a charge for shipping and a discount.
     mutating func amounts(
@@ -15,7 +15,7 @@ extension CommandGenerator {
         )
     }
 
-    private mutating func smallAmount() -> Money {
+    mutating func smallAmount() -> Money {
         var small = cost()
         small.amount /= 8
         return small
@@ -45,7 +45,7 @@ extension CommandGenerator {
     }
 
     /// Returns a new id for a payment or a refund, or sometimes one that the order may have.
-    private mutating func moneyID() -> Reference {
+    mutating func moneyID() -> Reference {
         rarely(4) ? Reference(unchecked: "return-\(chance.below(2))") : name("money")
     }
 
@@ -70,5 +70,24 @@ extension CommandGenerator {
 
     mutating func waiver() -> WaiveBalance {
         WaiveBalance(reservation: order(withBalance: { $0.due + $0.owed > 0 }), reason: reason())
+    }
+
+    /// Usually takes back one of the entries of a recent order, and sometimes one that it doesn't have.
+    mutating func mistake() -> TakeBackPayment {
+        let kind = chance.pick([TakenBackEntry.Kind.payment, .refund, .refund, .waiver])
+        let orders = ledger.reservations.keys.suffix(24).compactMap { ledger.reservations[$0] }
+        let entries = orders.flatMap { order in
+            let refunds = order.refunds.compactMap { $0.id ?? $0.payment?.receipt }
+            let own: [TakeBackPayment.Entry] =
+                order.payments.map { .payment($0.reference) } + refunds.map { .refund($0) }
+                + order.waivers.map { _ in .waiver }
+            return own.filter { $0.kind == kind }.map { (order.id, $0) }
+        }
+        let (other, id) = (order(withBalance: { $0.paid > 0 }), moneyID())
+        let (order, entry) = recent(
+            entries,
+            or: [(other, .payment(id)), (other, .refund(id)), (other, .waiver)]
+        )
+        return TakeBackPayment(reservation: order, entry: entry, reason: reason())
     }
 }

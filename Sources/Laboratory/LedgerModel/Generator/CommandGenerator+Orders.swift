@@ -97,11 +97,11 @@ extension CommandGenerator {
         )
     }
 
-    private mutating func orderNumber() -> Reference {
+    mutating func orderNumber() -> Reference {
         rarely(2) ? Reference(unchecked: "A-\(chance.below(3))") : name("order")
     }
 
-    private mutating func recipient() -> Recipient {
+    mutating func recipient() -> Recipient {
         Recipient(
             name: "A customer",
             contact: "customer@example.com",
@@ -118,23 +118,6 @@ extension CommandGenerator {
         )
     }
 
-    mutating func paidOrder() -> BookPaidOrder {
-        let lines = lines()
-        let amounts = amounts(for: lines.map(\.pair))
-        return BookPaidOrder(
-            source: Reference(unchecked: "market"),
-            number: orderNumber(),
-            lines: lines.map {
-                OrderLine(sku: $0.sku, location: $0.location, quantity: $0.quantity, price: money())
-            },
-            payment: name("pay"),
-            recipient: sometimes(2) { $0.recipient() },
-            lineTotals: amounts.totals,
-            shipping: amounts.shipping,
-            discount: amounts.discount
-        )
-    }
-
     mutating func erasure() -> EraseRecipients {
         EraseRecipients(orders: rarely(10) ? [] : [reservation(in: .confirmed)])
     }
@@ -146,7 +129,7 @@ extension CommandGenerator {
         recent([name("sale")], or: ledger.sales.keys.suffix(3) + [name("sale")])
     }
 
-    /// Returns goods of a sale or an order, which is sometimes retired or unknown.
+    /// Returns goods of a sale or an order, which is sometimes retired or unknown, or voids a hand-over.
     mutating func goodsToReturn() -> ReturnGoods {
         let orders = ledger.reservations.keys.suffix(40).compactMap { ledger.reservations[$0] }
             .filter { $0.lines.contains { $0.fulfilled > 0 } }
@@ -174,7 +157,7 @@ extension CommandGenerator {
                 location: sometimes(4) { $0.place() }
             )
         }
-        return ReturnGoods(
+        var goods = ReturnGoods(
             origin: origin,
             lines: lines,
             disposition: chance.pick([.restock, .damaged]),
@@ -182,6 +165,17 @@ extension CommandGenerator {
             returnID: sometimes(2) { Reference(unchecked: "return-\($0.chance.below(2))") },
             refund: sometimes(2) { $0.payment(of: $0.money()) }
         )
+        // Some refunds are made outside a till, and so can be taken back.
+        if goods.refund?.change == 0, rarely(2) {
+            goods.refund?.tenders[0].label = Payment.external
+        }
+        if case .reservation = origin, rarely(3) {
+            (goods.disposition, goods.refund, goods.voids) = (.restock, nil, true)
+            for index in lines.indices { goods.lines[index].location = nil }
+        } else if rarely(30) {
+            goods.voids = true
+        }
+        return goods
     }
 
     /// Returns a payment in cash, sometimes with change.

@@ -82,10 +82,20 @@ extension CommandGenerator {
             (submission.isSalvage, submission.completeThrough) = (true, nil)
         }
         if !submission.isSalvage { addReview(to: &submission) }
+        submission.sourceHealth = sometimes(4) { $0.sourceHealth() }
         if rarely(30) { submission.firstSequence += 1 }
         if rarely(40) { submission.previousHash = hash() }
         submissions[id] = submission
         return .submitFacts(submission)
+    }
+
+    private mutating func sourceHealth() -> SourceHealth {
+        SourceHealth(
+            quarantinedRows: chance.pick([0, 3]),
+            differingItems: chance.pick([0, 5]),
+            silentTables: (0..<(rarely(20) ? 9 : chance.below(3))).map { "table_\($0)" },
+            isHalted: rarely(4)
+        )
     }
 
     private mutating func facts(

@@ -10,7 +10,7 @@ package struct CommandGenerator: Sendable {
         (.upsertItem, 4), (.upsertLocation, 3), (.setOffer, 3), (.setStockPolicy, 2),
         (.receive, 14), (.adjust, 3), (.count, 4), (.markUnavailable, 3), (.writeOff, 2),
         (.setOpeningCost, 2), (.sell, 7), (.returnGoods, 7), (.reserve, 14), (.extend, 2),
-        (.release, 4), (.confirm, 8), (.fulfill, 7), (.markPaid, 4), (.bookPaidOrder, 2),
+        (.release, 4), (.confirm, 8), (.fulfill, 7), (.markPaid, 4), (.bookPaidOrder, 4),
         (.eraseRecipients, 1), (.createTransfer, 3), (.shipTransfer, 4), (.receiveTransfer, 3),
         (.cancelTransfer, 1), (.setSupplier, 3), (.createPurchaseOrder, 3),
         (.updatePurchaseOrder, 3), (.receivePurchase, 4), (.bookInvoice, 3), (.setReorderPoints, 1),
@@ -18,7 +18,7 @@ package struct CommandGenerator: Sendable {
         (.revokeAllotment, 1), (.submitFacts, 16), (.replayFact, 2), (.resolveConflict, 4),
         (.setAccess, 1), (.setRetention, 1), (.setSettings, 1), (.setOrderPolicy, 1), (.batch, 6),
         (.moveOrder, 4), (.decideOrder, 1), (.reportMissing, 2), (.refundOrder, 3),
-        (.waiveBalance, 2),
+        (.waiveBalance, 2), (.takeBackPayment, 2),
         (.reverseDelivery, 4), (.correctCost, 4), (.takeBackInvoice, 2), (.renameItem, 1),
         (.changeUnit, 2),
     ]
@@ -28,7 +28,7 @@ package struct CommandGenerator: Sendable {
         (.registerStore, 6), (.grantAllotment, 40), (.disconnectStore, 20), (.submitFacts, 30),
         (.reserve, 70),
         (.confirm, 70), (.release, 20), (.fulfill, 10), (.moveOrder, 30), (.decideOrder, 20),
-        (.reportMissing, 15),
+        (.reportMissing, 15), (.bookPaidOrder, 20),
     ]
 
     /// The further weights in every third generator, because a correction needs an order, its goods and its invoices.
@@ -42,9 +42,9 @@ package struct CommandGenerator: Sendable {
 
     /// The further weights in every third generator, because an order's rarer balances need several payments and returns.
     private static let weightsForMoney: [(kind: JournalRow.Kind, weight: Int)] = [
-        (.reserve, 10), (.confirm, 14), (.bookPaidOrder, 4), (.markPaid, 16), (.fulfill, 12),
+        (.reserve, 10), (.confirm, 14), (.bookPaidOrder, 16), (.markPaid, 16), (.fulfill, 12),
         (.release, 4),
-        (.returnGoods, 10), (.refundOrder, 12), (.waiveBalance, 4),
+        (.returnGoods, 14), (.refundOrder, 12), (.waiveBalance, 6), (.takeBackPayment, 14),
     ]
 
     var chance: Chance
@@ -122,11 +122,12 @@ package struct CommandGenerator: Sendable {
         case .markPaid: .markPaid(orderPayment())
         case .refundOrder: .refundOrder(refund())
         case .waiveBalance: .waiveBalance(waiver())
+        case .takeBackPayment: .takeBackPayment(mistake())
         case .moveOrder: .moveOrder(move())
         case .decideOrder:
             .decideOrder(DecideOrder(reservation: order { $0.wait != nil }, ifOverdue: rarely(2)))
         case .reportMissing: .reportMissing(missingGoods())
-        case .bookPaidOrder: .bookPaidOrder(paidOrder())
+        case .bookPaidOrder: .bookPaidOrder(booking())
         case .eraseRecipients: .eraseRecipients(erasure())
         case .createTransfer: .createTransfer(newTransfer())
         case .shipTransfer: .shipTransfer(shipment())
@@ -155,7 +156,7 @@ package struct CommandGenerator: Sendable {
         case .setSettings: .setSettings(settings())
         case .setOrderPolicy: .setOrderPolicy(orderPolicy())
         case .batch: .batch(batch())
-        case .expire, .reopen, .setAsideFact, .returnAllotment:
+        case .expire, .reopen, .reviseOrder, .setAsideFact, .returnAllotment:
             preconditionFailure("no client sends \(kind)")
         }
     }

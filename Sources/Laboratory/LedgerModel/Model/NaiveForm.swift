@@ -45,14 +45,9 @@ enum NaiveForm {
                 && !(command.byCustomer
                     && (command.force || command.bringsGoods || !command.lines.isEmpty))
         case .reportMissing(let command): accepts(command.lines.map(\.quantity))
-        case .returnGoods(let command): accepts(command.lines.map(\.quantity))
-        case .bookPaidOrder(let command):
-            !command.lines.isEmpty
-                && accepts(command.lineTotals, command.shipping, command.discount)
-                && command.lines.allSatisfy {
-                    accepts([$0.quantity]) && accepts($0.price)
-                        && $0.price == command.price(of: NaiveLedger.Pair($0.sku, $0.location))
-                }
+        case .returnGoods(let command):
+            accepts(command.lines.map(\.quantity)) && (!command.voids || isVoidable(command))
+        case .bookPaidOrder(let command): accepts(command)
         case .eraseRecipients(let command): areDistinct(command.orders)
         case .createTransfer(let command):
             command.from != command.to && accepts(command.lines.map(\.quantity))
@@ -85,7 +80,8 @@ enum NaiveForm {
             areDistinct(command.lines.map(\.sku)) && accepts(command.lines.map(\.quantity))
         case .recallAllotment(let command):
             areDistinct(command.lines.map(\.sku)) && accepts(command.lines.map(\.quantity))
-        case .submitFacts(let command): command.firstSequence > 0
+        case .submitFacts(let command):
+            command.firstSequence > 0 && command.sourceHealth?.silentTables.count ?? 0 <= 8
         case .setAccess(let command):
             (command.role == .store && !command.isManager) != command.locations.isEmpty
         case .setRetention(let command): command.days == 0 || (8...36_500).contains(command.days)
@@ -97,13 +93,32 @@ enum NaiveForm {
         case .confirm(let command): accepts(command.lineTotals, command.shipping, command.discount)
         case .markPaid(let command): accepts(command.amount) && command.amount?.amount != 0
         case .refundOrder(let command): accepts(command.amount) && command.amount?.amount != 0
-        case .waiveBalance, .takeBackInvoice, .renameItem, .cancelTransfer, .disconnectStore,
-            .revokeAllotment, .replayFact,
-            .resolveConflict, .decideOrder:
+        case .waiveBalance, .takeBackPayment, .takeBackInvoice, .renameItem, .cancelTransfer,
+            .disconnectStore, .revokeAllotment, .replayFact, .resolveConflict, .decideOrder:
             true
         // The one belongs inside a fact, and the other is checked above.
         case .returnAllotment, .batch: false
         }
+    }
+
+    private static func accepts(_ order: BookPaidOrder) -> Bool {
+        let isBare = order.lineTotals.isEmpty && order.shipping ?? order.discount == nil
+        return (!order.lines.isEmpty || order.isCancelled && isBare)
+            && accepts(order.lineTotals, order.shipping, order.discount, order.paid)
+            && order.lines.allSatisfy {
+                accepts([$0.quantity]) && accepts($0.price)
+                    && $0.price == order.price(of: NaiveLedger.Pair($0.sku, $0.location))
+            }
+            && order.revision.map { $0 > 0 } ?? !order.isCancelled
+            && (order.paid == nil || order.payment != nil)
+            && (order.refunds.isEmpty || areDistinct(order.refunds.map(\.id)))
+            && order.refunds.allSatisfy { accepts($0.amount) && $0.amount.amount > 0 }
+    }
+
+    private static func isVoidable(_ goods: ReturnGoods) -> Bool {
+        guard case .reservation = goods.origin else { return false }
+        return goods.refund == nil && goods.disposition == .restock
+            && goods.lines.allSatisfy { [nil, $0.soldAt].contains($0.location) }
     }
 
     private static func accepts(_ list: [Quantity]) -> Bool {

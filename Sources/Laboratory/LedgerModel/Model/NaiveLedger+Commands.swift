@@ -116,6 +116,7 @@ extension NaiveLedger {
         case .markPaid(let payment): try markPaid(payment)
         case .refundOrder(let refund): try self.refund(refund)
         case .waiveBalance(let waiver): try waive(waiver)
+        case .takeBackPayment(let mistake): try takeBack(mistake)
         case .moveOrder(let move): try self.move(move)
         case .decideOrder(let decision): try decide(decision)
         case .reportMissing(let report): try self.report(report)
@@ -174,6 +175,7 @@ extension Command {
         case .markPaid(let command): [command.reservation]
         case .refundOrder(let command): [command.reservation]
         case .waiveBalance(let command): [command.reservation]
+        case .takeBackPayment(let command): [command.reservation]
         case .moveOrder(let command): [command.reservation]
         case .decideOrder(let command): [command.reservation]
         case .reportMissing(let command): [command.reservation]

@@ -88,6 +88,11 @@ extension NaiveLedger {
         } else {
             return nil
         }
+        if case .receive(let delivery) = command, conflict.mismatch == .malformed,
+            let (line, cost) = zip(delivery.lines, delivery.costs).first(where: { $1 != nil })
+        {
+            (conflict.sku, conflict.wanted) = (line.sku, cost)
+        }
         if case .fulfill(let handOver) = command { conflict.promises = [handOver.reservation] }
         conflicts[key(mark, line: LedgerLimits.factLinesMax)] = conflict
         fate.insert(.unmatched)

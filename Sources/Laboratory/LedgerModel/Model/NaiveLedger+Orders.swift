@@ -83,7 +83,7 @@ extension NaiveLedger {
     }
 
     /// Adds totals of lines, shipping and a discount to an order that has its unit prices.
-    private func agree(
+    func agree(
         _ order: inout Reservation,
         on totals: [LineTotal],
         shipping: Money?,
@@ -124,7 +124,7 @@ extension NaiveLedger {
         rounded(price.amount, times: quantity, over: stepsPerUnit(of: sku))
     }
 
-    private mutating func address(_ order: inout Reservation, to recipient: Recipient?) {
+    mutating func address(_ order: inout Reservation, to recipient: Recipient?) {
         guard let recipient else { return }
         recipients[order.id] = recipient
         order.recipient = Recipient(redactedForDelivery: !recipient.address.isEmpty)
@@ -138,17 +138,23 @@ extension NaiveLedger {
             self = before
             guard booking != nil, let order = restoring(command) else { throw error }
             booking?.mismatch = (error.refusal.reason, nil)
+            if order.lines.map(\.requested) != reservations[order.id]?.lines.map(\.requested)
+                || order.lines.map(\.pair) != reservations[order.id]?.lines.map(\.pair)
+            {
+                events.append(.movedBack)
+            }
             return try fulfill(command, of: order)
         }
     }
 
-    /// Returns an order with the cancelled units open again that a till has handed over, if that covers all of them.
+    /// Returns an order with the cancelled and moved units open again that a till has handed over, if that covers all.
     private func restoring(_ command: Fulfill) -> Reservation? {
         guard let old = reservations[command.reservation], old.terms != nil,
             [.confirmed, .fulfilled, .released].contains(old.state)
         else { return nil }
         var order = old
         for (pair, units) in sums(command.lines) {
+            order.fetchBack(pair.line(units))
             guard order.has(pair) else { return nil }
             order[pair].released -= min(order[pair].released, max(0, units - order[pair].open))
             guard units <= order[pair].open + tolerance(of: order, at: pair) else { return nil }
@@ -156,7 +162,7 @@ extension NaiveLedger {
         guard order != old else { return nil }
         order.state = .confirmed
         order.terms?.isExpired = false
-        if order.routing?.lastStep == .cancelled { order.take(step: .unchanged) }
+        if [.cancelled, .moved].contains(order.routing?.lastStep) { order.take(step: .unchanged) }
         return order
     }
 
@@ -219,39 +225,13 @@ extension NaiveLedger {
         return finish(order)
     }
 
-    // MARK: - Orders that were paid elsewhere
-
-    mutating func book(_ command: BookPaidOrder) throws(Refused) -> Outcome {
-        let id = ReservationID(unchecked: "\(command.source):\(command.number)")
-        try require(reservations[id] == nil, else: .reservationExists(id))
-        try require(command.stockLines.map(\.pair), to: .record)
-        let owner = Owner(kind: .order, reference: Reference(unchecked: id.text))
-        var order = newReservation(id, of: owner, command.stockLines, until: time)
+    /// Makes an order that has closed a confirmed one again.
+    mutating func reopen(_ order: inout Reservation) {
+        guard [.fulfilled, .released].contains(order.state) else { return }
         order.state = .confirmed
-        order.orderReference = command.number
-        agree(&order, on: order.lines.map { command.price(of: $0.pair) }, payBy: nil)
-        try agree(
-            &order,
-            on: command.lineTotals,
-            shipping: command.shipping,
-            discount: command.discount
-        )
-        pay(order.terms?.total ?? [], for: &order, as: command.payment)
-        address(&order, to: command.recipient)
-        soldCosts[.reservation(id)] = nil
-        return change(order)
-    }
-
-    /// Whether the order lacks units that a connected store can return.
-    func needsRecall(_ command: BookPaidOrder) -> Bool {
-        // The units are recalled before the amounts are looked at.
-        var (copy, goods) = (self, command)
-        (goods.lineTotals, goods.shipping, goods.discount) = ([], nil, nil)
-        guard !copy.attempt(.bookPaidOrder(goods)).isRefusal else { return false }
-        return command.stockLines.contains {
-            copy.level($0.pair).overpromised > 0 && allotments[$0.pair]?.open ?? 0 > 0
-                && stores[$0.location]?.agent.link.isConnected == true
-        }
+        order.terms?.isExpired = false
+        if order.routing?.lastStep == .cancelled { order.take(step: .unchanged) }
+        events.append(.reopened)
     }
 
     mutating func erase(_ command: EraseRecipients) -> Outcome {
@@ -260,18 +240,20 @@ extension NaiveLedger {
     }
 }
 
-extension BookPaidOrder {
-    /// Returns the price of a level's first line; further lines add their units to it.
-    func price(of pair: NaiveLedger.Pair) -> Money? {
-        lines.first { NaiveLedger.Pair($0.sku, $0.location) == pair }?.price
-    }
-
-    fileprivate var stockLines: [StockLine] {
-        lines.map { StockLine(sku: $0.sku, location: $0.location, quantity: $0.quantity) }
-    }
-}
-
 extension Reservation {
+    /// Moves as many units from the order's other locations as a store has handed over beyond those that it had.
+    fileprivate mutating func fetchBack(_ handed: StockLine) {
+        let store = handed.location
+        guard let routing, (lines.map(\.location) + routing.formerLocations).contains(store)
+        else { return }
+        let had = has(handed.pair) ? self[handed.pair].requested - self[handed.pair].fulfilled : 0
+        var elsewhere = outstandingLines.filter { $0.location != store }
+        for part in elsewhere.draw(handed.quantity - had, of: handed.sku)
+        where hasOnePrice(for: [part], at: store) {
+            shift(part, to: store)
+        }
+    }
+
     /// The worth of the units that are not cancelled, in each currency.
     fileprivate var goodsTotal: [Money] {
         priceCurrencies.map { Money(amount: netWorth(of: bought, in: $0), currency: $0) }

@@ -107,31 +107,38 @@ extension NaiveLedger {
     mutating func refund(_ command: RefundOrder) throws(Refused) -> Outcome {
         let (id, reference) = (command.reservation, command.refundID)
         var order = try require(reservations[id], else: .reservationNotFound(id))
-        try require(!order.refunds.contains { $0.id == reference }, else: .returnExists(reference))
+        if let earlier = order.refunds.last(where: { $0.id == reference }) {
+            let isFree = earlier.payment == nil && order.wasTakenBack(.refund(reference))
+            try require(isFree, else: .returnExists(reference))
+        }
         try require(order.state != .held, else: .reservationNotConfirmed(id))
         let owed = order.expectedBalance.map { Money(amount: $0.owed, currency: $0.currency) }
         let amounts: [Money] = command.amount.map { [$0] } ?? owed.filter { $0.amount > 0 }
         try require(!amounts.isEmpty, else: .anyMalformed)
-        for amount in amounts {
-            let payment = Payment(
-                receipt: reference,
-                currency: amount.currency,
-                tenders: [
-                    Payment.Part(label: Reference(unchecked: "EXTERNAL"), amount: amount.amount)
-                ]
-            )
-            let account = order.account(in: amount.currency)
-            if order.hasKnownPayments {
-                try require(payment, within: account.paid, after: order.refunds)
-                order.reduce(by: amount.amount - account.owed, in: amount.currency, as: .goodwill)
-            } else if order.payment == nil {
-                try require(payment, within: 0, after: [])
-            }
-            order.refunds.append(
-                Refund(id: reference, payment: payment, version: order.version + 1)
-            )
-        }
+        for amount in amounts { try payBack(amount, of: &order, as: reference) }
         return change(order)
+    }
+
+    /// Records a refund without goods, and as goodwill the part that is neither owed nor about to be.
+    mutating func payBack(
+        _ amount: Money,
+        of order: inout Reservation,
+        as reference: Reference
+    ) throws(Refused) {
+        let currency = amount.currency
+        let payment = Payment(
+            receipt: reference,
+            currency: currency,
+            tenders: [Payment.Part(label: Reference(unchecked: "EXTERNAL"), amount: amount.amount)]
+        )
+        if order.hasKnownPayments {
+            try require(payment, within: order.account(in: currency).paid, after: order.refunds)
+            let owed = order.onceCancelled.account(in: currency).owed
+            order.reduce(by: amount.amount - owed, in: currency, as: .goodwill)
+        } else if order.payment == nil {
+            try require(payment, within: 0, after: [])
+        }
+        order.refunds.append(Refund(id: reference, payment: payment, version: order.version + 1))
     }
 
     mutating func waive(_ command: WaiveBalance) throws(Refused) -> Outcome {
@@ -148,6 +155,11 @@ extension NaiveLedger {
             order.add(.waived, of: balance.owed, in: currency)
             order.reduce(by: balance.due, in: currency, as: .waived)
             order.add(.overpaid, of: -order.account(in: currency).due, in: currency)
+        }
+        if order.waivers.last != order.version + 1 {
+            order.adjustments.append(
+                OrderAdjustment(kind: .waived, amount: nothing, version: order.version + 1)
+            )
         }
         order.markIfPaid(
             by: OrderPayment(reference: Reference(unchecked: "WAIVED"), time: time, amount: nothing)

@@ -59,6 +59,11 @@ extension NaiveLedger {
         case .reservation(let id):
             var order = try require(reservations[id], else: .reservationNotFound(id))
             let taken = order.lines.map { ($0.pair, $0.fulfilled, $0.fulfilled - $0.returned) }
+            if goods.voids {
+                try void(goods, of: &order, taken)
+                order.refunds += refunds(version: order.version)
+                return finish(order)
+            }
             let sold = try match(goods, with: taken, after: order.refunds)
             if let payment, order.hasKnownPayments {
                 try require(
@@ -74,6 +79,25 @@ extension NaiveLedger {
         }
     }
 
+    /// Undoes a hand-over, so that its units are on the shelf and promised to the order again.
+    private mutating func void(
+        _ goods: ReturnGoods,
+        of order: inout Reservation,
+        _ taken: [Taken]
+    ) throws(Refused) {
+        if let id = goods.returnID {
+            try require(!order.refunds.contains { $0.id == id }, else: .returnExists(id))
+        }
+        try require(order.state != .expired, else: .reservationExpired(order.id))
+        try require(order.owner.kind != .store, else: .anyMalformed)
+        let handed = try match(goods, with: taken, after: [])
+        try restock(goods, handed, of: .reservation(order.id), taken)
+        for line in handed { order[line.pair].fulfilled -= line.quantity }
+        reopen(&order)
+        giveADayToPay(&order)
+        events.append(.voided)
+    }
+
     /// Checks a return against what the customer has kept, and returns its lines at the locations that sold them.
     private func match(
         _ goods: ReturnGoods,
@@ -87,7 +111,9 @@ extension NaiveLedger {
             var location = line.soldAt
             // A till that is offline can't know which store sold the goods.
             let sellers = taken.filter { $0.pair.sku == line.sku && $0.units > 0 }
-            if booking != nil, !sellers.contains(where: { $0.pair.location == location }) {
+            if booking != nil, !goods.voids,
+                !sellers.contains(where: { $0.pair.location == location })
+            {
                 location = sellers.first { $0.kept >= line.quantity }?.pair.location ?? location
             }
             return StockLine(sku: line.sku, location: location, quantity: line.quantity)

@@ -66,7 +66,7 @@ extension NaiveLedger {
             var new = endEpoch(of: old)
             (new.instance, new.state) = (command.instance, .active)
             (new.lastSequence, new.lastHash) = (0, .start)
-            new.knownThrough = LogTime(microseconds: 0)
+            (new.knownThrough, new.sourceHealth) = (LogTime(microseconds: 0), SourceHealth())
             stores[id]?.agent = new
             setConnected(false, at: id)
             conflicts[.fork(key(id))] = nil

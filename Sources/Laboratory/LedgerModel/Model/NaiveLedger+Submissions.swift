@@ -99,6 +99,7 @@ extension NaiveLedger {
         stores[id]?.agent.lastSequence = end.lastSequence
         stores[id]?.agent.lastHash = end.lastHash
         stores[id]?.agent.lastSeen = time
+        if let health = command.sourceHealth { stores[id]?.agent.sourceHealth = health }
         guard let through = command.completeThrough,
             command.firstSequence + UInt64(command.facts.count) > end.lastSequence
         else { return }

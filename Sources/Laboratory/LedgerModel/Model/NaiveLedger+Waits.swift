@@ -17,7 +17,7 @@ extension NaiveLedger {
         withGoods: Bool = false
     ) -> [LocationID] {
         guard order.state == .confirmed else { return [] }
-        return units.filter { withGoods || $0.quantity > order[$0.pair].waiting }
+        return order.lines.filter { units.quantity(at: $0.pair) > (withGoods ? 0 : $0.waiting) }
             .map(\.location).distinct.filter { stores[$0] != nil }
     }
 
@@ -27,6 +27,16 @@ extension NaiveLedger {
         if command.ifOverdue {
             try require(isUnpaidTooLong(order) && order.wait == nil, else: .notOverdue(order.id))
         }
+        try cancel(units, of: &order, by: command)
+        return finish(order)
+    }
+
+    /// Cancels units of an order, or lets that wait for their stores.
+    func cancel(
+        _ units: [StockLine],
+        of order: inout Reservation,
+        by command: Release
+    ) throws(Refused) {
         try require(order.wait?.bringsGoods != true, else: .orderWaiting(order.id))
         let holders = command.force ? [] : holders(of: units, in: order)
         let alwaysWaits = command.waitsForStore || command.ifOverdue || command.reason == .cart
@@ -34,7 +44,7 @@ extension NaiveLedger {
             order.strike(units)
             if command.ifOverdue { order.terms?.isExpired = true }
             if order.routing != nil, order.senders.isEmpty { order.take(step: .cancelled) }
-            return finish(order)
+            return
         }
         try require(order.wait == nil || command.lines.isEmpty, else: .orderWaiting(order.id))
         var wait = OrderWait(kind: .cancellation, stores: holders, since: position)
@@ -42,7 +52,6 @@ extension NaiveLedger {
         wait.reason = command.reason ?? (command.ifOverdue ? .unpaid : nil)
         order.take(step: .waiting)
         order.routing?.wait = wait
-        return finish(order)
     }
 
     private func isUnpaidTooLong(_ order: Reservation) -> Bool {
@@ -92,10 +101,13 @@ extension NaiveLedger {
         return finish(order)
     }
 
-    /// Stores an order after a change of its units, with no more of its wait than is still needed.
-    mutating func finish(_ order: Reservation) -> Outcome {
+    /// Stores an order after a change of its units.
+    mutating func finish(_ order: Reservation) -> Outcome { change(settled(withNeededWait(order))) }
+
+    /// Returns an order with no more of its wait than is still needed.
+    func withNeededWait(_ order: Reservation) -> Reservation {
         var order = order
-        guard var wait = order.wait else { return change(settled(order)) }
+        guard var wait = order.wait else { return order }
         let left = wait.bringsGoods ? order.openLines : order.outstandingLines
         wait.lines = wait.lines.map { $0.pair.line(min($0.quantity, left.quantity(at: $0.pair))) }
             .filter { $0.quantity > 0 }
@@ -116,7 +128,7 @@ extension NaiveLedger {
                 order.routing?.promisedBy = nil
             }
         }
-        return change(settled(order))
+        return order
     }
 
     /// Remembers the step that an order has taken, and the levels of which it has got its first units.

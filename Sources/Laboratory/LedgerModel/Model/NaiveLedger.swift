@@ -20,6 +20,12 @@ package struct NaiveLedger: Sendable {
         }
     }
 
+    /// Something that an entry did to an order, and that neither a step nor an adjustment shows.
+    enum OrderEvent: CaseIterable {
+        case revised, bookedCancelled, reopened, voided, movedBack
+        case paymentTakenBack, refundTakenBack, waiverTakenBack
+    }
+
     /// Carries a refusal out of the rule that found it.
     struct Refused: Error {
         let refusal: Refusal
@@ -54,6 +60,8 @@ package struct NaiveLedger: Sendable {
     /// The part of each level's unavailable units that is off sale because staff couldn't find goods.
     var missing: [Pair: Quantity] = [:]
     var histories: [Pair: LevelHistory] = [:]
+    /// The levels at which a hold has had only waiting units.
+    var awaited: Set<Pair> = []
     var valuation = Valuation()
     /// The deliveries without an order and the opening costs, by the numbers of their journal rows.
     var deliveries = Table<UInt64, Delivery>()
@@ -68,6 +76,7 @@ package struct NaiveLedger: Sendable {
     var steps: [OrderRouting.Step] = []
     /// The kinds of adjustment that the last entry made to orders' totals.
     var adjustments: [OrderAdjustment.Kind] = []
+    var events: [OrderEvent] = []
     var recipients: [ReservationID: Recipient] = [:]
     var sales = Table<SaleID, Sale>()
     var transfers = Table<TransferID, Transfer>()
@@ -126,7 +135,7 @@ package struct NaiveLedger: Sendable {
             if let ledger { adoptRest(from: ledger) }
         }
         let previous = time
-        (self.position, steps, adjustments) = (position, [], [])
+        (self.position, steps, adjustments, events) = (position, [], [], [])
         time = max(LogTime(microseconds: previous.microseconds + 1), entry.stamp)
         moveHorizon(after: previous)
         expireDueHolds(isTick: entry.content == .tick, after: previous)

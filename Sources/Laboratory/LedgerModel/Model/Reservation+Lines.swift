@@ -45,6 +45,13 @@ extension Reservation {
         return closed
     }
 
+    /// The order as it will be after any waiting cancellation that a payment can't avert.
+    var onceCancelled: Reservation {
+        var order = self
+        if let wait, wait.kind == .cancellation, !wait.ifOverdue { order.strike(wait.lines) }
+        return order
+    }
+
     private func stockLines(_ units: (ReservationLine) -> Quantity) -> [StockLine] {
         lines.filter { units($0) > 0 }.map { $0.pair.line(units($0)) }
     }

@@ -58,7 +58,8 @@ extension Reservation {
 
     var currencies: [String] {
         let amounts =
-            adjustments.map(\.amount) + tillPayments.map(\.amount) + payments.compactMap(\.amount)
+            adjustments.filter { $0.kind != .repriced }.map(\.amount) + tillPayments.map(\.amount)
+            + payments.compactMap(\.amount)
             + refunds.compactMap { $0.payment?.net }
         return (priceCurrencies + amounts.map(\.currency)).distinct
     }

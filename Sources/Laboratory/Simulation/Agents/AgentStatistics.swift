@@ -39,6 +39,8 @@ package struct AgentStatistics: Equatable, Sendable {
     package var costDifferences = 0
     package var paidAtTills = 0
     package var paidElsewhere = 0
+    package var revisions = 0
+    package var voids = 0
     /// The number of orders that were cancelled because they were not paid in time.
     package var unpaid = 0
     /// The number of times that a delivery moved by itself because its goods were not found.
@@ -105,6 +107,8 @@ package struct AgentStatistics: Equatable, Sendable {
         costDifferences += other.costDifferences
         paidAtTills += other.paidAtTills
         paidElsewhere += other.paidElsewhere
+        revisions += other.revisions
+        voids += other.voids
         unpaid += other.unpaid
         automaticMoves += other.automaticMoves
         exhaustedMoves += other.exhaustedMoves
@@ -156,6 +160,7 @@ package struct AgentStatistics: Equatable, Sendable {
             "recalls    \(recalls) sent, \(doneAfterRecall) requests done after one, \(recallTimeouts) timed out",
             "counts     \(lateCounts) overtook a store's sales and opened a conflict",
             "orders     \(paidAtTills) paid at tills, \(paidElsewhere) paid elsewhere, \(unpaid) cancelled unpaid",
+            "edits      \(revisions) revisions by a shop, \(voids) hand-overs voided",
             "moves      \(automaticMoves) automatic, \(exhaustedMoves) stopped at the limit, \(lateHandOvers) late hand-overs",
             "refunds    \(refunds) booked, \(refundsRefused) refused as too large",
             "returns    \(exchanges) exchanges, \(unmatchedDamage) unmatched facts with damaged goods",

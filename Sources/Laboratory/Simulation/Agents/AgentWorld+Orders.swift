@@ -34,6 +34,10 @@ extension AgentWorld {
     func administerOrders(_ line: StockLine) throws(Violation) {
         decideOverdueRequests()
         refundWhatIsOwed()
+        if plan.corrects {
+            try reviseShopOrder(adding: line)
+            voidHandOver()
+        }
         switch chance.below(4) {
         case 0:
             let minutes = UInt32(chance.pick([0, 1, 60]))
@@ -56,7 +60,8 @@ extension AgentWorld {
                     )
                 ],
                 payment: Reference(unchecked: "card"),
-                recipient: Self.recipient
+                recipient: Self.recipient,
+                revision: 1
             )
             orders.append(order.reservation)
             try submit(.bookPaidOrder(order))
@@ -64,6 +69,56 @@ extension AgentWorld {
             for id in orders.suffix(3) {
                 cluster.send(.release(Release(reservation: id, ifOverdue: true)))
             }
+        }
+    }
+
+    /// Sometimes lets the marketplace change or cancel a recent order, whose customer may be at the till already.
+    private func reviseShopOrder(adding extra: StockLine) throws(Violation) {
+        let booked = orders.suffix(24).compactMap(cluster.state.reservation)
+        guard let order = booked.last(where: { $0.booking != nil }), let booking = order.booking,
+            let number = order.orderReference, chance.once(in: 2)
+        else { return }
+        var units = booking.lines.first ?? extra
+        units.quantity = max(1, units.quantity + chance.pick([-3, -1, 1]))
+        let revision = BookPaidOrder(
+            source: Reference(unchecked: "market"),
+            number: number,
+            lines: ([units] + (chance.once(in: 3) ? [extra] : [])).map {
+                OrderLine(
+                    sku: $0.sku,
+                    location: $0.location,
+                    quantity: $0.quantity,
+                    price: Self.price
+                )
+            },
+            payment: Reference(unchecked: "card"),
+            recipient: Self.recipient,
+            revision: booking.revision + 1,
+            isCancelled: chance.once(in: 4)
+        )
+        if chance.once(in: 2) {
+            let delay = chance.span(in: 0...(3 * plan.delayMax))
+            schedule(.collect(order.id, at: units.location), after: delay)
+        }
+        // A revision doesn't wait for a connected store.
+        overruled.insert(order.id)
+        try submit(.bookPaidOrder(revision))
+    }
+
+    /// Sometimes voids one unit of a recent hand-over, which a till can then hand over again.
+    private func voidHandOver() {
+        for order in orders.suffix(12).reversed().compactMap(cluster.state.reservation) {
+            guard let line = order.lines.first(where: { $0.fulfilled > $0.returned }),
+                chance.once(in: 4)
+            else { continue }
+            let unit = ReturnLine(sku: line.sku, soldAt: line.location, quantity: 1)
+            cluster.send(
+                .returnGoods(
+                    ReturnGoods(origin: .reservation(order.id), lines: [unit], voids: true)
+                )
+            )
+            let delay = chance.span(in: 0...(3 * plan.delayMax))
+            return schedule(.collect(order.id, at: line.location), after: delay)
         }
     }
 
@@ -150,14 +205,18 @@ extension AgentWorld {
     /// ``LedgerAudit`` checks the prices and the refunds.
     func judgeOrders() throws(Violation) {
         var isStored: [ReservationID: Bool] = [:]
+        var addressed: Set<ReservationID> = []
         for row in cluster.state.journal {
             if row.refund?.amount != nil { statistics.refunds += 1 }
             switch row.outcome {
             case .erased(let erased)?: for id in erased { isStored[id] = false }
             case .reservation(let order)?:
-                if row.kind == .confirm || row.kind == .bookPaidOrder {
-                    isStored[order.id] = order.recipient != nil
+                if row.kind == .confirm || row.kind == .bookPaidOrder { isStored[order.id] = false }
+                if order.recipient != nil, addressed.insert(order.id).inserted {
+                    isStored[order.id] = true
                 }
+                if row.kind == .reviseOrder { statistics.revisions += 1 }
+                if row.isVoid { statistics.voids += 1 }
                 if row.kind == .bookPaidOrder { statistics.paidElsewhere += 1 }
                 if row.reason == .unpaid { statistics.unpaid += 1 }
                 if case .fact(let trace, actor: _, outcome: _) = row.cause, row.kind == .fulfill,

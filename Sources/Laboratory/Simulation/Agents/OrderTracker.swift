@@ -2,7 +2,7 @@ import Ledger
 
 /// Reads the journal, and checks what the manual promises about orders without predicting any answer.
 ///
-/// 1. A promised order stays promised, and loses units only by a cancellation or a hand-over.
+/// 1. A promised order stays promised, and loses units only by a cancellation, a hand-over or its shop's revision.
 /// 2. No till hands over units that were moved or cancelled, unless head office didn't wait for the store.
 /// 3. A store's answer turns no request away whose units were on the shelf all the time.
 /// 4. A store's answers decide its requests oldest first.
@@ -84,7 +84,9 @@ struct OrderTracker {
         guard before.isPromised else { return }
         let cancels =
             row.kind == .release || row.kind == .decideOrder && before.wait?.kind == .cancellation
-        if !cancels, row.kind != .fulfill, order.units(\.outstanding) != before.units(\.outstanding)
+        let voided = row.isVoid ? before.units(\.fulfilled) - order.units(\.fulfilled) : 0
+        if !cancels, row.kind != .fulfill, row.kind != .reviseOrder,
+            order.units(\.outstanding) != before.units(\.outstanding) + voided
         {
             throw violation("a promised order has lost units", row)
         }
@@ -95,11 +97,14 @@ struct OrderTracker {
     }
 
     private mutating func checkHandOver(_ row: JournalRow, _ premises: Premises) throws(Violation) {
-        // The order takes cancelled units back on, and moved ones become an adjustment.
+        // The order takes cancelled and moved units back on; if that isn't enough, they become an adjustment.
         let restored = row.reservation.flatMap { order in
             let before = orders[order.id]?.lines ?? []
             let hasFewer = zip(before, order.lines).contains { $0.released > $1.released }
-            return row.kind == .fulfill && hasFewer ? order.id : nil
+            let isMovedBack = before.contains {
+                $0.location != row.trace?.mark.location && order.requested(like: $0) < $0.requested
+            }
+            return row.kind == .fulfill && (hasFewer || isMovedBack) ? order.id : nil
         }
         let unmatched =
             row.reason == .unmatchedFact
@@ -192,6 +197,10 @@ extension StockLevel {
 extension Reservation {
     fileprivate func units(_ part: (ReservationLine) -> Quantity) -> Quantity {
         lines.reduce(0) { $0 + part($1) }
+    }
+
+    fileprivate func requested(like line: ReservationLine) -> Quantity {
+        lines.first { $0.sku == line.sku && $0.location == line.location }?.requested ?? 0
     }
 
     /// Returns the outstanding units of the same item and location as another version's line.

@@ -217,7 +217,7 @@ extension SimulatedLedgerState {
         rows.adoptRecipient(recipient, of: order)
     }
 
-    mutating func closeRecipient(of order: ReservationID, at time: LogTime) {
+    mutating func closeRecipient(of order: ReservationID, at time: LogTime?) {
         rows.closeRecipient(of: order, at: time)
     }
 
