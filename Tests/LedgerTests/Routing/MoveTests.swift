@@ -49,12 +49,16 @@ import Testing
         try scene.expectSoundJournal()
     }
 
-    @Test mutating func `a hand-over after a forced move opens a conflict`() throws {
+    @Test mutating func `a hand-over after a forced move fulfils the order, and opens a conflict`()
+        throws
+    {
         scene.run(.move(to: .south, force: true))
         scene.report(&chain, Self.handOver(2))
         #expect(scene.mismatches == [.exceedsOpenQuantity] && scene.level().onHand == 8)
         let named = scene.state.storeRecords(.factConflict).map { scene.conflict($0.key)?.promises }
         #expect(named == [[.first]])
+        #expect(try scene.reservation(.first).state == .fulfilled)
+        #expect(scene.level(at: .south).reserved == 0)
         try scene.expectSoundJournal()
     }
 

@@ -61,6 +61,18 @@ extension Samples {
             OrderAdjustment(kind: .waived, amount: $0.amount(), version: $0.number())
         }
         order.unsettled = maybe { $0.many { $0.amount() } }
+        order.booking = maybe {
+            OrderBooking(revision: $0.number(), lines: [.line(3)], uncovered: $0.many { $0.line() })
+        }
+        order.takenBack = many {
+            TakenBackEntry(
+                kind: .refund,
+                reference: $0.identifier(),
+                amounts: $0.many { $0.amount() },
+                originalVersion: $0.number(),
+                version: $0.number()
+            )
+        }
     }
 
     /// Gives a reservation random prices, payments, refunds and a recipient.
@@ -108,7 +120,17 @@ extension Samples {
 
     /// Returns a command that uses the fields for orders and refunds.
     mutating func orderCommand() -> Command {
-        switch Int.random(in: 0..<13, using: &random) {
+        switch Int.random(in: 0..<14, using: &random) {
+        case 13:
+            .takeBackPayment(
+                TakeBackPayment(
+                    reservation: identifier(),
+                    entry: maybe {
+                        $0.random.once(in: 2) ? .payment($0.identifier()) : .refund($0.identifier())
+                    } ?? .waiver,
+                    reason: maybe { $0.identifier() }
+                )
+            )
         case 8:
             .moveOrder(
                 MoveOrder(
@@ -165,7 +187,8 @@ extension Samples {
                     origin: .sale(identifier()),
                     lines: [.back(quantity())],
                     returnID: maybe { $0.identifier() },
-                    refund: maybe { $0.tillPayment() }
+                    refund: maybe { $0.tillPayment() },
+                    voids: random.once(in: 2)
                 )
             )
         case 5:
@@ -181,8 +204,12 @@ extension Samples {
                             price: $0.amount()
                         )
                     },
-                    payment: identifier(),
-                    recipient: maybe { $0.recipient() }
+                    payment: maybe { $0.identifier() },
+                    recipient: maybe { $0.recipient() },
+                    revision: maybe { $0.number() },
+                    paid: maybe { $0.amount() },
+                    isCancelled: random.once(in: 2),
+                    refunds: many { ShopRefund(id: $0.identifier(), amount: $0.amount()) }
                 )
             )
         case 6:

@@ -27,7 +27,8 @@ extension Command {
     /// Whether a manager may send the command, which excludes access, settings and the work of stores' agents.
     fileprivate var isAllowedForManagers: Bool {
         switch self {
-        case .setOpeningCost, .refundOrder, .waiveBalance, .reverseDelivery, .correctCost,
+        case .setOpeningCost, .refundOrder, .waiveBalance, .takeBackPayment, .reverseDelivery,
+            .correctCost,
             .takeBackInvoice, .renameItem, .changeUnit:
             true
         case .upsertItem, .upsertLocation, .setOffer, .receive, .adjust, .sell, .markUnavailable,

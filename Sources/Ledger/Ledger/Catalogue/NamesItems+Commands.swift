@@ -64,7 +64,8 @@ extension Command: NamesItems {
             case .correctCost(let command): replacing(command, \.lines)
             case .batch(let batch): replacing(batch, \.commands)
             case .submitFacts, .replayFact, .upsertLocation, .extend, .markPaid, .refundOrder,
-                .waiveBalance, .decideOrder, .cancelTransfer, .takeBackInvoice, .registerStore,
+                .waiveBalance, .takeBackPayment, .decideOrder, .cancelTransfer, .takeBackInvoice,
+                .registerStore,
                 .disconnectStore, .resolveConflict, .setAccess, .setRetention, .setSettings,
                 .setOrderPolicy, .eraseRecipients:
                 self

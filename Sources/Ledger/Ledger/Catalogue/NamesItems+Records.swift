@@ -15,6 +15,10 @@ extension PurchaseOrder: NamesItemsInLines {}
 extension Reservation: NamesItems {
     package mutating func replaceSKUs(_ name: (SKU) -> SKU) {
         lines.replaceSKUs(name)
+        if booking != nil {
+            booking?.lines.replaceSKUs(name)
+            booking?.uncovered.replaceSKUs(name)
+        }
         guard wait != nil else { return }
         routing?.wait?.lines.replaceSKUs(name)
         routing?.wait?.backing.replaceSKUs(name)

@@ -13,12 +13,14 @@ struct ReservationFields: HasNumberedFields, Equatable {
     var payments: [OrderPayment] = []
     var adjustments: [OrderAdjustment] = []
     var unsettled: [Money]?
+    var booking: OrderBooking?
+    var takenBack: [TakenBackEntry] = []
 
     static let numbered: [NumberedField<Self>] = [
         .init(1, \.waiting, default: []), .init(2, \.routing), .init(3, \.lineTotals, default: []),
         .init(4, \.lineQuantities, default: []), .init(5, \.shipping), .init(6, \.discount),
         .init(7, \.paid), .init(8, \.payments, default: []), .init(9, \.adjustments, default: []),
-        .init(10, \.unsettled),
+        .init(10, \.unsettled), .init(11, \.booking), .init(12, \.takenBack, default: []),
     ]
 
     init() {}
@@ -36,6 +38,7 @@ struct ReservationFields: HasNumberedFields, Equatable {
         }
         (paid, payments) = (details.payment?.amount, details.payments)
         (adjustments, unsettled) = (details.adjustments, details.unsettled)
+        (booking, takenBack) = (details.booking, details.takenBack)
     }
 
     /// Completes a reservation that was decoded from the frozen layout.
@@ -45,7 +48,9 @@ struct ReservationFields: HasNumberedFields, Equatable {
             lineQuantities.count == lineTotals.count,
             lineTotals.allSatisfy((0...LedgerLimits.priceMax).contains),
             lineQuantities.allSatisfy((0...LedgerLimits.bucketMax).contains),
-            payments.allSatisfy({ $0.amount != nil })
+            payments.allSatisfy({ $0.amount != nil }),
+            booking?.lines.allSatisfy({ (1...LedgerLimits.bucketMax).contains($0.quantity) })
+                != false
         else { throw .outOfRange }
         for (index, units) in waiting.enumerated() {
             guard (0...reservation.lines[index].open).contains(units) else { throw .outOfRange }
@@ -59,7 +64,7 @@ struct ReservationFields: HasNumberedFields, Equatable {
         details.terms?.discount = discount
         details.payment?.amount = paid
         (details.payments, details.adjustments) = (payments, adjustments)
-        details.unsettled = unsettled
+        (details.unsettled, details.booking, details.takenBack) = (unsettled, booking, takenBack)
         reservation.details = details
         guard ReservationFields(reservation) == self else { throw .notCanonical }
     }
@@ -71,6 +76,7 @@ extension Reservation {
         var (frozen, details) = (self, details)
         (details.routing, details.unsettled) = (nil, nil)
         (details.payments, details.adjustments) = ([], [])
+        (details.booking, details.takenBack) = (nil, [])
         frozen.details = details
         return frozen
     }

@@ -55,6 +55,7 @@ public indirect enum Command: Equatable, Sendable {
     case takeBackInvoice(TakeBackInvoice)
     case renameItem(RenameItem)
     case changeUnit(ChangeUnit)
+    case takeBackPayment(TakeBackPayment)
     /// A command that only nodes submit, never clients.
     case disconnectStore(DisconnectStore)
     /// Valid only inside a fact; clients can't send it as a command.
@@ -125,6 +126,9 @@ extension JournalRow {
         case takeBackInvoice = 55
         case renameItem = 56
         case changeUnit = 57
+        case takeBackPayment = 58
+        /// A ``BookPaidOrder`` for an order that exists.
+        case reviseOrder = 59
     }
 }
 
@@ -180,6 +184,7 @@ extension Command {
         case .setReorderPoints(let command): visitor.visit(command)
         case .refundOrder(let command): visitor.visit(command)
         case .waiveBalance(let command): visitor.visit(command)
+        case .takeBackPayment(let command): visitor.visit(command)
         case .reverseDelivery(let command): visitor.visit(command)
         case .correctCost(let command): visitor.visit(command)
         case .takeBackInvoice(let command): visitor.visit(command)
@@ -242,6 +247,7 @@ extension JournalRow.Kind {
         case .setReorderPoints: SetReorderPoints.self
         case .refundOrder: RefundOrder.self
         case .waiveBalance: WaiveBalance.self
+        case .takeBackPayment: TakeBackPayment.self
         case .reverseDelivery: ReverseDelivery.self
         case .correctCost: CorrectCost.self
         case .takeBackInvoice: TakeBackInvoice.self
@@ -249,7 +255,7 @@ extension JournalRow.Kind {
         case .changeUnit: ChangeUnit.self
         case .disconnectStore: DisconnectStore.self
         case .returnAllotment: ReturnAllotment.self
-        case .expire, .setAsideFact, .reopen: nil
+        case .expire, .setAsideFact, .reopen, .reviseOrder: nil
         }
     }
 }
@@ -282,8 +288,8 @@ extension LedgerRules {
         case .setOrderPolicy(let command): try setOrderPolicy(command, &state)
         case .eraseRecipients(let command): try erase(command, &state, &changes)
         case .bookPaidOrder(let command): try book(command, origin, &state, &pending, &changes)
-        case .upsertItem(let command): try upsert(command, origin, &state, &changes)
-        case .upsertLocation(let command): try upsert(command, &state, &changes)
+        case .upsertItem(let command): try upsert(command, origin, &state, &pending, &changes)
+        case .upsertLocation(let command): try upsert(command, origin, &state, &pending, &changes)
         case .receive(let command): try receive(command, origin, &state, &pending)
         case .adjust(let command): try adjust(command, &state, &pending)
         case .sell(let command): try sell(command, origin, &state, &pending)
@@ -319,6 +325,7 @@ extension LedgerRules {
         case .setReorderPoints(let command): try setReorderPoints(command, &state)
         case .refundOrder(let command): try refundOrder(command, origin, &state, &changes)
         case .waiveBalance(let command): try waiveBalance(command, origin, &state, &changes)
+        case .takeBackPayment(let command): try takeBackPayment(command, origin, &state, &changes)
         case .reverseDelivery(let command):
             try reverseDelivery(command, origin, &state, &pending, &changes)
         case .correctCost(let command): try correctCost(command, origin, &state, &pending, &changes)

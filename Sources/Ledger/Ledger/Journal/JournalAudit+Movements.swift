@@ -56,7 +56,11 @@ extension Movement {
     var isOfAllotments: Bool { onHand | reserved | unavailable | incoming == 0 }
 
     private func isAllowed(in kind: JournalRow.Kind) -> Bool {
-        kind == .expire ? Release.allows(self) : kind.commandType?.allows(self) ?? false
+        switch kind {
+        case .expire: Release.allows(self)
+        case .reviseOrder: isOfPromises && onHand == 0
+        default: kind.commandType?.allows(self) ?? false
+        }
     }
 
     /// Whether the movement reduces the available stock further than a command of this kind may.

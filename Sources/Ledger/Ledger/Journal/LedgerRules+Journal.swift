@@ -5,6 +5,7 @@ extension LedgerRules {
         _ command: Command,
         _ origin: CommandOrigin,
         _ outcome: Outcome,
+        kind: JournalRow.Kind? = nil,
         movements: consuming [Movement],
         costs: [CostInput] = [],
         reason: Reference? = nil,
@@ -21,7 +22,7 @@ extension LedgerRules {
             note.reason = grant.reason
         }
         try append(
-            kind: command.kind,
+            kind: kind ?? command.kind,
             cause: origin.cause(outcome),
             movements: movements,
             costs: costs,
@@ -81,6 +82,8 @@ extension Reference {
     package static let sourceReturn = Reference(unchecked: "RETURN")
     /// The reason code of the fact in which a store's agent reports the damaged units that a count has found.
     package static let countedDamage = Reference(unchecked: "COUNT")
+    /// The reference with which an order is marked as paid when a waiver leaves nothing due.
+    static let waived = Reference(unchecked: "WAIVED")
     /// The reason code of a journal row that cancels an order because it was not paid in time.
     public static let unpaid = Reference(unchecked: "UNPAID")
     /// The reason code of a journal row in which a customer empties their cart or cancels their order.

@@ -1,14 +1,20 @@
-/// Creates a confirmed and paid order for which a marketplace or another shop has already taken the money.
+/// Books an order that a marketplace or another shop has taken, or brings it up to date with that shop.
 ///
 /// A lack of stock, an archived item or a closed location never refuses it. Missing units open a conflict.
+///
+/// The command states the whole order as the shop has it now, so revisions may arrive in any order, or not at all.
 public struct BookPaidOrder: Equatable, Sendable {
     /// The name of the system that took the order.
     public var source: Reference
     /// The order's number in that system.
     public var number: Reference
     public var lines: [OrderLine]
-    /// The payment's identifier in the system that took the money.
-    public var payment: Reference
+    /// The payment's identifier in the system that took the money, or nil if the order is unpaid.
+    public var payment: Reference? {
+        get { isUnpaid ? nil : storedPayment }
+        set { (isUnpaid, storedPayment) = (newValue == nil, newValue ?? Self.noPayment) }
+    }
+    /// The recipient, which is recorded only if the order is open and has none yet.
     public var recipient: Recipient?
     /// The totals of the lines that don't cost their unit price times their quantity.
     public var lineTotals: [LineTotal] = []
@@ -16,16 +22,33 @@ public struct BookPaidOrder: Equatable, Sendable {
     public var shipping: Money?
     /// The amount that is taken off the goods of the whole order.
     public var discount: Money?
+    /// A number that rises with each change of the order in its shop, or nil if the order must not exist yet.
+    public var revision: UInt64?
+    /// All that the shop has received for the order, or nil if that is the order's total.
+    public var paid: Money?
+    /// Whether the shop has cancelled the order; `lines` may then be empty if the order is booked already.
+    public var isCancelled = false
+    /// All refunds that the shop has made for the order.
+    public var refunds: [ShopRefund] = []
+
+    /// The frozen layout always has a payment, so an unpaid order stores a placeholder and a flag.
+    var storedPayment = Self.noPayment
+    private var isUnpaid = false
+    private static let noPayment = Reference(unchecked: "-")
 
     public init(
         source: Reference,
         number: Reference,
         lines: [OrderLine],
-        payment: Reference,
+        payment: Reference?,
         recipient: Recipient? = nil,
         lineTotals: [LineTotal] = [],
         shipping: Money? = nil,
-        discount: Money? = nil
+        discount: Money? = nil,
+        revision: UInt64? = nil,
+        paid: Money? = nil,
+        isCancelled: Bool = false,
+        refunds: [ShopRefund] = []
     ) {
         self.source = source
         self.number = number
@@ -35,6 +58,10 @@ public struct BookPaidOrder: Equatable, Sendable {
         self.lineTotals = lineTotals
         self.shipping = shipping
         self.discount = discount
+        self.revision = revision
+        self.paid = paid
+        self.isCancelled = isCancelled
+        self.refunds = refunds
     }
 
     /// The id of the order's reservation, `source:number`, which is why an order can't be booked twice.
@@ -67,7 +94,10 @@ extension BookPaidOrder: LedgerCommand, PricingCommand {
     static var scope: CommandScope { .alone }
 
     package var command: Command { .bookPaidOrder(self) }
-    var reach: Set<CommandReach>? { stockLines.locations }
+    var reach: Set<CommandReach>? {
+        // A revision may cancel units at locations that it doesn't name.
+        revision == nil ? stockLines.locations : nil
+    }
     var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote(document: number) }
 
@@ -75,6 +105,8 @@ extension BookPaidOrder: LedgerCommand, PricingCommand {
 
     static let numbered: [NumberedField<Self>] = [
         .init(1, \.lineTotals, default: []), .init(2, \.shipping), .init(3, \.discount),
+        .init(4, flag: \.isUnpaid), .init(5, \.revision), .init(6, \.paid),
+        .init(7, flag: \.isCancelled), .init(8, \.refunds, default: []),
     ]
 
     func validate(_ validation: inout Validation) {
@@ -85,7 +117,7 @@ extension BookPaidOrder: LedgerCommand, PricingCommand {
             "number",
             "must have at most 63 bytes together with the source"
         )
-        validation.check(some: stockLines)
+        if !isCancelled || !lines.isEmpty || hasAmounts { validation.check(some: stockLines) }
         var prices: [LineName: Money] = [:]
         for (index, line) in lines.prefix(LedgerLimits.linesMax).enumerated() {
             validation.check(price: line.price, "lines[\(index)].price")
@@ -100,5 +132,22 @@ extension BookPaidOrder: LedgerCommand, PricingCommand {
             )
         }
         if let recipient { validation.check(recipient) }
+        validation.require(revision != 0, "revision", "must be 1 or more")
+        validation.require(
+            !isCancelled || revision != nil,
+            "revision",
+            "is required to cancel an order"
+        )
+        validation.require(paid == nil || payment != nil, "payment", "is required with paid")
+        if let paid { validation.check(price: paid, "paid") }
+        guard validation.fits(refunds, "refunds") else { return }
+        for (index, refund) in refunds.enumerated() {
+            validation.check(paid: refund.amount, "refunds[\(index)].amount")
+        }
+        validation.require(
+            Set(refunds.map(\.id)).count == refunds.count,
+            "refunds",
+            "must not have the same id twice"
+        )
     }
 }

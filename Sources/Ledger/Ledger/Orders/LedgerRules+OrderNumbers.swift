@@ -36,7 +36,7 @@ extension LedgerRules {
 
 extension Reservation {
     /// Whether the order has the id and the owner that ``BookPaidOrder`` gives it.
-    fileprivate var isFromAnotherSource: Bool {
+    var isFromAnotherSource: Bool {
         guard let orderReference, owner == Owner(kind: .order, reference: Reference(to: id))
         else { return false }
         return id.text.drop { $0 != ":" } == ":\(orderReference)"

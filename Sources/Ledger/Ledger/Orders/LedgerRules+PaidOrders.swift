@@ -1,4 +1,4 @@
-/// The rules that book an order that was paid elsewhere.
+/// The rules that book an order that another shop has taken, and follow its revisions.
 extension LedgerRules {
     /// Reserves every line whether or not the stock exists; writing the levels opens a conflict for any shortfall.
     static func book<State: LedgerRows>(
@@ -8,44 +8,124 @@ extension LedgerRules {
         _ pending: inout PendingLevels,
         _ changes: inout LedgerChanges
     ) throws(State.Failure) -> Outcome {
+        let previous = try state.reservation(command.reservation)
+        guard previous.map(command.revises) != false else {
+            return .refused(.reservationExists(command.reservation))
+        }
+        guard previous != nil || !command.lines.isEmpty else {
+            return .refused(.reservationNotFound(command.reservation))
+        }
         let lines: [MergedLine]
-        switch try resolve(command, &state) {
+        switch try resolve(command.stockLines, to: .record, &state) {
         case .refused(let refusal): return .refused(refusal)
         case .merged(let merged): lines = merged
         }
-        let owner = Owner(kind: .order, reference: Reference(to: command.reservation))
-        if let refusal = try add(lines, for: owner, &state, &pending) { return .refused(refusal) }
         let now = state.header.logTime
-        var order = Reservation(
-            id: command.reservation,
-            owner: owner,
-            state: .confirmed,
-            lines: lines.map {
-                ReservationLine(sku: $0.sku, location: $0.location, requested: $0.quantity)
-            },
-            expireTime: now,
-            maxExpireTime: now.advanced(by: LedgerLimits.lifetimeMax),
-            orderReference: command.number,
-            version: 1
-        )
+        var stated = command.order(of: lines, at: now)
         let prices = Dictionary(
             command.lines.map { (LineName(sku: $0.sku, location: $0.location), $0.price) }
         ) { first, _ in first }
-        let decimals = decimals(of: order, state)
-        let agreed = order.lineNames.map { prices[$0] }
-        order.agree(on: agreed, decimals: decimals, payBy: nil, origin.featureVersion)
-        if let refusal = order.agree(onAmountsOf: command, decimals: decimals)
-            ?? refusal(ofTotalOf: order, origin)
+        let decimals = decimals(of: stated, state)
+        let agreed = stated.lineNames.map { prices[$0] }
+        stated.agree(on: agreed, decimals: decimals, payBy: nil, origin.featureVersion)
+        if let refusal = stated.agree(onAmountsOf: command, decimals: decimals)
+            ?? refusal(ofTotalOf: stated, origin)
         {
             return .refused(refusal)
         }
-        if origin.featureVersion >= .fourthRelease {
-            order.pay(order.agreedTotal, as: command.payment, at: now)
-        } else {
-            order.payment = OrderPayment(reference: command.payment, time: now)
+        var order = previous ?? stated
+        let wanted = command.isCancelled ? [] : stated.reservedUnits
+        if let previous {
+            pending.kind = .reviseOrder
+            if let refusal = try revise(&order, as: stated, wanting: wanted, origin, &state) {
+                return .refused(refusal)
+            }
+            if let refusal = try rebook(order, since: previous, &state, &pending) {
+                return .refused(refusal)
+            }
+        } else if command.isCancelled {
+            order.cancel(stated.reservedUnits)
+            order.closeIfDone()
+        } else if let refusal = try add(lines, for: order.owner, &state, &pending) {
+            return .refused(refusal)
         }
-        order.recipient = command.recipient
-        return store(order, previous: nil, origin, &state, &changes)
+        if origin.featureVersion >= .fourthRelease {
+            order.booking = OrderBooking(
+                revision: command.revision ?? 0,
+                lines: wanted,
+                uncovered: try uncovered(of: lines, &state, &pending)
+            )
+            if let refusal = order.recordMoney(of: command, total: stated.agreedTotal, at: now) {
+                return .refused(refusal)
+            }
+        } else {
+            order.payment = command.payment.map { OrderPayment(reference: $0, time: now) }
+        }
+        if let previous { try noteLevels(of: order, since: previous, &state) }
+        // A recipient is kept until some time after its order closes, so an order that is closed gets none.
+        if order.recipient == nil, order.isOpen { order.recipient = command.recipient }
+        return store(order, previous: previous, origin, &state, &changes)
+    }
+
+    /// Changes an order's units and prices, and raises its version.
+    private static func revise<State: LedgerRows>(
+        _ order: inout Reservation,
+        as stated: Reservation,
+        wanting wanted: [StockLine],
+        _ origin: CommandOrigin,
+        _ state: inout State
+    ) throws(State.Failure) -> Refusal? {
+        let (previous, worth) = (order, order.keptWorth)
+        let (added, removed) = order.changes(toFollow: wanted)
+        order.recordPresumedPayment()
+        // Adding comes first, so that an order whose items are all replaced never counts as cancelled.
+        order.add(added)
+        if !removed.isEmpty {
+            // A cancellation of everything replaces any wait, and so must name the units that wait already.
+            let all = order.lines.map { $0.units($0.outstanding) }.filter { $0.quantity > 0 }
+            let release = Release(reservation: order.id, lines: wanted.isEmpty ? [] : removed)
+            let units = wanted.isEmpty ? all : removed
+            if let refusal = try cancel(units, of: &order, for: release, origin, &state) {
+                return refusal
+            }
+        }
+        guard order.lines.count <= LedgerLimits.linesMax else {
+            return .malformed(
+                "lines",
+                "would give the order more than \(LedgerLimits.linesMax) lines, with the cancelled ones"
+            )
+        }
+        if let line = order.lines.first(where: { $0.requested > LedgerLimits.bucketMax }) {
+            return .quantityOverflow(line.sku, line.location)
+        }
+        if !stated.lines.isEmpty { order.reprice(as: stated, decimals: decimals(of: order, state)) }
+        order.version += 1
+        var difference = order.keptWorth
+        for currency in worth.currencies { difference.add(-worth[currency], in: currency) }
+        for currency in difference.currencies {
+            order.adjust(by: difference[currency], in: currency, as: .repriced)
+        }
+        order.closeIfDone()
+        order.settle(since: previous, at: state.header.logTime)
+        return nil
+    }
+
+    /// Returns the units that the pending levels have newly reserved beyond their available stock.
+    private static func uncovered<State: LedgerRows>(
+        of lines: [MergedLine],
+        _ state: inout State,
+        _ pending: inout PendingLevels
+    ) throws(State.Failure) -> [StockLine] {
+        var short: [StockLine] = []
+        for line in lines {
+            let before = try state.level(line.key)
+            let slot = try pending.slot(of: line.key, &state)
+            let level = pending.level(slot)
+            let quantity = min(level.reserved - before.reserved, level.shortfall)
+            guard quantity > 0 else { continue }
+            short.append(StockLine(sku: line.sku, location: line.location, quantity: quantity))
+        }
+        return short
     }
 
     /// Returns a provisional answer if the order lacks units at levels that connected stores hold allotments of.
@@ -55,7 +135,21 @@ extension LedgerRules {
         for command: BookPaidOrder,
         _ state: inout State
     ) throws(State.Failure) -> Answer? {
-        guard case .merged(let lines) = try resolve(command, &state) else { return nil }
+        guard !command.isCancelled,
+            case .merged(var lines) = try resolve(command.stockLines, to: .record, &state)
+        else { return nil }
+        if let order = try state.reservation(command.reservation) {
+            guard command.revises(order) else { return nil }
+            let stated = command.order(of: lines, at: state.header.logTime).reservedUnits
+            guard
+                case .merged(let added) = try resolve(
+                    order.changes(toFollow: stated).added,
+                    to: .record,
+                    &state
+                )
+            else { return nil }
+            lines = added
+        }
         var shortages: [Shortage] = []
         var levels: [LevelView] = []
         for line in lines {
@@ -76,14 +170,58 @@ extension LedgerRules {
         answer.levelsToRecall = levels
         return answer
     }
+}
 
-    private static func resolve<State: LedgerRows>(
-        _ command: BookPaidOrder,
-        _ state: inout State
-    ) throws(State.Failure) -> LineResolution {
-        guard try state.reservation(command.reservation) == nil else {
-            return .refused(.reservationExists(command.reservation))
+extension BookPaidOrder {
+    /// Whether the command is a newer revision of this order.
+    fileprivate func revises(_ order: Reservation) -> Bool {
+        order.isFromAnotherSource && order.terms != nil
+            && revision ?? 0 > order.booking?.revision ?? 0
+    }
+
+    /// Returns a new confirmed order for these lines, without prices.
+    fileprivate func order(of lines: [MergedLine], at now: LogTime) -> Reservation {
+        Reservation(
+            id: reservation,
+            owner: Owner(kind: .order, reference: Reference(to: reservation)),
+            state: .confirmed,
+            lines: lines.map {
+                ReservationLine(sku: $0.sku, location: $0.location, requested: $0.quantity)
+            },
+            expireTime: now,
+            maxExpireTime: now.advanced(by: LedgerLimits.lifetimeMax),
+            orderReference: number,
+            version: 1
+        )
+    }
+}
+
+extension Reservation {
+    /// Records the shop's payment and refunds, except what the order has or staff have taken back.
+    fileprivate mutating func recordMoney(
+        of command: BookPaidOrder,
+        total: [Money],
+        at now: LogTime
+    ) -> Refusal? {
+        if let reference = command.payment, !hasTakenBack(.payment, reference),
+            command.paid != nil && knowsAmounts
+                || !payments.contains(where: { $0.reference == reference })
+        {
+            if let refusal = command.paid.flatMap({ refusal(of: $0, "paid") }) { return refusal }
+            guard payments.count < LedgerLimits.linesMax else {
+                return .malformed("payment", "is one too many for the order")
+            }
+            // A shop also calls an order paid when a till has taken the money at pick-up.
+            let (accounts, isFirst) = (accounts, payments.isEmpty && tillPayments.isEmpty)
+            let amounts = (command.paid.map { [$0] } ?? total).map {
+                let rest = Int128($0.amount) - accounts[$0.currency].paid
+                return Money(amount: Int64(clamping: rest), currency: $0.currency)
+            }
+            pay(amounts.filter { $0.amount > 0 || isFirst }, as: reference, at: now)
         }
-        return try resolve(command.stockLines, to: .record, &state)
+        for refund in command.refunds where !refunds.contains(where: { $0.id == refund.id }) {
+            if let refusal = payBack([refund.amount], as: refund.id) { return refusal }
+        }
+        return nil
     }
 }

@@ -136,8 +136,8 @@ extension LedgerRules {
         } else if !recipient.isRedacted {
             state.adoptRecipient(recipient, of: order.id)
         }
-        if !order.isOpen, previous?.isOpen == true {
-            state.closeRecipient(of: order.id, at: state.header.logTime)
+        if let previous, order.isOpen != previous.isOpen {
+            state.closeRecipient(of: order.id, at: order.isOpen ? nil : state.header.logTime)
         }
         return .reservation(redacted)
     }

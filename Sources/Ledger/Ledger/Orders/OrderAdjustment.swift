@@ -13,6 +13,8 @@ public struct OrderAdjustment: Equatable, Sendable {
         case shipping = 4
         /// An offline till refunded more than was paid, and the excess was waived, which makes the total negative.
         case overpaid = 5
+        /// A shop's revision changed the worth of units that had left; the lines include that, and reports need it.
+        case repriced = 6
     }
 
     public var kind: Kind

@@ -119,6 +119,7 @@ extension Reservation {
             case .goodwill, .waived, .lapsed: accounts[currency].goods += change
             case .shipping: if shipping != nil { accounts[currency].shipping += change }
             case .overpaid: accounts[currency].overpaid += change
+            case .repriced: break
             }
         }
         for taken in details.tillPayments {
@@ -132,6 +133,16 @@ extension Reservation {
             accounts[amount.currency].refunded += Int128(amount.amount)
         }
         return accounts
+    }
+
+    /// Gives a payment without an amount the presumed one, which would otherwise change with the agreed total.
+    mutating func recordPresumedPayment() {
+        let amounts = presumedPayment
+        guard let mark = payment, let last = amounts.last else { return }
+        payment?.amount = last
+        payments += amounts.map {
+            OrderPayment(reference: mark.reference, time: mark.time, amount: $0)
+        }
     }
 
     /// What a payment without an amount is taken to be: the agreed total, less what tills have charged.

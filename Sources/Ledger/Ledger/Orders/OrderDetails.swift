@@ -48,6 +48,8 @@ struct OrderDetails: Equatable, Sendable {
     var refunds: [Refund] = []
     var costs: [CostedUnits] = []
     var routing: OrderRouting?
+    var booking: OrderBooking?
+    var takenBack: [TakenBackEntry] = []
 }
 
 extension Reservation {
@@ -86,6 +88,18 @@ extension Reservation {
     public var adjustments: [OrderAdjustment] {
         get { box == nil ? [] : details.adjustments }
         set { details.adjustments = newValue }
+    }
+
+    /// The payments, refunds and waivers that no longer count, in the order in which they were taken back.
+    public var takenBack: [TakenBackEntry] {
+        get { box == nil ? [] : details.takenBack }
+        set { details.takenBack = newValue }
+    }
+
+    /// What another shop last said about the order, or nil for one of the ledger's own.
+    public var booking: OrderBooking? {
+        get { box == nil ? nil : details.booking }
+        set { details.booking = newValue }
     }
 
     /// The amounts that staff must settle: those due for goods that have left, and with a minus those owed.

@@ -57,6 +57,10 @@ struct OrderMoneyAudit {
             guard !own.isEmpty else { return ["it lacks its refund"] }
             return own.compactMap(\.amount?.currency).filter { refunded(in: $0) > paid(in: $0) }
                 .map { "more \($0) was refunded than paid" }
+        case .takeBackPayment:
+            let last = order.takenBack.last
+            return last?.version == order.version && last?.reference == row.document
+                ? [] : ["it lacks the entry that was taken back"]
         default: return []
         }
     }

@@ -79,7 +79,8 @@ extension JournalRow.Kind {
     var mayHaveRecipient: Bool {
         switch self {
         case .confirm, .fulfill, .release, .markPaid, .returnGoods, .reopen, .batch, .bookPaidOrder,
-            .moveOrder, .decideOrder, .reportMissing, .refundOrder, .waiveBalance:
+            .moveOrder, .decideOrder, .reportMissing, .refundOrder, .waiveBalance, .takeBackPayment,
+            .reviseOrder:
             true
         default: false
         }

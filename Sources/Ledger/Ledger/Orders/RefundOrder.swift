@@ -61,13 +61,12 @@ extension LedgerRules {
         guard let previous = try current(id, &state, &changes) else {
             return .refused(.reservationNotFound(id))
         }
-        guard !previous.refunds.contains(where: { $0.id == command.refundID }) else {
+        let earlier = previous.refunds.last { $0.id == command.refundID }
+        let isFree = earlier?.payment == nil && previous.hasTakenBack(.refund, command.refundID)
+        guard earlier == nil || isFree else {
             return .refused(.returnExists(command.refundID))
         }
         guard previous.state != .held else { return .refused(.reservationNotConfirmed(id)) }
-        guard previous.refunds.count < LedgerLimits.linesMax else {
-            return .refused(.malformed("reservation_id", "has too many refunds for another"))
-        }
         let owed = previous.balance.filter { $0.owed > 0 }.map {
             Money(amount: $0.owed, currency: $0.currency)
         }
@@ -77,27 +76,38 @@ extension LedgerRules {
         }
         var order = previous
         order.version += 1
+        if let refusal = order.payBack(amounts, as: command.refundID) { return .refused(refusal) }
+        return store(order, previous: previous, origin, &state, &changes)
+    }
+}
+
+extension Reservation {
+    /// Records one refund with an amount in each of its currencies; the order must already have its new version.
+    ///
+    /// The money for a cancellation that waits for a store is no goodwill, because it is about to be owed.
+    mutating func payBack(_ amounts: [Money], as id: Reference) -> Refusal? {
+        guard refunds.count < LedgerLimits.linesMax else {
+            return .malformed("reservation_id", "has too many refunds for another")
+        }
         for amount in amounts {
             let currency = amount.currency
             let nothing = Money(amount: 0, currency: currency)
-            if let left = previous.basket.refundable(in: currency)
-                ?? (previous.isPaid ? nil : nothing), amount.amount > left.amount
+            if let left = basket.refundable(in: currency) ?? (isPaid ? nil : nothing),
+                amount.amount > left.amount
             {
-                return .refused(.exceedsPayment(remaining: left))
+                return .exceedsPayment(remaining: left)
             }
-            if previous.knowsWhatWasPaid {
-                let goodwill = Int128(amount.amount) - previous.accounts[currency].owed
-                order.lowerTotal(by: goodwill, in: currency, as: .goodwill)
+            if knowsWhatWasPaid {
+                let goodwill = Int128(amount.amount) - accounts(for: expectedUnits)[currency].owed
+                lowerTotal(by: goodwill, in: currency, as: .goodwill)
             }
             let payment = Payment(
-                receipt: command.refundID,
+                receipt: id,
                 currency: currency,
                 tenders: [Payment.Part(label: Payment.external, amount: amount.amount)]
             )
-            order.refunds.append(
-                Refund(id: command.refundID, payment: payment, version: order.version)
-            )
+            refunds.append(Refund(id: id, payment: payment, version: version))
         }
-        return store(order, previous: previous, origin, &state, &changes)
+        return nil
     }
 }

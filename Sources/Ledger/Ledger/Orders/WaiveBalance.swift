@@ -57,8 +57,15 @@ extension LedgerRules {
             // More is due than the total only if an offline till has refunded more than was paid.
             order.adjust(by: -order.accounts[currency].due, in: currency, as: .overpaid)
         }
+        if order.latestWaiver != order.version {
+            // Only this kind tells a waiver of the shipping alone from goodwill, if it has to be taken back.
+            let nothing = Money(amount: 0, currency: first.currency)
+            order.adjustments.append(
+                OrderAdjustment(kind: .waived, amount: nothing, version: order.version)
+            )
+        }
         order.markPaidIfSettled(
-            by: Reference(unchecked: "WAIVED"),
+            by: .waived,
             amount: Money(amount: 0, currency: first.currency),
             at: state.header.logTime
         )

@@ -146,7 +146,7 @@ extension LedgerRules {
             if let refusal = try rebook(restored, since: order, &state, &pending) {
                 return .refused(refusal)
             }
-            let quantities = LineSums(command.lines, known: order.lineNames).quantities
+            let quantities = LineSums(command.lines, known: restored.lineNames).quantities
             allowances = try Self.allowances(of: restored, origin, &state)
             handOver = (order, restored, quantities)
         case .taken(let previous, let quantities):
@@ -182,7 +182,7 @@ extension LedgerRules {
         if let refusal = try settle(&order, quantities, as: .handedOver, &state, &pending) {
             return .refused(refusal)
         }
-        try recordCosts(in: &order, since: previous, &state)
+        try recordCosts(in: &order, since: handOver.order, &state)
         if let receipt, let payment = receipt.payment {
             let decimals = decimals(of: order, state)
             order.adopt(
@@ -219,7 +219,7 @@ extension LedgerRules {
         return try finish(order, previous: previous, origin, &state, &changes)
     }
 
-    /// Returns an order with the cancelled units open again that a till has handed over all the same.
+    /// Returns an order with the units open again that were cancelled or moved, and that a till has handed over anyway.
     ///
     /// It returns nil unless the order then has all of these units, or weights within their tolerance.
     private static func restoring<State: LedgerRows>(
@@ -231,9 +231,10 @@ extension LedgerRules {
         guard order.terms != nil, order.state != .held, order.state != .expired,
             order.state != .requested
         else { return nil }
-        let sums = LineSums(handed, known: order.lineNames)
         var restored = order
-        for (index, line) in order.lines.enumerated() {
+        for line in handed { restored.moveBack(line) }
+        let sums = LineSums(handed, known: restored.lineNames)
+        for (index, line) in restored.lines.enumerated() {
             let lacking = max(0, sums.quantities[index] - line.open)
             restored.lines[index].released -= min(lacking, line.released)
         }
@@ -241,7 +242,7 @@ extension LedgerRules {
         let limits = zip(restored.lines, allowances).map { $0.open + ($1 ?? 0) }
         guard restored != order, sums.excesses(over: limits).isEmpty else { return nil }
         restored.terms?.isExpired = false
-        if restored.routing?.lastStep == .cancelled { restored.note(.unchanged) }
+        if [.cancelled, .moved].contains(restored.routing?.lastStep) { restored.note(.unchanged) }
         return restored
     }
 

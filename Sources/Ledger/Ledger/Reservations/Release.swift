@@ -83,16 +83,33 @@ extension LedgerRules {
         guard !command.ifOverdue || previous.isOverdue(at: now) && previous.wait == nil else {
             return .refused(.notOverdue(previous.id))
         }
-        // The wait is the only record that the goods have travelled, so it must be booked first.
-        if previous.wait?.bringsGoods == true { return .refused(.orderWaiting(previous.id)) }
         var order = previous
+        if let refusal = try cancel(units, of: &order, for: command, origin, &state) {
+            return .refused(refusal)
+        }
+        if let refusal = try rebook(order, since: previous, &state, &pending) {
+            return .refused(refusal)
+        }
+        return try finish(order, previous: previous, origin, &state, &changes)
+    }
+
+    /// Cancels units of an order, or makes that wait for the stores whose tills may be handing them over.
+    static func cancel<State: LedgerRows>(
+        _ units: [StockLine],
+        of order: inout Reservation,
+        for command: Release,
+        _ origin: CommandOrigin,
+        _ state: inout State
+    ) throws(State.Failure) -> Refusal? {
+        // The wait is the only record that the goods have travelled, so it must be booked first.
+        if order.wait?.bringsGoods == true { return .orderWaiting(order.id) }
         let stores =
             command.force || origin.featureVersion < .fourthRelease
             ? [] : try storesToAsk(for: units, of: order, &state)
         let asksAll = command.waitsForStore || command.ifOverdue || command.reason == .cart
         if stores.contains(where: { asksAll || !$0.link.isConnected }) {
             guard order.wait == nil || command.lines.isEmpty else {
-                return .refused(.orderWaiting(order.id))
+                return .orderWaiting(order.id)
             }
             var wait = OrderWait(
                 kind: .cancellation,
@@ -107,11 +124,8 @@ extension LedgerRules {
             order.cancel(units)
             if command.ifOverdue { order.terms?.isExpired = true }
             if order.routing != nil, order.locations.isEmpty { order.note(.cancelled) }
-            order.trimWait(at: now)
+            order.trimWait(at: state.header.logTime)
         }
-        if let refusal = try rebook(order, since: previous, &state, &pending) {
-            return .refused(refusal)
-        }
-        return try finish(order, previous: previous, origin, &state, &changes)
+        return nil
     }
 }

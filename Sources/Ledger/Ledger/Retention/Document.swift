@@ -60,7 +60,8 @@ extension JournalRow.Kind {
     package var effect: Effect {
         switch self {
         case .reserve, .bookPaidOrder, .sell, .createTransfer, .reopen: .makesDocument
-        case .setOpeningCost, .refundOrder, .waiveBalance, .reverseDelivery, .correctCost,
+        case .setOpeningCost, .refundOrder, .waiveBalance, .takeBackPayment, .reviseOrder,
+            .reverseDelivery, .correctCost,
             .takeBackInvoice:
             .other
         case .returnGoods: .changesSale
@@ -125,7 +126,7 @@ extension Command {
         switch self {
         case .returnGoods(let command): command.namedDocuments
         case .markPaid(let command): command.namedDocuments
-        case .refundOrder, .waiveBalance: namedDocuments
+        case .refundOrder, .waiveBalance, .takeBackPayment: namedDocuments
         case .setOpeningCost, .reverseDelivery, .correctCost, .takeBackInvoice, .renameItem,
             .changeUnit:
             []

@@ -18,7 +18,7 @@ struct DocumentAudit {
         if let reservation = row.reservation {
             let before = reservations.updateValue(reservation, forKey: reservation.id)
             replaced.remove(reservation.id)
-            if let before, !reservation.keepsPrices(of: before) {
+            if let before, row.kind != .reviseOrder, !reservation.keepsPrices(of: before) {
                 found.append(LedgerViolation(invariant: 15, detail: "an agreed price has changed"))
             }
             let handedOver = reservation.sum(\.fulfilled) - (before?.sum(\.fulfilled) ?? 0)

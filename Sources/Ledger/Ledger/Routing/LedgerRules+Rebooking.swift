@@ -54,7 +54,7 @@ extension LedgerRules {
     }
 
     /// Updates the ``LevelOrders`` of the levels at which an order has changed.
-    private static func noteLevels<State: LedgerRows>(
+    static func noteLevels<State: LedgerRows>(
         of order: Reservation,
         since previous: Reservation,
         _ state: inout State

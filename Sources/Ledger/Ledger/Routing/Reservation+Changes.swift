@@ -59,6 +59,19 @@ extension Reservation {
         if lines[source].requested == 0 { removeLine(source) }
     }
 
+    /// Moves units back to a location that has handed them over after they had moved away, as far as they are open.
+    mutating func moveBack(_ handed: StockLine) {
+        guard routing != nil, concerns(handed.location) else { return }
+        let own = index(of: handed.sku, at: handed.location).map { lines[$0] }
+        var others = lines.filter { $0.location != handed.location && $0.outstanding > 0 }
+            .map { $0.units($0.outstanding) }
+        let lacking = handed.quantity - (own.map { $0.outstanding + $0.released } ?? 0)
+        for part in others.take(lacking, of: handed.sku) where canMerge([part], at: handed.location)
+        {
+            move(part, to: handed.location)
+        }
+    }
+
     private mutating func addLine(like model: Int, at location: LocationID) -> Int {
         lines.append(ReservationLine(sku: lines[model].sku, location: location, requested: 0))
         if var terms {

@@ -257,6 +257,7 @@ public enum LedgerRules {
             command,
             origin,
             outcome,
+            kind: refused ? nil : pending.kind,
             movements: movements,
             costs: refused ? [] : pending.costs,
             reason: pending.reason,

@@ -30,6 +30,8 @@ extension LedgerRules {
                 state.setSale(sale)
                 return .sale(sale)
             }
+        case .reservation(let id) where command.voids:
+            return try void(command, of: id, origin, &state, &pending, &changes)
         case .reservation(let id):
             guard let previous = try current(id, &state, &changes) else {
                 return .refused(.reservationNotFound(id))

@@ -26,6 +26,8 @@ public struct ReturnGoods: Equatable, Sendable {
     public var returnID: Reference?
     /// The money that is paid back, which may not exceed what remains of the payment; a fact has its own payment.
     public var refund: Payment?
+    /// Whether the hand-over itself was a mistake, so that the order's units are reserved again instead of returned.
+    public var voids = false
     public init(
         origin: Origin,
         lines: [ReturnLine],
@@ -33,7 +35,8 @@ public struct ReturnGoods: Equatable, Sendable {
         reason: Reference? = nil,
         document: Reference? = nil,
         returnID: Reference? = nil,
-        refund: Payment? = nil
+        refund: Payment? = nil,
+        voids: Bool = false
     ) {
         self.origin = origin
         self.lines = lines
@@ -42,6 +45,7 @@ public struct ReturnGoods: Equatable, Sendable {
         self.document = document
         self.returnID = returnID
         self.refund = refund
+        self.voids = voids
     }
 }
 
@@ -91,11 +95,24 @@ extension ReturnGoods: FactCommand {
     }
 
     static func allows(_ move: Movement) -> Bool {
-        move.isOfGoods && move.onHand > 0 && [0, move.onHand].contains(move.unavailable)
+        let isVoid = move.isOfPromises && move.promised == move.onHand
+        return move.onHand > 0
+            && (isVoid || move.isOfGoods && [0, move.onHand].contains(move.unavailable))
     }
+
+    static let numbered: [NumberedField<Self>] = [.init(1, flag: \.voids)]
 
     func validate(_ validation: inout Validation) {
         if let refund { validation.check(refund, "refund") }
+        if voids {
+            if case .sale = origin { validation.require(false, "voids", "is only for an order") }
+            validation.require(
+                refund == nil && disposition == .restock
+                    && lines.allSatisfy { $0.location ?? $0.soldAt == $0.soldAt },
+                "voids",
+                "must not be set with a refund, damaged goods or another location"
+            )
+        }
         validation.require(!lines.isEmpty, "lines", "must not be empty")
         guard validation.fits(lines) else { return }
         for (index, line) in lines.enumerated() {

@@ -15,7 +15,7 @@ extension InMemoryLedgerState {
         if recipients.index(forKey: order) == nil { recipients[order] = recipient }
     }
 
-    public mutating func closeRecipient(of order: ReservationID, at time: LogTime) {
+    public mutating func closeRecipient(of order: ReservationID, at time: LogTime?) {
         closeTimes[order] = time
     }
 

@@ -65,7 +65,9 @@ public protocol LedgerRows {
     /// Stores the recipient of an order from an older feature version, unless it is already stored or erased.
     mutating func adoptRecipient(_ recipient: Recipient, of order: ReservationID)
     /// Records when an order with a recipient closed, from which time the recipient's retention period counts.
-    mutating func closeRecipient(of order: ReservationID, at time: LogTime)
+    ///
+    /// The time is nil if the order has opened again.
+    mutating func closeRecipient(of order: ReservationID, at time: LogTime?)
     /// Erases an order's recipient, and remembers the erasure even if no recipient is stored yet.
     mutating func eraseRecipient(of order: ReservationID)
 
@@ -144,6 +146,6 @@ extension LedgerRows {
 extension LedgerRows {
     public mutating func setRecipient(_ recipient: Recipient, of order: ReservationID) {}
     public mutating func adoptRecipient(_ recipient: Recipient, of order: ReservationID) {}
-    public mutating func closeRecipient(of order: ReservationID, at time: LogTime) {}
+    public mutating func closeRecipient(of order: ReservationID, at time: LogTime?) {}
     public mutating func eraseRecipient(of order: ReservationID) {}
 }

@@ -125,7 +125,12 @@ extension StagedState {
     var renames: Renames { base.renames }
 
     mutating func journalRows(moving level: LevelKey, limit: Int) throws(Failure) -> [JournalRow] {
-        try base.journalRows(moving: level, limit: limit)
+        var rows: [JournalRow] = []
+        for case .row(let row) in writes.all.reversed()
+        where rows.count < limit && row.movements.contains(where: { $0.key == level }) {
+            rows.append(row)
+        }
+        return try rows + base.journalRows(moving: level, limit: limit - rows.count)
     }
 
     mutating func hasLevels(item: ItemKey) throws(Failure) -> Bool {
@@ -343,7 +348,7 @@ extension StagedState {
         writes.append(.adoptedRecipient(recipient, order))
     }
 
-    mutating func closeRecipient(of order: ReservationID, at time: LogTime) {
+    mutating func closeRecipient(of order: ReservationID, at time: LogTime?) {
         writes.append(.closedRecipient(order, time))
     }
 

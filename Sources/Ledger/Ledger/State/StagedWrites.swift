@@ -13,7 +13,7 @@ struct StagedWrites {
         indirect case reservation(Reservation, previous: Reservation?)
         indirect case newRecipient(Recipient, ReservationID)
         indirect case adoptedRecipient(Recipient, ReservationID)
-        indirect case closedRecipient(ReservationID, LogTime)
+        indirect case closedRecipient(ReservationID, LogTime?)
         indirect case erasedRecipient(ReservationID)
         indirect case sale(Sale)
         indirect case transfer(Transfer)

@@ -15,6 +15,8 @@ struct PendingLevels {
     /// The fact being booked, if any; a fact is never refused for lack of stock or for a location's state.
     let cause: FactMark?
 
+    /// A kind that replaces the command's own in the journal row.
+    var kind: JournalRow.Kind?
     /// A reason code that replaces the command's own in the journal row.
     var reason: Reference?
     /// A document that replaces the command's own in the journal row.

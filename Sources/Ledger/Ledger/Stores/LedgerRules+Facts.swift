@@ -83,6 +83,7 @@ extension LedgerRules {
         now: LogTime
     ) -> Bool {
         agent.lastSeen = now
+        if let health = command.sourceHealth { agent.sourceHealth = health }
         agent.version += 1
         let end = command.firstSequence + UInt64(command.facts.count)
         guard let through = command.completeThrough, end == agent.lastSequence + 1 else {

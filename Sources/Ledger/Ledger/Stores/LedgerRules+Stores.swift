@@ -40,6 +40,7 @@ extension LedgerRules {
             agent.state = .active
             agent.lastSequence = 0
             agent.lastHash = .start
+            agent.sourceHealth = SourceHealth()
             agent.knownThrough = LogTime(microseconds: 0)
             agent.link.set(isConnected: false, at: state.header.position)
             changes.stores.append(key)

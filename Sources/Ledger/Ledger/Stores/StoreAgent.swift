@@ -36,6 +36,8 @@ public struct StoreAgent: Equatable, Sendable {
     public var conflictCount: UInt64 = 0
     /// The number of facts that were quarantined.
     public var quarantineCount: UInt64 = 0
+    /// The state of the store's own database, if the connector is its agent.
+    public var sourceHealth = SourceHealth()
     /// The version, which starts at 1 and increases with each change.
     public var version: UInt64 = 1
 
@@ -54,6 +56,10 @@ public struct StoreAgent: Equatable, Sendable {
         self.settings = settings
         self.lastSeen = lastSeen
     }
+}
+
+extension StoreAgent: HasNumberedFields {
+    static let numbered: [NumberedField<Self>] = [.init(1, \.sourceHealth, default: SourceHealth())]
 }
 
 /// The settings that an admin chooses for a store with an agent.

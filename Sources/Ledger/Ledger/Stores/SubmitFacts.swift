@@ -22,6 +22,8 @@ public struct SubmitFacts: Equatable, Sendable {
     public var reviewedOrders: [ReservationID] = []
     /// The position of the mirror in which the agent saw those orders.
     public var reviewedThrough = Position(0)
+    /// The state of the store's own database, or nil to leave it as the ledger has it.
+    public var sourceHealth: SourceHealth?
 
     /// The maximum number of orders that one submission has decided.
     public static let reviewedOrdersMax = 64
@@ -61,10 +63,12 @@ extension SubmitFacts: LedgerCommand {
 
     static let numbered: [NumberedField<Self>] = [
         .init(1, \.reviewedOrders, default: []), .init(2, \.reviewedThrough, default: Position(0)),
+        .init(3, \.sourceHealth),
     ]
 
     func validate(_ validation: inout Validation) {
         _ = validation.fits(reviewedOrders, "reviewed_orders", max: Self.reviewedOrdersMax)
+        if let sourceHealth { validation.check(sourceHealth) }
         validation.require(epoch > 0, "epoch", "must be what the ledger gave")
         validation.require(firstSequence > 0, "first_sequence", "must be 1 or more")
         let fits = validation.fits(facts, "facts", max: LedgerLimits.factsMax)

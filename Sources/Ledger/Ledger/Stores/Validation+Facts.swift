@@ -35,6 +35,11 @@ extension Validation {
                 "refund",
                 "must not be given: a fact has its own payment"
             )
+            require(
+                !command.voids || fact.payment == nil && fact.rights.allSatisfy { $0 == 0 },
+                "voids",
+                "must not be set with a payment or a change of the allotment"
+            )
         }
         if case .count(let command) = fact.command {
             require(

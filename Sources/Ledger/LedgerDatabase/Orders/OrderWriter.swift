@@ -10,7 +10,8 @@ struct OrderChange: Sendable {
         case adopt(Recipient)
         /// The journal row contains the order, so the recipient is needed until that row is dropped.
         case use
-        case close(LogTime)
+        /// The order closed at this time, or has opened again.
+        case close(LogTime?)
         case erase
         /// The order has this ``Reservation/dueTime``.
         case due(at: LogTime?)
@@ -84,7 +85,7 @@ final class OrderWriter {
         case .adopt(let recipient):
             guard try adopt(recipient, from: change.row, into: &entry) else { return }
         case .use: break
-        case .close(let time): entry.closedAt = min(entry.closedAt ?? time, time)
+        case .close(let time): entry.closedAt = time.map { min(entry.closedAt ?? $0, $0) }
         case .erase:
             try clear(entry.slot.take())
             entry.isErased = true

@@ -17,7 +17,7 @@ extension SQLiteLedgerState {
         change(order, .adopt(recipient))
     }
 
-    package mutating func closeRecipient(of order: ReservationID, at time: LogTime) {
+    package mutating func closeRecipient(of order: ReservationID, at time: LogTime?) {
         change(order, .close(time))
     }
 

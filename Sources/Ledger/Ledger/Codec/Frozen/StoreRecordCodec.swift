@@ -147,6 +147,7 @@ extension StoreAgent {
 
 extension [UInt8] {
     mutating func append(agent: StoreAgent) {
+        agent.numberedFields.writeAsPrefix(to: &self)
         append(identifier: agent.location)
         append(varint: UInt64(agent.epoch))
         append(identifier: agent.instance)
@@ -210,6 +211,7 @@ extension [UInt8] {
 
 extension ByteCursor {
     mutating func agent(_ bytes: RawSpan) throws(LedgerCodecError) -> StoreAgent {
+        let fields = try NumberedFields(prefixAt: &self, bytes)
         let location: LocationID = try identifier(bytes)
         let epoch: UInt32 = try narrow(bytes)
         let instance: Reference = try identifier(bytes)
@@ -224,6 +226,7 @@ extension ByteCursor {
             settings: try settings(bytes),
             lastSeen: LogTime(microseconds: 0)
         )
+        try agent.load(fields)
         agent.state = state
         agent.lastSequence = try varint(bytes)
         agent.lastHash = try hash(bytes)

@@ -11,7 +11,7 @@ extension BookPaidOrder {
             bytes.append(signed: line.quantity)
             bytes.append(money: line.price)
         }
-        bytes.append(identifier: payment)
+        bytes.append(identifier: storedPayment)
         bytes.append(bool: recipient != nil)
         if let recipient { bytes.append(recipient: recipient) }
     }
@@ -27,7 +27,7 @@ extension BookPaidOrder {
                 price: try cursor.money(bytes)
             )
         }
-        payment = try cursor.identifier(bytes)
+        storedPayment = try cursor.identifier(bytes)
         recipient = try cursor.bool(bytes) ? try cursor.recipient(bytes) : nil
     }
 }
