@@ -77,7 +77,8 @@ import Testing
         #expect(
             booked.lines == Self.counts + [
                 "sale TEA 3 2.50 EUR document quick", "sale OWED 1 1.00 EUR document quick",
-                "sale CAFÉ 250 2 4.90 EUR document slow", "adjustment TEA 1 RETURN document back",
+                "sale CAFÉ 250 2 4.90 EUR document slow",
+                "adjustment TEA 1 2.50 EUR RETURN document back",
             ]
         )
     }
@@ -98,6 +99,7 @@ import Testing
 
     @Test(arguments: [
         (#""lsn":99"#, #""lsn":100"#),
+        (#""scn":"999""#, #""scn":"1000""#),
         (#""file":"log.999999","pos":900,"row":1"#, #""file":"log.1000000","pos":4,"row":0"#),
         (#""file":"log.000001","pos":4,"row":9"#, #""file":"log.000001","pos":4,"row":10"#),
         (
@@ -123,14 +125,14 @@ import Testing
         }
     }
 
-    @Test func `a changed movement is quarantined, and a reused key shows a restore`() async throws
+    @Test func `an edited movement is booked anew, and a reused key shows a restore`() async throws
     {
         let row = #""id":1,"code":"A","qty":"#
         let events = [("c", 1), ("u", 1), ("u", 2)].enumerated().map {
             event($1.0, "movements", row + "\($1.1)", at: #""lsn":\#($0)"#)
         }
         try await post(events, Self.movements)
-        #expect(booked.lines.count == 2 && booked.lines[1].contains("changed after it was booked"))
+        #expect(booked.lines == ["sale A 1", "adjustment A 1 RETURN", "sale A 2"])
         await #expect(throws: SourceRestored.self) {
             try await post([event("c", "movements", row + "1", at: #""lsn":9"#)], Self.movements)
         }
@@ -173,7 +175,7 @@ import Testing
             parts[index] = parts[index][...colon] + random.pick(pieces)
             do {
                 try await post([parts.joined(separator: ",")], Self.balances + Self.movements)
-            } catch is SourceRestored {
+            } catch  where error is SourceRestored || error is SourceError {
                 for (name, _) in try await destination.firstRecords(Record.inbox) {
                     try await destination.store([name: nil])
                 }

@@ -8,7 +8,7 @@ struct InitCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "init",
         abstract: "Look at a store's database, and print a draft of the settings.",
-        discussion: "The command reads only the names of tables and columns, and changes nothing."
+        discussion: "The command reads the names of tables and columns and some of their values, and changes nothing."
     )
 
     @Argument(help: "The store's location in the ledger.")

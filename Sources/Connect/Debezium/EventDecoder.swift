@@ -2,11 +2,15 @@ package import Foundation
 
 /// Decodes the bodies that Debezium Server's HTTP sink posts: one event or an array, with or without schemas.
 package struct EventDecoder: Sendable {
-    private let tables: [String: WantedTable]
+    private let tables: [(name: String, wanted: WantedTable)]
 
-    package init(tables: [String: WantedTable]) { self.tables = tables }
+    /// The last millisecond of the year 9999, so that no arithmetic on an event's time overflows.
+    private static let timeMax: UInt64 = 253_402_300_799_999
 
-    /// Returns the changes to the wanted tables and the heartbeats, or nil if the body isn't JSON.
+    /// Takes the tables by any name that ``ChangeEvent/isOf(_:)`` accepts. A table may be listed several times.
+    package init(tables: [(name: String, wanted: WantedTable)]) { self.tables = tables }
+
+    /// Returns the changes and the heartbeats, or nil if the body isn't JSON.
     package func events(in body: Data) -> [ChangeEvent]? {
         guard let root = try? JSONDecoder().decode(Node.self, from: body) else { return nil }
         return (root.elements ?? [root]).compactMap(event)
@@ -18,21 +22,36 @@ package struct EventDecoder: Sendable {
             return otherEvent(envelope)
         }
         guard let operation = ChangeEvent.Operation(rawValue: code),
-            let name = source["table"]?.text, let table = tables[name]
+            let name = source["table"]?.text
         else { return nil }
-        guard let position = Self.position(in: source) ?? (operation == .snapshot ? "" : nil) else {
-            return Self.unreadable(
-                "the event has no log position of PostgreSQL, MySQL or SQL Server"
-            )
-        }
         var event = ChangeEvent(operation)
         event.table = name
-        event.position = position
-        event.time = source["ts_ms"]?.number ?? 0
-        let scales = table.scales.merging(Self.scales(in: message["schema"])) { $1 }
-        event.before = Self.row(envelope["before"], table.columns, scales)
-        event.after = Self.row(envelope["after"], table.columns, scales)
+        event.container = [source["db"]?.text, source["schema"]?.text].compactMap(\.self)
+        event.position = Self.position(in: source) ?? ""
+        event.time = min(source["ts_ms"]?.number ?? 0, Self.timeMax)
+        if operation == .snapshot { event.snapshotPart = Self.part(source["snapshot"]?.text) }
+        let wanted = tables.filter { event.isOf($0.name) }.map(\.wanted)
+        guard !wanted.isEmpty else { return event.stripped }
+        let columns = wanted.flatMap(\.columns)
+        var scales = Self.scales(in: message["schema"])
+        for (column, scale) in wanted.flatMap(\.scales) where scales[column.lowercased()] == nil {
+            scales[column.lowercased()] = scale
+        }
+        event.before = Self.row(envelope["before"], columns, scales)
+        event.after = Self.row(envelope["after"], columns, scales)
+        event.beforeDigest = envelope["before"]?.digest
+        event.afterDigest = envelope["after"]?.digest
         return event
+    }
+
+    private static func part(_ flag: String?) -> ChangeEvent.SnapshotPart? {
+        switch flag {
+        case "first", "first_in_data_collection": .first
+        case "true": .middle
+        case "last_in_data_collection": .last
+        case "last": .end
+        default: nil
+        }
     }
 
     /// Returns a heartbeat, or nil for a tombstone, a change of schema or the boundary of a transaction.
@@ -65,8 +84,10 @@ package struct EventDecoder: Sendable {
             // The number in a binary log's name grows a digit after 999999.
             let number = file.split(separator: ".").last ?? ""
             let zeros = String(repeating: "0", count: max(0, 20 - number.count))
-            return "\(zeros)\(number):\(padded("pos")):\(padded("row"))"
+            // `row` is left out, because it starts anew for each statement of a compressed transaction.
+            return "\(zeros)\(number):\(padded("pos"))"
         }
+        if source["scn"]?.number != nil { return padded("scn") }
         guard let commit = source["commit_lsn"]?.text else { return nil }
         return "\(commit):\(source["change_lsn"]?.text ?? ""):\(padded("event_serial_no"))"
     }
@@ -79,7 +100,7 @@ package struct EventDecoder: Sendable {
             guard column["name"]?.text == "org.apache.kafka.connect.data.Decimal",
                 let name = column["field"]?.text
             else { continue }
-            scales[name] = column["parameters"]?["scale"]?.text.flatMap { Int($0) }
+            scales[name.lowercased()] = column["parameters"]?["scale"]?.text.flatMap { Int($0) }
         }
         return scales
     }
@@ -91,9 +112,9 @@ package struct EventDecoder: Sendable {
     ) -> [String: String] {
         var values: [String: String] = [:]
         for column in columns {
-            guard let value = row?[column] else { continue }
+            guard let value = row?.member(inAnyCase: column) else { continue }
             // A NUMERIC without a declared scale carries its own.
-            let scale = value["scale"]?.text.flatMap { Int($0) } ?? scales[column]
+            let scale = value["scale"]?.text.flatMap { Int($0) } ?? scales[column.lowercased()]
             guard let text = (value["value"] ?? value).text else { continue }
             values[column] = scale.flatMap { decimal(base64: text, scale: $0) } ?? text
         }

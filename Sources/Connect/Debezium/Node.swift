@@ -35,6 +35,31 @@ enum Node: Decodable {
         return member
     }
 
+    /// Returns a member whose name may differ in case, because databases differ in the case to which they fold names.
+    func member(inAnyCase name: String) -> Node? {
+        guard let members, members[name] == nil else { return self[name] }
+        let folded = name.lowercased()
+        return members.keys.filter { $0.lowercased() == folded }.min().flatMap { self[$0] }
+    }
+
+    /// A short hash that is the same in every run (FNV-1a).
+    var digest: String {
+        let hash = canonical.utf8.reduce(UInt64(0xCBF2_9CE4_8422_2325)) {
+            ($0 ^ UInt64($1)) &* 0x100_0000_01B3
+        }
+        return String(hash, radix: 36)
+    }
+
+    private var canonical: String {
+        switch self {
+        case .null: "-"
+        case .scalar(let text): "\(text.utf8.count):\(text)"
+        case .array(let elements): "[\(elements.map(\.canonical).joined())]"
+        case .object(let members):
+            "{\(members.sorted { $0.key < $1.key }.map(\.value.canonical).joined())}"
+        }
+    }
+
     var members: [String: Node]? { if case .object(let members) = self { members } else { nil } }
     var elements: [Node]? { if case .array(let elements) = self { elements } else { nil } }
     var text: String? { if case .scalar(let text) = self { text } else { nil } }

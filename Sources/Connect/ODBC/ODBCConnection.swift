@@ -4,6 +4,7 @@ import CODBC
 package final class ODBCConnection {
     /// The name of the database system, such as `PostgreSQL`.
     package let system: String
+    private let traits: DatabaseSystem
     private let connection: Handle
 
     /// The timeout for logging in and for each statement, where the driver supports one.
@@ -24,6 +25,7 @@ package final class ODBCConnection {
             SQLDriverConnect(pointer, nil, &bytes, SQLSMALLINT(SQL_NTS), nil, 0, nil, prompt)
         )
         system = Self.info(SQL_DBMS_NAME, of: connection)
+        traits = .named(system)
     }
 
     private static func info(_ kind: Int32, of connection: Handle) -> String {
@@ -37,37 +39,76 @@ package final class ODBCConnection {
         Self.info(SQL_IDENTIFIER_QUOTE_CHAR, of: connection).filter { $0 != " " }
     }
 
-    /// Starts a transaction in which all queries see one state of the database.
-    package func beginSnapshot() throws(ODBCError) {
-        // In these systems a repeatable read is a snapshot and takes no locks. Elsewhere it would show new rows.
-        let level =
-            ["PostgreSQL", "MariaDB", "MySQL"].contains(system)
-            ? SQL_TXN_REPEATABLE_READ : SQL_TXN_SERIALIZABLE
+    /// Starts a transaction in which all queries see one state of the database, unless that would take locks.
+    func beginSnapshot() throws(ODBCError) {
+        switch traits.snapshot {
+        case .isolation(let level)?: try set(SQL_ATTR_TXN_ISOLATION, to: level)
+        case .statement(let sql, let allowedIf)?:
+            guard try query(allowedIf).rows == [["1"]] else { return }
+            _ = try run(sql, [])
+        case nil: return
+        }
+        try begin()
+    }
+
+    /// Starts a transaction, which closing the connection rolls back.
+    func begin() throws(ODBCError) { try set(SQL_ATTR_AUTOCOMMIT, to: SQL_AUTOCOMMIT_OFF) }
+
+    func commit() throws(ODBCError) {
         try connection.check(
-            SQLSetConnectAttr(connection.pointer, SQL_ATTR_TXN_ISOLATION, attribute(level), 0)
+            SQLEndTran(SQLSMALLINT(SQL_HANDLE_DBC), connection.pointer, SQLSMALLINT(SQL_COMMIT))
         )
-        try connection.check(
-            SQLSetConnectAttr(
-                connection.pointer,
-                SQL_ATTR_AUTOCOMMIT,
-                attribute(SQL_AUTOCOMMIT_OFF),
-                0
-            )
-        )
+        try set(SQL_ATTR_AUTOCOMMIT, to: SQL_AUTOCOMMIT_ON)
+    }
+
+    private func set(_ name: Int32, to value: some BinaryInteger) throws(ODBCError) {
+        try connection.check(SQLSetConnectAttr(connection.pointer, name, attribute(value), 0))
     }
 
     /// Runs a statement, and returns its rows.
     package func query(_ sql: String, _ parameters: [Parameter] = []) throws(ODBCError) -> Table {
-        let statement = try Handle(SQL_HANDLE_STMT, in: connection)
-        SQLSetStmtAttr(statement.pointer, SQL_ATTR_QUERY_TIMEOUT, attribute(Self.timeoutSeconds), 0)
-        let bound = parameters.map(BoundParameter.init)
+        let (statement, bound) = try run(sql, parameters)
         defer { extendLifetime(bound) }
-        for (index, parameter) in bound.enumerated() {
-            try statement.check(parameter.bind(to: statement, at: SQLUSMALLINT(index + 1)))
-        }
-        var bytes = Array(sql.utf8) + [0]
-        try statement.check(SQLExecDirect(statement.pointer, &bytes, SQL_NTS))
         return try rows(of: statement)
+    }
+
+    /// Runs a statement, and returns the number of rows that it affected.
+    func execute(_ sql: String, _ parameters: [Parameter]) throws(ODBCError) -> Int {
+        let (statement, bound) = try run(sql, parameters)
+        defer { extendLifetime(bound) }
+        var count: SQLLEN = 0
+        try statement.check(SQLRowCount(statement.pointer, &count))
+        guard count >= 0 else {
+            throw ODBCError(
+                "the driver doesn't say how many rows the statement changed: use a plain INSERT, UPDATE or DELETE"
+            )
+        }
+        return count
+    }
+
+    /// Runs a statement, and returns it with its parameters, which must live as long as it is used.
+    private func run(
+        _ sql: String,
+        _ parameters: [Parameter]
+    ) throws(ODBCError) -> (Handle, [BoundParameter]) {
+        let statement = try Handle(SQL_HANDLE_STMT, in: connection)
+        let pointer = statement.pointer
+        SQLSetStmtAttr(pointer, SQL_ATTR_QUERY_TIMEOUT, attribute(Self.timeoutSeconds), 0)
+        var bytes = Array(sql.utf8) + [0]
+        // Only a prepared statement knows the types of its parameters.
+        let prepares = traits.integers == .wrapping
+        if prepares { try statement.check(SQLPrepare(pointer, &bytes, SQL_NTS)) }
+        var bound: [BoundParameter] = []
+        for (index, given) in parameters.enumerated() {
+            let number = SQLUSMALLINT(index + 1)
+            let value = prepares ? try given.fitted(to: statement, at: number) : given
+            bound.append(BoundParameter(value, integers: traits.integers))
+            try statement.check(bound[index].bind(to: statement, at: number))
+        }
+        try statement.check(
+            prepares ? SQLExecute(pointer) : SQLExecDirect(pointer, &bytes, SQL_NTS)
+        )
+        return (statement, bound)
     }
 
     /// Returns the tables and views, as ODBC's `SQLTables` lists them.
@@ -105,6 +146,7 @@ package final class ODBCConnection {
                 )
             )
             table.columns.append(String(terminated: buffer))
+            table.types.append(ColumnType(Int32(type), decimals: Int(digits)))
         }
         while true {
             let code = SQLFetch(statement.pointer)
@@ -112,67 +154,46 @@ package final class ODBCConnection {
             try statement.check(code)
             var row: [String?] = []
             row.reserveCapacity(columns.count)
-            for column in columns { row.append(try text(column, of: statement, &buffer)) }
+            for column in columns {
+                guard let length = try read(column, of: statement, into: &buffer) else {
+                    row.append(nil)
+                    continue
+                }
+                let text = String(validating: buffer[..<length], as: UTF8.self)
+                if text == nil { table.encodingRemedies[row.count] = traits.encodingRemedy }
+                row.append(text)
+            }
             table.rows.append(row)
         }
     }
 
-    /// Returns a value of the current row, cut to the buffer's size, which exceeds every limit of the ledger.
-    private func text(
+    /// Reads a value of the current row, and returns its length, or nil for NULL.
+    ///
+    /// The value is cut to the buffer's size, which exceeds every limit of the ledger.
+    private func read(
         _ column: SQLUSMALLINT,
         of statement: Handle,
-        _ buffer: inout [SQLCHAR]
-    ) throws(ODBCError) -> String? {
+        into buffer: inout [SQLCHAR]
+    ) throws(ODBCError) -> Int? {
         var length: SQLLEN = 0
         let size = buffer.count
         try statement.check(
             SQLGetData(statement.pointer, column, SQLSMALLINT(SQL_C_CHAR), &buffer, size, &length)
         )
         guard length != SQL_NULL_DATA else { return nil }
-        guard (0..<size).contains(length) else { return String(terminated: buffer) }
-        return String(decoding: buffer[..<length], as: UTF8.self)
+        guard !(0..<size).contains(length) else { return length }
+        // The cut may have split the last character, so the value ends before that character's first byte.
+        return buffer.prefix { $0 != 0 }.lastIndex { $0 & 0xC0 != 0x80 } ?? 0
     }
 }
 
-/// A parameter in memory that stays in place, because the driver reads it only when the statement runs.
-private final class BoundParameter {
-    private let value: UnsafeMutableRawBufferPointer
-    private let length = UnsafeMutablePointer<SQLLEN>.allocate(capacity: 1)
-    private let types: (c: Int32, sql: Int32)
-
-    init(_ parameter: Parameter) {
-        let bytes: [UInt8]
-        switch parameter {
-        case .integer(let number):
-            (bytes, types) = (
-                withUnsafeBytes(of: number, Array.init),
-                (SQL_BIGINT + SQL_SIGNED_OFFSET, SQL_BIGINT)
-            )
-        case .text(let text): (bytes, types) = (Array(text.utf8), (SQL_C_CHAR, SQL_VARCHAR))
-        case .null: (bytes, types) = ([], (SQL_C_CHAR, SQL_VARCHAR))
+extension ColumnType {
+    fileprivate init(_ type: Int32, decimals: Int) {
+        switch type {
+        case SQL_TINYINT, SQL_SMALLINT, SQL_INTEGER, SQL_BIGINT: self = .wholeNumber
+        case SQL_NUMERIC, SQL_DECIMAL: self = decimals == 0 ? .wholeNumber : .other
+        case SQL_TIMESTAMP, SQL_TYPE_TIMESTAMP: self = .time
+        default: self = .other
         }
-        value = .allocate(byteCount: bytes.count + 1, alignment: 8)
-        value.copyBytes(from: bytes + [0])
-        length.initialize(to: parameter == .null ? SQLLEN(SQL_NULL_DATA) : bytes.count)
-    }
-
-    deinit {
-        value.deallocate()
-        length.deallocate()
-    }
-
-    func bind(to statement: Handle, at number: SQLUSMALLINT) -> SQLRETURN {
-        SQLBindParameter(
-            statement.pointer,
-            number,
-            SQLSMALLINT(SQL_PARAM_INPUT),
-            SQLSMALLINT(types.c),
-            SQLSMALLINT(types.sql),
-            SQLULEN(value.count),
-            0,
-            value.baseAddress,
-            value.count,
-            length
-        )
     }
 }

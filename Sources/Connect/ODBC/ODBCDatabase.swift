@@ -10,10 +10,20 @@ package final class ODBCDatabase: SQLDatabase {
             var isInSnapshot = false
         }
 
-        let worker = IOWorker(name: "odbc", timeout: ODBCDatabase.timeout)
+        let worker = IOWorker(name: "odbc", timeout: .seconds(2))
         let state = Mutex(State())
 
-        func close() { worker.later { self.state.withLock { $0 = State() } } }
+        /// The sessions that have not finished closing.
+        static let open = Mutex<[ObjectIdentifier: Session]>([:])
+
+        init() { Self.open.withLock { $0[ObjectIdentifier(self)] = self } }
+
+        func close() { worker.later(disconnect) }
+
+        func disconnect() {
+            state.withLock { $0 = State() }
+            Self.open.withLock { $0[ObjectIdentifier(self)] = nil }
+        }
     }
 
     /// The timeout for a call that the driver doesn't end by itself, as when the database's machine loses power.
@@ -21,17 +31,52 @@ package final class ODBCDatabase: SQLDatabase {
 
     private let text: String
     private let session = Mutex<Session?>(nil)
+    private let isInTransaction = Atomic(false)
 
     /// Takes an ODBC connection string, and doesn't connect yet.
     package init(_ text: String) { self.text = text }
 
     deinit { close() }
 
+    /// Closes every connection of the process, and blocks until that is done, or for two seconds if one hangs.
+    ///
+    /// A program calls this before it exits. Firebird's driver unloads its client library when it disconnects, which
+    /// crashes a process that is running that library's exit handlers at the same time.
+    package static func disconnectAll() {
+        for session in Session.open.withLock({ Array($0.values) }) {
+            _ = session.worker.call(session.disconnect)
+        }
+    }
+
     package func query(_ sql: String, _ parameters: [Parameter]) async throws -> Table {
         try await run { connection, _ in try connection.query(sql, parameters) }
     }
 
+    /// Runs a statement, and returns the number of rows that it affected.
+    ///
+    /// MariaDB and MySQL don't count a row that an `UPDATE` leaves as it was.
+    package func execute(_ sql: String, _ parameters: [Parameter]) async throws -> Int {
+        try await run { connection, _ in try connection.execute(sql, parameters) }
+    }
+
+    /// Commits the statements of `body` together, or none of them if it throws or one of them fails.
+    package func transaction<Value>(_ body: () async throws -> Value) async throws -> Value {
+        try await run { connection, _ in try connection.begin() }
+        isInTransaction.store(true, ordering: .relaxed)
+        defer { isInTransaction.store(false, ordering: .relaxed) }
+        do {
+            let value = try await body()
+            try await run { connection, _ in try connection.commit() }
+            return value
+        } catch {
+            close()
+            throw error
+        }
+    }
+
     package func beginSnapshot() async throws {
+        // A driver may keep a transaction open after a query, and that one would keep its isolation level.
+        close()
         try await run { connection, isInSnapshot in
             isInSnapshot = true
             try connection.beginSnapshot()
@@ -53,7 +98,11 @@ package final class ODBCDatabase: SQLDatabase {
     private func run<Value: Sendable>(
         _ body: @escaping @Sendable (ODBCConnection, _ isInSnapshot: inout Bool) throws -> Value
     ) async throws -> Value {
-        let session = self.session.withLock { current in
+        let session = try self.session.withLock { current in
+            // A new connection would commit the rest of the transaction statement by statement.
+            guard current != nil || !isInTransaction.load(ordering: .relaxed) else {
+                throw ODBCError("the transaction was rolled back after a failure")
+            }
             let session = current ?? Session()
             current = session
             return session

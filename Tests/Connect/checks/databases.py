@@ -64,9 +64,9 @@ def start_mariadb(directory, cleanup):
 
 
 class Database:
-    """A new database with the tables above; all checks share the servers."""
+    """A new database with the tables above, or others; all checks share the servers."""
 
-    def __init__(self, system, directory, lasting):
+    def __init__(self, system, directory, lasting, tables=TABLES):
         self.system, self.name, self.server = system, f"till{directory.name}", None
         if system == "SQLite":
             require("SQLite3")
@@ -75,7 +75,7 @@ class Database:
         else:
             self.create(directory.parent / system, lasting)
         serial = {"PostgreSQL": "SERIAL PRIMARY KEY", "MariaDB": "INTEGER AUTO_INCREMENT PRIMARY KEY"}
-        for table in TABLES:
+        for table in tables:
             self.run(f"CREATE TABLE {table.format(serial=serial.get(system, 'INTEGER PRIMARY KEY'))}")
 
     def create(self, directory, lasting):

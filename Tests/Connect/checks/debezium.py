@@ -1,10 +1,12 @@
 """Posting the events that the real Debezium engine has produced, as its HTTP sink does."""
 import contextlib
+import json
 import pathlib
 from http.client import HTTPConnection
 
-from checks.harness import check_each, http
-from checks.sources import COLUMNS, await_levels, journal, quarantine
+from checking import check
+from checks.harness import Site, check_each, eventually, http
+from checks.sources import COLUMNS, await_levels, await_problem, journal, quarantine
 
 RECORDED = pathlib.Path(__file__).parents[2] / "StoreSourcesTests/Recorded/postgresql-precise-schemas.jsonl"
 SECRET = "0123456789abcdef"
@@ -39,3 +41,30 @@ def debeziums_events_are_accepted_without_the_cluster_and_booked_once(site, kind
     assert [change for _, sku, change in journal(site) if sku == "TEA"] == [19, -3, 1]
     assert ["unwraps" in row["reason"] for row in quarantine(site)] == [True]
     assert "2.75" in [row["price"] for row in site.export("items") + site.export("offers")]
+
+
+@check
+def one_debezium_feeds_several_locations_and_a_silent_table_is_a_problem(site: Site) -> None:
+    (site.directory / "secret").write_text(SECRET)
+    site.estoque("location", "upsert", "porto", "--name", "Porto")
+    site.start('[[store]]\nlocations = { lisbon = "1", porto = "2" }\ndebeziumSecretFile = "secret"\npoll = "50ms"\nrefresh = "50ms"\n'
+               '[store.products]\ntable = "stock"\n[store.balances]\ntable = "public.stock"\nkey = ["id"]\nwhere = { shop = ":location" }\n'
+               '[store.movements]\ntable = "moves"\nwhere = { shop = ":location" }\n')
+    def post(*events: dict) -> None:
+        assert http(site.connector.port, f"/debezium/lisbon/{SECRET}", json.dumps(events).encode())[0] == 204
+    def event(operation: str, table: str, key: int, shop: int, quantity: int, snapshot: str = "false") -> dict:
+        return {"op": operation, "after": {"id": key, "shop": shop, "sku": "TEA", "quantity": quantity},
+                "source": {"schema": "public", "table": table, "lsn": 10, "ts_ms": 1, "snapshot": snapshot}}
+    def await_stock(*expected: int) -> None:
+        def is_reached() -> bool:
+            post({"ts_ms": 2})
+            return tuple((site.get(f"/v1/stock/{name}/TEA") or {}).get("onHand") for name in ("lisbon", "porto")) == expected
+        eventually(is_reached, site.problems)
+
+    post(event("r", "stock", 1, 1, 4, "first"), event("r", "stock", 2, 1, 50, "true"), event("r", "stock", 3, 2, 7, "last"))
+    await_stock(54, 7)
+    await_problem(site, "moves")
+    # Porto sells 2, and a depot in Lisbon loses 4 without a movement.
+    post(event("c", "moves", 1, 2, 2), event("u", "stock", 3, 2, 5), event("u", "stock", 1, 1, 0))
+    await_stock(50, 5)
+    eventually(lambda: post({"ts_ms": 2}) or not site.problems(), site.problems)

@@ -23,15 +23,15 @@ package struct DryRun {
         let reader = try await read {
             SQLReader(settings, database: database, destination: destination)
         }
-        guard let columns = settings.movements?.columns, !reader.newestMovements.isEmpty else {
-            return
+        if let columns = settings.movements?.columns, !reader.newestMovements.isEmpty {
+            print("The newest movements, which are not booked because they precede the first load:")
+            var findings = try await destination.findings()
+            for row in reader.newestMovements {
+                findings.add(movement: row, columns, currency: settings.currency)
+            }
+            findings.lines.forEach(print)
         }
-        print("The newest movements, which are not booked because they precede the first load:")
-        var findings = Findings(measures: await destination.measures)
-        for row in reader.newestMovements {
-            findings.add(movement: row, columns, currency: settings.currency)
-        }
-        findings.lines.forEach(print)
+        try await SourceSample(settings, in: database).check()
     }
 
     /// Reads Debezium's events, one on each line.
@@ -43,6 +43,14 @@ package struct DryRun {
             }
         }
         _ = try await read { DebeziumReader(settings, destination: destination) }
+        let state = try await destination.record(Record.eventState).map(
+            EventState.init(recordText:)
+        )
+        for table in settings.eventTables where state?.tables[table.section] == nil {
+            print(
+                "warning     no event is of the table \(table.name), which has the \(table.section)"
+            )
+        }
     }
 
     /// Reads to the source's end, with a new reader whenever the products have brought new units, and returns the last.
