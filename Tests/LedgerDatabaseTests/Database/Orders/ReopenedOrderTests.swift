@@ -30,10 +30,10 @@ struct ReopenedOrderTests {
         #expect(try due(by: shop.now) == [OrderShop.id(1)])
     }
 
-    @Test(arguments: [0, 20] as [UInt32])
+    @Test(arguments: [0, 20])
     func
         `an order that was booked as cancelled opens with a later revision, even once it is retired`(
-            days: UInt32
+            days: Int
         ) throws
     {
         var shop = try OrderShop()
