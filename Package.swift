@@ -331,7 +331,8 @@ let connector: [Target] = [
         "StoreSources",
         in: "Sources/Connect",
         imports: [
-            "AgentCore", "CLIOutput", "ConnectSupport", "Debezium", "HTTPSupport", "JSON", "Ledger",
+            "AgentCore", "Barcodes", "CLIOutput", "ConnectSupport", "Debezium", "HTTPSupport",
+            "JSON", "Ledger",
             "LedgerAPI", "LedgerClient", "ODBC", "ProcessSupport", "SQLiteSupport", "StoreAgent",
             .logging, .nioCore, .nioHTTP1, .serviceLifecycle,
         ]
@@ -339,7 +340,7 @@ let connector: [Target] = [
     tests(
         "StoreSourcesTests",
         imports: [
-            "AgentCore", "ConnectSupport", "Debezium", "Ledger", "ODBC", "StoreSources",
+            "AgentCore", "CODBC", "ConnectSupport", "Debezium", "Ledger", "ODBC", "StoreSources",
             "TestSupport",
         ],
         exclude: ["Recorded"]
@@ -363,6 +364,14 @@ let connector: [Target] = [
         ]
     ),
     module(
+        "WooCommerce",
+        in: "Sources/Connect",
+        imports: [
+            "ConnectSupport", "ProcessSupport", "ShopCore", "Shops", .crypto, .httpClient, .nioCore,
+            .nioHTTP1, .nioPosix,
+        ]
+    ),
+    module(
         "Feeds",
         in: "Sources/Connect",
         imports: [
@@ -375,13 +384,16 @@ let connector: [Target] = [
         in: "Sources/Connect",
         imports: [
             "CLIArguments", "CLIOutput", "ConnectSupport", "Feeds", "HTTPCommon", "HTTPSupport",
-            "JSON", "Ledger", "LedgerClient", "NodeInterface", "ProcessSupport", "StoreSources",
-            "Webhooks",
+            "JSON", "Ledger", "LedgerClient", "NodeInterface", "ODBC", "ProcessSupport", "Shops",
+            "StoreSources", "Webhooks", "WooCommerce",
             .argumentParser, .logging, .nioCore, .nioPosix, .serviceLifecycle, .system,
             .unixSignals,
         ]
     ),
     executable("EstoqueConnect", in: "Sources/Connect", imports: ["Connect"]),
+    tests("ShopCoreTests", imports: ["Ledger", "ShopCore", "TestSupport"]),
+    tests("ShopsTests", imports: ["ConnectSupport", "ODBC", "ShopCore", "Shops", "TestSupport"]),
+    tests("WooCommerceTests", imports: ["ShopCore", "TestSupport", "WooCommerce"]),
     tests(
         "WebhooksTests",
         imports: ["ConnectSupport", "JSON", "Ledger", "TestSupport", "Webhooks"]

@@ -2,12 +2,13 @@ import ArgumentParser
 import ConnectSupport
 import LedgerClient
 import ProcessSupport
+import Shops
 import StoreSources
 
 struct CheckCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "check",
-        abstract: "Check the settings, and that the cluster and the stores' databases answer.",
+        abstract: "Check the settings, and that the cluster, the stores and the shops answer.",
         discussion: "The command books nothing and calls no webhook."
     )
 
@@ -30,6 +31,11 @@ struct CheckCommand: AsyncParsableCommand {
         }
         for store in settings.stores {
             await checks.run(store.name) { try await store.check() }
+        }
+        for shop in settings.shops {
+            await checks.run("shop \(shop.name)") {
+                try await shop.check { Terminal.out("        \(Printable.text($0))") }
+            }
         }
 
         await client.close()

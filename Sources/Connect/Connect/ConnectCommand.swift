@@ -2,6 +2,7 @@ package import ArgumentParser
 import CLIOutput
 import Foundation
 import LedgerClient
+import ODBC
 import ProcessSupport
 
 /// The root of the `estoque-connect` command line.
@@ -14,12 +15,14 @@ package struct ConnectCommand: AsyncParsableCommand {
         version: "estoque-connect \(ProgramVersion.text)",
         subcommands: [
             RunCommand.self,
+            ShopCommand.self,
             WebhookCommand.self,
             FeedCommand.self,
             CheckCommand.self,
             InitCommand.self,
             DryRunCommand.self,
             RecountCommand.self,
+            QuarantineCommand.self,
         ]
     )
 
@@ -30,6 +33,7 @@ package struct ConnectCommand: AsyncParsableCommand {
         if CommandLine.arguments.dropFirst().first == "run" { EarlyStop.allow() }
         signal(SIGPIPE, SIG_IGN)
         do {
+            defer { ODBCDatabase.disconnectAll() }
             var command = try parseAsRoot()
             if var command = command as? any AsyncParsableCommand {
                 try await command.run()

@@ -3,8 +3,10 @@ import ConnectSupport
 import HTTPCommon
 import LedgerClient
 import Logging
+import Shops
 import StoreSources
 import Webhooks
+import WooCommerce
 
 /// The contents of the connector's settings file.
 struct ConnectSettings: Sendable {
@@ -16,9 +18,12 @@ struct ConnectSettings: Sendable {
     var logLevel: Logger.Level
     var cluster: ClusterSettings
     var stores: [SourceSettings]
+    var shops: [ShopSettings]
     var webhooks: [WebhookSettings]
     /// Whether the feeds are served over HTTP.
     var servesFeeds: Bool
+
+    private static let shopAdapters: [any ShopAdapter.Type] = [SQLShop.self, WooCommerceShop.self]
 
     init(_ table: SettingsTable) throws(SettingsError) {
         data = try table.required("data", table.path)
@@ -37,6 +42,12 @@ struct ConnectSettings: Sendable {
         logLevel = try table.choice("logLevel") ?? .info
         cluster = try ClusterSettings(table.required("cluster", table.section))
         stores = try SourceSettings.all(in: table, cluster: cluster, data: data)
+        shops = try ShopSettings.all(
+            in: table,
+            adapters: Self.shopAdapters,
+            cluster: cluster,
+            data: data
+        )
         webhooks = try WebhookSettings.all(in: table)
         servesFeeds = try table.flag("feeds") ?? false
 

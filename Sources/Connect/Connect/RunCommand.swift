@@ -10,6 +10,7 @@ import NIOCore
 import NIOPosix
 import ProcessSupport
 import ServiceLifecycle
+import Shops
 import StoreSources
 import UnixSignals
 import Webhooks
@@ -17,7 +18,7 @@ import Webhooks
 struct RunCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "run",
-        abstract: "Read the stores, send the webhooks and serve the feeds, until stopped."
+        abstract: "Run the stores, shops, webhooks and feeds of the settings, until stopped."
     )
 
     @OptionGroup var file: SettingsOption
@@ -42,8 +43,9 @@ struct RunCommand: AsyncParsableCommand {
         if settings.servesFeeds {
             components.append(FeedServer(client: client, cluster: cluster, logger: logger))
         }
-        for store in settings.stores {
-            components.append(try StoreComponent(store, logger: logger))
+        components += try StoreComponent.all(settings.stores, logger: logger) as [any Component]
+        for shop in settings.shops {
+            components.append(try await ShopComponent(shop, logger: logger))
         }
 
         let server = HTTPListener(

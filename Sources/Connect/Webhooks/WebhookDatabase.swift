@@ -1,5 +1,5 @@
 import CLIOutput
-import Dispatch
+import ConnectSupport
 package import Ledger
 import ProcessSupport
 import SQLiteSupport
@@ -36,8 +36,7 @@ extension FailedEvent {
 ///
 /// It holds no personal data, so erasing a customer needn't reach it.
 actor WebhookDatabase {
-    /// SQLite waits for the disk, which must not block the threads that tasks share.
-    private let executor = QueueExecutor()
+    private let executor = QueueExecutor(label: "webhooks.sqlite")
     private let connection: Connection
 
     nonisolated var unownedExecutor: UnownedSerialExecutor { executor.asUnownedSerialExecutor() }
@@ -254,16 +253,4 @@ actor WebhookDatabase {
         while try statement.step() { rows.append(read(statement)) }
         return rows
     }
-}
-
-/// Runs an actor's work on a dispatch queue.
-private final class QueueExecutor: SerialExecutor {
-    private let queue = DispatchQueue(label: "webhooks.sqlite")
-
-    func enqueue(_ job: consuming ExecutorJob) {
-        let job = UnownedJob(job)
-        queue.async { job.runSynchronously(on: self.asUnownedSerialExecutor()) }
-    }
-
-    func checkIsolated() { dispatchPrecondition(condition: .onQueue(queue)) }
 }

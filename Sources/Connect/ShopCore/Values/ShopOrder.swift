@@ -61,10 +61,13 @@ package struct ShopOrder: Equatable, Sendable {
     package var customer: Customer?
     /// Whether the order was placed before the first read. If it is first seen shipped or cancelled, it isn't booked.
     package var predatesFirstRead = false
-    /// Why the adapter can't read the order, with the remedy. Only `number` counts then; the order is read again later.
+    /// Whether the shop has put the order away, and may no longer show all of it. That changes no order that was finished.
+    package var isArchived = false
+    /// Why the adapter can't read the order, with the remedy. Only `number` and `predatesFirstRead` count then.
     package var defect: String?
 
-    package init(number: String, revision: UInt64, status: Status, currency: String, lines: [Line]) {
+    package init(number: String, revision: UInt64, status: Status, currency: String, lines: [Line])
+    {
         (self.number, self.revision, self.status) = (number, revision, status)
         (self.currency, self.lines) = (currency, lines)
     }

@@ -5,7 +5,7 @@ package struct ShopProduct: Equatable, Sendable {
     package var handle: String
     /// The shop's stock number, or nil if the shop keeps none for this SKU; then none is written.
     package var stock: ShopQuantity?
-    /// The regular price in minor units of the shop's currency, or nil if there is none.
+    /// The regular price in minor units of the shop's currency, or nil if there is none; then none is written.
     package var price: Int64?
 
     package init(sku: String, handle: String = "", stock: ShopQuantity?, price: Int64?) {

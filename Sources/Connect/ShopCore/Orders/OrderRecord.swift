@@ -1,0 +1,65 @@
+/// What the connector stores of one order, which includes no personal data.
+package struct OrderRecord: Equatable, Codable, Sendable {
+    /// The last statement that the ledger accepted.
+    struct Booking: Equatable, Codable, Sendable {
+        var digest: UInt64
+        var revision: UInt64
+    }
+
+    package let number: String
+    /// Whether the order is open, or has work left. Only these records are kept in memory.
+    package var isActive = true
+    /// The shop's revision and a digest of the order, as it was last read.
+    var revision: UInt64 = 0
+    var digest: UInt64 = 0
+    var booking: Booking?
+    /// The status with which the order was last finished. It keeps an order that the ledger has retired from returning.
+    var lastEnd: ShopOrder.Status?
+    /// Whether the order predated the first read when it was first seen, which later reads by number don't tell.
+    var predatesFirstRead = false
+    /// Whether an operator has given the order up.
+    var isSkipped = false
+    /// The units of each of the shop's SKUs that the ledger's number surely lacks because of this order.
+    var booked: [String: ShopQuantity] = [:]
+    /// The units that the shop's number lacks because of this order.
+    var subtracted: [String: ShopQuantity] = [:]
+
+    init(number: String) { self.number = number }
+}
+
+/// The stored state of a shop, apart from its orders.
+package struct ShopProgress: Equatable, Codable, Sendable {
+    /// The place up to which the orders have been read.
+    var cursor: String?
+    /// The cursor at the last comparison, from which the next one reads the orders again.
+    var comparedCursor: String?
+    /// Whether falls to zero wait for an operator.
+    var isHolding = false
+
+    package init() {}
+}
+
+extension ShopOrder {
+    /// A digest of all that matters for booking the order.
+    var contentDigest: UInt64 {
+        var texts = [status.rawValue, currency, "\(shipping)", "\(discount)", defect ?? ""]
+        for line in lines {
+            texts += [line.sku.map { "=\($0)" } ?? "", line.quantity.text, "\(line.total)"]
+        }
+        for money in [payment] + refunds.map(Optional.some) {
+            texts += [money?.id ?? "", "\(money?.amount ?? -1)"]
+        }
+        return digest(of: texts)
+    }
+
+    /// Returns the units of each SKU that the customer gets, or only those that the shop has subtracted.
+    func units(onlySubtracted: Bool = false) -> [String: ShopQuantity] {
+        guard status != .cancelled else { return [:] }
+        return lines.reduce(into: [:]) { units, line in
+            guard let sku = line.sku, line.quantity > .zero,
+                !onlySubtracted || line.isSubtracted || status == .shipped
+            else { return }
+            units[sku, default: .zero] += line.quantity
+        }
+    }
+}

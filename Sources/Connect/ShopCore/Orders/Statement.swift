@@ -1,0 +1,168 @@
+import Ledger
+
+/// A shop's order in the ledger's terms, before its units have locations.
+struct Statement {
+    /// All lines of one item, which may have had different prices or SKUs.
+    struct Goods {
+        var item: LedgerItem
+        var quantity: Quantity = 0
+        var total: Int64 = 0
+    }
+
+    private let order: ShopOrder
+    private let channel: Channel
+    private(set) var goods: [Goods] = []
+    /// The shop's SKUs whose lines can't be booked, and the reason for the first of them.
+    private(set) var leftOut: [String] = []
+    private(set) var problem: String?
+    /// The shipping, with the amounts of all lines that aren't among the goods, so that the total is the shop's.
+    private var charges: Int64
+    private var discount: Int64
+
+    init(_ order: ShopOrder, in channel: Channel, _ view: LedgerView) {
+        (self.order, self.channel) = (order, channel)
+        (charges, discount) = (order.shipping, order.discount)
+        var slots: [SKU: Int] = [:]
+        for line in order.lines {
+            let total = max(0, line.total)
+            discount += total - line.total
+            guard let (item, quantity) = resolve(line, view) else {
+                charges += total
+                continue
+            }
+            let slot = slots[item.sku] ?? goods.count
+            if slot == goods.count { goods.append(Goods(item: item)) }
+            slots[item.sku] = slot
+            goods[slot].quantity += quantity
+            goods[slot].total += total
+        }
+        // The ledger takes a discount only off the goods.
+        let excess = max(0, discount - goods.reduce(0) { $0 + $1.total })
+        (discount, charges) = (discount - excess, max(0, charges - excess))
+    }
+
+    private mutating func resolve(
+        _ line: ShopOrder.Line,
+        _ view: LedgerView
+    ) -> (LedgerItem, Quantity)? {
+        guard let sku = line.sku, line.quantity != .zero, !channel.ignoredSKUs.contains(sku)
+        else { return nil }
+        let reason: String
+        if let item = view.item(sku) {
+            if let quantity = line.quantity.quantity(of: item.measure), quantity > 0 {
+                return (item, quantity)
+            }
+            reason =
+                "the item \(sku) can't be sold in a quantity of \(line.quantity.text): "
+                + "correct the order, or the item's unit"
+        } else if sku.isEmpty {
+            reason = "a line has no SKU: give its product one"
+        } else {
+            reason = "the ledger has no item \(sku): create it, or add it to ignoreSKUs"
+        }
+        leftOut.append(sku)
+        problem = problem ?? reason
+        return nil
+    }
+
+    /// Returns the command that states the order, and takes the units that it adds out of `stock`.
+    ///
+    /// Without goods, it cancels the order.
+    func command(
+        revision: UInt64,
+        revising existing: Reservation?,
+        withRefunds: Bool,
+        _ stock: inout StockLeft
+    ) -> BookPaidOrder {
+        var command = BookPaidOrder(
+            source: channel.name,
+            number: channel.reference(ofOrder: order.number),
+            lines: [],
+            payment: payment(after: existing),
+            recipient: order.customer?.recipient,
+            revision: revision,
+            paid: order.payment.map { money($0.amount) },
+            isCancelled: order.status == .cancelled || goods.isEmpty,
+            refunds: order.refunds.filter { withRefunds && $0.amount > 0 }.map {
+                ShopRefund(id: Reference(standingFor: $0.id), amount: money($0.amount))
+            }
+        )
+        guard !goods.isEmpty else { return command }
+        if charges > 0 { command.shipping = money(charges) }
+        if discount > 0 { command.discount = money(discount) }
+        var unchanged = stock
+        let before = existing?.booking?.lines ?? existing?.statedUnits ?? []
+        let places =
+            command.isCancelled
+            ? unchanged.place(goods, after: before) : stock.place(goods, after: before)
+        for (goods, parts) in zip(goods, places) { add(goods, from: parts, to: &command) }
+        return command
+    }
+
+    private func add(_ goods: Goods, from parts: [StockLine], to command: inout BookPaidOrder) {
+        let measure = goods.item.measure
+        let price = money(goods.total.share(measure.one, of: goods.quantity, rounding: .nearest))
+        var (units, amount) = (goods.quantity, goods.total)
+        for part in parts {
+            let total = amount.share(part.quantity, of: units, rounding: .nearest)
+            (units, amount) = (units - part.quantity, amount - total)
+            command.lines.append(
+                OrderLine(
+                    sku: part.sku,
+                    location: part.location,
+                    quantity: part.quantity,
+                    price: price
+                )
+            )
+            guard total != measure.total(of: part.quantity, at: price.amount) else { continue }
+            command.lineTotals.append(
+                LineTotal(sku: part.sku, location: part.location, total: money(total))
+            )
+        }
+    }
+
+    /// The ledger records each id once, so a further amount under the shop's same id needs an id of its own.
+    private func payment(after existing: Reservation?) -> Reference? {
+        guard let payment = order.payment else { return nil }
+        let (first, recorded) = (Reference(standingFor: payment.id), existing?.payments ?? [])
+        let sum = recorded.reduce(0) { $0 + ($1.amount?.amount ?? 0) }
+        guard recorded.contains(where: { $0.reference == first }), payment.amount > sum
+        else { return first }
+        return Reference(standingFor: "\(payment.id)+\(payment.amount)")
+    }
+
+    private func money(_ amount: Int64) -> Money {
+        Money(amount: amount, currency: order.currency.isEmpty ? channel.currency : order.currency)
+    }
+}
+
+extension Reservation {
+    fileprivate var statedUnits: [StockLine] {
+        lines.map { StockLine(sku: $0.sku, location: $0.location, quantity: $0.requested) }
+    }
+}
+
+extension ShopOrder.Customer {
+    /// The customer in a form that the ledger accepts, so that no odd text keeps an order from being booked.
+    fileprivate var recipient: Recipient? {
+        let (name, contact, address) = (Self.clean(name), Self.clean(contact), Self.clean(address))
+        guard !(name + contact + address).isEmpty else { return nil }
+        return Recipient(
+            name: name.isEmpty ? "-" : name,
+            contact: contact.isEmpty ? "-" : contact,
+            address: address
+        )
+    }
+
+    private static func clean(_ text: String) -> String {
+        let words = text.unicodeScalars.split {
+            $0.properties.isWhitespace || $0.properties.generalCategory == .control
+        }
+        var bytes = 0
+        let scalars = words.joined(separator: [" "]).prefix {
+            bytes += UTF8.width($0)
+            return bytes <= LedgerLimits.titleBytesMax
+        }
+        return String(String.UnicodeScalarView(scalars))
+    }
+}
