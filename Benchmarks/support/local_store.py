@@ -12,13 +12,14 @@ STORE = "store-1"
 class Agent:
     """`estoque store run`, killed and started again."""
 
-    def __init__(self, directory, nodes, *flags, program=ESTOQUE):
+    def __init__(self, directory, nodes, *flags, program=ESTOQUE, location=STORE):
+        self.location = location
         self.directory, self.nodes, self.flags, self.program = directory, nodes, flags, program
         self.rpc, self.http = (f"127.0.0.1:{port}" for port in free_ports(2))
         self.process = None
 
     def start(self):
-        words = [self.program, "store", "run", "--location", STORE, "--data", f"{self.directory}/agent",
+        words = [self.program, "store", "run", "--location", self.location, "--data", f"{self.directory}/agent",
                  "--rpc-address", self.rpc, "--http-address", self.http, *self.flags]
         for node in self.nodes:
             words += ["--node", node]
