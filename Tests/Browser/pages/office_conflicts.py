@@ -137,7 +137,9 @@ def office_explains_a_silent_store_and_conflicts_about_money(shop):
             ["Silent", "Sales since 2 Mar 2020, 10:14 are still to come", "is on and has internet.2 records couldn’t be read."])
         intercept(page, re.compile("/v1/open-conflicts"), edit(
             "conflicts", {"kind": "UNMATCHED", "mismatch": "ALREADY_PAID"}, {"kind": "UNMATCHED", "mismatch": "EXCEEDS_PAYMENT"},
-            {"kind": "UNMATCHED", "mismatch": "COUNT_OUTDATED", "quantity": 0}, {"kind": "EDIT"}, {"kind": "ADDED_LATER"}))
+            {"kind": "UNMATCHED", "mismatch": "COUNT_OUTDATED", "quantity": 0}, {"kind": "EDIT"}, {"kind": "ADDED_LATER"},
+            {"kind": "UNMATCHED", "mismatch": "MALFORMED", "wanted": {"amount": 900, "currency": "GBP"}}))
         expect(open_screen(page, "Conflicts").locator(".conflict > p")).to_contain_text(
-            ["already paid", "refunded more than", "both in and out", "went back to the catalogue price", "Ask your administrator"])
+            ["already paid", "refunded more than", "both in and out", "went back to the catalogue price", "Ask your administrator",
+             "for £9.00, but costs are kept in another currency"])
         page.unroute_all(behavior="ignoreErrors")

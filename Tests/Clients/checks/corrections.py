@@ -85,6 +85,8 @@ def a_purchase_order_and_its_invoice_are_corrected(cluster: Cluster) -> None:
 
         chain.run("supplier", "set", "leaf", "--name", "Leaf", "--currency", "EUR")
         assert line("create", "tea=5000@0.0149", "--from", "leaf", "--to", place, "--place")["cost"] == 7450
+        few = line("edit", "PO1", "tea=10")
+        assert (few["cost"], few["unitCost"]) == (15, "0.0149")
         assert line("edit", "PO1", "tea=10000")["unitCost"] == "0.0149"
         assert "0.0149 EUR" in printed(chain, "purchase", "get", "PO1")
         line("receive", "PO1", "tea=9900:100")

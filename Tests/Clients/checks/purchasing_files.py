@@ -81,7 +81,7 @@ def purchasing_files_set_suppliers_their_items_and_minimums(cluster):
         assert chain.effects["changes"][0]["details"] == ["lead_days 5 → 9"]
         assert chain.imports("suppliers", "supplier,tax_id\nfarm,12345678000195\n") == (0, 0, {2: "SUPPLIER_EXISTS"})
         assert chain.exported("suppliers", "name", "tax_id", "currency", "lead_days") == [
-            ("Folha & Cia", "12345678000195", "BRL", "9"), ("'=Fazenda", "", "BRL", "0")]
+            ("Folha & Cia", "12345678000195", "BRL", "9"), ("'=Fazenda", "", "BRL", "7")]
 
         def packs():
             return chain.exported("supplier-items", "sku", "code", "pack_size", "pack_cost")

@@ -149,6 +149,11 @@ extension Sample {
             revisions: [CostRevision(average: 27.5, cost: 50, share: 0.5, change: -45)]
         )
         let returned = with(purchaseOrder) { $0.lines[0].returned = 1 }
+        let partial = OrderCosts.Assumption(item: item, rate: lot, uncosted: 434)
+        let exact = with(purchaseOrder) {
+            $0.lines[0].cost = 435
+            $0.lines[0].costFraction = -436
+        }
         let takenBack = with(invoice) { ($0.takenBack, $0.entries) = (time(41), [431]) }
         return [
             ("costs of an order", .purchasing(.orderCosts(costs))),
@@ -161,6 +166,17 @@ extension Sample {
                 .cost(.delivered(with(DeliveredUnits()) { ($0.units, $0.cost) = (432, lot) }))
             ),
             ("location of the last cost", .cost(.lastCosted(LocationKey(433)))),
+            (
+                "units that were sold without a cost",
+                .cost(.sources(CostSources(soldUncosted: lot)))
+            ),
+            ("adopted units", .cost(.delivered(DeliveredUnits(order: purchaseID)))),
+            ("level with a waiting hold", .levelOrders(LevelOrders(wasAwaited: true))),
+            (
+                "order with uncosted units",
+                .purchasing(.orderCosts(OrderCosts(assumptions: [partial])))
+            ),
+            ("purchase order with an exact cost", .purchasing(.order(exact))),
         ]
     }
 

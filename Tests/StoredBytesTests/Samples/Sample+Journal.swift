@@ -75,6 +75,19 @@ extension Sample {
                 "correction of values",
                 with(sold) { $0.values = [with(change) { ($0.sales, $0.losses) = (-258, 259) }] }
             ),
+            (
+                "first cost of goods that have gone",
+                with(sold) {
+                    let sales = CostedSales(
+                        firstRow: 461,
+                        lastRow: 462,
+                        units: 46.5,
+                        cost: 463,
+                        untracedCost: 464
+                    )
+                    $0.values = [with(change) { ($0.opening, $0.costedSales) = (-465, sales) }]
+                }
+            ),
             ("format 4, with a payment and values", with(paid) { $0.values = [change] }),
         ]
     }()
