@@ -40,8 +40,8 @@ def legacy_site(node: str, body: str) -> Iterator[str]:
         def do_GET(self) -> None:
             self.send_response(200)
             self.send_header("Content-Type", "text/html; charset=iso-8859-1")
-            self.send_header("Content-Security-Policy",
-                             f"script-src {node}; connect-src http://127.0.0.1:*; style-src 'nonce-own'; require-trusted-types-for 'script'")
+            self.send_header("Content-Security-Policy", f"script-src {node}; connect-src http://127.0.0.1:*; "
+                                                        "style-src 'nonce-own'; require-trusted-types-for 'script'")
             self.end_headers()
             self.wfile.write(page)
 
@@ -119,7 +119,8 @@ def a_tag_says_when_the_node_is_unreachable_and_recovers(shop: Shop) -> None:
     with legacy_site(base, tag(jar, "jar") + tag(jar, "own", content="Ask in the store.")) as site, shop.visitor_at(site) as visitor:
         page, streams = visitor.page, []
         page.clock.install()
-        page.route("**/v1/changes?*", lambda route: (streams.append(route), route.fulfill(status=503, headers={"Access-Control-Allow-Origin": "*"})))
+        shared = {"Access-Control-Allow-Origin": "*"}
+        page.route("**/v1/changes?*", lambda route: (streams.append(route), route.fulfill(status=503, headers=shared)))
         page.route("**/v1/items/**", lambda route: route.abort())
         page.goto(site)
         expect(page.locator("[data-state=error]")).to_have_text(["Store stock is not available at the moment.", "Ask in the store."])

@@ -130,7 +130,8 @@ def a_store_s_link_sends_events(channels: Channels) -> None:
     node = channels.ledger.node
 
     def south() -> tuple[int, int, bool]:
-        request = reads_pb2.GetOnlineStockRequest(skus=["lamp", "none"], location_ids=["south"], consistency={"level": "LEVEL_LINEARIZABLE"})
+        request = reads_pb2.GetOnlineStockRequest(skus=["lamp", "none"], location_ids=["south"],
+                                                  consistency={"level": "LEVEL_LINEARIZABLE"})
         [level] = node.stock.GetOnlineStock(request, timeout=20).levels
         return level.available, level.guaranteed, level.connected
 
@@ -139,7 +140,8 @@ def a_store_s_link_sends_events(channels: Channels) -> None:
     tell(node, "SubmitFacts", complete_through_us=time.time_ns() // 1000, **Outbox("south").write())
     assert south() == (2, 0, True)
     # The store doesn't answer the recall for this hold, and so goes offline.
-    failing(lambda: ask(node, "Reserve", reservation_id="late", owner={"kind": 1, "reference": "c"}, ttl_ms=60_000, lines=[line("lamp", "south", 1)]))
+    failing(lambda: ask(node, "Reserve", reservation_id="late", owner={"kind": 1, "reference": "c"}, ttl_ms=60_000,
+                        lines=[line("lamp", "south", 1)]))
     assert south() == (2, 0, False)
     assert [event[0] for event in brief(channels.agree()[1])] == ["location.disconnected", "location.connected", "location.disconnected"]
     assert {row["location"]: row["connected"] for row in channels.stock_list()} == {"north": True, "south": False, "depot": True}
@@ -158,7 +160,8 @@ def the_orders_of_another_shop_send_events(channels: Channels) -> None:
 
     def book(number: str, revision: int, quantity: int, **fields: Any) -> str:
         lines = [{"sku": "lamp", "location_id": "north", "quantity": quantity, "price": euros(2500)}]
-        request = orders_pb2.BookPaidOrderRequest(request_id=new_id(), source="web", number=number, revision=revision, lines=lines, **fields)
+        request = orders_pb2.BookPaidOrderRequest(request_id=new_id(), actor="shop", source="web", number=number, revision=revision,
+                                                  lines=lines, **fields)
         return orders_pb2_grpc.OrderServiceStub(node.channel).BookPaidOrder(request, timeout=20).reservation.reservation_id
 
     order = book("1", 1, 2)
@@ -166,7 +169,8 @@ def the_orders_of_another_shop_send_events(channels: Channels) -> None:
     failing(lambda: book("1", 2, 5))
     book("1", 3, 2, payment_reference="p", refunds=[{"refund_id": "r", "amount": euros(2500)}])
     ask(node, "Fulfill", reservation_id=order)
-    ask(node, "Return", reservation_id=order, voids=True, disposition=1, lines=[{"sku": "lamp", "sold_at_location_id": "north", "quantity": 2}])
+    ask(node, "Return", reservation_id=order, voids=True, disposition=1,
+        lines=[{"sku": "lamp", "sold_at_location_id": "north", "quantity": 2}])
     ask(node, "TakeBackPayment", reservation_id=order, refund="r", reason="MISTAKE")
     ask(node, "TakeBackPayment", reservation_id=order, payment="p", reason="MISTAKE")
     book("1", 4, 2, is_cancelled=True)
@@ -203,7 +207,8 @@ class RandomChanges:
 
     def hold(self, units: list[Any], owner: int) -> None:
         self.holds.append(new_id())
-        ask(self.node, "Reserve", reservation_id=self.holds[-1], owner={"kind": owner, "reference": units[0].location_id}, ttl_ms=600_000, lines=units)
+        ask(self.node, "Reserve", reservation_id=self.holds[-1], owner={"kind": owner, "reference": units[0].location_id}, ttl_ms=600_000,
+            lines=units)
 
     def make_one(self) -> None:
         node, dice = self.node, self.dice
@@ -219,7 +224,8 @@ class RandomChanges:
             (1, lambda: ask(node, "Count", lines=[{"sku": sku, "location_id": "south", "counted": 5, "book": 5}])),
             (3, lambda: ask(node, "UpsertLocation", location_id=location, name=location, kind=1, state=dice.choice([1, 1, 1, 2]),
                             sells_online=dice.random() < 0.7)),
-            (3, lambda: tell(node, "GrantAllotment", location_id="south", epoch=self.outbox.epoch, lines=[{"sku": sku, "quantity": quantity}])),
+            (3, lambda: tell(node, "GrantAllotment", location_id="south", epoch=self.outbox.epoch,
+                             lines=[{"sku": sku, "quantity": quantity}])),
             (1, lambda: tell(node, "SubmitFacts", **self.outbox.write(sale(sku, "south", 1)))),
             (1, lambda: tell(node, "RevokeAllotment", location_id="south", epoch=max(1, self.outbox.epoch - 1), skus=[sku], reason="LOST")),
             (1, self.take_over),

@@ -60,7 +60,9 @@ async function fetchStores({ sku, wanted }) {
   const stores = [];
   let position = Infinity;
   for (;;) {
-    const response = await fetch(url, { credentials: "omit", signal: AbortSignal.timeout(POLL_MS) });
+    const timeout = new AbortController();
+    setTimeout(() => timeout.abort(), POLL_MS);
+    const response = await fetch(url, { credentials: "omit", signal: timeout.signal });
     if (response.status === 400 && position === Infinity) return { state: "invalid", stores: [], position: Infinity };
     if (response.status === 404) return { state: "unknown", stores: [], position: wanted };
     if (!response.ok) throw new Error(`${url} answered ${response.status}`);
@@ -270,7 +272,8 @@ class AvailabilityTag extends HTMLElement {
 
   /** @returns {void} */
   show() {
-    const { state = "loading", stores = [], hasFailed = false } = this.#item ?? {};
+    const { state = "loading", hasFailed = false } = this.#item ?? {};
+    const stores = this.#item?.stores ?? [];
     const language = this.#language();
     const isOutdated = hasFailed || stream.isOutdated;
     let summary = "";
