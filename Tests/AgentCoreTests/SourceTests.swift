@@ -70,6 +70,44 @@ import Testing
         #expect(shop.cluster.conflicts.isEmpty)
     }
 
+    @Test(arguments: [false, true])
+    func `a void opens its order again, which the next sale fulfils`(isOffline: Bool) {
+        var shop = Shop.withCheckedReturns(.forSource)
+        let (id, number) = (ReservationID(unchecked: "cart"), Reference(unchecked: "W1"))
+        let owner = Owner(kind: .customer, reference: Reference(unchecked: "c"))
+        let ttl = Milliseconds(60_000)
+        shop.cluster.apply(
+            .reserve(Reserve(reservation: id, owner: owner, lines: [Shop.line(2)], ttl: ttl))
+        )
+        shop.cluster.apply(.confirm(Confirm(reservation: id, order: number)))
+        shop.settle()
+        let sale = batch(.sale(order: number), 2)
+        var void = batch(.adjustment(reason: .sourceReturn), 2)
+        void.entries[0].voidedOrder = number
+        // The order is rung up twice, so the first void concerns the second sale.
+        for batch in [sale, sale, void] { book(batch, at: &shop) }
+        #expect(shop.cluster.state.reservation(id)?.state == .fulfilled)
+        if isOffline { shop.cut() }
+        book(void, at: &shop)
+        #expect(shop.level().reserved == (isOffline ? 0 : 2))
+        book(sale, at: &shop)
+        if isOffline { shop.reconnect() }
+        shop.pass(60_000)
+        #expect((shop.level().onHand, shop.level().reserved) == (98, 0))
+        #expect(shop.cluster.state.reservation(id)?.lines[0].fulfilled == 2)
+        #expect(shop.cluster.conflicts.isEmpty)
+    }
+
+    @Test func `a halt reaches the ledger once, although the source isn't read`() {
+        var shop = Shop.withCheckedReturns(.forSource)
+        shop.core.report(SourceHealth(isHalted: true))
+        shop.pass(0)
+        #expect(shop.cluster.agent(Shop.location)?.sourceHealth.isHalted == true)
+        let calls = shop.madeCalls.count
+        shop.pass(20_000)
+        #expect(shop.madeCalls.count == calls)
+    }
+
     @Test func `the store is known only as far as its source was read, and is silent meanwhile`() {
         var shop = Shop(settings: .forSource)
         var read = SourceBatch()

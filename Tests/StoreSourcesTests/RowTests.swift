@@ -25,7 +25,7 @@ import Testing
         #expect((number.value, number.isExact) == (cents, isExact))
     }
 
-    @Test func `a quantity in any unit is read exactly, and never rounded`() throws {
+    @Test func `a quantity in any unit is read exactly, and a further place is refused`() throws {
         var random = SplitMix(seed: 2)
         for _ in 0..<2_000 {
             let measure = Measure(unit: "kg", decimals: random.pick([0, 1, 2, 3, 4]))
@@ -117,9 +117,9 @@ import Testing
 
     @Test func `the quarantine drops the lines of a batch that never committed`() throws {
         let directory = try TemporaryDirectory()
-        let file = QuarantineFile(path: directory.path("quarantine.jsonl"))
+        let file = RowFile(path: directory.path("quarantine.jsonl"), lengthRecord: "length")
         let rows = ["a", "b", "c"].map {
-            [QuarantinedRow(section: "s", values: ["sku": "\n"], reason: $0)]
+            [QuarantinedRow(section: "s", values: ["sku": "\n"], reason: $0).json]
         }
         let length = try file.append(rows[0], after: .max)
         _ = try file.append(rows[1], after: length)

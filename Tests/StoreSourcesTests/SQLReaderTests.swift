@@ -79,20 +79,20 @@ import Testing
 
     @Test func `a gap is dropped only when a read after a week finds it empty`() {
         var cursor = Cursor(after: 0)
-        cursor.advance(to: 4, fingerprint: "x", now: 0)
-        cursor.fill(cursor.gaps[0], with: [], now: Cursor.gapLifetime)
-        cursor.fill(cursor.gaps[0], with: [2], now: Cursor.gapLifetime * 2)
+        cursor.note(4, fingerprint: "x", now: 0)
+        cursor.expire(cursor.gaps[0], now: Cursor.gapLifetime)
+        cursor.note(2, fingerprint: "y", now: Cursor.gapLifetime * 2)
         #expect(cursor.gaps.map(\.ids) == [1...1, 3...3])
-        for gap in cursor.dueGaps() { cursor.fill(gap, with: [], now: Cursor.gapLifetime + 1) }
+        for gap in cursor.dueGaps() { cursor.expire(gap, now: Cursor.gapLifetime + 1) }
         #expect(cursor.takeChanges().compactMapValues(\.self) == [Record.cursor: "4 x"])
     }
 
-    @Test(arguments: [[1: "A"], [1: "A", 2: "other", 3: "C"]] as [[Int64: String]])
-    func `a source that lacks the last booked row was restored`(
+    @Test(arguments: [[1: "A"], [1: "A", 2: "other", 3: "another", 4: "D"]] as [[Int64: String]])
+    func `a source that lacks the last booked receipts was restored`(
         restored: [Int64: String]
     ) async throws {
         let database = FakeDatabase()
-        database.movements.withLock { $0 = [1: "A", 2: "B"] }
+        database.movements.withLock { $0 = [1: "A", 2: "B", 3: "C"] }
         var reader = try reader(database, booked.destination())
         _ = try await reader.read()
         database.movements.withLock { $0 = restored }
@@ -106,7 +106,7 @@ import Testing
         var reader = try reader(database, booked.destination())
         _ = try await reader.read()
         database.movements.withLock { $0 = [3: "C"] }
-        _ = try await reader.read()
+        while try await !reader.read() {}
         #expect(booked.lines == ["sale C 1"])
         database.movements.withLock { $0 = [1: "D"] }
         await #expect(throws: SourceRestored.self) { try await reader.read() }

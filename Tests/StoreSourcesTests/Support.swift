@@ -54,8 +54,8 @@ final class FakeDatabase: SQLDatabase {
     init(limit: Int = 1_000) { self.limit = limit }
 
     func query(_ sql: String, _ parameters: [Parameter]) -> Table {
-        guard case .integer(let first)? = parameters.first,
-            case .integer(let last)? = parameters.last
+        guard case .bound(let first)? = parameters.first,
+            case .bound(let last)? = parameters.last
         else {
             return Table(columns: ["SKU", "QUANTITY", "VERSION"], rows: balances.withLock { $0 })
         }

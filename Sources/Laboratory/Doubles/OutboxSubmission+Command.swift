@@ -28,6 +28,7 @@ extension OutboxSubmission {
             completeThrough: completeThrough
         )
         (command.reviewedOrders, command.reviewedThrough) = (reviewedOrders, reviewedThrough)
+        command.sourceHealth = sourceHealth
         return command
     }
 }

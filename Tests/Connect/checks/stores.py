@@ -1,5 +1,6 @@
 """Reading a store's database by SQL."""
 import datetime
+import json
 import re
 import shutil
 import signal
@@ -112,7 +113,7 @@ def bad_rows_are_quarantined_and_a_new_product_precedes_its_sale(site):
     assert [row["row"]["id"] for row in quarantine(site)] == list("123456")
     for row, words in zip(quarantine(site), ["whole number", "beyond", "qty is empty", "kinds", "code must", "code is empty"], strict=True):
         assert words in row["reason"], row
-    assert site.metric("store_quarantined_rows_total") == 6 and site.problems() == ""
+    assert site.metric("store_quarantined_rows_total") == 6 and "6 rows are quarantined" in site.problems()
     assert "UNKNOWN_ITEM" not in site.estoque("conflict", "list")
 
 
@@ -186,6 +187,7 @@ def a_restored_database_is_noticed_and_counted_again(site):
     backup = shutil.copy(database.path, site.directory / "backup.db")
     database.add_products([("LOST", "Lost", "1.00", 0)])
     database.ring_up([("LOST", 4, None)], kind="D")
+    database.ring_up([("TEA", 2, "2.50")], receipt="2")
     await_levels(site, booked := database.levels())
 
     # The restored database has given the ids to other rows, and passed the cursor, before the connector sees it.
@@ -203,6 +205,11 @@ def a_restored_database_is_noticed_and_counted_again(site):
     await_levels(site, database.levels())
     database.ring_up([("TEA", 1, "2.50")])
     await_levels(site, {"TEA": 18, "CAFÉ 250": 7, "OWED": -3})
+    lost = (site.directory / "data/stores/lisbon/lost.jsonl").read_text().splitlines()
+    assert [json.loads(line)["row"]["code"] for line in lost] == ["LOST", "TEA"]
+    # Both the sale that the store has lost and those between the restore and the recount stay in the reports.
+    assert [(sku, change) for kind, sku, change in journal(site) if kind == "SELL"] == [
+        ("TEA", -1), ("TEA", -2), *[("CAFÉ 250", -1)] * 3, ("TEA", -1)]
 
 
 @check

@@ -1,6 +1,8 @@
 import AgentCore
+import Foundation
 import JSON
 import Ledger
+import LedgerAPI
 import LedgerClient
 import Logging
 import StoreAgent
@@ -10,12 +12,24 @@ import Synchronization
 ///
 /// If that needs the cluster and it can't be reached, the findings are refused, and their rows wait in the source.
 final class AgentDestination: Destination {
+    /// What is held in memory: totals since the start, and what the records say.
+    struct State: Sendable {
+        var counts = (rows: 0, quarantined: 0, corrected: 0)
+        var health = StoreHealth()
+        /// The health that the agent has got last.
+        var reported: SourceHealth?
+        var isLoaded = false
+        var quarantine = Quarantine()
+        var codes = StoreCodes()
+        /// The time at which the location's time zone is next read.
+        var nextZoneRead = ContinuousClock.now
+    }
+
     let agent: AgentService<ProtobufFactCodec>
-    /// The number of rows that were read, and of those that were quarantined, since the start.
-    let counts = Mutex((rows: 0, quarantined: 0))
-    private let settings: SourceSettings
-    private let client: EstoqueClient
-    private let logger: Logger
+    let state = Mutex(State())
+    let settings: SourceSettings
+    let client: EstoqueClient
+    let logger: Logger
     /// The items that the mirror is known to have.
     private let mirrored = Mutex<Set<SKU>>([])
 
@@ -31,18 +45,72 @@ final class AgentDestination: Destination {
         self.logger = logger
     }
 
-    var measures: Measures { agent.measuredItems }
+    /// Reads the quarantine and the store's codes from the records, unless that has been done.
+    func load() async throws {
+        guard !state.withLock({ $0.isLoaded }) else { return }
+        let quarantine = try await Quarantine(in: self)
+        let codes = try await records(prefixed: Record.code)
+        state.withLock { state in
+            for (code, sku) in codes {
+                state.codes.add(SKU(unchecked: code), for: SKU(unchecked: sku))
+            }
+            (state.quarantine, state.isLoaded) = (quarantine, true)
+        }
+    }
+
+    var quarantine: Quarantine { state.withLock { $0.quarantine } }
+
+    var codes: StoreCodes { state.withLock { $0.codes } }
+
+    var measures: Measures { underCodes(agent.measuredItems) }
+
+    private func underCodes(_ measures: Measures) -> Measures {
+        let codes = codes.codes
+        guard !codes.isEmpty else { return measures }
+        var all = measures
+        for (sku, measure) in measures.bySKU {
+            if let code = codes[sku] { all[code] = measure }
+        }
+        return all
+    }
+
+    func timeZone() async throws -> TimeZone {
+        guard settings.movements?.columns.time != nil else { return .gmt }
+        let status = try await agent.status()
+        var name = try await record(Record.zone)
+        if name == nil || !status.isCutOff && state.withLock({ $0.nextZoneRead <= .now }) {
+            state.withLock { $0.nextZoneRead = .now + settings.refresh }
+            do {
+                let timeout = Duration.seconds(name == nil ? 10 : 2)
+                let current = TimeZones.name(
+                    of: try await client.location(settings.location, timeout: timeout).value,
+                    try await client.settingsIfServed(.stale, timeout: timeout)
+                )
+                if current != name { try await store([Record.zone: current]) }
+                name = current
+            } catch {
+                // Sales must be read while the cluster can't be reached, so the last known zone applies.
+                guard name != nil else { throw error }
+            }
+        }
+        return TimeZones.zone(named: name ?? "")
+    }
+
+    func onHand(_ sku: SKU) async throws -> Quantity? {
+        try await agent.stock(codes.item(sku))?.onHand
+    }
 
     var renames: Renames { agent.renames }
 
     /// Returns the SKU by which the source knows each of these items: the one that it used last, or else the first.
     func sourceSKUs(of skus: [SKU]) async throws -> (SKU) -> SKU {
-        let renames = renames
+        let (renames, codes) = (renames, codes)
         let renamed = skus.filter { !renames.aliases(of: $0).isEmpty }
         let used = try await records(named: renamed.map { Record.sku + renames.first($0).text })
         return { sku in
             let first = renames.first(sku)
-            return used[Record.sku + first.text].map { SKU(unchecked: $0) } ?? first
+            return codes.codes[first] ?? used[Record.sku + first.text].map { SKU(unchecked: $0) }
+                ?? first
         }
     }
 
@@ -62,7 +130,7 @@ final class AgentDestination: Destination {
             skus += page.filter { $0.onHand != 0 }.map(\.item.firstSKU)
             last = page.last?.item.sku.text
         } while last != nil
-        return skus
+        return skus.map(codes.code)
     }
 
     func ledgerTime() async throws -> LogTime { try await agent.status().head.lastSeenTime }
@@ -71,8 +139,15 @@ final class AgentDestination: Destination {
         let catalogue = Catalogue(settings: settings, client: client, destination: self)
         try await catalogue.publish(findings.products)
         try findings.check(against: await currentMeasures(of: findings.named))
+        let codes = codes
+        var findings = findings
+        for entry in findings.batch.entries.indices where !codes.items.isEmpty {
+            for (index, line) in findings.batch.entries[entry].lines.enumerated() {
+                findings.batch.entries[entry].lines[index].sku = codes.item(line.sku)
+            }
+        }
         try await catalogue.setSafetyStock(of: findings.skus)
-        try await awaitOrders(of: findings.batch)
+        try await checkOrders(in: &findings.batch)
         try await commit(notingSKUs(in: findings))
     }
 
@@ -89,25 +164,78 @@ final class AgentDestination: Destination {
         return findings
     }
 
-    /// Commits the findings' batch and quarantines their bad rows, without contacting the cluster.
+    /// Commits the findings' batch with their changes to the quarantine, without contacting the cluster.
     func commit(_ findings: Findings) async throws {
         var findings = findings
-        let quarantined = try await quarantine(&findings)
+        // Debezium's inbox commits its records at any time, and must not overwrite the reader's quarantine.
+        var changed = findings.concernsQuarantine ? quarantine : nil
+        let entered = try await changed?.stage(&findings, settings.quarantineFile, in: self) ?? []
+        let lost = findings.lost.map { ["row": JSONValue($0.values)] as JSONValue }
+        try await settings.lostFile.append(lost, to: &findings, in: self)
         if let trouble = try await agent.book(findings.batch) { throw SourceError(trouble.problem) }
-        counts.withLock { $0 = ($0.rows + findings.rowCount, $0.quarantined + quarantined.count) }
-        guard let first = quarantined.first else { return }
-        logger.warning(
-            "rows were quarantined",
-            metadata: [
-                "rows": "\(quarantined.count)", "reason": "\(first.reason)",
-                "file": "\(settings.quarantine.path)",
-            ]
-        )
+        let corrected = findings.comparison.map { $0.isCorrected ? $0.differing.count : 0 } ?? 0
+        state.withLock { state in
+            state.counts.rows += findings.rowCount
+            state.counts.quarantined += entered.count
+            state.counts.corrected += corrected
+            state.quarantine = changed ?? state.quarantine
+        }
+        log(findings, entered: entered)
+        try await updateHealth {
+            $0.comparison = findings.comparison ?? $0.comparison
+            $0.silentTables = findings.silentTables ?? $0.silentTables
+        }
+    }
+
+    /// Changes the health, and sends the change to the ledger.
+    func updateHealth(_ change: (inout StoreHealth) -> Void) async throws {
+        let report: SourceHealth? = state.withLock { state in
+            change(&state.health)
+            state.health.quarantinedRows = state.quarantine.open.count
+            let report = state.health.report
+            guard state.isLoaded, state.reported != report else { return nil }
+            state.reported = report
+            return report
+        }
+        if let report { try await agent.report(report) }
+    }
+
+    private func log(_ findings: Findings, entered: [QuarantinedRow]) {
+        if let first = entered.first {
+            logger.warning(
+                "rows were quarantined",
+                metadata: [
+                    "rows": "\(entered.count)", "reason": "\(first.reason)",
+                    "file": "\(settings.quarantineFile.path)",
+                ]
+            )
+        }
+        if let result = findings.comparison, !result.differing.isEmpty,
+            result.isCorrected || result != state.withLock({ $0.health.comparison })
+        {
+            logger.warning(
+                "the store's balances differ from its movements",
+                metadata: ["items": "\(result.items)", "corrected": "\(result.isCorrected)"]
+            )
+        }
+        for row in findings.deleted {
+            logger.warning(
+                "a movement was deleted, and is reversed. If the database was restored instead, run: estoque-connect recount",
+                metadata: ["row": "\(JSONValue(row.values).rendered)"]
+            )
+        }
+        if !findings.lost.isEmpty {
+            logger.warning(
+                "the store has lost movements, which stay in the reports",
+                metadata: ["rows": "\(findings.lost.count)", "file": "\(settings.lostFile.path)"]
+            )
+        }
     }
 
     /// Returns the mirror's measures, and the ledger's for those of the items that haven't reached the mirror yet.
     private func currentMeasures(of skus: Set<SKU>) async throws -> Measures {
         var missing: [SKU] = []
+        let skus = skus.map(codes.item)
         for sku in mirrored.withLock({ known in skus.filter { !known.contains($0) } }) {
             if try await agent.stock(sku) == nil {
                 missing.append(sku)
@@ -121,48 +249,7 @@ final class AgentDestination: Destination {
                 current.note(item)
             }
         }
-        return current
-    }
-
-    /// Waits until the mirror is current if it lacks an order that a sale names.
-    private func awaitOrders(of batch: SourceBatch) async throws {
-        let named = Set(batch.entries.compactMap(\.order))
-        func missing() async throws -> [Reference] {
-            let orders = named.isEmpty ? [] : try await agent.openOrders()
-            return named.filter { name in !orders.contains { $0.isNamed(name) } }.sorted()
-        }
-        guard try await !missing().isEmpty else { return }
-        let position = try await client.location(settings.location, .linearizable).position
-        while try await !missing().isEmpty {
-            let status = try await agent.status()
-            if let mirrored = status.head.mirror?.position, mirrored >= position {
-                let orders = try await missing()
-                return logger.warning(
-                    "a sale names an order that is not open here, and is booked as a sale",
-                    metadata: ["orders": "\(orders)"]
-                )
-            }
-            guard !status.isCutOff else {
-                throw SourceError("the cluster can't be asked about an order")
-            }
-            try await Task.sleep(for: settings.poll)
-        }
-    }
-
-    /// Writes the rows that the quarantine doesn't have yet to its file, and returns them.
-    private func quarantine(_ findings: inout Findings) async throws -> [QuarantinedRow] {
-        guard !findings.quarantined.isEmpty else { return [] }
-        // A bad balance or product is found again by every read.
-        let names = findings.quarantined.map { Record.quarantined + digest([$0.json.rendered]) }
-        let known = try await records(named: names + [Record.quarantineLength])
-        let new = zip(names, findings.quarantined).filter { name, _ in
-            known[name] == nil && findings.batch.records.updateValue("", forKey: name) == nil
-        }.map(\.1)
-        guard !new.isEmpty else { return [] }
-        let committed = known[Record.quarantineLength].flatMap { UInt64($0) } ?? .max
-        findings.batch.records[Record.quarantineLength] =
-            "\(try settings.quarantine.append(new, after: committed))"
-        return new
+        return underCodes(current)
     }
 }
 
@@ -175,5 +262,11 @@ extension AgentUnavailability {
         case .diskFull(let directory): "the disk of \(directory) is full"
         default: "too many facts wait for the cluster, so further rows wait in the source"
         }
+    }
+}
+
+extension Findings {
+    fileprivate var concernsQuarantine: Bool {
+        !(quarantined.isEmpty && resolved.isEmpty && dismissed.isEmpty && wholeSections.isEmpty)
     }
 }

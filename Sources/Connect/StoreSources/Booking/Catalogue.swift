@@ -2,7 +2,9 @@ import AgentCore
 import Ledger
 import LedgerAPI
 import LedgerClient
+import Logging
 import StoreAgent
+import Synchronization
 
 /// Brings a store's products, prices and default safety stock into the ledger.
 ///
@@ -13,6 +15,7 @@ struct Catalogue {
     private struct Summary: Equatable {
         var price: Substring = "", attributes: Substring = "", barcode: Substring = ""
         var unit: Substring = ""
+        var isDiscontinued = false
 
         init(_ product: Product) {
             price = product.price.map(\.record)?[...] ?? ""
@@ -20,15 +23,19 @@ struct Catalogue {
             unit = product.unit?[...] ?? "?"
             attributes = texts.isEmpty ? "" : digest(texts)[...]
             barcode = product.barcode.map { digest([$0])[...] } ?? ""
+            isDiscontinued = product.isDiscontinued
         }
 
         init(record: String?) {
             let parts = record?.split(separator: " ", omittingEmptySubsequences: false) ?? []
-            guard parts.count == 4 else { return }
+            guard parts.count >= 4 else { return }
+            isDiscontinued = parts.count > 4
             (price, attributes, barcode, unit) = (parts[0], parts[1], parts[2], parts[3])
         }
 
-        var record: String { "\(price) \(attributes) \(barcode) \(unit)" }
+        var record: String {
+            "\(price) \(attributes) \(barcode) \(unit)" + (isDiscontinued ? " discontinued" : "")
+        }
     }
 
     let settings: SourceSettings
@@ -36,6 +43,8 @@ struct Catalogue {
     let destination: AgentDestination
 
     /// Creates the items that the catalogue lacks, and sends the changes to the others.
+    ///
+    /// It throws ``UnitsChanged`` if it has found that a product is an item with another SKU.
     func publish(_ products: [Product]) async throws {
         let latest = Dictionary(products.map { ($0.sku, $0) }) { $1 }
         let records = try await destination.records(
@@ -44,9 +53,11 @@ struct Catalogue {
         let changed = latest.values.filter {
             records[Record.product + $0.sku.text] != Summary($0).record
         }
+        let codeCount = destination.codes.items.count
         for products in changed.sorted(by: { $0.sku < $1.sku }).batches {
             var findings = Findings()
-            let items = try await items(for: products, &findings)
+            findings.resolved = Set(products.map { Self.quarantineID(of: $0.sku) })
+            let items = try await items(for: products, among: latest, &findings)
             let prices = try await destination.records(
                 named: products.map { Record.price + $0.sku.text }
             )
@@ -67,14 +78,43 @@ struct Catalogue {
                     since: before,
                     isNew: records[name] == nil
                 )
+                edits += try await policy(of: item, for: product, &findings)
                 findings.batch.records[name] = Summary(product).record
                 if let price = product.price, before.price != price.record {
                     findings.batch.records[Record.price + product.sku.text] = price.record
                 }
             }
-            _ = try await send(edits, &findings)
+            try await send(edits, &findings)
             try await destination.commit(findings)
         }
+        guard destination.codes.items.count == codeCount else { throw UnitsChanged() }
+    }
+
+    /// Returns the command that takes a discontinued item off the web at this store, or puts it back.
+    ///
+    /// The item may still sell elsewhere, and its rest is still on the shelf, so all of that becomes safety stock.
+    private func policy(
+        of item: Item,
+        for product: Product,
+        _ findings: inout Findings
+    ) async throws -> [(SKU, Command)] {
+        guard settings.products?.columns.discontinued != nil else { return [] }
+        let name = Record.discontinued + product.sku.text
+        var former = try await destination.record(name).flatMap { Quantity($0) }
+        if product.isDiscontinued, former == nil {
+            let current = try await levels(of: [item.sku]).first?.level.safetyStock ?? 0
+            let usual = item.measure.steps(wholeUnits: settings.safetyStock)
+            former = current == 0 || current == LedgerLimits.quantityMax ? usual : current
+            try await destination.store([name: former.map { "\($0)" }])
+        }
+        guard let former else { return [] }
+        if !product.isDiscontinued { findings.batch.records.updateValue(nil, forKey: name) }
+        let policy = SetStockPolicy(
+            sku: item.sku,
+            location: settings.location,
+            safetyStock: product.isDiscontinued ? LedgerLimits.quantityMax : former
+        )
+        return [(product.sku, .setStockPolicy(policy))]
     }
 
     /// Stops the store if it counts an item in another unit, because 500 g would be booked as 500 kg.
@@ -89,32 +129,83 @@ struct Catalogue {
         )
     }
 
-    /// Returns the products' items, after creating those that are missing.
+    /// Returns the products' items, after creating those that are missing, unless another item has their barcode.
     private func items(
         for products: [Product],
+        among all: [SKU: Product],
         _ findings: inout Findings
     ) async throws -> [SKU: Item] {
-        let skus = products.map(\.sku)
-        var items = try await client.items(skus, .linearizable).value
-        let known = Set(items.flatMap(\.skus))
-        let creations = products.filter { !known.contains($0.sku) }.map { product in
-            var edit = UpsertItem(
-                sku: product.sku,
-                title: product.title,
-                attributes: product.attributes,
-                price: product.price?.amount ?? 0,
-                currency: product.price?.currency ?? "",
-                expectedVersion: 0
-            )
-            edit.measure = product.measure
-            (edit.product, edit.productTitle) = (product.product, product.productTitle)
-            edit.options = product.options
-            return (product.sku, Command.upsertItem(edit))
+        var items = try await items(of: products)
+        var missing: [Product] = []
+        for product in products where items[product.sku] == nil {
+            var holder: Item?
+            if let code = product.globalBarcode {
+                holder = try await destination.agent.scanned(code).stock?.item
+            }
+            if try await !match(product, with: holder, among: all) { missing.append(product) }
         }
-        if try await send(creations, &findings) {
-            items = try await client.items(skus, .linearizable).value
+        // An item is created with its barcode, so that of two stores that create it at once, the second is refused.
+        var attempt = Findings()
+        let holders = try await send(missing.map { creation($0, $0.globalBarcode) }, &attempt)
+        let refused = Set(attempt.quarantined.compactMap { $0.values["sku"] })
+        var unmatched: [Product] = []
+        for product in missing where refused.contains(product.sku.text) {
+            var holder: Item?
+            if let sku = holders[product.sku] {
+                holder = try await client.items([sku], .linearizable).value.first
+            }
+            if try await !match(product, with: holder, among: all) { unmatched.append(product) }
         }
-        return Dictionary(items.flatMap { item in item.skus.map { ($0, item) } }) { $1 }
+        try await send(unmatched.map { creation($0, nil) }, &findings)
+        if items.count < products.count { items = try await self.items(of: products) }
+        return items
+    }
+
+    private func items(of products: [Product]) async throws -> [SKU: Item] {
+        let codes = destination.codes
+        let skus = Set(products.map { codes.item($0.sku) }).sorted()
+        let found = try await client.items(skus, .linearizable).value
+        let items = Dictionary(found.flatMap { item in item.skus.map { ($0, item) } }) { $1 }
+        return products.reduce(into: [:]) { $0[$1.sku] = items[codes.item($1.sku)] }
+    }
+
+    /// Makes a product's code stand for the item that has its barcode, unless the store has that item under another code.
+    private func match(
+        _ product: Product,
+        with item: Item?,
+        among all: [SKU: Product]
+    ) async throws -> Bool {
+        guard let item, let code = product.globalBarcode.map({ ItemCode($0) }),
+            item.barcodes.contains(where: { ItemCode($0) == code }),
+            destination.codes.codes[item.firstSKU] == nil,
+            item.skus.allSatisfy({ all[$0] == nil })
+        else { return false }
+        // Debezium sends products one by one, so the records must also show that the item is new to the store.
+        let known = try await destination.records(named: item.skus.map { Record.product + $0.text })
+        guard known.isEmpty else { return false }
+        try await destination.store([Record.code + product.sku.text: item.firstSKU.text])
+        destination.state.withLock { $0.codes.add(product.sku, for: item.firstSKU) }
+        destination.logger.notice(
+            "a product has the barcode of an item with another SKU, and is booked as that item",
+            metadata: ["code": "\(product.sku)", "sku": "\(item.sku)"]
+        )
+        return true
+    }
+
+    private func creation(_ product: Product, _ barcode: String?) -> (SKU, Command) {
+        var edit = UpsertItem(
+            sku: product.sku,
+            title: product.title,
+            attributes: product.attributes,
+            price: product.price?.amount ?? 0,
+            currency: product.price?.currency ?? "",
+            expectedVersion: 0
+        )
+        edit.measure = product.measure
+        (edit.product, edit.productTitle) = (product.product, product.productTitle)
+        edit.options = product.options
+        edit.barcodes = barcode.map { [$0] } ?? []
+        return (product.sku, .upsertItem(edit))
     }
 
     /// Returns the commands that make the store's offer say how the product differs from the item.
@@ -147,7 +238,7 @@ struct Catalogue {
             edit.addsCodes = true
             commands.append(.upsertItem(edit))
         }
-        return commands.map { (item.sku, $0) }
+        return commands.map { (product.sku, $0) }
     }
 
     /// Gives the default safety stock to the items that the store reports for the first time, unless they have one.
@@ -168,7 +259,7 @@ struct Catalogue {
                 )
                 policies.append((view.sku, .setStockPolicy(policy)))
             }
-            _ = try await send(policies, &findings)
+            try await send(policies, &findings)
             try await destination.commit(findings)
         }
     }
@@ -190,9 +281,13 @@ struct Catalogue {
         }
     }
 
-    /// Sends commands, quarantines the items whose commands are refused, and returns whether there were any commands.
-    private func send(_ commands: [(SKU, Command)], _ findings: inout Findings) async throws -> Bool
-    {
+    /// Sends commands, quarantines the products whose commands are refused, and returns the items that have their barcodes.
+    @discardableResult
+    private func send(
+        _ commands: [(SKU, Command)],
+        _ findings: inout Findings
+    ) async throws -> [SKU: SKU] {
+        var holders: [SKU: SKU] = [:]
         for commands in commands.batches {
             let requests = commands.map { Request(id: .mint(), actor: client.actor, command: $0.1) }
             for ((sku, command), result) in zip(commands, try await client.batch(requests)) {
@@ -209,17 +304,25 @@ struct Catalogue {
                     else {
                         throw error
                     }
+                    if case .barcodeTaken(_, by: let holder)? = error.refusal {
+                        holders[sku] = holder
+                    }
                     findings.quarantined.append(
                         QuarantinedRow(
-                            section: ProductColumns.section,
+                            section: QuarantinedRow.catalogue,
                             values: ["sku": sku.text],
-                            reason: "\(error)"
+                            reason: "\(error)",
+                            subject: Self.quarantineID(of: sku)
                         )
                     )
                 }
             }
         }
-        return !commands.isEmpty
+        return holders
+    }
+
+    private static func quarantineID(of sku: SKU) -> String {
+        digest([QuarantinedRow.catalogue, sku.text])
     }
 }
 

@@ -5,11 +5,6 @@ import Ledger
 import ODBC
 import StoreAgent
 
-/// The values that the statement for orders can have as parameters.
-enum OrderField: String, CaseIterable {
-    case order, reservation, sku, quantity, paid
-}
-
 /// The values that the statement for prices can have as parameters.
 enum PriceField: String, CaseIterable {
     case sku, title, price, currency
@@ -19,26 +14,8 @@ enum PriceField: String, CaseIterable {
 ///
 /// A statement runs before the record that says so is committed, so after a crash it may run again.
 struct WriteBack {
-    /// One item of an order, as it was written.
-    private struct OrderLine: Codable, Equatable {
-        var order: String
-        var reservation: String
-        var sku: String
-        /// The units that are still to be handed over.
-        var quantity: Quantity
-        var isPaid: Bool
-
-        func value(_ field: OrderField, in measure: Measure) -> Parameter {
-            switch field {
-            case .order: .text(order)
-            case .reservation: .text(reservation)
-            case .sku: .text(sku)
-            case .quantity:
-                measure.decimals > 0 ? .text(measure.text(quantity)) : .integer(quantity)
-            case .paid: .integer(isPaid ? 1 : 0)
-            }
-        }
-    }
+    /// The seconds for which closed orders and hand-overs are remembered, for a restore or a void.
+    private static let retention: Int64 = 35 * 86_400
 
     private let settings: SourceSettings
     private let database: ODBCDatabase
@@ -46,6 +23,7 @@ struct WriteBack {
     /// The SKU after which the current pass over the prices goes on, or nil between two passes.
     private var lastPriced: String?
     private var nextPass = ContinuousClock.now
+    private var nextCleanUp = ContinuousClock.now
 
     init(_ settings: SourceSettings, database: ODBCDatabase, destination: AgentDestination) {
         self.settings = settings
@@ -55,6 +33,8 @@ struct WriteBack {
 
     /// Writes the orders that have changed, and the changed prices among the next page of items.
     mutating func write() async throws {
+        try await forgetOldOrders()
+        try await prepareRewrite()
         var written: [String: String?] = [:]
         var failure: (any Error)?
         do {
@@ -68,23 +48,65 @@ struct WriteBack {
         if let failure { throw failure }
     }
 
+    private mutating func forgetOldOrders() async throws {
+        guard nextCleanUp <= .now else { return }
+        let horizon = Date().milliseconds / 1_000 - Self.retention
+        for prefix in [Record.closedOrder, SourceHandOver.prefix] {
+            let old = try await destination.records(prefixed: prefix).filter { _, text in
+                Int64(text.prefix { $0 != " " }) ?? 0 < horizon
+            }
+            guard !old.isEmpty else { continue }
+            try await destination.store(
+                Dictionary(uniqueKeysWithValues: old.keys.map { (prefix + $0, nil) })
+            )
+        }
+        nextCleanUp = .now + .seconds(86_400)
+    }
+
+    /// Marks every line as unwritten if the store may have lost some, including those of orders that have been closed.
+    private func prepareRewrite() async throws {
+        guard try await destination.record(Record.rewrite) != nil else { return }
+        var lines = try await WrittenOrderLine.all(in: destination)
+        for (name, text) in try await destination.records(prefixed: Record.closedOrder)
+        where lines[name] == nil {
+            lines[name] = try WrittenOrderLine(record: text.drop { $0 != " " })
+        }
+        var records: [String: String?] = [Record.rewrite: nil]
+        for (name, var line) in lines {
+            line.isLost = true
+            records[Record.order + name] = try line.record
+        }
+        try await destination.store(records)
+    }
+
     private func writeOrders(
         _ written: inout [String: String?],
         _ failure: inout (any Error)?
     ) async throws {
         guard let statement = settings.orderStatement else { return }
-        let before = try await destination.records(prefixed: Record.order).mapValues {
-            try JSONDecoder().decode(OrderLine.self, from: Data($0.utf8))
-        }
+        let before = try await WrittenOrderLine.all(in: destination)
         let measures = destination.measures
         var lines = before
-        for name in lines.keys { lines[name]?.quantity = 0 }
+        for name in lines.keys {
+            lines[name]?.quantity = 0
+            lines[name]?.isLost = nil
+        }
         let orders = try await destination.agent.openOrders()
         let sourceSKU = try await destination.sourceSKUs(of: orders.flatMap { $0.lines.map(\.sku) })
+        // A number that two orders share would make them one at the till, so both get their ids, for good.
+        let numbers = Dictionary(grouping: orders, by: \.orderReference)
+        let byID = Set(before.values.filter { $0.order == $0.reservation }.map(\.reservation))
         for order in orders.replacingSKUs(sourceSKU) {
+            let isShared = numbers[order.orderReference]?.count != 1 || byID.contains(order.id.text)
+            let number = (isShared ? nil : order.orderReference?.text) ?? order.id.text
             for line in order.lines where line.location == settings.location && line.open > 0 {
-                lines["\(order.id) \(line.sku)"] = OrderLine(
-                    order: order.orderReference?.text ?? order.id.text,
+                let name = "\(order.id) \(line.sku)"
+                // The row under the order's former name is closed like that of another order.
+                if let former = lines[name], former.order != number {
+                    lines["\(name) \(former.order)"] = former
+                }
+                lines[name] = WrittenOrderLine(
+                    order: number,
                     reservation: order.id.text,
                     sku: line.sku.text,
                     quantity: line.open,
@@ -92,16 +114,22 @@ struct WriteBack {
                 )
             }
         }
-        for (name, line) in lines.filter({ before[$0.key] != $0.value }).sorted(by: {
-            $0.key < $1.key
+        // A closed line may have had the same row as an open one, so it comes first, and the open one is written again.
+        let changed = lines.filter { before[$0.key] != $0.value || $0.value.quantity == 0 }
+        let closed = Set(changed.values.filter { $0.quantity == 0 }.map(\.order))
+        let due = lines.filter { changed[$0.key] != nil || closed.contains($0.value.order) }
+        for (name, line) in due.sorted(by: {
+            ($0.value.quantity.signum(), $0.key) < ($1.value.quantity.signum(), $1.key)
         }) {
             let parameters = statement.parameters {
                 line.value($0, in: measures[SKU(unchecked: line.sku)])
             }
             guard try await run(statement.sql, parameters, for: "order \(line.order)", &failure)
             else { continue }
-            let record = String(decoding: try JSONEncoder().encode(line), as: UTF8.self)
-            written.updateValue(line.quantity > 0 ? record : nil, forKey: Record.order + name)
+            let (record, isOpen) = (try line.record, line.quantity > 0)
+            let closed = "\(Date().milliseconds / 1_000) \(record)"
+            written.updateValue(isOpen ? record : nil, forKey: Record.order + name)
+            written.updateValue(isOpen ? nil : closed, forKey: Record.closedOrder + name)
         }
     }
 

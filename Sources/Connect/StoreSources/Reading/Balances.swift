@@ -29,26 +29,11 @@ struct Balances {
         _ columns: BalanceColumns,
         into findings: inout Findings
     ) throws -> Set<SKU> {
-        guard !rows.isEmpty || known.isEmpty else {
-            throw SourceError(
-                "the query for balances returned no rows, which is not taken to mean that the store is empty"
-            )
-        }
+        guard !rows.isEmpty || known.isEmpty else { throw SourceError.noBalances }
         let renames = findings.renames
+        let (balances, items) = findings.read(balances: rows, columns)
         let listed = rows.compactMap { try? $0.sku(columns.sku) }
-        var rowCounts: [SKU: Int] = [:]
-        for sku in listed { rowCounts[renames.first(sku), default: 0] += 1 }
-        for row in rows {
-            let measure = findings.measure(of: row, columns.sku)
-            let read = findings.attempt(row, of: BalanceColumns.section) { () throws(BadRow) in
-                let sku = try row.sku(columns.sku)
-                guard rowCounts[renames.first(sku)] == 1 else {
-                    throw BadRow("the item has several rows: add them up in the query")
-                }
-                return (sku, try row.quantity(columns.quantity, in: measure))
-            }
-            guard let (sku, quantity) = read else { continue }
-            let version = row[columns.version] ?? ""
+        for (sku, quantity, version) in balances {
             if let before = known[sku]?.version, Self.precedes(version, before) {
                 throw SourceRestored(
                     evidence: "the version of \(sku) fell from \(before) to \(version)"
@@ -57,7 +42,7 @@ struct Balances {
             set(Balance(quantity: quantity, version: version), of: sku, &findings)
         }
         for sku in Set(known.keys).subtracting(listed).sorted() {
-            guard rowCounts[renames.first(sku)] != nil else {
+            guard items.contains(renames.first(sku)) else {
                 set(Balance(quantity: 0, version: ""), of: sku, &findings)
                 continue
             }
@@ -65,7 +50,7 @@ struct Balances {
             known[sku] = nil
             findings.batch.records.updateValue(nil, forKey: Record.balance + sku.text)
         }
-        return Set(rowCounts.keys)
+        return items
     }
 
     private mutating func set(_ balance: Balance, of sku: SKU, _ findings: inout Findings) {
@@ -81,4 +66,42 @@ struct Balances {
         guard let left = Double(version), let right = Double(other) else { return version < other }
         return left < right
     }
+}
+
+extension Findings {
+    /// Returns the balances in a whole table that make sense, and the first SKUs of all its items.
+    mutating func read(
+        balances rows: [SourceRow],
+        _ columns: BalanceColumns
+    ) -> (balances: [(sku: SKU, quantity: Quantity, version: String)], items: Set<SKU>) {
+        let renames = renames
+        var rowCounts: [SKU: Int] = [:]
+        for row in rows {
+            if let sku = try? row.sku(columns.sku) {
+                rowCounts[renames.first(sku), default: 0] += 1
+            }
+        }
+        var balances: [(sku: SKU, quantity: Quantity, version: String)] = []
+        for row in rows {
+            let measure = measure(of: row, columns.sku)
+            let read = attempt(row, of: BalanceColumns.section) { () throws(BadRow) in
+                let sku = try row.sku(columns.sku)
+                guard rowCounts[renames.first(sku)] == 1 else {
+                    throw BadRow("the item has several rows: add them up in the query")
+                }
+                return (sku, try row.quantity(columns.quantity, in: measure))
+            }
+            if let (sku, quantity) = read {
+                balances.append((sku, quantity, row[columns.version] ?? ""))
+            }
+        }
+        wholeSections.insert(BalanceColumns.section)
+        return (balances, Set(rowCounts.keys))
+    }
+}
+
+extension SourceError {
+    static let noBalances = SourceError(
+        "the query for balances returned no rows, which is not taken to mean that the store is empty"
+    )
 }

@@ -2,7 +2,7 @@
 ///
 /// A transaction takes its ids before it commits, so a gap is either a rollback or a row that is still to come. Nothing
 /// distinguishes the two, so every gap is read again until it is a week old. Invariant: each id up to `last` is in a
-/// gap or has been returned by the source, and the gaps are sorted and disjoint.
+/// gap or has been returned by the source, and the gaps are sorted and disjoint. A cursor of times has no gaps.
 struct Cursor: Equatable {
     struct Gap: Equatable {
         var ids: ClosedRange<Int64>
@@ -46,12 +46,26 @@ struct Cursor: Equatable {
         }
     }
 
-    /// Notes a row beyond `last`.
-    mutating func advance(to id: Int64, fingerprint: String, now: Int64) {
+    /// Notes a row beyond `last` or in a gap.
+    mutating func note(_ id: Int64, fingerprint: String, now: Int64) {
+        guard id > last else { return fill(id) }
         if id > last + 1 { insert(Gap(ids: last + 1...id - 1, since: now), at: gaps.count) }
         (last, self.fingerprint) = (id, fingerprint)
         changes[Record.cursor] = "\(id) \(fingerprint)"
     }
+
+    /// Sets `last` without opening a gap: forwards for a cursor of times, or backwards when the newest rows are gone.
+    mutating func move(to position: Int64) {
+        while let gap = gaps.last, gap.ids.upperBound > position {
+            remove(at: gaps.count - 1)
+            guard gap.ids.lowerBound <= position else { continue }
+            insert(Gap(ids: gap.ids.lowerBound...position, since: gap.since), at: gaps.count)
+        }
+        (last, fingerprint) = (position, nil)
+        changes[Record.cursor] = "\(position)"
+    }
+
+    func hasGap(at id: Int64) -> Bool { gapIndex(of: id) != nil }
 
     /// Returns the gaps that this poll reads.
     mutating func dueGaps() -> [Gap] {
@@ -62,26 +76,40 @@ struct Cursor: Equatable {
         return Array(turn) + gaps.suffix(Self.gapsPerPoll)
     }
 
-    /// Notes the ascending ids that a due gap has turned out to have.
-    mutating func fill(_ gap: Gap, with ids: [Int64], now: Int64) {
-        // A gap expires only after it was read, so a connector that was stopped for long still gets its rows.
-        guard !ids.isEmpty || now - gap.since > Self.gapLifetime else { return }
-        var place = index(atOrAfter: gap.ids.lowerBound)
-        changes.updateValue(nil, forKey: gaps.remove(at: place).recordName)
-        guard !ids.isEmpty else { return }
-        var first = gap.ids.lowerBound
-        for end in ids + [gap.ids.upperBound + 1] {
-            defer { first = end + 1 }
-            guard first < end else { continue }
-            insert(Gap(ids: first...end - 1, since: gap.since), at: place)
-            place += 1
-        }
+    /// Drops a gap that was found empty, if it is old enough.
+    ///
+    /// A gap expires only after it was read, so a connector that was stopped for long still gets its rows.
+    mutating func expire(_ gap: Gap, now: Int64) {
+        guard now - gap.since > Self.gapLifetime, let place = gapIndex(of: gap.ids.lowerBound)
+        else { return }
+        remove(at: place)
     }
 
     /// Returns the records that have changed since the last call.
     mutating func takeChanges() -> [String: String?] {
         defer { changes = [:] }
         return changes
+    }
+
+    private mutating func fill(_ id: Int64) {
+        guard let place = gapIndex(of: id) else { return }
+        let (ids, since) = (gaps[place].ids, gaps[place].since)
+        remove(at: place)
+        if id < ids.upperBound {
+            insert(Gap(ids: id + 1...ids.upperBound, since: since), at: place)
+        }
+        if id > ids.lowerBound {
+            insert(Gap(ids: ids.lowerBound...id - 1, since: since), at: place)
+        }
+    }
+
+    private mutating func remove(at index: Int) {
+        changes.updateValue(nil, forKey: gaps.remove(at: index).recordName)
+    }
+
+    private func gapIndex(of id: Int64) -> Int? {
+        let place = index(atOrAfter: id + 1) - 1
+        return place >= 0 && gaps[place].ids.contains(id) ? place : nil
     }
 
     private mutating func insert(_ gap: Gap, at index: Int) {

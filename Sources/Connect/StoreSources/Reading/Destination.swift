@@ -1,4 +1,5 @@
 import AgentCore
+import Foundation
 import Ledger
 
 /// The names of the records that a store's reader keeps in the agent's database; those that end in `/` are prefixes.
@@ -11,6 +12,28 @@ enum Record {
     static let cursor = "cursor"
     /// By first cursor: the last cursor of a range that has had no rows, and the second since which it is watched.
     static let gap = "gap/"
+    /// The position from which movements are watched, and the kind of their cursor.
+    static let window = "movement-window"
+    /// By position and key: a ``WatchedRow``. It sorts last, so that a poll reads no other records with it.
+    static let watched = "watched/"
+    /// By first SKU: an ``ExpectedBalance``.
+    static let expected = "expected/"
+    /// Present once the expected balances have started from the store's.
+    static let compared = "compared"
+    /// The millisecond of the last count.
+    static let countedAt = "counted-at"
+    /// The length of the file of lost movements.
+    static let lostLength = "lost-length"
+    /// The location's time zone, as it was last read.
+    static let zone = "time-zone"
+    /// By the store's code: the first SKU of the item that has the product's barcode.
+    static let code = "code/"
+    /// By SKU: the safety stock that an item had before the store discontinued it.
+    static let discontinued = "discontinued/"
+    /// By reservation and SKU: the second at which an order line was written back with 0, and that line.
+    static let closedOrder = "closed-order/"
+    /// Present if the store may have lost what was written back.
+    static let rewrite = "rewrite"
     /// By SKU: the balance that was read last, and its version.
     static let balance = "balance/"
     /// By number: an event from Debezium that isn't booked yet.
@@ -24,7 +47,7 @@ enum Record {
     static let lastOffer = "last-offer"
     /// By SKU: present once the default safety stock has been considered.
     static let stocked = "stocked/"
-    /// By hash: present for each row in the quarantine.
+    /// By id: a ``QuarantinedRow``, or the word that it was dismissed.
     static let quarantined = "quarantined/"
     /// The length of the quarantine file.
     static let quarantineLength = "quarantine-length"
@@ -36,7 +59,7 @@ enum Record {
     static let sku = "sku/"
 
     /// The records that describe the source's state, and so are deleted for a recount.
-    static let ofSourceState = [gap, balance, inbox, row, product, order, price]
+    static let ofSourceState = [balance, inbox, row, product, price]
 }
 
 /// Where findings go and the reader's records come from: the store's agent, or the screen in a dry run.
@@ -44,6 +67,10 @@ protocol Destination: Sendable {
     /// The units of the items that are not sold by the piece, as far as they are known.
     var measures: Measures { get async }
     var renames: Renames { get }
+    /// Returns the zone of the source's times that have no offset.
+    func timeZone() async throws -> TimeZone
+    /// Returns the store's stock of an item in the ledger, or nil if that isn't known.
+    func onHand(_ sku: SKU) async throws -> Quantity?
     func records(named names: [String]) async throws -> [String: String]
     /// Returns a page of all records, in name order after `name`.
     func records(after name: String) async throws -> [(name: String, text: String)]
@@ -59,6 +86,15 @@ protocol Destination: Sendable {
 
 extension Destination {
     var renames: Renames { Renames() }
+
+    func timeZone() async throws -> TimeZone { .gmt }
+
+    func onHand(_ sku: SKU) async throws -> Quantity? { nil }
+
+    /// Returns empty findings, with all that is needed to read rows into them.
+    func findings() async throws -> Findings {
+        Findings(measures: await measures, renames: renames, zone: try await timeZone())
+    }
 
     func record(_ name: String) async throws -> String? { try await records(named: [name])[name] }
 
@@ -80,6 +116,18 @@ extension Destination {
             }
             guard let name = page.last?.name else { return found }
             last = name
+        }
+    }
+
+    /// Deletes the records with a prefix, up to the first that isn't old.
+    func deleteRecords(
+        prefixed prefix: String,
+        while isOld: (_ name: String, _ text: String) -> Bool = { _, _ in true }
+    ) async throws {
+        while true {
+            let old = try await firstRecords(prefix).prefix { isOld($0.name, $0.text) }
+            guard !old.isEmpty else { return }
+            try await store(Dictionary(uniqueKeysWithValues: old.map { ($0.name, nil) }))
         }
     }
 

@@ -1,4 +1,5 @@
 import AgentCore
+import Foundation
 import Ledger
 
 /// What one read of a source has found.
@@ -14,6 +15,24 @@ struct Findings: Sendable {
     var renames = Renames()
     /// The items of all rows with a quantity, including those that were quarantined.
     var named: Set<SKU> = []
+    /// The zone of the times that have no offset.
+    var zone = TimeZone.gmt
+    /// The ids of the quarantined rows that have been booked, corrected or deleted.
+    var resolved: Set<String> = []
+    /// The ids of the quarantined rows that somebody has given up.
+    var dismissed: Set<String> = []
+    /// The sections whose whole table was read, so that a bad row that wasn't found again is resolved.
+    var wholeSections: Set<String> = []
+    /// The batch's changes of stock that come from quarantined rows, with the millisecond at which each was first read.
+    var overdue: [(sku: SKU, change: Quantity, since: Int64)] = []
+    /// The movements that the store has deleted, which the batch reverses.
+    var deleted: [SourceRow] = []
+    /// The movements that a restore has taken from the store, which stay booked.
+    var lost: [SourceRow] = []
+    /// The result of comparing the balances, or nil if they weren't compared.
+    var comparison: BalanceComparison.Result?
+    /// The configured tables that get no events, or nil if that is unchanged.
+    var silentTables: [String]?
 
     /// The items that the batch moves or counts.
     var skus: Set<SKU> { Set(batch.entries.lazy.flatMap(\.lines).map(\.sku)) }
@@ -46,14 +65,73 @@ struct Findings: Sendable {
         }
     }
 
-    mutating func add(movement row: SourceRow, _ columns: MovementColumns, currency: String?) {
+    /// Adds a row's movement, and returns false if it has quarantined the row instead.
+    ///
+    /// With `isStockOnly` the movement is a plain adjustment, which no sales report counts. `overdueSince` is the
+    /// millisecond at which the row was quarantined, if it was.
+    @discardableResult
+    mutating func add(
+        movement row: SourceRow,
+        _ columns: MovementColumns,
+        currency: String?,
+        isStockOnly: Bool = false,
+        overdueSince: Int64? = nil
+    ) -> Bool {
         rowCount += 1
         let measure = measure(of: row, columns.sku)
-        let entry = attempt(row, of: MovementColumns.section) { () throws(BadRow) in
-            try columns.entry(row, in: measure, currency: currency)
+        do {
+            guard var entry = try columns.entry(row, in: measure, currency: currency, zone: zone)
+            else { return true }
+            if let since = overdueSince {
+                overdue.append((entry.lines[0].sku, entry.change(by: entry.lines[0]), since))
+                entry.time = entry.time ?? LogTime(milliseconds: since)
+            }
+            add(movement: entry, isStockOnly: isStockOnly)
+            return true
+        } catch {
+            var bad = QuarantinedRow(
+                section: MovementColumns.section,
+                values: row.values,
+                reason: error.reason
+            )
+            bad.isBookable = !isStockOnly
+            quarantined.append(bad)
+            return false
         }
+    }
+
+    /// Adds the movement that undoes a row, dated like the row, or else at the millisecond `orAt`.
+    mutating func reverse(
+        movement row: SourceRow,
+        _ columns: MovementColumns,
+        currency: String?,
+        isStockOnly: Bool = false,
+        orAt time: Int64? = nil
+    ) {
+        rowCount += 1
+        let measure = measure(of: row, columns.sku)
+        // A row that makes no sense has booked nothing.
+        guard
+            var entry = try? columns.entry(
+                row,
+                in: measure,
+                currency: currency,
+                zone: zone,
+                isReversed: true
+            )
+        else { return }
+        entry.time = entry.time ?? time.map(LogTime.init(milliseconds:))
+        add(movement: entry, isStockOnly: isStockOnly)
+    }
+
+    private mutating func add(movement entry: SourceEntry, isStockOnly: Bool) {
         // Without a document, nothing says that two rows belong to one sale.
-        if let entry { add(entry, mayJoin: entry.document != nil) }
+        guard isStockOnly else { return add(entry, mayJoin: entry.document != nil) }
+        let lines = entry.lines.map {
+            SourceEntry.Line(sku: $0.sku, quantity: entry.change(by: $0))
+        }
+        let kind = SourceEntry.Kind.adjustment(reason: .sourceAdjustment)
+        add(SourceEntry(kind, lines: lines, document: entry.document), mayJoin: false)
     }
 
     mutating func add(product row: SourceRow, _ columns: ProductColumns, currency: String?) {
@@ -76,7 +154,7 @@ struct Findings: Sendable {
     private mutating func add(_ entry: SourceEntry, mayJoin: Bool) {
         let sku = entry.lines[0].sku
         let joins = batch.entries.last.map { last in
-            mayJoin && last.kind == entry.kind && last.document == entry.document
+            mayJoin && last.continues(with: entry)
                 && last.lines.count < LedgerLimits.factLinesMax
                 && !last.lines.contains { $0.sku == sku }
         }
@@ -88,15 +166,22 @@ struct Findings: Sendable {
     }
 }
 
-/// A row that was not booked, with the reason.
-struct QuarantinedRow: Equatable, Sendable {
-    /// The section of the settings by which the row was read.
-    var section: String
-    var values: [String: String]
-    var reason: String
+extension SourceEntry {
+    /// Whether another entry belongs to the same receipt, whose lines may be written some minutes apart.
+    fileprivate func continues(with other: SourceEntry) -> Bool {
+        let times = [time, other.time].map { Int64(clamping: $0?.microseconds ?? 0) }
+        return kind == other.kind && document == other.document && voidedOrder == other.voidedOrder
+            && abs(times[0] - times[1]) < 600_000_000
+    }
 }
 
-/// The finding that rows were read before their item's unit was known, and so must be read again.
+extension LogTime {
+    fileprivate init(milliseconds: Int64) {
+        self.init(microseconds: UInt64(clamping: milliseconds) * 1_000)
+    }
+}
+
+/// The finding that rows were read before their item or its unit was known, and so must be read again.
 struct UnitsChanged: Error {}
 
 /// The finding that a source is at an earlier state than the one that was booked.

@@ -5,105 +5,228 @@ import ODBC
 
 /// Reads a store's database by polling it with the queries of the settings.
 struct SQLReader<Database: SQLDatabase>: SourceReader {
+    /// The number of times that a count reads the balances, if movements keep arriving meanwhile.
+    private static var countAttemptsMax: Int { 5 }
+
     private let settings: SourceSettings
     private let database: Database
     private let destination: any Destination
-    private var cursor: Cursor?
+    /// The reader of the movements, once it has a cursor.
+    private var movements: MovementReader<Database>?
     private var balances: Balances?
+    private var comparison: BalanceComparison?
     /// The items that the products' query has been run for, whether or not it had them.
     private var lookedUp: Set<SKU> = []
     private var nextRefresh = ContinuousClock.now
+    private var nextReview = ContinuousClock.now
+    private var isComparisonDue = false
+
     /// The newest movements at the first load, which the count includes and a dry run shows.
-    private(set) var newestMovements: [SourceRow] = []
+    var newestMovements: [SourceRow] { movements?.newest ?? [] }
 
     init(_ settings: SourceSettings, database: Database, destination: any Destination) {
         self.settings = settings
         self.database = database
         self.destination = destination
+        comparison = settings.balances.map {
+            BalanceComparison($0.columns, destination: destination)
+        }
     }
 
-    private var movements: MovementTable<Database>? {
-        settings.movements.map { MovementTable(mapping: $0, database: database) }
+    private var kind: String {
+        settings.movements == nil ? BalanceColumns.section : MovementColumns.section
     }
-
-    private var kind: String { movements == nil ? BalanceColumns.section : MovementColumns.section }
-
-    private var now: Int64 { Int64(Date().timeIntervalSince1970) }
 
     mutating func read() async throws -> Bool {
         // Whatever the store committed before this time is visible to the queries that follow.
         let time = try await destination.ledgerTime()
-        var findings = Findings(measures: await destination.measures, renames: destination.renames)
-        var isAll = true
+        var findings = try await destination.findings()
+        movements?.table.clock = SourceTime(Date(), in: findings.zone).clock
         do {
             let loaded = try await destination.record(Record.loaded)
+            guard loaded == nil || loaded == kind else { throw needsRecount("by \(loaded ?? "")") }
+            var isAll = true
             if loaded == nil {
-                try await load(into: &findings)
-            } else if loaded != kind {
-                throw SourceError(
-                    """
-                    the store was read by \(loaded ?? ""), and the settings now say \(kind). To begin anew, run: \
-                    estoque-connect recount \(settings.location)
-                    """
-                )
-            } else if let movements {
-                isAll = try await poll(movements, into: &findings)
-            } else {
+                isAll = try await load(into: &findings)
+            } else if settings.movements == nil {
                 try await compareBalances(into: &findings)
+            } else {
+                return try await follow(through: time, findings)
             }
-            try await readProducts(into: &findings)
+            if isAll { findings.batch.readThrough = time }
+            try await take(findings)
+            return isAll
         } catch {
             await database.finish()
             throw error
         }
-        await database.finish()
-        if isAll { findings.batch.readThrough = time }
-        try await destination.take(findings)
-        return isAll
     }
 
-    /// Counts the store, and starts the cursor after the movements that the count includes.
-    private mutating func load(into findings: inout Findings) async throws {
-        var listed: Set<SKU>?
-        try await database.beginSnapshot()
-        if let mapping = settings.balances {
-            var first = Balances()
-            listed = try await first.compare(
-                with: mapping.rows(in: database),
-                mapping.columns,
-                into: &findings
+    private func needsRecount(_ before: String) -> SourceError {
+        SourceError(
+            """
+            the store was read \(before), which doesn't fit the settings. To begin anew, run: \
+            estoque-connect recount \(settings.location)
+            """
+        )
+    }
+
+    private mutating func take(_ findings: Findings) async throws {
+        var findings = findings
+        try await readProducts(into: &findings)
+        await database.finish()
+        try await destination.take(findings)
+    }
+
+    private func makeMovementReader(in zone: TimeZone) -> MovementReader<Database>? {
+        settings.movements.map {
+            let clock = SourceTime(Date(), in: zone).clock
+            return MovementReader(
+                MovementTable(mapping: $0, database: database, clock: clock),
+                currency: settings.currency,
+                destination: destination
             )
         }
-        if let movements {
-            var end = try await movements.end(now: now)
-            findings.batch.records = end.cursor.takeChanges()
-            newestMovements = end.newest
-        }
-        await database.finish()
-        findings.batch.records[Record.loaded] = kind
-        guard let listed, !listed.isEmpty else { return }
-        for sku in try await destination.stockedItems() where !listed.contains(sku) {
-            findings.add(balance: 0, of: sku, before: nil)
-        }
     }
 
-    private mutating func poll(
-        _ table: MovementTable<Database>,
+    // MARK: Counting
+
+    /// Counts the store, after booking the movements that a recount finds, and returns false if some are left.
+    private mutating func load(into findings: inout Findings) async throws -> Bool {
+        if movements == nil, var reader = makeMovementReader(in: findings.zone) {
+            if try await reader.resume() {
+                if try await reader.giveUpGoneRows(&findings) {
+                    movements = reader
+                } else {
+                    findings.batch.records.updateValue(nil, forKey: Record.window)
+                }
+                return false
+            }
+            try await destination.store([Record.window: nil, Record.cursor: nil])
+            for prefix in [Record.gap, Record.watched] {
+                try await destination.deleteRecords(prefixed: prefix)
+            }
+        }
+        let isFirst = movements == nil
+        if try await movements?.poll(into: &findings) == false {
+            try await findings.followMovements(of: settings, in: destination)
+            return false
+        }
+        try await database.beginSnapshot()
+        if isFirst {
+            movements = makeMovementReader(in: findings.zone)
+            try await movements?.begin(into: &findings)
+        } else {
+            try await movements?.readAll(areCounted: false, into: &findings)
+        }
+        let rows = try await readBalances(areCounted: isFirst, &findings)
+        await database.finish()
+        if isFirst { findings.rowCount = 0 }
+        if let rows, let columns = settings.balances?.columns {
+            try await count(rows, columns, into: &findings)
+        }
+        findings.batch.records[Record.loaded] = kind
+        nextReview = .now + settings.refresh
+        return true
+    }
+
+    /// Returns balances that include the movements that were read, and no others.
+    private mutating func readBalances(
+        areCounted: Bool,
+        _ findings: inout Findings
+    ) async throws -> [SourceRow]? {
+        guard let mapping = settings.balances else { return nil }
+        // Some tables, such as MyISAM's, have no snapshots. A row that arrives may then be in the balances or not.
+        for _ in 1..<Self.countAttemptsMax {
+            let rows = try await mapping.rows(in: database)
+            let before = findings.rowCount
+            while try await movements?.poll(areCounted: areCounted, into: &findings) == false {}
+            if findings.rowCount == before { return rows }
+        }
+        // A row that arrives now may be booked although the count includes it, which the comparison corrects.
+        return try await mapping.rows(in: database)
+    }
+
+    private func count(
+        _ rows: [SourceRow],
+        _ columns: BalanceColumns,
         into findings: inout Findings
-    ) async throws -> Bool {
-        if cursor == nil, let record = try await destination.record(Record.cursor) {
-            cursor = Cursor(record, gaps: try await destination.records(prefixed: Record.gap))
+    ) async throws {
+        let moved = findings.skus
+        var first = Balances()
+        let listed = try first.compare(with: rows, columns, into: &findings)
+        if !listed.isEmpty {
+            let stocked = try await destination.stockedItems() + moved.map(findings.renames.first)
+            for sku in Set(stocked).subtracting(listed).sorted() {
+                findings.add(balance: 0, of: sku, before: nil)
+            }
         }
-        guard var cursor = cursor.take() else {
-            throw SourceRestored(evidence: "the record of its cursor is damaged")
+        guard settings.movements != nil else { return }
+        // With movements, the balances are not followed but expected.
+        findings.batch.records = findings.batch.records.filter { !$0.key.hasPrefix(Record.balance) }
+        for sku in try await destination.records(prefixed: Record.expected).keys {
+            findings.batch.records.updateValue(nil, forKey: Record.expected + sku)
         }
-        let (rows, isAll) = try await table.poll(&cursor, now: now)
-        for row in rows {
-            findings.add(movement: row, table.mapping.columns, currency: settings.currency)
+        for line in findings.batch.entries.filter({ $0.kind == .count }).flatMap(\.lines) {
+            findings.batch.records[ExpectedBalance.recordName(findings.renames.first(line.sku))] =
+                ExpectedBalance(quantity: line.quantity, agreedAt: 0).record
         }
-        findings.batch.records = cursor.takeChanges()
-        self.cursor = cursor
-        return isAll
+        findings.batch.records[Record.countedAt] = "\(Date().milliseconds)"
+        findings.batch.records[Record.compared] = ""
+    }
+
+    // MARK: Following
+
+    /// Polls the movements, and then does the next step of the review or the comparison that follows it.
+    private mutating func follow(through time: LogTime, _ empty: Findings) async throws -> Bool {
+        var findings = empty
+        guard var reader = movements.take() ?? makeMovementReader(in: empty.zone) else {
+            return true
+        }
+        if !reader.hasCursor, try await !reader.resume(), try await !reader.adopt(into: &findings) {
+            throw needsRecount("by another cursor")
+        }
+        // The balances come first, so that the poll finds every movement that they include.
+        var table: Result<[SourceRow], SourceError>?
+        if isComparisonDue, !reader.isReviewing { table = try await readBalancesToCompare() }
+        let isAll = try await reader.poll(into: &findings)
+        try await findings.followMovements(of: settings, in: destination)
+        if isAll { findings.batch.readThrough = time }
+        try await take(findings)
+        defer { movements = reader }
+        guard isAll else { return false }
+        let moved = findings.named
+        findings = try await destination.findings()
+        switch table {
+        case .success(let rows)?: try await comparison?.compare(rows, moved: moved, into: &findings)
+        case .failure(let error)?:
+            findings.comparison = BalanceComparison.Result(failure: error.description)
+        case nil:
+            if !reader.isReviewing {
+                guard nextReview <= .now else { return true }
+                try await reader.forgetOldRows()
+                reader.beginReview()
+            }
+            try await reader.continueReview(into: &findings)
+            try await findings.followMovements(of: settings, in: destination)
+        }
+        isComparisonDue = table == nil && comparison != nil
+        nextReview = .now + settings.refresh
+        try await take(findings)
+        return true
+    }
+
+    /// Reads the balances; a failure is a value, because the movements must go on without them.
+    private func readBalancesToCompare() async throws -> Result<[SourceRow], SourceError>? {
+        do {
+            guard let rows = try await settings.balances?.rows(in: database) else { return nil }
+            guard rows.isEmpty else { return .success(rows) }
+            let expected = try await destination.records(prefixed: Record.expected)
+            let hasStock = expected.values.contains { ExpectedBalance(record: $0).quantity > 0 }
+            return hasStock ? .failure(.noBalances) : .success([])
+        } catch let error as SourceError {
+            return .failure(error)
+        }
     }
 
     private mutating func compareBalances(into findings: inout Findings) async throws {
@@ -123,6 +246,7 @@ struct SQLReader<Database: SQLDatabase>: SourceReader {
         for row in try await mapping.rows(in: database) {
             findings.add(product: row, mapping.columns, currency: settings.currency)
         }
+        findings.wholeSections.insert(ProductColumns.section)
         lookedUp.formUnion(skus.union(findings.products.map(\.sku)))
         nextRefresh = .now + settings.refresh
     }

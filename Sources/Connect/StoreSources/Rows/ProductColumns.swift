@@ -14,6 +14,8 @@ struct Product: Equatable, Sendable {
     /// The id and the title of the product that the item is a variant of, or empty strings.
     var product = "", productTitle = ""
     var options: [Attribute] = []
+    /// Whether the store no longer sells the item.
+    var isDiscontinued = false
 
     /// The measure that the item gets if the catalogue lacks it.
     var measure: Measure {
@@ -37,6 +39,7 @@ struct ProductColumns: Columns {
     let productTitle: String?
     /// The columns that become a variant's options of the same names.
     let options: [String]
+    let discontinued: String?
 
     init(_ table: SettingsTable, isPushed: Bool) throws(SettingsError) {
         sku = try table.text("sku") ?? "sku"
@@ -48,14 +51,15 @@ struct ProductColumns: Columns {
         product = try table.text("product")
         productTitle = try table.text("productTitle")
         options = try table.texts("options") ?? []
+        discontinued = try table.text("discontinued")
         guard product != nil || productTitle == nil && options.isEmpty else {
             throw table.error("product", "must name the column that groups the variants")
         }
     }
 
     var names: [String] {
-        let optional = [title, price, barcode, unit, product, productTitle].compactMap(\.self)
-        return [sku] + optional + attributes + options
+        let optional = [title, price, barcode, unit, product, productTitle, discontinued]
+        return [sku] + optional.compactMap(\.self) + attributes + options
     }
 
     func product(_ row: SourceRow, currency: String?) throws(BadRow) -> Product {
@@ -72,6 +76,7 @@ struct ProductColumns: Columns {
             attributes: Self.values(of: attributes, in: row).sortedByName,
             barcode: row[barcode]
         )
+        found.isDiscontinued = row.isSet(discontinued)
         if let unit, let name = row[unit] {
             found.unit = Measure.unit(named: name)
             guard found.unit != nil else {

@@ -37,11 +37,14 @@ struct SourceRow: Equatable, Sendable {
     }
 
     /// Returns a number of the item's units, such as 0.350 kg, in its smallest steps.
+    ///
+    /// The noise of floating point is rounded away. A value that somebody meant, such as half a piece, is refused.
     func quantity(_ column: String, in measure: Measure) throws(BadRow) -> Quantity {
-        guard let number = ScaledNumber(try text(column), decimals: measure.decimals) else {
+        let text = try text(column)
+        guard let number = ScaledNumber(text, decimals: measure.decimals) else {
             throw BadRow("\(column) is not a number")
         }
-        guard number.isExact else {
+        guard number.isExact || Self.isFloatingPoint(text, in: measure) else {
             throw BadRow(
                 measure.decimals == 0
                     ? "\(column) is not a whole number of units"
@@ -52,6 +55,18 @@ struct SourceRow: Equatable, Sendable {
             throw BadRow("\(column) is beyond \(measure.text(Self.quantityMax)) units")
         }
         return number.value
+    }
+
+    /// Whether a number is all but a whole step, or is a measure with more places than any scale gives, such as 1/3 kg.
+    private static func isFloatingPoint(_ text: String, in measure: Measure) -> Bool {
+        ScaledNumber(text, decimals: measure.decimals + 3)?.value.isMultiple(of: 1_000) == true
+            || measure.isMeasured && ScaledNumber(text, decimals: 6)?.isExact == false
+    }
+
+    /// Whether a column has a value other than those with which databases say no, so that a date of deletion says yes.
+    func isSet(_ column: String?) -> Bool {
+        guard let text = self[column]?.lowercased() else { return false }
+        return !["f", "false", "n", "no", "\0"].contains(text) && Double(text) != 0
     }
 
     /// Returns a price that is rounded to the currency's smallest unit, or nil if the row has none.

@@ -2,7 +2,7 @@ import AgentCore
 import ConnectSupport
 import Foundation
 import Ledger
-import LedgerClient
+import Logging
 import ODBC
 import StoreAgent
 
@@ -39,10 +39,13 @@ struct SourceLoop {
     }
 
     private mutating func read() async throws -> Bool {
+        try await destination.load()
         if FileManager.default.fileExists(atPath: settings.recountRequest) {
             try await forgetSource()
         }
-        if let reason = try await destination.record(Record.halted) { throw SourceError(reason) }
+        let halt = try await destination.record(Record.halted)
+        try await destination.updateHealth { $0.isHalted = halt != nil }
+        if let halt { throw SourceError(halt) }
         let status = try await destination.agent.status()
         if let trouble = status.trouble {
             let cause = trouble == .notReady ? status.linkProblem : nil
@@ -50,6 +53,7 @@ struct SourceLoop {
         }
         var reader = reader.take() ?? makeReader()
         do {
+            try await serveRequests()
             let isAtEnd = try await reader.read()
             self.reader = reader
             return isAtEnd
@@ -73,53 +77,47 @@ struct SourceLoop {
     }
 
     /// Deletes what is known about the source's state, and the request last, so that a crash only repeats this.
+    ///
+    /// The cursor stays, so that the recount books the movements that are new and lists those that are lost.
     private mutating func forgetSource() async throws {
         reader = nil
-        for prefix in Record.ofSourceState {
-            while case let page = try await destination.firstRecords(prefix), !page.isEmpty {
-                try await destination.store(
-                    Dictionary(uniqueKeysWithValues: page.map { ($0.name, nil) })
-                )
-            }
+        for prefix in Record.ofSourceState { try await destination.deleteRecords(prefixed: prefix) }
+        var findings = Findings()
+        findings.comparison = BalanceComparison.Result()
+        findings.batch.records = [Record.loaded: nil, Record.halted: nil, Record.rewrite: ""]
+        if try await destination.record(Record.loaded).map({ $0 != MovementColumns.section })
+            == true
+        {
+            findings.batch.records.updateValue(nil, forKey: Record.window)
         }
-        try await destination.store([Record.loaded: nil, Record.cursor: nil, Record.halted: nil])
+        if settings.usesDebezium, settings.balances != nil {
+            findings.batch.records[Record.countedAt] = "\(Date().milliseconds)"
+        }
+        try await destination.take(findings)
         try FileManager.default.removeItem(atPath: settings.recountRequest)
     }
-}
 
-extension SourceSettings {
-    var quarantine: QuarantineFile { QuarantineFile(path: directory + "/quarantine.jsonl") }
-
-    /// The file that asks for a recount, because only the running connector can open the agent's database.
-    fileprivate var recountRequest: String { directory + "/recount" }
-
-    package func requestRecount() throws {
-        guard FileManager.default.createFile(atPath: recountRequest, contents: nil) else {
-            throw SourceError(
-                "\(directory) can't be written: run this as the connector's user, after the store's first start"
+    /// Books or dismisses quarantined rows, as far as commands have asked for that.
+    private func serveRequests() async throws {
+        while let (path, action, named) = try settings.nextQuarantineRequest() {
+            let ids = named.isEmpty ? destination.quarantine.open.keys.sorted() : named
+            let findings = try await Quarantine.findings(
+                to: action,
+                ids,
+                of: settings,
+                in: destination
+            )
+            try await destination.take(findings)
+            try FileManager.default.removeItem(atPath: path)
+            let open = destination.quarantine.open
+            guard ids.contains(where: { open[$0] != nil }) else { continue }
+            destination.logger.warning(
+                "some rows stay in the quarantine",
+                metadata: [
+                    "reason":
+                        "\(findings.quarantined.first?.reason ?? "they can only be dismissed")"
+                ]
             )
         }
-    }
-
-    /// Checks that the ledger has the store, and that the store's queries work.
-    package func check() async throws {
-        if !usesDebezium {
-            let database = ODBCDatabase(connection)
-            if let movements {
-                _ = try await MovementTable(mapping: movements, database: database).rows(
-                    0...Cursor.idMax
-                )
-            }
-            _ = try await balances?.rows(in: database)
-            _ = try await products?.rows(in: database)
-        }
-        let client = cluster.client()
-        do {
-            _ = try await client.location(location)
-        } catch {
-            await client.close()
-            throw error
-        }
-        await client.close()
     }
 }

@@ -22,13 +22,24 @@ package final class StoreComponent: Component {
     private let client: EstoqueClient
     private let destination: AgentDestination
     private let inbox: DebeziumInbox
+    /// The inboxes of the section's other locations, which get the same events.
+    private let otherInboxes = Mutex<[DebeziumInbox]>([])
     private let logger: Logger
     private let problem = Mutex<String?>(AgentUnavailability.notReady.problem)
 
     /// The largest body from Debezium, which holds a full batch of wide rows with their schemas.
     private static let bodyBytesMax = 16 << 20
 
-    package init(_ settings: SourceSettings, logger: Logger) throws {
+    package static func all(_ stores: [SourceSettings], logger: Logger) throws -> [StoreComponent] {
+        let all = try stores.map { try StoreComponent($0, logger: logger) }
+        for one in all {
+            let others = all.filter { $0 !== one && $0.settings.section == one.settings.section }
+            one.otherInboxes.withLock { $0 = others.map(\.inbox) }
+        }
+        return all
+    }
+
+    private init(_ settings: SourceSettings, logger: Logger) throws {
         name = settings.name
         self.settings = settings
         var logger = logger
@@ -104,12 +115,14 @@ package final class StoreComponent: Component {
         guard let agent = try? await destination.agent.status() else {
             return ComponentStatus(problem: "the store's agent has stopped", metrics: [])
         }
-        let counts = destination.counts.withLock { $0 }
+        let (counts, health) = destination.state.withLock { ($0.counts, $0.health) }
+        let failure = problem.withLock { $0 } ?? agent.linkProblem
+        let problems = [failure].compactMap(\.self) + health.problems(at: settings.location)
         func metric(_ name: String, _ help: String, _ value: some BinaryInteger) -> Metric {
             Metric("store_\(name)", help, ["location": settings.location.text], Double(value))
         }
         return ComponentStatus(
-            problem: problem.withLock { $0 } ?? agent.linkProblem,
+            problem: problems.isEmpty ? nil : problems.joined(separator: "; "),
             metrics: [
                 metric(
                     "rows_total",
@@ -117,6 +130,23 @@ package final class StoreComponent: Component {
                     counts.rows
                 ),
                 metric("quarantined_rows_total", "Rows that made no sense.", counts.quarantined),
+                metric(
+                    "open_quarantined_rows",
+                    "Quarantined rows that have been neither booked nor dismissed.",
+                    health.quarantinedRows
+                ),
+                metric(
+                    "differing_items",
+                    "Items whose balance in the store its movements don't explain.",
+                    health.comparison.differing.count
+                ),
+                metric(
+                    "corrected_items_total",
+                    "Corrections of the ledger to the store's balance.",
+                    counts.corrected
+                ),
+                metric("silent_tables", "Tables that get no events.", health.silentTables.count),
+                metric("halted", "1 if the store waits for a recount.", health.isHalted ? 1 : 0),
                 metric(
                     "waiting_facts",
                     "Facts that the ledger has not acknowledged yet.",
@@ -158,7 +188,7 @@ package final class StoreComponent: Component {
             }
         }
         do {
-            guard try await inbox.receive(body) else {
+            guard try await inbox.receive(body, sharedWith: otherInboxes.withLock({ $0 })) else {
                 return .text(400, "The body is not JSON: set debezium.format.value=json.")
             }
         } catch {

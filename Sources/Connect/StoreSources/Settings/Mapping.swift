@@ -19,13 +19,19 @@ protocol Columns: Sendable {
 struct Mapping<Kind: Columns>: Sendable {
     /// The SQL query, or the name of the table whose changes Debezium sends.
     let origin: String
+    let statement: SourceStatement
     let columns: Kind
+    /// The rows of Debezium's table that are the store's.
+    let filter: RowFilter
     private var scales: [String: Int] = [:]
 
-    init?(_ table: SettingsTable?, isPushed: Bool) throws(SettingsError) {
+    init?(_ table: SettingsTable?, isPushed: Bool, at location: String?) throws(SettingsError) {
         guard let table else { return nil }
-        origin = try table.required(isPushed ? "table" : "query", table.text)
+        let key = isPushed ? "table" : "query"
+        origin = try table.required(key, table.text)
+        statement = try SourceStatement(origin, of: key, in: table, at: location)
         columns = try Kind(table, isPushed: isPushed)
+        filter = try RowFilter(isPushed ? table.section("where") : nil, at: location)
         guard isPushed || origin.count(where: { $0 == "?" }) >= Kind.parameterCount else {
             throw table.error("query", "must have two parameters, as in: WHERE id BETWEEN ? AND ?")
         }
@@ -33,7 +39,9 @@ struct Mapping<Kind: Columns>: Sendable {
         for column in section.keys { scales[column] = try section.integer(column, in: 0...38) }
     }
 
-    var wanted: WantedTable { WantedTable(columns: columns.names, scales: scales) }
+    var wanted: WantedTable { WantedTable(columns: columns.names + filter.columns, scales: scales) }
+
+    var namesLocation: Bool { statement.namesLocation || filter.namesLocation }
 
     /// Runs the query, and returns the mapped columns of its rows.
     func rows(
@@ -42,14 +50,12 @@ struct Mapping<Kind: Columns>: Sendable {
     ) async throws -> [SourceRow] {
         let table: Table
         do {
-            table = try await database.query(origin, parameters)
+            table = try await database.query(statement.sql, statement.parameters(parameters))
         } catch let error as ODBCError {
             throw SourceError("the \(Kind.section) can't be read: \(error)")
         }
-        // Databases differ in the case to which they fold names.
-        let folded = table.columns.map { $0.lowercased() }
         let places = try columns.names.map { name in
-            guard let index = folded.firstIndex(of: name.lowercased()) else {
+            guard let index = try table.index(of: name) else {
                 let found = table.columns.joined(separator: ", ")
                 throw SourceError(
                     "the query for \(Kind.section) has no column \(name), only: \(found)"
@@ -67,12 +73,15 @@ struct Mapping<Kind: Columns>: Sendable {
 
 /// A statement of the user's, and the value that each of its `?` gets.
 struct WriteStatement<Field: RawRepresentable<String> & CaseIterable & Sendable>: Sendable {
-    let sql: String
+    let statement: SourceStatement
     private var fields: [Field] = []
 
-    init?(_ table: SettingsTable?) throws(SettingsError) {
+    var sql: String { statement.sql }
+
+    init?(_ table: SettingsTable?, at location: String?) throws(SettingsError) {
         guard let table else { return nil }
-        sql = try table.required("statement", table.text)
+        let text = try table.required("statement", table.text)
+        statement = try SourceStatement(text, of: "statement", in: table, at: location)
         for name in try table.required("parameters", table.texts) {
             guard let field = Field(rawValue: name) else {
                 let known = Field.allCases.map(\.rawValue).joined(separator: ", ")
@@ -82,5 +91,7 @@ struct WriteStatement<Field: RawRepresentable<String> & CaseIterable & Sendable>
         }
     }
 
-    func parameters(_ value: (Field) -> Parameter) -> [Parameter] { fields.map(value) }
+    func parameters(_ value: (Field) -> Parameter) -> [Parameter] {
+        statement.parameters(fields.map(value))
+    }
 }

@@ -79,6 +79,10 @@ extension AgentCore {
 
     /// Checks a return against the store's own receipt, and replaces a receipt's or an order's number by the id.
     mutating func plan(_ command: ReturnGoods, refund: Payment?) throws(Rows.Failure) -> Planned {
+        // A till that is offline couldn't tell whether the order still exists, and would allot its units again.
+        guard !command.voids else {
+            return .refuse(.malformed("voids", "is not for tills: send the command to a node"))
+        }
         guard Set(command.lines.map(\.sku)).count == command.lines.count else {
             return .refuse(.malformed("lines", "must not contain the same item twice"))
         }

@@ -108,8 +108,11 @@ extension AgentCore {
 
     mutating func note(logTime: LogTime) { head.lastSeenTime = max(head.lastSeenTime, logTime) }
 
-    /// Whether the outbox is empty, no submission is in flight, and no source may have further facts.
-    var isIdle: Bool { head.outboxDepth == 0 && link.submissionCount == 0 && !awaitsSource }
+    /// Whether an empty submission has something to report: that the facts are complete, or a change in the source's health.
+    var hasReport: Bool {
+        head.outboxDepth == 0 && link.submissionCount == 0
+            && (!awaitsSource || sourceHealth.current != sourceHealth.acknowledged)
+    }
 
     /// Whether the agent can compare allotments with their watermarks at the moment.
     package var mayReview: Bool {
@@ -125,7 +128,7 @@ extension AgentCore {
             if let retryAt = link.retryAt { times.append(retryAt) }
             if head.outboxDepth > 0 { times.append(link.progressAt + settings.stallAfter) }
             // Wake only for work that a tick could do. Otherwise the agent would be woken in a busy loop.
-            if link.isUp, isIdle {
+            if link.isUp, hasReport {
                 times.append((link.lastSubmission ?? clock.steady) + settings.heartbeatInterval)
             }
             if link.isUp, mayReview {

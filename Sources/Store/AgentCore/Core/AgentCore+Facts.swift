@@ -6,7 +6,7 @@ extension AgentCore {
     mutating func recordFact(_ plan: FactPlan, for sale: WaitingSale?) throws(Rows.Failure) {
         let payment = try numbered(sale?.request.payment)
         let fact = fact(of: plan, paid: payment)
-        let encoded = codec.encode(fact, occurredAt: clock.wall)
+        let encoded = codec.encode(fact, occurredAt: plan.time ?? clock.wall)
         if let fault = fact.fault(at: head.location, size: encoded.bytes.count) {
             if let sale { try refuse(sale, .malformed(fault)) }
             return
@@ -23,7 +23,8 @@ extension AgentCore {
             encoded,
             sale.map {
                 AnsweredTill(request: $0.request.id, digest: $0.digest, answer: .done(receipt))
-            }
+            },
+            at: plan.time
         )
         try correctUnavailable(by: damage)
         answer(sale?.tickets ?? [], .done(receipt))
@@ -69,7 +70,7 @@ extension AgentCore {
     }
 
     /// Adds a fact to the chain and the outbox, and makes its receipt findable by number.
-    mutating func append(_ encoded: EncodedFact, _ till: AnsweredTill?) {
+    mutating func append(_ encoded: EncodedFact, _ till: AnsweredTill?, at time: LogTime? = nil) {
         if head.outboxDepth == 0 { link.progressAt = clock.steady }
         let sequence = head.sequence + 1
         let row = OutboxRow(
@@ -83,7 +84,7 @@ extension AgentCore {
                 encoded
             ),
             fact: encoded,
-            claimedTime: clock.wall,
+            claimedTime: time ?? clock.wall,
             till: till
         )
         head.sequence = sequence

@@ -31,7 +31,7 @@ extension AgentCore {
 
     /// Sends a heartbeat, an empty submission, if the agent has been idle for the heartbeat interval.
     mutating func pumpHead() throws(Rows.Failure) {
-        guard isIdle else { return }
+        guard hasReport else { return }
         if let last = link.lastSubmission, last + settings.heartbeatInterval > clock.steady {
             return
         }
@@ -55,6 +55,8 @@ extension AgentCore {
             completeThrough: isComplete ? takeCompleteThrough() : nil
         )
         try addReviewedOrders(to: &submission)
+        sourceHealth.sent = sourceHealth.current
+        submission.sourceHealth = sourceHealth.current
         link.lastSubmission = clock.steady
         link.sentThrough = through
         let bytes = rows.reduce(0) { $0 + $1.fact.bytes.count }
@@ -73,6 +75,7 @@ extension AgentCore {
                 let own = try staged.fact(receipt.lastSequence)?.hash
                 guard own == receipt.lastHash else { return try freeze(.forked) }
             }
+            if link.submissionCount == 0 { sourceHealth.acknowledged = sourceHealth.sent }
             note(receipt.fates, after: after)
             try acknowledge(through: receipt.lastSequence)
         case .refused(.forked): try freeze(.forked)

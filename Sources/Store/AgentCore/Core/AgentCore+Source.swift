@@ -32,24 +32,23 @@ extension AgentCore {
     }
 
     private mutating func book(_ entry: SourceEntry, _ orders: [Reservation]) throws(Rows.Failure) {
+        var entry = entry
         switch entry.kind {
-        case .sale(let number):
-            var lines = entry.lines
-            if let number, let order = orders.only(named: number) {
-                try handOver(&lines, of: order)
-            }
+        case .sale(let name):
+            if let name { try handOver(&entry, as: name, orders) }
             let sell = Sell(
-                lines: stock(lines),
+                lines: stock(entry.lines),
                 document: entry.document,
                 sale: AgentNames.sale(head, run)
             )
-            try record(.sell(sell), lines)
+            try record(.sell(sell), entry)
         case .receipt:
             let receive = Receive(lines: stock(entry.lines), document: entry.document)
-            try record(.receive(receive), entry.lines)
+            try record(.receive(receive), entry)
         case .adjustment(let reason):
+            if let name = entry.voidedOrder { try voidHandOver(&entry, as: name) }
             let adjust = Adjust(lines: stock(entry.lines), reason: reason, document: entry.document)
-            try record(.adjust(adjust), entry.lines)
+            try record(.adjust(adjust), entry)
         case .count:
             let lines = try entry.lines.map { line throws(Rows.Failure) in
                 let limit = LedgerLimits.bucketMax
@@ -60,45 +59,114 @@ extension AgentCore {
                     book: min(max(try ownOnHand(line.sku), -limit), limit)
                 )
             }
-            try record(.count(Count(lines: lines, document: entry.document)), entry.lines)
+            try record(.count(Count(lines: lines, document: entry.document)), entry)
             // A count can't be negative, but old systems' balances often are, and their later rows build on them.
             let negative = entry.lines.filter { $0.quantity < 0 }
             try book(SourceEntry(.adjustment(reason: .sourceAdjustment), lines: negative), [])
         }
     }
 
-    /// Books the units that are open on an order as its fulfilment, and leaves the others in `lines`.
+    /// Books the units that are open on the named order as its fulfilment, and leaves the others in the entry.
     private mutating func handOver(
-        _ lines: inout [SourceEntry.Line],
-        of order: Reservation
+        _ entry: inout SourceEntry,
+        as name: Reference,
+        _ orders: [Reservation]
     ) throws(Rows.Failure) {
-        guard let order = try tillView(of: order.id) else { return }
-        let ordered = order.lines.filter { $0.location == head.location }
-        var handed: [SourceEntry.Line] = []
-        for (index, line) in lines.enumerated() {
-            guard let open = ordered.first(where: { $0.sku == line.sku }) else { continue }
-            let fits = line.quantity <= (try handOverMax(open, of: order))
-            let units = fits ? line.quantity : open.open
+        var listed: Reservation?
+        if let id = orders.only(named: name)?.id { listed = try tillView(of: id) }
+        var handed: [ReservationID: [SourceEntry.Line]] = [:]
+        for (index, line) in entry.lines.enumerated() {
+            let before = try earlierHandOver(of: line.sku, as: name)
+            guard let id = listed?.id ?? before?.order else { continue }
+            let units = try unitsToHandOver(line, for: id, listed)
+            var sum = before.flatMap { $0.order == id ? $0 : nil } ?? SourceHandOver(order: id)
+            sum.units += units
+            sum.surplus += line.quantity - units
+            note(sum, of: line.sku, as: name)
             guard units > 0 else { continue }
-            handed.append(SourceEntry.Line(sku: line.sku, quantity: units))
-            lines[index].quantity -= units
+            handed[id, default: []].append(SourceEntry.Line(sku: line.sku, quantity: units))
+            entry.lines[index].quantity -= units
         }
-        lines.removeAll { $0.quantity == 0 }
-        try record(.fulfill(Fulfill(reservation: order.id, lines: stock(handed))), handed)
+        entry.lines.removeAll { $0.quantity == 0 }
+        for (id, lines) in handed.sorted(by: { $0.key < $1.key }) {
+            try record(.fulfill(Fulfill(reservation: id, lines: stock(lines))), entry.with(lines))
+        }
     }
 
-    private mutating func record(
-        _ command: Command,
-        _ lines: [SourceEntry.Line]
+    /// Returns the part of a sale's line that an order still awaits; `listed` is the order, if it is among the open ones.
+    private mutating func unitsToHandOver(
+        _ line: SourceEntry.Line,
+        for id: ReservationID,
+        _ listed: Reservation?
+    ) throws(Rows.Failure) -> Quantity {
+        if let order = listed {
+            let open = order.lines.first { $0.sku == line.sku && $0.location == head.location }
+            guard let open else { return 0 }
+            let most = try handOverMax(open, of: order)
+            return line.quantity <= most ? line.quantity : open.open
+        }
+        // The mirror may have dropped the order, and lack the void that has opened it again.
+        let voided = max(0, -pending.moved(.reservation(id), line.sku))
+        let allowance = try item(line.sku)?.allowance(for: voided) ?? 0
+        return line.quantity <= voided + allowance ? line.quantity : voided
+    }
+
+    /// Gives the units that were handed over under a name back to their order, and leaves the others in the entry.
+    private mutating func voidHandOver(
+        _ entry: inout SourceEntry,
+        as name: Reference
     ) throws(Rows.Failure) {
+        var voided: [ReservationID: [SourceEntry.Line]] = [:]
+        for (index, line) in entry.lines.enumerated() {
+            guard var handed = try earlierHandOver(of: line.sku, as: name) else { continue }
+            // An order that was rung up twice stays fulfilled when one of the two sales is voided.
+            let surplus = min(line.quantity, handed.surplus)
+            let units = min(line.quantity - surplus, handed.units)
+            handed.surplus -= surplus
+            handed.units -= units
+            note(handed, of: line.sku, as: name)
+            guard units > 0 else { continue }
+            entry.lines[index].quantity -= units
+            voided[handed.order, default: []].append(.init(sku: line.sku, quantity: units))
+        }
+        entry.lines.removeAll { $0.quantity == 0 }
+        for (id, lines) in voided.sorted(by: { $0.key < $1.key }) {
+            let goods = ReturnGoods(
+                origin: .reservation(id),
+                lines: lines.map {
+                    ReturnLine(sku: $0.sku, soldAt: head.location, quantity: $0.quantity)
+                },
+                document: entry.document,
+                voids: true
+            )
+            try record(.returnGoods(goods), entry.with(lines))
+        }
+    }
+
+    private mutating func earlierHandOver(
+        of sku: SKU,
+        as name: Reference
+    ) throws(Rows.Failure) -> SourceHandOver? {
+        let key = SourceHandOver.recordName(of: sku, as: name)
+        return try sourceRecords(named: [key])[key].flatMap(SourceHandOver.init(record:))
+    }
+
+    private mutating func note(_ handed: SourceHandOver, of sku: SKU, as name: Reference) {
+        let key = AgentKey(.source, SourceHandOver.recordName(of: sku, as: name))
+        staged.set(.name(handed.record(at: clock.wall)), key)
+    }
+
+    private mutating func record(_ command: Command, _ entry: SourceEntry) throws(Rows.Failure) {
+        let lines = entry.lines
         guard !lines.isEmpty else { return }
         var plan = FactPlan(
             command: command,
             lines: lines.map { FactPlan.Line(sku: $0.sku, quantity: $0.quantity) }
         )
+        plan.time = entry.time
         let prices = lines.compactMap(\.price)
-        if plan.isSale, prices.count == lines.count { plan.prices = prices }
-        // The goods have left, so a sale whose total is beyond the ledger's limit is booked without prices.
+        if prices.count == lines.count { plan.prices = prices }
+        // The goods have moved, so a line whose total is beyond the ledger's limit is booked without prices.
         if needsMeasuredFlag(plan), totals(of: plan).contains(where: { $0 > LedgerLimits.priceMax })
         {
             plan.prices = []
@@ -110,6 +178,13 @@ extension AgentCore {
 
     private func stock(_ lines: [SourceEntry.Line]) -> [StockLine] {
         lines.map { StockLine(sku: $0.sku, location: head.location, quantity: $0.quantity) }
+    }
+
+    /// Sets what the ledger is told about the source; the caller passes a tick afterwards.
+    package mutating func report(_ health: SourceHealth) {
+        guard health != sourceHealth.current else { return }
+        sourceHealth.current = health
+        link.reportSoon()
     }
 
     // MARK: Known-through
@@ -185,8 +260,9 @@ extension Reservation {
 
 extension [Reservation] {
     /// Returns the order with this id, or else the order with this number unless several have it.
-    fileprivate func only(named name: Reference) -> Reservation? {
+    package func only(named name: Reference) -> Reservation? {
         let named = filter { $0.isNamed(name) }
-        return named.count == 1 ? named.first : named.first { $0.id.text == name.text }
+        if named.count == 1 { return named[0] }
+        return named.first(where: { $0.id.text == name.text })
     }
 }

@@ -66,6 +66,8 @@ package struct AgentCore<Rows: AgentRows, Codec: FactCodec> {
     var fullDisk: FullDisk?
     /// The ledger time up to which the store's source has been read, or nil once the ledger has been sent that time.
     var sourceReadThrough: LogTime?
+    /// What the reader says about the store's source, which every submission carries.
+    var sourceHealth = SourceHealthReport()
 
     /// Loads an agent from its rows.
     ///

@@ -46,6 +46,8 @@ package struct OutboxSubmission: Equatable, Sendable {
     package var reviewedOrders: [ReservationID] = []
     /// The position of the durable mirror that has those orders, or 0 if there are none.
     package var reviewedThrough = Position(0)
+    /// The health of the store's source, or nil if it has none.
+    package var sourceHealth: SourceHealth?
 }
 
 /// The result of a ``ClusterCall``.

@@ -29,7 +29,7 @@ package struct SourceEntry: Equatable, Sendable {
     package struct Line: Equatable, Sendable {
         package var sku: SKU
         package var quantity: Quantity
-        /// The unit price of a sale.
+        /// The unit price of a sale or a return.
         package var price: Money?
 
         package init(sku: SKU, quantity: Quantity, price: Money? = nil) {
@@ -43,11 +43,22 @@ package struct SourceEntry: Equatable, Sendable {
     package var lines: [Line]
     /// The source's own number for the receipt or delivery.
     package var document: Reference?
+    /// The time of the movement, or nil if the source doesn't say.
+    package var time: LogTime?
+    /// For a return that takes back a sale: the number or id of the web order that the sale named.
+    package var voidedOrder: Reference?
 
     package init(_ kind: Kind, lines: [Line], document: Reference? = nil) {
         self.kind = kind
         self.lines = lines
         self.document = document
+    }
+
+    /// Returns the same movement with other lines.
+    func with(_ lines: [Line]) -> SourceEntry {
+        var entry = self
+        entry.lines = lines
+        return entry
     }
 }
 

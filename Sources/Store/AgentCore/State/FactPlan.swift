@@ -23,6 +23,8 @@ struct FactPlan: Sendable {
     /// The items of an order whose rest the fact cancels.
     var released: [SKU] = []
     var sale: SaleID?
+    /// The time at which the goods moved, or nil if that is now.
+    var time: LogTime?
     /// For a return or an exchange, the return.
     var returned: ReturnGoods?
     var detail: TillReceipt.Detail?

@@ -61,11 +61,15 @@ struct FactEffect: Equatable, Sendable {
         case .returnAllotment(let command):
             lines = command.lines.map { Line(sku: $0.sku, givenBack: $0.quantity) }
         case .returnGoods(let command):
+            if command.voids, case .reservation(let order) = command.origin {
+                document = .reservation(order)
+            }
             lines = command.lines.map {
                 Line(
                     sku: $0.sku,
                     onHand: $0.quantity,
-                    unavailable: command.disposition == .damaged ? $0.quantity : 0
+                    unavailable: command.disposition == .damaged ? $0.quantity : 0,
+                    ofDocument: command.voids ? -$0.quantity : 0
                 )
             }
         case .count(let command):

@@ -153,6 +153,7 @@ package final class GRPCClusterConnection: ClusterConnection {
         )
         facts.reviewedOrders = submission.reviewedOrders
         facts.reviewedThrough = submission.reviewedThrough
+        facts.sourceHealth = submission.sourceHealth
         let taken = try await client.submitFacts(
             facts,
             id: submission.request,

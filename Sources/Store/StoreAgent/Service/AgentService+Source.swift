@@ -10,6 +10,11 @@ extension AgentService {
         return try await query { core throws(DatabaseError) in try core.book(batch) }
     }
 
+    package func report(_ health: SourceHealth) async throws(AgentStopped) {
+        defer { loop.post(.tick) }
+        try await query { core throws(DatabaseError) in core.report(health) }
+    }
+
     package func sourceRecords(
         named names: [String]
     ) async throws(AgentStopped) -> [String: String] {
