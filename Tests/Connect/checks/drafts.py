@@ -54,7 +54,7 @@ def await_stock(site: Site, location: str, sku: str, steps: int) -> None:
 
 
 def now() -> str:
-    return f"{datetime.datetime.now(datetime.timezone.utc):%Y-%m-%d %H:%M:%S}"
+    return f"{datetime.datetime.now(datetime.UTC):%Y-%m-%d %H:%M:%S}"
 
 
 @check_each("MariaDB")
@@ -62,14 +62,16 @@ def the_draft_for_opensourcepos_books_each_locations_sales(site: Site, system: s
     movements = "shop_inventory (trans_items, trans_location, trans_inventory, trans_comment) VALUES "
     database = create(
         site, system, OPEN_SOURCE_POS, "shop_stock_locations VALUES (1, 'São João', 0), (2, 'Lisbon', 0), (3, 'Closed', 1)",
-        "shop_items VALUES (1, 'TEA', 'Old tea', 1, 'Each', 0, 1), (2, 'TEA', 'Chá', 2.5, 'Each', 0, 0), (3, NULL, 'Brie', 20, 'Kg', 0, 0), "
-        "(4, 'WRAP', 'Wrapping', 1, 'Each', 1, 0)",
-        "shop_item_quantities VALUES (1, 2, 0), (2, 2, 10), (3, 2, 1.5), (2, 1, 7), (4, 2, 0)", "shop_sales_items VALUES (8, 2, 2, 2.5, 20, 0)",
+        "shop_items VALUES (1, 'TEA', 'Old tea', 1, 'Each', 0, 1), (2, 'TEA', 'Chá', 2.5, 'Each', 0, 0), "
+        "(3, NULL, 'Brie', 20, 'Kg', 0, 0), (4, 'WRAP', 'Wrapping', 1, 'Each', 1, 0)",
+        "shop_item_quantities VALUES (1, 2, 0), (2, 2, 10), (3, 2, 1.5), (2, 1, 7), (4, 2, 0)",
+        "shop_sales_items VALUES (8, 2, 2, 2.5, 20, 0)",
         movements + "(2, 2, 12, 'RECV 1'), (2, 2, -2, 'POS 8'), (2, 2, 2, 'Deleting sale 8'), (2, 2, -2, 'POS terminal fell on it')")
     site.configure(draft(site, database))
     shown = dry_run(site)
-    assert {"product TEA Chá 2.50 EUR", "count TEA 10", "count lisbon-3 1.500 kg", "receipt TEA 12 document RECV_1", "adjustment TEA -2 SOURCE",
-            "sale TEA 2 2.00 EUR document POS_8", "adjustment TEA 2 2.00 EUR RETURN document Deleting_sale_8"} <= shown, shown
+    assert {"product TEA Chá 2.50 EUR", "count TEA 10", "count lisbon-3 1.500 kg", "receipt TEA 12 document RECV_1",
+            "adjustment TEA -2 SOURCE", "sale TEA 2 2.00 EUR document POS_8",
+            "adjustment TEA 2 2.00 EUR RETURN document Deleting_sale_8"} <= shown, shown
     assert not any("WRAP" in line or "Old tea" in line for line in shown), shown
 
     site.estoque("location", "upsert", "sao-joao", "--name", "São João")
@@ -86,7 +88,8 @@ def the_draft_for_opensourcepos_books_each_locations_sales(site: Site, system: s
 def the_draft_for_unicenta_books_sales_with_their_tax(site: Site, system: str) -> None:
     database = create(
         site, system, UNICENTA, "locations VALUES ('0', 'General')", "taxes VALUES ('t', NULL, NULL, 0.25), ('t', 'export', NULL, 0.5)",
-        "products VALUES ('f3a1', 'TEA', '5601234567892', 'Chá', 2, 't', false, false), ('09bc', 'BRIE', '17', 'Brie', 16, 't', true, false)",
+        "products VALUES ('f3a1', 'TEA', '5601234567892', 'Chá', 2, 't', false, false), "
+        "('09bc', 'BRIE', '17', 'Brie', 16, 't', true, false)",
         "stockcurrent VALUES ('0', 'f3a1', 6), ('0', 'f3a1', 4), ('0', '09bc', 0.1::float + 0.2::float)",
         f"stockdiary VALUES ('e1', '{now()}', -1, '0', 'f3a1', -1, 2)")
     site.configure(draft(site, database))
@@ -104,7 +107,8 @@ def the_draft_for_unicenta_books_sales_with_their_tax(site: Site, system: str) -
 
 @check_each("PostgreSQL", "SQLite")
 def an_unknown_layout_is_joined_and_split_by_location(site: Site, system: str) -> None:
-    database = create(site, system, UNKNOWN, "produtos VALUES (1, 'CHA', 'Chá', 2.5)", "saldos VALUES (1, 1, 1, 4), (2, 1, 1, 5), (3, 1, 2, 50)",
+    database = create(site, system, UNKNOWN, "produtos VALUES (1, 'CHA', 'Chá', 2.5)",
+                      "saldos VALUES (1, 1, 1, 4), (2, 1, 1, 5), (3, 1, 2, 50)",
                       f"movimentos VALUES ('a', 1, 1, -2, '{now()}'), ('b', 1, 2, -7, '{now()}')")
     site.configure(draft(site, database))
     assert {line for line in dry_run(site) if "CHA" in line} == {"product CHA Chá 2.50 EUR", "count CHA 9", "sale CHA 2"}
@@ -112,7 +116,8 @@ def an_unknown_layout_is_joined_and_split_by_location(site: Site, system: str) -
 
 @check
 def check_and_dry_run_refuse_queries_that_do_not_fit_together(site: Site) -> None:
-    database = create(site, "SQLite", UNKNOWN, "produtos VALUES (1, 'PAO', CAST(x'50E36F' AS TEXT), 1)", "saldos VALUES (1, 1, 1, 4), (2, 1, 2, 5)")
+    database = create(site, "SQLite", UNKNOWN, "produtos VALUES (1, 'PAO', CAST(x'50E36F' AS TEXT), 1)",
+                      "saldos VALUES (1, 1, 1, 4), (2, 1, 2, 5)")
     def refusal(command: list[str], products: str) -> str:
         site.configure(f'[[store]]\nlocation = "lisbon"\nconnection = "{database.connection}"\n'
                        '[store.balances]\nquery = "SELECT produto_id AS sku, quantidade AS quantity FROM saldos"\n'
