@@ -15,7 +15,8 @@ from pages.shop import Shop
 def takes_entries_back(chain: Office, page: Page) -> None:
     order = paid_order(chain, "M-1", RUI, ("mug", "lisbon", 2))
     chain.post(f"/v1/pickups/{order}/fulfill", {})
-    book_units(chain.open(page, f"/orders/{order}"), "Take a return", {"Units: Stoneware mug": 1, "Refund in EUR": "10"}, "Record the return")
+    chain.open(page, f"/orders/{order}")
+    book_units(page, "Take a return", {"Units: Stoneware mug": 1, "Refund in EUR": "10"}, "Record the return")
     book_units(page, "Waive")
     rows = page.get_by_role("table", name="Payments and refunds").locator("tbody tr")
     expect(rows).to_contain_text(["Payment pay-M-1€24.00", "€10.00", "Waiver€2.00"])

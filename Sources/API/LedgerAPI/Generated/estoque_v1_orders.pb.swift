@@ -347,8 +347,8 @@ package nonisolated struct ProtoBookPaidOrderRequest: @unchecked Sendable {
   /// Clears the value of `revision`. Subsequent reads from it will return its default value.
   package mutating func clearRevision() {_uniqueStorage()._revision = nil}
 
-  /// All that the shop has received for the order. If absent, it is the total. A new payment_reference records what this
-  /// exceeds the order's payments by.
+  /// All that the shop has received for the order. What it exceeds the order's payments by is recorded. If absent, it is the
+  /// total, which only a new payment_reference records.
   package var paid: ProtoMoney {
     get {_storage._paid ?? ProtoMoney()}
     set {_uniqueStorage()._paid = newValue}
