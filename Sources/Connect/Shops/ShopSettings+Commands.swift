@@ -23,6 +23,7 @@ extension ShopSettings {
 
     private func check(_ ledger: LedgerLink, _ say: (String) -> Void) async throws {
         try await ledger.checkLocations()
+        try await ledger.checkRightToBook()
         _ = try await ledger.client.history(HistoryQuestion(.all, pageSize: 1))
         try await adapter.check()
         let products = try await adapter.products(page: nil).products.prefix(100)

@@ -131,8 +131,8 @@ def a_shop_shows_its_problems_until_they_are_solved(site: Site) -> None:
     shop.sell(1, "pot", 1)
     shop.sell(2, "item-0", 1, state="odd")
     site.start(shop.settings + 'ignoreSKUs = ["POST"]')
-    for words in "order 1: the ledger has no item pot", "order 2: status is NULL":
-        eventually(lambda: words in site.problems(), site.problems)
+    eventually(lambda: "order 1: the ledger has no item pot" in site.problems(), site.problems)
+    eventually(lambda: "order 2: status is NULL" in site.problems(), site.problems)
     eventually(lambda: site.metric("shop_orders_followed") == 107, "every open order is read")
     site.estoque("item", "upsert", "pot", "--title", "Pot")
     assert site.connect("shop", "skip", "web", "2").returncode == 0
@@ -145,3 +145,22 @@ def a_shop_shows_its_problems_until_they_are_solved(site: Site) -> None:
     assert set(shop.stock().values()) == {10}
     assert site.connect("shop", "release", "web").returncode == 0
     eventually(lambda: set(shop.stock().values()) == {0} and not site.problems(), site.problems)
+
+
+@check
+def with_roles_a_shop_needs_a_manager(site: Site) -> None:
+    shop = Shop(site, "SQLite", ["tea"])
+    site.node.kill()
+    site.node.command += ["--access", "roles"]
+    site.node.start()
+    site.credentials = ["--token-file", site.directory / "n1/admin.token"]
+    for role, status in ("operator", 1), ("manager", 0):
+        (site.directory / role).write_text(site.json("access", "grant", role, "--role", role, "--token")["token"])
+        site.configure(f'tokenFile = "{role}"\n{shop.settings}')
+        done = site.connect("check")
+        assert (done.returncode, "grant the role manager" in done.stdout) == (status, bool(status)), done.stdout + done.stderr
+    shop.sell(1, "tea", 2)
+    site.connector.start()
+    eventually(lambda: shop.stock() == {"tea": 8} and not site.problems(), site.problems)
+    shop.edit(1, "state = 'sent'")
+    eventually(lambda: [row["book"] for row in site.export("stock")] == ["8"], site.problems)

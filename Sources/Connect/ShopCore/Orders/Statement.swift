@@ -78,7 +78,7 @@ struct Statement {
             source: channel.name,
             number: channel.reference(ofOrder: order.number),
             lines: [],
-            payment: payment(after: existing),
+            payment: order.payment.map { Reference(standingFor: $0.id) },
             recipient: order.customer?.recipient,
             revision: revision,
             paid: order.payment.map { money($0.amount) },
@@ -119,16 +119,6 @@ struct Statement {
                 LineTotal(sku: part.sku, location: part.location, total: money(total))
             )
         }
-    }
-
-    /// The ledger records each id once, so a further amount under the shop's same id needs an id of its own.
-    private func payment(after existing: Reservation?) -> Reference? {
-        guard let payment = order.payment else { return nil }
-        let (first, recorded) = (Reference(standingFor: payment.id), existing?.payments ?? [])
-        let sum = recorded.reduce(0) { $0 + ($1.amount?.amount ?? 0) }
-        guard recorded.contains(where: { $0.reference == first }), payment.amount > sum
-        else { return first }
-        return Reference(standingFor: "\(payment.id)+\(payment.amount)")
     }
 
     private func money(_ amount: Int64) -> Money {

@@ -24,6 +24,30 @@ struct LedgerLink: Sendable {
         }
     }
 
+    /// Throws unless the connector may book orders at every location, which a dry run shows.
+    func checkRightToBook() async throws {
+        let (sku, price) = (SKU(unchecked: "-"), Money(amount: 0, currency: channel.currency))
+        let order = BookPaidOrder(
+            source: channel.name,
+            number: Reference(unchecked: "-"),
+            lines: channel.locations.map {
+                OrderLine(sku: sku, location: $0, quantity: 1, price: price)
+            },
+            payment: nil,
+            revision: 1
+        )
+        let request = Request(id: .mint(), actor: client.actor, command: .bookPaidOrder(order))
+        do {
+            _ = try await client.validate(request)
+        } catch {
+            if error.code == .permissionDenied {
+                throw CommandFailure("orders can't be booked: grant the role manager (\(error))")
+            }
+            // The ledger refuses the made-up item only after the node has allowed the command.
+            guard error.refused != nil else { throw error }
+        }
+    }
+
     private var allLocations: [LocationID] {
         channel.locations
             + [channel.priceLocation].compactMap { $0 }.filter {
