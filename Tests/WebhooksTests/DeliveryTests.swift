@@ -1,3 +1,4 @@
+import ConnectSupport
 import Foundation
 import Ledger
 import Testing
@@ -28,11 +29,11 @@ import Testing
         var failure = DeliveryFailure(description: "")
         let pauses = [1, 2, 3, 9, 10, 100_000].map { failure.pause(afterFailures: $0, jitter: 0) }
         #expect(pauses == [1, 2, 4, 256, 300, 300].map { .seconds($0) })
-        failure.retryAfter = Endpoint.pause("900")
+        failure.retryAfter = HTTPTime.pause("900")
         #expect(failure.pause(afterFailures: 1, jitter: 1) == .seconds(900))
-        failure.retryAfter = Endpoint.pause("Fri, 31 Dec 2100 23:59:59 GMT")
+        failure.retryAfter = HTTPTime.pause("Fri, 31 Dec 2100 23:59:59 GMT")
         #expect(failure.pause(afterFailures: 1, jitter: 1) == .seconds(3_600))
-        #expect(Endpoint.pause("soon") == nil)
+        #expect(HTTPTime.pause("soon") == nil)
     }
 
     @Test func `a conflict's events wait until every endpoint has them`() async throws {

@@ -1,4 +1,5 @@
 import AsyncHTTPClient
+import ConnectSupport
 import Foundation
 import NIOCore
 import NIOHTTP1
@@ -95,7 +96,7 @@ struct Endpoint: Sendable {
         let remedy = (300..<400).contains(status) ? "; redirects are not followed, so fix url" : ""
         throw DeliveryFailure(
             description: "the endpoint answered \(status)\(remedy)",
-            retryAfter: head.headers.first(name: "retry-after").flatMap(Self.pause),
+            retryAfter: head.headers.first(name: "retry-after").flatMap(HTTPTime.pause),
             isGone: status == 410
         )
     }
@@ -109,15 +110,6 @@ struct Endpoint: Sendable {
                 + (error.connectionErrors.first.map { "\($0.error)" } ?? "its name has no address")
         default: "the request failed: \(error)"
         }
-    }
-
-    /// Parses `Retry-After`, which has seconds or a date.
-    static func pause(_ header: String) -> Duration? {
-        if let seconds = UInt32(header) { return .seconds(seconds) }
-        let format = DateFormatter()
-        format.locale = Locale(identifier: "en_US_POSIX")
-        format.dateFormat = "EEE, dd MMM yyyy HH:mm:ss zzz"
-        return format.date(from: header).map { .seconds($0.timeIntervalSinceNow) }
     }
 }
 
