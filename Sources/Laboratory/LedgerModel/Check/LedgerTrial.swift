@@ -90,6 +90,9 @@ package struct LedgerTrial {
     }
 
     private mutating func dryRun(_ request: Request) throws(Disagreement) {
+        // A node skips a recall only after waiting for one, which a dry run never does.
+        var request = request
+        request.skipsRecall = false
         let answer = LedgerRules.validate(request, featureVersion: .newest, on: &state)
         try model.dryRun(request).check(answer, to: request)
     }

@@ -161,8 +161,8 @@ extension InMemoryLedgerState {
         journal.reversed().prefix { $0.position == position }.reversed().filter { row in
             row.outcome?.isRefusal == false
                 && (row.kind.mayCorrectCosts
-                    || [.setOpeningCost, .changeUnit, .returnGoods].contains(row.kind)
-                    || row.kind == .receive && !row.movements.isEmpty)
+                    || [.setOpeningCost, .changeUnit].contains(row.kind)
+                    || [.receive, .returnGoods].contains(row.kind) && !row.movements.isEmpty)
         }
     }
 }

@@ -56,7 +56,7 @@ extension NaiveLedger {
             try require(kinds == [.store], else: .anyMalformed)
         }
         try request(waitingUnitsOf: &order)
-        return change(order)
+        return change(settled(order))
     }
 
     private var isVisitor: Bool { actor.text.prefix { $0 != "/" } == "anonymous" }
