@@ -66,7 +66,8 @@ currency = "EUR"
 poll = "50ms"
 refresh = "200ms"
 [store.movements]
-query = '''SELECT v.*, unit_price, SUBSTRING_INDEX(trans_comment, ' ', 1) AS kind FROM ospos_inventory v JOIN ospos_items ON item_id = trans_items
+query = '''SELECT v.*, unit_price, SUBSTRING_INDEX(trans_comment, ' ', 1) AS kind
+           FROM ospos_inventory v JOIN ospos_items ON item_id = trans_items
            WHERE trans_location = :location AND trans_id BETWEEN ? AND ? ORDER BY trans_id LIMIT 1000'''
 cursor = "trans_id"
 time = "trans_date"
@@ -95,11 +96,13 @@ def two_locations_laid_out_as_in_opensourcepos_keep_their_stock_and_revenue(site
     database.run("INSERT INTO ospos_item_quantities VALUES (1, 1, 30), (1, 2, 8), (2, 1, 10)")
 
     def shelve(item: int, change: float, location: int = 1) -> None:
-        database.run("UPDATE ospos_item_quantities SET quantity = quantity + ? WHERE item_id = ? AND location_id = ?", change, item, location)
+        database.run("UPDATE ospos_item_quantities SET quantity = quantity + ? WHERE item_id = ? AND location_id = ?",
+                     change, item, location)
 
     def move(item: int, change: float, comment: str, days_ago: int = 1, location: int = 1) -> None:
         # Read as UTC, this time would fall on the next day in Tokyo.
-        database.run("INSERT INTO ospos_inventory VALUES (NULL, ?, ?, ?, ?, ?)", item, f"{DAYS[days_ago]} 23:30:00", comment, location, change)
+        database.run("INSERT INTO ospos_inventory VALUES (NULL, ?, ?, ?, ?, ?)",
+                     item, f"{DAYS[days_ago]} 23:30:00", comment, location, change)
         shelve(item, change, location)
 
     site.estoque("location", "edit", "lisbon", "--time-zone", ZONE)
@@ -126,11 +129,13 @@ def two_locations_laid_out_as_in_opensourcepos_keep_their_stock_and_revenue(site
 
     # Goods that were booked in Estoque are no drift, and aren't added again when the store types them in.
     site.estoque("stock", "receive", "1@lisbon=5", "2@lisbon=4")
-    shelve(2, 4)
     shelve(1, -8)
     await_stock(site, "1", 25)
+    shelve(2, 4)
+    shelve(1, -1)
+    await_stock(site, "1", 24)
     await_stock(site, "2", 14)
-    assert site.metric("store_corrected_items_total") >= 1
+    assert site.metric("store_corrected_items_total") >= 2
 
     # A row that is dismissed books nothing, and the comparison corrects its stock.
     move(2, -3, "GIFT 1")
