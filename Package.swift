@@ -392,7 +392,10 @@ let connector: [Target] = [
     ),
     executable("EstoqueConnect", in: "Sources/Connect", imports: ["Connect"]),
     tests("ShopCoreTests", imports: ["Ledger", "ShopCore", "TestSupport"]),
-    tests("ShopsTests", imports: ["ConnectSupport", "ODBC", "ShopCore", "Shops", "TestSupport"]),
+    tests(
+        "ShopsTests",
+        imports: ["ConnectSupport", "Ledger", "ODBC", "ShopCore", "Shops", "TestSupport"]
+    ),
     tests("WooCommerceTests", imports: ["ShopCore", "TestSupport", "WooCommerce"]),
     tests(
         "WebhooksTests",

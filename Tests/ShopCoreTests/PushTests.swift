@@ -127,7 +127,7 @@ import Testing
         var calls: [LogTime] = []
         world.work(seconds: 100) { world, effect in
             switch effect {
-            case .readLedger, .submit, .save: return nil
+            case .readLedger, .submit, .save, .readRecords: return nil
             default: calls.append(world.now)
             }
             return calls.count == 1 ? .failure(.throttled(retryAfter: .seconds(60))) : nil

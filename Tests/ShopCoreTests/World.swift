@@ -70,7 +70,10 @@ struct World {
         case .renameItem: (notice.editsCatalogue, notice.concernsAllItems) = (true, true)
         default: break
         }
-        if case .reservation(let order)? = outcome { notice.orders.insert(order.id) }
+        if case .reservation(let order)? = outcome {
+            notice.orders.insert(order.id)
+            if order.state == .confirmed { notice.openOrders.insert(order.id) }
+        }
         return outcome ?? .done
     }
 
@@ -140,6 +143,11 @@ struct World {
         core = ShopSync(channel, progress: progress, active: active, at: now)
         notice = LedgerNotice()
         notice.hasGap = true
+        notice.openOrders = Set(
+            records.keys.map(ReservationID.web).filter {
+                ledger.reservation($0)?.state == .confirmed
+            }
+        )
     }
 
     mutating func handle(_ event: ShopSync.Event) { core.handle(event, at: now) }
@@ -181,6 +189,10 @@ struct World {
         case .save(let progress, let records):
             self.progress = progress
             for record in records { self.records[record.number] = record }
+        case .readRecords(let ids):
+            return .records(
+                ids.compactMap { id in records.values.first { $0.reservation == id.text } }
+            )
         case .readOrders(let cursor): return withRecords(shop.orders(after: cursor))
         case .readOrdersByNumber(let numbers):
             return withRecords(

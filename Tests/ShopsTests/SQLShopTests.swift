@@ -1,4 +1,5 @@
 import ConnectSupport
+import Ledger
 import ODBC
 import ShopCore
 import TestSupport
@@ -56,6 +57,19 @@ import Testing
     @Test func `a statement without a comparison is allowed on request`() throws {
         let keys = "overwritesStock = true\nsetStock = \"CALL set_stock(:sku, :stock)\""
         #expect(try read(Self.section + keys).map(\.name) == ["web"])
+    }
+
+    @Test func `a shop whose orders are not read for a while is unhealthy`() throws {
+        let channel = try #require(try read(Self.section + Self.setStock).first).channel
+        func time(_ seconds: UInt64) -> LogTime { LogTime(microseconds: seconds * 1_000_000) }
+        var status = ShopSync(channel, progress: ShopProgress(), active: [], at: time(100)).status
+        func isHealthy(at seconds: UInt64) -> Bool {
+            status.report(of: channel, feedProblem: nil, since: time(100), at: time(seconds))
+                .problem == nil
+        }
+        #expect([115, 116].map(isHealthy) == [true, false])
+        status.ordersReadAt = time(200)
+        #expect([215, 216].map(isHealthy) == [true, false])
     }
 
     @Test func `only a colon outside quotes, comments and casts begins a parameter`() {

@@ -5,6 +5,8 @@ extension ShopSync {
     package enum Effect: Equatable, Sendable {
         /// Store these together, and answer `done`.
         case save(ShopProgress, [OrderRecord])
+        /// Read the stored records of these orders, and answer `records`.
+        case readRecords([ReservationID])
         /// Answered with `orders`.
         case readOrders(after: String?)
         case readOrdersByNumber([String])
@@ -23,6 +25,7 @@ extension ShopSync {
 
     package enum Answer: Sendable {
         case done
+        case records([OrderRecord])
         /// Orders, with the stored records of those that have one.
         case orders(OrderPage, stored: [OrderRecord])
         case products(ProductPage)

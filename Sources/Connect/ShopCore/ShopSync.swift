@@ -13,13 +13,14 @@ package import Ledger
 package struct ShopSync: Sendable {
     /// The kinds of work, which take turns, and which each pause after a failure without stopping the others.
     private enum Job: CaseIterable {
-        case poll, reread, decide, report, compare, push, sweep, list, survey, save
+        case poll, revive, reread, decide, report, compare, push, sweep, list, survey, save
     }
 
     /// An effect in flight, with what is needed to handle its answer.
     private enum Step {
         case save(ShopProgress)
         case poll, sweep, list
+        case revive([ReservationID])
         case reread([String])
         case decide([String])
         case submit([OrderBook.Submission])
@@ -95,7 +96,7 @@ package struct ShopSync: Sendable {
         switch event {
         case .ledgerChanged(let notice):
             products.note(notice)
-            orders.noteChange(of: notice.orders)
+            orders.note(notice)
             if notice.hasGap { orders.toDecide.add(orders.followed) }
             if notice.editsCatalogue {
                 due.retry = min(due.retry, now.advanced(by: channel.settleTime))
@@ -161,6 +162,9 @@ package struct ShopSync: Sendable {
             return (.sweep, .readOrders(after: sweep.cursor))
         case .list:
             return now >= due.list ? (.list, .listProducts(page: listPage)) : nil
+        case .revive:
+            let batch = orders.toRevive.take(100)
+            if !batch.isEmpty { return (.revive(batch), .readRecords(batch)) }
         case .reread:
             let batch = orders.toRead.take(100)
             if !batch.isEmpty { return (.reread(batch), .readOrdersByNumber(batch)) }
@@ -227,6 +231,7 @@ package struct ShopSync: Sendable {
             for number in numbers where !found.contains(number) {
                 orders.acceptDeletion(of: number, at: now)
             }
+        case (.revive, .records(let records)): orders.revive(records)
         case (.decide(let batch), .ledger(let view)):
             let submissions = orders.decide(batch, view, at: now)
             guard !submissions.isEmpty else { break }
@@ -301,6 +306,7 @@ package struct ShopSync: Sendable {
     private mutating func undo(_ step: Step, at now: LogTime) {
         switch step {
         case .save, .poll, .sweep, .list: break
+        case .revive(let ids): orders.toRevive.add(ids)
         case .reread(let numbers): orders.toRead.add(numbers)
         case .decide(let numbers): orders.toDecide.add(numbers)
         case .submit(let submissions): orders.toDecide.add(submissions.map(\.number))

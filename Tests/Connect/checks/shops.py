@@ -148,7 +148,7 @@ def a_shop_shows_its_problems_until_they_are_solved(site: Site) -> None:
 
 
 @check
-def with_roles_a_shop_needs_a_manager(site: Site) -> None:
+def with_roles_a_manager_books_orders_and_finds_a_void_that_it_missed(site: Site) -> None:
     shop = Shop(site, "SQLite", ["tea"])
     site.node.kill()
     site.node.command += ["--access", "roles"]
@@ -164,3 +164,9 @@ def with_roles_a_shop_needs_a_manager(site: Site) -> None:
     eventually(lambda: shop.stock() == {"tea": 8} and not site.problems(), site.problems)
     shop.edit(1, "state = 'sent'")
     eventually(lambda: [row["book"] for row in site.export("stock")] == ["8"], site.problems)
+
+    eventually(lambda: site.metric("shop_orders_followed") == 0, "the order is finished")
+    site.connector.kill()
+    site.estoque("reservation", "return", "web:1", "tea@lisbon=2", "--void")
+    site.connector.start()
+    eventually(lambda: "its hand-over was voided" in site.problems(), site.problems)

@@ -52,12 +52,15 @@ struct FollowedOrder: Sendable {
             revision: max(revision, (existing?.booking?.revision ?? 0) + 1)
         )
         var command: BookPaidOrder {
-            statement.command(
-                revision: booking.revision,
+            var command = statement.command(revision: booking.revision, revising: existing, &stock)
+            statement.addMoney(
+                to: &command,
                 revising: existing,
-                withRefunds: refundRefusal == nil,
-                &stock
+                // The shop no longer shows the money of a deleted or archived order, which doesn't undo it.
+                withdrawing: deletedUntil == nil && !order.isArchived ? record : nil,
+                onlyRises: refundRefusal != nil
             )
+            return command
         }
         // The revisions differ if the cluster was restored from a backup.
         let isBooked =
@@ -74,6 +77,9 @@ struct FollowedOrder: Sendable {
         }
 
         record.booked = units
+        if let existing, let dispute = dispute(order, with: existing) { return (.wait, dispute) }
+        // The cancellation waits for a store, whose till may still hand the goods over.
+        if order.status == .cancelled, existing?.state == .confirmed { return (.wait, problem) }
         if let existing, order.status != .cancelled, !statement.goods.isEmpty {
             let isCancelled = existing.state != .confirmed && !existing.hasHandedOver
             if isCancelled { record.booked = [:] }
@@ -97,6 +103,23 @@ struct FollowedOrder: Sendable {
             }
         }
         return (problem == nil && order.status != .open ? .finish(order.status) : .wait, problem)
+    }
+
+    /// Returns a disagreement on whether goods have left, which only a person can settle.
+    private mutating func dispute(_ order: ShopOrder, with existing: Reservation) -> String? {
+        let handedOver = existing.lines.reduce(0) { $0 + $1.fulfilled }
+        if existing.state == .fulfilled || order.status == .open && !hasReported {
+            record.handedOver = handedOver
+        }
+        if order.status == .shipped, handedOver < record.handedOver {
+            return "the shop has it as shipped, but its hand-over was voided in the ledger: "
+                + "hand it over again, or correct it in the shop"
+        }
+        guard order.status == .cancelled, deletedUntil == nil,
+            existing.lines.contains(where: { $0.fulfilled > $0.returned })
+        else { return nil }
+        return "the shop has cancelled it, but its goods were handed over: "
+            + "book their return, or skip the order"
     }
 }
 

@@ -27,6 +27,8 @@ struct OrderBook: Sendable {
     var toRead = WorkQueue<String>()
     var toDecide = WorkQueue<String>()
     var toReport = WorkQueue<String>()
+    /// Orders that are open in the ledger but not followed, whose records are on the disk.
+    var toRevive = WorkQueue<ReservationID>()
 
     init(_ channel: Channel, active: [OrderRecord]) {
         self.channel = channel
@@ -44,7 +46,9 @@ struct OrderBook: Sendable {
     mutating func accept(_ order: ShopOrder, stored: OrderRecord?, isDirect: Bool) {
         let (number, order) = (order.number, order.checked)
         let known = orders[number]?.record ?? stored
-        var followed = orders[number] ?? FollowedOrder(record: known ?? OrderRecord(number: number))
+        var followed =
+            orders[number]
+            ?? FollowedOrder(record: known ?? OrderRecord(number: number, in: channel))
         guard !followed.record.isSkipped, followed.record.isActive || !order.isArchived
         else { return }
         followed.record.isActive = true
@@ -97,6 +101,8 @@ struct OrderBook: Sendable {
         }
         (record.revision, record.digest) = (order.revision, order.contentDigest)
         record.subtracted = subtracted
+        if let id = order.payment?.id { record.paymentIDs.insert(Reference(standingFor: id).text) }
+        record.refundIDs.formUnion(order.refunds.map { Reference(standingFor: $0.id).text })
         // Removed units may be free in the ledger before its answer arrives.
         for (sku, booked) in record.booked {
             record.booked[sku] = units[sku].map { min($0, booked) }
@@ -105,8 +111,18 @@ struct OrderBook: Sendable {
 
     // MARK: - What the ledger says
 
-    mutating func noteChange(of ids: Set<ReservationID>) {
-        toDecide.add(ids.compactMap { numbers[$0] }.sorted())
+    mutating func note(_ notice: LedgerNotice) {
+        toDecide.add(notice.orders.compactMap { numbers[$0] }.sorted())
+        toRevive.add(notice.openOrders.filter { numbers[$0] == nil }.sorted())
+    }
+
+    /// Follows finished orders again.
+    mutating func revive(_ records: [OrderRecord]) {
+        for var record in records where !record.isSkipped && orders[record.number] == nil {
+            record.isActive = true
+            store(FollowedOrder(record: record))
+            toRead.add(record.number)
+        }
     }
 
     /// Returns the items whose stock is needed to decide about some orders.

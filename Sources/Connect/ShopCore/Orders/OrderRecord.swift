@@ -1,3 +1,5 @@
+import Ledger
+
 /// What the connector stores of one order, which includes no personal data.
 package struct OrderRecord: Equatable, Codable, Sendable {
     /// The last statement that the ledger accepted.
@@ -7,6 +9,8 @@ package struct OrderRecord: Equatable, Codable, Sendable {
     }
 
     package let number: String
+    /// The id of the order in the ledger.
+    package let reservation: String
     /// Whether the order is open, or has work left. Only these records are kept in memory.
     package var isActive = true
     /// The shop's revision and a digest of the order, as it was last read.
@@ -23,8 +27,15 @@ package struct OrderRecord: Equatable, Codable, Sendable {
     var booked: [String: ShopQuantity] = [:]
     /// The units that the shop's number lacks because of this order.
     var subtracted: [String: ShopQuantity] = [:]
+    /// The ids of the payments and refunds that the shop has ever stated, which tell them from those of staff and tills.
+    var paymentIDs: Set<String> = []
+    var refundIDs: Set<String> = []
+    /// The units that the ledger had handed over when it last had the order as fulfilled. Fewer mean a void.
+    var handedOver: Int64 = 0
 
-    init(number: String) { self.number = number }
+    init(number: String, in channel: Channel) {
+        (self.number, reservation) = (number, channel.reservation(ofOrder: number).text)
+    }
 }
 
 /// The stored state of a shop, apart from its orders.

@@ -65,27 +65,22 @@ struct Statement {
         return nil
     }
 
-    /// Returns the command that states the order, and takes the units that it adds out of `stock`.
+    /// Returns the command that states the order without its payment and refunds, and takes the units that it adds out of `stock`.
     ///
     /// Without goods, it cancels the order.
     func command(
         revision: UInt64,
         revising existing: Reservation?,
-        withRefunds: Bool,
         _ stock: inout StockLeft
     ) -> BookPaidOrder {
         var command = BookPaidOrder(
             source: channel.name,
             number: channel.reference(ofOrder: order.number),
             lines: [],
-            payment: order.payment.map { Reference(standingFor: $0.id) },
+            payment: nil,
             recipient: order.customer?.recipient,
             revision: revision,
-            paid: order.payment.map { money($0.amount) },
-            isCancelled: order.status == .cancelled || goods.isEmpty,
-            refunds: order.refunds.filter { withRefunds && $0.amount > 0 }.map {
-                ShopRefund(id: Reference(standingFor: $0.id), amount: money($0.amount))
-            }
+            isCancelled: order.status == .cancelled || goods.isEmpty
         )
         guard !goods.isEmpty else { return command }
         if charges > 0 { command.shipping = money(charges) }
@@ -97,6 +92,42 @@ struct Statement {
             ? unchanged.place(goods, after: before) : stock.place(goods, after: before)
         for (goods, parts) in zip(goods, places) { add(goods, from: parts, to: &command) }
         return command
+    }
+
+    /// Adds the payment and the refunds, with 0 for those of `record` that the ledger has and the shop no longer states.
+    ///
+    /// If `onlyRises` is set, it adds nothing but a payment that doesn't fall, which the ledger's refunds can't exceed.
+    func addMoney(
+        to command: inout BookPaidOrder,
+        revising existing: Reservation?,
+        withdrawing record: OrderRecord?,
+        onlyRises: Bool
+    ) {
+        let payments = existing?.payments ?? []
+        if let payment = order.payment {
+            let recorded = payments.reduce(0) { $0 + ($1.amount?.amount ?? 0) }
+            guard !onlyRises || payment.amount >= recorded else { return }
+            (command.payment, command.paid) = (
+                Reference(standingFor: payment.id), money(payment.amount)
+            )
+        }
+        guard !onlyRises else { return }
+        command.refunds = order.refunds.filter { $0.amount > 0 }.map {
+            ShopRefund(id: Reference(standingFor: $0.id), amount: money($0.amount))
+        }
+        guard let record else { return }
+        for payment in payments where command.payment == nil {
+            guard record.paymentIDs.contains(payment.reference.text),
+                payment.amount?.amount ?? 0 > 0
+            else { continue }
+            (command.payment, command.paid) = (payment.reference, money(0))
+        }
+        var stated = Set(command.refunds.map(\.id))
+        for refund in existing?.refunds ?? [] where refund.payment != nil {
+            guard let id = refund.id, record.refundIDs.contains(id.text), stated.insert(id).inserted
+            else { continue }
+            command.refunds.append(ShopRefund(id: id, amount: money(0)))
+        }
     }
 
     private func add(_ goods: Goods, from parts: [StockLine], to command: inout BookPaidOrder) {

@@ -33,6 +33,8 @@ package struct LedgerNotice: Equatable, Sendable {
     /// Those of `items` that a customer has bought or reserved.
     package var sold: Set<SKU> = []
     package var orders: Set<ReservationID> = []
+    /// The channel's orders that were seen to be open, which a voided hand-over makes a finished one again.
+    package var openOrders: Set<ReservationID> = []
     /// Whether an item was created or edited, after which an unknown SKU may be known.
     package var editsCatalogue = false
     /// Whether any item may have changed, as when a store goes offline.

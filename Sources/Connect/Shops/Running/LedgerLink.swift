@@ -124,8 +124,14 @@ struct LedgerLink: Sendable {
         let position = try await client.currentPosition()
         var gap = LedgerNotice()
         gap.hasGap = true
-        onNotice(gap)
         let (locations, prefix) = (Set(allLocations), "\(channel.name):")
+        var token: String?
+        repeat {
+            let page = try await client.orders(.open, pageToken: token).value
+            gap.openOrders.formUnion(page.rows.map(\.id).filter { $0.text.hasPrefix(prefix) })
+            token = page.nextPageToken
+        } while token != nil
+        onNotice(gap)
         try await client.watch(after: position) { entries, _ in
             var notice = LedgerNotice()
             for entry in entries { notice.add(entry, at: locations, ordersWith: prefix) }
@@ -165,6 +171,7 @@ extension LedgerNotice {
         switch entry.result {
         case .done(.reservation(let order)) where order.id.text.hasPrefix(prefix):
             orders.insert(order.id)
+            if order.state == .confirmed { openOrders.insert(order.id) }
         case .done(.offer(let offer)) where locations.contains(offer.location):
             items.insert(offer.sku)
         case .done where entry.isOf(.upsertItem) || entry.isOf(.changeUnit):
@@ -184,6 +191,7 @@ extension LedgerNotice {
         items.formUnion(other.items)
         sold.formUnion(other.sold)
         orders.formUnion(other.orders)
+        openOrders.formUnion(other.openOrders)
         editsCatalogue = editsCatalogue || other.editsCatalogue
         concernsAllItems = concernsAllItems || other.concernsAllItems
         hasGap = hasGap || other.hasGap

@@ -50,8 +50,9 @@ package actor ShopComponent: Component {
 
     package func status() -> ComponentStatus {
         core.status.report(
-            of: settings.name,
+            of: settings.channel,
             feedProblem: inbox.withLock { $0.feedProblem },
+            since: start.time,
             at: now
         )
     }
@@ -105,6 +106,7 @@ package actor ShopComponent: Component {
         case .save(let progress, let records):
             try await database.save(progress, records)
             return .done
+        case .readRecords(let ids): return .records(try await database.records(reservations: ids))
         case .readOrders(let cursor): return try await withRecords(shop.orders(after: cursor))
         case .readOrdersByNumber(let numbers):
             let orders = try await shop.orders(numbered: numbers)

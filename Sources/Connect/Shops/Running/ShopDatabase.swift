@@ -1,5 +1,6 @@
 import ConnectSupport
 import Foundation
+import Ledger
 import ProcessSupport
 import SQLiteSupport
 import ShopCore
@@ -21,8 +22,10 @@ actor ShopDatabase {
     private static let schema = """
         CREATE TABLE progress (one INTEGER PRIMARY KEY CHECK (one = 1), json TEXT NOT NULL) STRICT;
         CREATE TABLE record (
-            number TEXT PRIMARY KEY, is_active INTEGER NOT NULL, json TEXT NOT NULL
+            number TEXT PRIMARY KEY, reservation TEXT NOT NULL, is_active INTEGER NOT NULL,
+            json TEXT NOT NULL
         ) STRICT, WITHOUT ROWID;
+        CREATE INDEX record_reservation ON record (reservation);
         CREATE INDEX active_record ON record (number) WHERE is_active;
         CREATE TABLE request (kind TEXT NOT NULL, number TEXT NOT NULL) STRICT;
         PRAGMA user_version = \(version);
@@ -57,15 +60,25 @@ actor ShopDatabase {
         return try numbers.flatMap { try values(statement.bind(values: $0)) as [OrderRecord] }
     }
 
+    func records(reservations ids: [ReservationID]) throws -> [OrderRecord] {
+        let statement = try connection.prepare("SELECT json FROM record WHERE reservation = ?")
+        return try ids.flatMap { try values(statement.bind(values: $0.text)) as [OrderRecord] }
+    }
+
     func save(_ progress: ShopProgress, _ records: [OrderRecord]) throws {
         let (progress, texts) = (try Self.json(progress), try records.map(Self.json))
         let connection = connection
         try connection.transaction { () throws(DatabaseError) in
             try connection.prepare("REPLACE INTO progress VALUES (1, ?)").bind(values: progress)
                 .run()
-            let statement = try connection.prepare("REPLACE INTO record VALUES (?, ?, ?)")
+            let statement = try connection.prepare("REPLACE INTO record VALUES (?, ?, ?, ?)")
             for (record, text) in zip(records, texts) {
-                try statement.bind(values: record.number, record.isActive ? 1 : 0, text).run()
+                try statement.bind(
+                    values: record.number,
+                    record.reservation,
+                    record.isActive ? 1 : 0,
+                    text
+                ).run()
             }
         }
     }

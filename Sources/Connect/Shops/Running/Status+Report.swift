@@ -3,9 +3,23 @@ import Ledger
 import ShopCore
 
 extension ShopSync.Status {
-    /// Returns the health and the metrics of the shop with this name.
-    func report(of name: String, feedProblem: String?, at now: LogTime) -> ComponentStatus {
+    /// Returns the health and the metrics of a shop whose connector has run since `start`.
+    func report(
+        of channel: Channel,
+        feedProblem: String?,
+        since start: LogTime,
+        at now: LogTime
+    ) -> ComponentStatus {
+        let name = channel.name.text
         var problems = [feedProblem].compactMap { $0 } + failures
+        // A call that waits for a lock doesn't fail until its timeout.
+        let lagMax = Milliseconds(max(15_000, 3 * channel.pollInterval.rawValue))
+        if problems.isEmpty, now > (ordersReadAt ?? start).advanced(by: lagMax) {
+            problems.append(
+                "the newest orders haven't been read for over \(lagMax.rawValue / 1_000) s: "
+                    + "the shop is slow or locked, or a backlog is being read"
+            )
+        }
         if heldProducts > 0 {
             problems.append(
                 "\(heldProducts) products would fall to zero without a sale, and are held back: "
