@@ -13,7 +13,9 @@ import Testing
                 {"location":"s1","state":"ACTIVE","epoch":2,"instance":"database-1","lastFact":9,\
                 "lastSeen":"2025-11-25T18:00:30.000000Z","silentMs":60000,\
                 "knownThrough":"2025-11-25T18:00:00.000000Z","ageMs":90000,"allotted":12,"facts":9,\
-                "openConflicts":1,"quarantined":2,"onlineShare":20,"releasesHolds":true,"version":30}
+                "openConflicts":1,"quarantined":2,"onlineShare":20,"releasesHolds":true,\
+                "sourceHealth":{"healthy":true,"quarantinedRows":0,"differingItems":0,"silentTables":[],"halted":false},\
+                "version":30}
                 """
             let one = try await server.get("/v1/stores/s1")
             #expect(one.body == store + "\n")

@@ -13,7 +13,7 @@ struct ReopenedOrderTests {
         }
         try shop.order(1)
         try shop.complete(1)
-        let firstClosed = shop.now
+        let firstClosed = shop.twin.state.header.logTime
         #expect(try due(by: firstClosed) == [OrderShop.id(1)])
         try shop.pass(days: 2)
         let lines = OrderShop.lines.map {
@@ -22,12 +22,12 @@ struct ReopenedOrderTests {
         try shop.send(
             ReturnGoods(origin: .reservation(OrderShop.id(1)), lines: lines, voids: true).command
         )
-        #expect(try due(by: shop.now) == [])
+        #expect(try due(by: shop.twin.state.header.logTime) == [])
         try shop.twin.settle()
         try shop.verify()
         try shop.fulfill(1)
         #expect(try due(by: firstClosed) == [])
-        #expect(try due(by: shop.now) == [OrderShop.id(1)])
+        #expect(try due(by: shop.twin.state.header.logTime) == [OrderShop.id(1)])
     }
 
     @Test(arguments: [0, 20])
