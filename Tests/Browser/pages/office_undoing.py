@@ -1,4 +1,4 @@
-"""The back office takes back an order's payments, refunds and waivers, and shows a store whose stock may be wrong."""
+"""The back office takes back an order's hand-overs, payments, refunds and waivers, and shows a store whose stock may be wrong."""
 from typing import Any
 
 from playwright.sync_api import Page, expect
@@ -12,10 +12,19 @@ from pages.office_transfers import book_units, press
 from pages.shop import Shop
 
 
-def takes_entries_back(chain: Office, page: Page) -> None:
-    order = paid_order(chain, "M-1", RUI, ("mug", "lisbon", 2))
+def undoes_a_hand_over(chain: Office, page: Page, order: str) -> None:
     chain.post(f"/v1/pickups/{order}/fulfill", {})
-    chain.open(page, f"/orders/{order}")
+    press(chain.open(page, f"/orders/{order}"), "Undo hand-over").get_by_label("Units: Stoneware mug").fill("1")
+    chain.assert_readable(page, "void")
+    submit(page, "Undo hand-over")
+    expect(page.locator(".badge")).to_have_text(["To hand over", "Paid"])
+    level = chain.level("lisbon", "mug")
+    assert (level["onHand"], level["reserved"]) == (11, 1), level
+    chain.post(f"/v1/pickups/{order}/fulfill", {})
+    expect(page.locator(".badge")).to_have_text(["Handed over", "Paid"])
+
+
+def takes_entries_back(chain: Office, page: Page) -> None:
     book_units(page, "Take a return", {"Units: Stoneware mug": 1, "Refund in EUR": "10"}, "Record the return")
     book_units(page, "Waive")
     rows = page.get_by_role("table", name="Payments and refunds").locator("tbody tr")
@@ -64,5 +73,6 @@ def shows_a_faulty_source(chain: Office, page: Page) -> None:
 @check
 def office_takes_back_entries_and_says_why_a_stores_stock_may_be_wrong(shop: Shop) -> None:
     with office(shop) as chain, chain.visit() as page:
+        undoes_a_hand_over(chain, page, paid_order(chain, "M-1", RUI, ("mug", "lisbon", 2)))
         takes_entries_back(chain, page)
         shows_a_faulty_source(chain, page)

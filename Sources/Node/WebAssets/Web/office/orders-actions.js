@@ -1,4 +1,4 @@
-// The dialogs that change an order: ship or hand over, cancel, take a return, and erase its customer.
+// The dialogs that change an order: ship or hand over, undo that, cancel, take a return, and erase its customer.
 import { segment, uuid } from "../shared/api.js";
 import { share } from "../shared/costs.js";
 import { h } from "../shared/dom.js";
@@ -168,6 +168,26 @@ export function takeReturn(order, soldAt, lines) {
         refund: amount ? { receipt: returnId, currency, tenders: [{ label: "EXTERNAL", amount }] } : undefined,
       });
       return t("orderReturnDone");
+    },
+  });
+}
+
+/**
+ * Undoes a hand-over or a shipment that was recorded by mistake.
+ * @param {API.ListedOrder} order
+ * @param {string} location
+ * @param {Line[]} lines The order's lines at that location.
+ */
+export function voidHandOver(order, location, lines) {
+  const label = t(isDelivery(order) ? "orderVoidShipment" : "orderVoidHandOver");
+  const units = unitsTable({ lines, limitLabel: t("orderVoidable"), limit: returnable, columns: { quantity: t("orderUnits") } });
+  dialog({
+    title: label, lead: t("orderVoidText"), isWide: true, isDangerous: true, submit: label, body: units.node,
+    action: async () => {
+      await write("/v1/returns", {
+        reservation: order.reservation, location, voids: true, lines: units.entered().map(({ sku, quantity }) => ({ sku, quantity })),
+      });
+      return t("orderVoidDone");
     },
   });
 }

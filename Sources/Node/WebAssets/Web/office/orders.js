@@ -6,7 +6,7 @@ import { formatQuantity } from "../shared/measure.js";
 import { locationName, may, read, readRows, url } from "./data.js";
 import { filter, locationFilter, searchFilter, toolbar } from "./forms.js";
 import { sum, titleOf } from "./lines.js";
-import { cancel, erase, fulfil, isDelivery, locationsOf, numberOf, returnable, takeReturn } from "./orders-actions.js";
+import { cancel, erase, fulfil, isDelivery, locationsOf, numberOf, returnable, takeReturn, voidHandOver } from "./orders-actions.js";
 import { entriesCard } from "./orders-entries.js";
 import { moneyCards, paymentBadge, totalOf } from "./orders-money.js";
 import { mayMove, move, reportMissing } from "./orders-move.js";
@@ -69,6 +69,8 @@ function goods(order, location) {
     mayChange(order) && ready.length > 0 && button(t(isDelivery(order) ? "orderShip" : "orderHandOver"), () => fulfil(order, location, ready), { kind }),
     may("stock") && ready.length > 0 && button(t("orderNotFound"), () => reportMissing(order, location, ready)),
     may("stock") && sum(lines, returnable) > 0 && button(t("orderReturn"), () => takeReturn(order, location, lines)),
+    mayChange(order) && sum(lines, returnable) > 0
+      && button(t(isDelivery(order) ? "orderVoidShipment" : "orderVoidHandOver"), () => voidHandOver(order, location, lines), { kind: "quiet" }),
   ];
   const node = card({ title, actions }, table({
     label: title, rows: lines, key: (line) => `${location}/${line.sku}`,
