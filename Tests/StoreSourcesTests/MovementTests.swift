@@ -17,6 +17,7 @@ private final class Till: SQLDatabase {
         var sku: String
         var sold: String
         var receipt: String
+        var price = "5.00"
     }
 
     struct Tables {
@@ -44,6 +45,12 @@ private final class Till: SQLDatabase {
         mutating func commit(_ line: Line) {
             lines.append(line)
             balances[line.sku, default: 0] -= Int64(line.sold) ?? 0
+        }
+
+        /// Gives a product another code, which its lines get through a join.
+        mutating func recode(_ sku: String, as new: String) {
+            for index in lines.indices where lines[index].sku == sku { lines[index].sku = new }
+            balances[new] = balances.removeValue(forKey: sku)
         }
 
         @discardableResult
@@ -76,9 +83,12 @@ private final class Till: SQLDatabase {
                 }
             }
             return Table(
-                columns: ["id", "at", "sku", "quantity", "receipt"],
+                columns: ["id", "at", "sku", "quantity", "receipt", "price"],
                 rows: found.map {
-                    ["\($0.id)", SourceTime(clock: $0.time).text, $0.sku, $0.sold, $0.receipt]
+                    [
+                        "\($0.id)", SourceTime(clock: $0.time).text, $0.sku, $0.sold, $0.receipt,
+                        $0.price,
+                    ]
                 }
             )
         }
@@ -101,9 +111,11 @@ private struct Store {
             """
             connection = 'x'
             refresh = '1ms'
+            currency = 'EUR'
             [store.movements]
             query = 'movements ? ?'
             document = 'receipt'
+            price = 'price'
             \(isTimed ? "cursor = 'at'\nkey = ['id']" : "")
             [store.balances]
             query = 'balances'
@@ -146,7 +158,152 @@ private struct Store {
         .reduce(0) { sum, entry in entry.lines.reduce(sum) { $0 - entry.change(by: $1) } }
     }
 
+    /// The cents that the reports would count as net sales.
+    var revenue: Int64 {
+        entries.reduce(0) { sum, entry in
+            entry.lines.reduce(sum) { $0 - entry.change(by: $1) * ($1.price?.amount ?? 0) }
+        }
+    }
+
     var balances: [String: Int64] { till.tables.withLock { $0.balances } }
+
+    var questions: [QuarantinedRow] { booked.findings.withLock { $0.flatMap(\.quarantined) } }
+
+    /// Changes the tables, and reads until the ledger has settled.
+    mutating func after(_ change: (inout Till.Tables) -> Void) async throws {
+        till.tables.withLock { change(&$0) }
+        try await compare(times: 3)
+    }
+
+    /// Returns a store with an old sale of C before its first load, and then one receipt for each of `skus`.
+    static func selling(_ skus: [String], isTimed: Bool) async throws -> Store {
+        var store = try Store(isTimed: isTimed)
+        try await store.after { $0.sell("C", 1, ago: 9_000) }
+        try await store.after { tables in
+            for (index, sku) in skus.enumerated() { tables.sell(sku, 1, ago: 600 - Int64(index)) }
+        }
+        return store
+    }
+}
+
+/// Changes that come from the tables that a query joins, and those that only look like them.
+@Suite struct JoinedColumnTests {
+    @Test(arguments: [2, 43], [false, true])
+    func `a changed code books no sale again, and leaves no stock behind`(
+        sales: Int,
+        isTimed: Bool
+    ) async throws {
+        var store = try await Store.selling(Array(repeating: "A", count: sales), isTimed: isTimed)
+        try await store.after { $0.balances["A"] = -7 }
+        try await store.after { $0.recode("A", as: "A-1") }
+        #expect(store.booked.lines.count { $0.contains("EUR") } == sales)
+        #expect([store.stock["A"], store.stock["A-1"]] == [0, -7])
+        let changes = store.booked.findings.withLock { $0.flatMap(\.codeChanges) }
+        #expect(changes.map { "\($0.old) \($0.new)" } == ["A A-1"])
+    }
+
+    @Test(arguments: [false, true])
+    func `a row from before the first load never becomes revenue`(isTimed: Bool) async throws {
+        var store = try await Store.selling(["A"], isTimed: isTimed)
+        try await store.after { $0.recode("C", as: "C-1") }
+        #expect(store.revenue == 500 && store.questions.count == 1)
+    }
+
+    @Test(arguments: [false, true])
+    func `a new tax reprices nothing, and a later deletion takes back what was booked`(
+        isTimed: Bool
+    ) async throws {
+        var store = try await Store.selling(["A", "A", "B"], isTimed: isTimed)
+        try await store.after { tables in
+            for index in tables.lines.indices { tables.lines[index].price = "5.20" }
+            tables.sell("A", 1)
+            tables.lines[4].price = "5.20"
+        }
+        #expect(store.revenue == 2_020 && store.questions.isEmpty)
+        #expect(!store.booked.lines.contains { $0.contains("RETURN") })
+        try await store.after { $0.delete(at: 1) }
+        #expect(store.revenue == 1_520)
+    }
+
+    @Test(arguments: [false, true])
+    func `a cashier's edit of one price or item is followed`(isTimed: Bool) async throws {
+        var store = try await Store.selling(["A", "A", "A", "B"], isTimed: isTimed)
+        try await store.after { tables in
+            tables.lines[1].price = "4.00"
+            var line = tables.delete(at: 2)
+            line.sku = "B"
+            tables.commit(line)
+        }
+        #expect(store.revenue == 1_900 && store.stock == store.balances)
+        #expect(store.questions.isEmpty && store.comparisons.allSatisfy { $0.differing.isEmpty })
+    }
+
+    @Test(arguments: QuarantineAction.allCases)
+    func `a person decides about the price of an item's only sale`(
+        action: QuarantineAction
+    ) async throws {
+        var store = try await Store.selling(["A", "B"], isTimed: true)
+        try await store.after { $0.lines[1].price = "4.00" }
+        let question = try #require(store.questions.first)
+        #expect(store.revenue == 1_000 && store.questions.count == 1)
+        try await store.destination.store([Record.quarantined + question.id: try question.record])
+        try await store.destination.take(
+            Quarantine.findings(to: action, [question.id], of: store.source, in: store.destination)
+        )
+        #expect(store.revenue == (action == .retry ? 900 : 1_000) && store.stock == store.balances)
+        try await store.after { $0.delete(at: 1) }
+        #expect(store.revenue == 500)
+    }
+
+    @Test(
+        arguments: [(["A"], true), (["B", "A", "A"], true), (["A", "A", "B"], false)],
+        [false, true]
+    )
+    func `rows that a filter leaves out are neither refunded nor booked again`(
+        sold: (skus: [String], losesBalance: Bool),
+        isTimed: Bool
+    ) async throws {
+        var store = try await Store.selling(sold.skus, isTimed: isTimed)
+        let (before, revenue) = (store.till.tables.withLock { $0 }, store.revenue)
+        try await store.after { tables in
+            tables.lines.removeAll { $0.sku == "A" }
+            if sold.losesBalance { tables.balances["A"] = nil }
+        }
+        #expect(store.revenue == revenue)
+        try await store.after { $0 = before }
+        #expect(store.revenue == revenue && store.stock == store.balances)
+    }
+
+    @Test func `a row with a date in the future hides no restore`() async throws {
+        var store = try await Store.selling(["A"], isTimed: true)
+        try await store.after { $0.sell("A", 1, ago: -86_400) }
+        let backup = store.till.tables.withLock { $0 }
+        try await store.after { tables in for _ in 1...5 { tables.sell("A", 1) } }
+        await #expect(throws: SourceRestored.self) { try await store.after { $0 = backup } }
+    }
+
+    @Test func `a discount line lowers the revenue, until it is deleted`() async throws {
+        var store = try await Store.selling(["A", "A"], isTimed: false)
+        try await store.after { tables in
+            tables.sell("B", 1)
+            tables.lines[3].price = "-3.00"
+        }
+        #expect(store.revenue == 700 && store.stock == store.balances)
+        try await store.after { $0.delete(at: 3) }
+        #expect(store.revenue == 1_000 && store.stock == store.balances)
+        #expect(store.comparisons.allSatisfy { $0.differing.isEmpty })
+    }
+
+    @Test func `negative sales aren't booked as returns while signed is missing`() async throws {
+        var store = try await Store.selling([], isTimed: false)
+        await #expect(throws: SourceError.self) {
+            try await store.after { tables in for _ in 1...2 { tables.sell("A", -1) } }
+        }
+        await #expect(throws: SourceError.self) {
+            try await SourceSample(store.source, in: store.till).check()
+        }
+        #expect(store.revenue == 0)
+    }
 }
 
 @Suite struct MovementTests {
@@ -278,7 +435,11 @@ private struct Store {
             tables.sell("B", 4)
         }
         try await store.compare(times: 3)
-        #expect(store.booked.lines.sorted() == ["sale A 1 document r2", "sale B 4 document r4"])
+        #expect(
+            store.booked.lines.sorted() == [
+                "sale A 1 5.00 EUR document r2", "sale B 4 5.00 EUR document r4",
+            ]
+        )
     }
 
     @Test(

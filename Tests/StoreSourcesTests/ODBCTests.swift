@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 @testable import ODBC
-
+@testable import StoreSources
 @Suite struct ODBCTests {
     private static let hasDriver = (try? ODBCConnection("Driver=SQLite3;Database=:memory:")) != nil
 
@@ -28,7 +28,7 @@ import Testing
     }
 
     @Test(.enabled(if: hasDriver))
-    func `a transaction commits all of its statements or none`() async throws {
+    func `a statement returns the number of rows that it affected`() async throws {
         let directory = try TemporaryDirectory()
         defer { extendLifetime(directory) }
         let database = ODBCDatabase("Driver=SQLite3;Database=\(directory.path("till.db"))")
@@ -36,14 +36,7 @@ import Testing
         func insert(_ id: Int64) async throws -> Int {
             try await database.execute("INSERT INTO t VALUES (?)", [.integer(id)])
         }
-        #expect(try await database.transaction { try await insert(1) + insert(2) } == 2)
-        await #expect(throws: ODBCError.self) {
-            try await database.transaction {
-                _ = try await insert(3)
-                _ = try? await insert(1)
-                _ = try await insert(4)
-            }
-        }
+        #expect(try await insert(1) + insert(2) == 2)
         #expect(try await database.execute("DELETE FROM t WHERE id > 2", []) == 0)
         #expect(try await database.execute("DELETE FROM t", []) == 2)
     }
@@ -56,5 +49,33 @@ import Testing
         #expect(throws: ODBCError.self) { try table.index(of: "latin") }
         #expect(try table.index(of: "LONG") == 1)
         #expect(table.rows[0][1].map { $0.count > 1_000 && long.hasPrefix($0) } == true)
+    }
+
+    @Test(
+        .enabled(if: hasDriver),
+        arguments: [
+            ("t VALUES (?, ?)", nil), ("t VALUES (1, 2 + ? + ? + ?)", "has 3 ?"),
+            ("typo VALUES (?, ?)", "no such table"),
+        ] as [(String, String?)]
+    )
+    func `a statement is checked without running it`(target: String, words: String?) async throws {
+        let directory = try TemporaryDirectory()
+        defer { extendLifetime(directory) }
+        let database = ODBCDatabase("Driver=SQLite3;Database=\(directory.path("till.db"))")
+        _ = try await database.query("CREATE TABLE t (a, b)", [])
+        let store = try settings(
+            """
+            connection = 'x'
+            balances = { query = 'q' }
+            writeOrders = { statement = 'INSERT INTO \(target)', parameters = ['order', 'sku'] }
+            """
+        )
+        do {
+            try await store.checkStatements(in: database)
+            #expect(words == nil)
+        } catch {
+            #expect("\(error)".contains(words ?? "no error"))
+        }
+        #expect(try await database.query("SELECT * FROM t", []).rows.isEmpty)
     }
 }

@@ -8,7 +8,8 @@ struct InitCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "init",
         abstract: "Look at a store's database, and print a draft of the settings.",
-        discussion: "The command reads the names of tables and columns and some of their values, and changes nothing."
+        discussion:
+            "The command reads the names of tables and columns and some of their values, and changes nothing."
     )
 
     @Argument(help: "The store's location in the ledger.")
@@ -19,8 +20,8 @@ struct InitCommand: ParsableCommand {
     )
     var connection: String
 
-    @Option(help: "The currency of the store's prices.")
-    var currency = "EUR"
+    @Option(help: "The currency of the store's prices. (default: EUR)")
+    var currency: String?
 
     func run() throws {
         guard let location = LocationID(store) else {
@@ -30,6 +31,11 @@ struct InitCommand: ParsableCommand {
             try SettingsDraft(of: connection, for: location, currency: currency)
         }
         Terminal.out(draft.text)
+        if currency == nil {
+            Terminal.err(
+                "The draft takes the prices to be in EUR. If they aren't, give --currency."
+            )
+        }
     }
 }
 

@@ -48,17 +48,7 @@ package final class ODBCConnection {
             _ = try run(sql, [])
         case nil: return
         }
-        try begin()
-    }
-
-    /// Starts a transaction, which closing the connection rolls back.
-    func begin() throws(ODBCError) { try set(SQL_ATTR_AUTOCOMMIT, to: SQL_AUTOCOMMIT_OFF) }
-
-    func commit() throws(ODBCError) {
-        try connection.check(
-            SQLEndTran(SQLSMALLINT(SQL_HANDLE_DBC), connection.pointer, SQLSMALLINT(SQL_COMMIT))
-        )
-        try set(SQL_ATTR_AUTOCOMMIT, to: SQL_AUTOCOMMIT_ON)
+        try set(SQL_ATTR_AUTOCOMMIT, to: SQL_AUTOCOMMIT_OFF)
     }
 
     private func set(_ name: Int32, to value: some BinaryInteger) throws(ODBCError) {
@@ -84,6 +74,27 @@ package final class ODBCConnection {
             )
         }
         return count
+    }
+
+    /// Returns the database's error if a statement names a table or column that it lacks. The statement isn't run.
+    func unknownName(in sql: String, _ parameters: [Parameter]) -> ODBCError? {
+        do {
+            guard system != "SQLite" else {
+                // Its driver prepares only queries, and refuses a text with several statements.
+                _ = try query("EXPLAIN \(sql)", parameters)
+                return nil
+            }
+            let statement = try Handle(SQL_HANDLE_STMT, in: connection)
+            var (bytes, count) = (Array(sql.utf8) + [0], SQLSMALLINT(0))
+            try statement.check(SQLPrepare(statement.pointer, &bytes, SQL_NTS))
+            // PostgreSQL's driver sends the statement only now.
+            try statement.check(SQLNumResultCols(statement.pointer, &count))
+            return nil
+        } catch {
+            // A statement with another error may still run, once the types of its parameters are known.
+            let unknown = /SQLSTATE 42(S02|S22|P01|703)|no such (table|column)|has no column/
+            return error.description.contains(unknown) ? error : nil
+        }
     }
 
     /// Runs a statement, and returns it with its parameters, which must live as long as it is used.

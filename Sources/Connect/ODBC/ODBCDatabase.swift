@@ -31,7 +31,6 @@ package final class ODBCDatabase: SQLDatabase {
 
     private let text: String
     private let session = Mutex<Session?>(nil)
-    private let isInTransaction = Atomic(false)
 
     /// Takes an ODBC connection string, and doesn't connect yet.
     package init(_ text: String) { self.text = text }
@@ -59,19 +58,9 @@ package final class ODBCDatabase: SQLDatabase {
         try await run { connection, _ in try connection.execute(sql, parameters) }
     }
 
-    /// Commits the statements of `body` together, or none of them if it throws or one of them fails.
-    package func transaction<Value>(_ body: () async throws -> Value) async throws -> Value {
-        try await run { connection, _ in try connection.begin() }
-        isInTransaction.store(true, ordering: .relaxed)
-        defer { isInTransaction.store(false, ordering: .relaxed) }
-        do {
-            let value = try await body()
-            try await run { connection, _ in try connection.commit() }
-            return value
-        } catch {
-            close()
-            throw error
-        }
+    /// Returns the database's error if a statement names a table or column that it lacks. The statement isn't run.
+    package func unknownName(in sql: String, _ parameters: [Parameter]) async throws -> ODBCError? {
+        try await run { connection, _ in connection.unknownName(in: sql, parameters) }
     }
 
     package func beginSnapshot() async throws {
@@ -98,11 +87,7 @@ package final class ODBCDatabase: SQLDatabase {
     private func run<Value: Sendable>(
         _ body: @escaping @Sendable (ODBCConnection, _ isInSnapshot: inout Bool) throws -> Value
     ) async throws -> Value {
-        let session = try self.session.withLock { current in
-            // A new connection would commit the rest of the transaction statement by statement.
-            guard current != nil || !isInTransaction.load(ordering: .relaxed) else {
-                throw ODBCError("the transaction was rolled back after a failure")
-            }
+        let session = self.session.withLock { current in
             let session = current ?? Session()
             current = session
             return session

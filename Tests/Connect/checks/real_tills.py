@@ -241,6 +241,17 @@ def a_diary_laid_out_as_in_unicenta_is_read_by_time_and_key(site: Site, system: 
     await_value(site, lambda: database.run("SELECT pricesell FROM products WHERE id = 'p1'"), [(2.25,)])
     assert sorted(row["sku"] for row in site.export("items")) == ["brie", "ham", "tea"]
 
+    # A product that gets another code stays its item, which can then be renamed.
+    database.run("UPDATE products SET reference = reference || '-1' WHERE id IN ('p1', 'p3')")
+    ring_up(f"{DAYS[1]} 10:00:00", ("p3", 0.5, 10), ("p1", 1, 2))
+    await_problem(site, "estoque item rename ham ham-1")
+    await_stock(site, "ham", 1500)
+    site.estoque("item", "rename", "ham", "ham-1")
+    await_value(site, site.problems, "")
+    await_revenue(site, {1: 2100, 2: 2000, 3: 1000})
+    await_stock(site, "tea", 39)
+    assert sorted(row["sku"] for row in site.export("items")) == ["brie", "ham-1", "tea"]
+
 
 @check
 def the_right_order_is_handed_over_through_shared_numbers_voids_and_a_restore(site: Site) -> None:

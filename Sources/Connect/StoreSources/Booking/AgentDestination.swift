@@ -51,8 +51,9 @@ final class AgentDestination: Destination {
         let quarantine = try await Quarantine(in: self)
         let codes = try await records(prefixed: Record.code)
         state.withLock { state in
-            for (code, sku) in codes {
-                state.codes.add(SKU(unchecked: code), for: SKU(unchecked: sku))
+            for (code, text) in codes {
+                let item = SKU(unchecked: String(text.prefix { $0 != " " }))
+                state.codes.add(SKU(unchecked: code), for: item, isFormer: item.text != text)
             }
             (state.quarantine, state.isLoaded) = (quarantine, true)
         }
@@ -65,11 +66,9 @@ final class AgentDestination: Destination {
     var measures: Measures { underCodes(agent.measuredItems) }
 
     private func underCodes(_ measures: Measures) -> Measures {
-        let codes = codes.codes
-        guard !codes.isEmpty else { return measures }
         var all = measures
-        for (sku, measure) in measures.bySKU {
-            if let code = codes[sku] { all[code] = measure }
+        for (code, item) in codes.items {
+            if let measure = measures.bySKU[item] { all[code] = measure }
         }
         return all
     }
@@ -102,6 +101,8 @@ final class AgentDestination: Destination {
 
     var renames: Renames { agent.renames }
 
+    var names: ItemNames { ItemNames(renames: renames, codes: codes) }
+
     /// Returns the SKU by which the source knows each of these items: the one that it used last, or else the first.
     func sourceSKUs(of skus: [SKU]) async throws -> (SKU) -> SKU {
         let (renames, codes) = (renames, codes)
@@ -130,13 +131,14 @@ final class AgentDestination: Destination {
             skus += page.filter { $0.onHand != 0 }.map(\.item.firstSKU)
             last = page.last?.item.sku.text
         } while last != nil
-        return skus.map(codes.code)
+        return skus
     }
 
     func ledgerTime() async throws -> LogTime { try await agent.status().head.lastSeenTime }
 
     func take(_ findings: Findings) async throws {
         let catalogue = Catalogue(settings: settings, client: client, destination: self)
+        try await followCodeChanges(in: findings)
         try await catalogue.publish(findings.products)
         try findings.check(against: await currentMeasures(of: findings.named))
         let codes = codes
@@ -192,6 +194,7 @@ final class AgentDestination: Destination {
         let report: SourceHealth? = state.withLock { state in
             change(&state.health)
             state.health.quarantinedRows = state.quarantine.open.count
+            state.health.codeChanges = state.quarantine.codeChanges.values.map(\.reason)
             let report = state.health.report
             guard state.isLoaded, state.reported != report else { return nil }
             state.reported = report
@@ -222,6 +225,12 @@ final class AgentDestination: Destination {
             logger.warning(
                 "a movement was deleted, and is reversed. If the database was restored instead, run: estoque-connect recount",
                 metadata: ["row": "\(JSONValue(row.values).rendered)"]
+            )
+        }
+        if findings.keptRows > 0 {
+            logger.notice(
+                "movements have changed or gone with their product or its tax, and stay as they were booked",
+                metadata: ["rows": "\(findings.keptRows)"]
             )
         }
         if !findings.lost.isEmpty {

@@ -31,7 +31,7 @@ package struct DryRun {
             }
             findings.lines.forEach(print)
         }
-        try await SourceSample(settings, in: database).check()
+        try await settings.checkDatabase()
     }
 
     /// Reads Debezium's events, one on each line.

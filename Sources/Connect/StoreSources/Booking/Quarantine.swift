@@ -8,6 +8,8 @@ import Ledger
 struct Quarantine: Sendable {
     /// The section of each open row, by id.
     private(set) var open: [String: String] = [:]
+    /// The open rows that are about a changed code, by id.
+    private(set) var codeChanges: [String: QuarantinedRow] = [:]
 
     private static let dismissed = "dismissed"
 
@@ -19,9 +21,14 @@ struct Quarantine: Sendable {
     init() {}
 
     init(in destination: any Destination) async throws {
-        open = try await destination.records(prefixed: Record.quarantined).compactMapValues {
-            QuarantinedRow(record: $0)?.section
+        for (id, text) in try await destination.records(prefixed: Record.quarantined) {
+            if let row = QuarantinedRow(record: text) { add(row, as: id) }
         }
+    }
+
+    private mutating func add(_ row: QuarantinedRow, as id: String) {
+        open[id] = row.section
+        if row.section == QuarantinedRow.codes { codeChanges[id] = row }
     }
 
     /// Adds the records and the file's lines for the rows that enter or leave, and returns those that enter.
@@ -44,7 +51,7 @@ struct Quarantine: Sendable {
         var (lines, new) = ([JSONValue](), [QuarantinedRow]())
         for id in left {
             let (name, isDismissed) = (Record.quarantined + id, findings.dismissed.contains(id))
-            open[id] = nil
+            (open[id], codeChanges[id]) = (nil, nil)
             findings.batch.records.updateValue(nil, forKey: name)
             guard let row = known[name].flatMap(QuarantinedRow.init(record:)) else { continue }
             if isDismissed { findings.batch.records[name] = Self.dismissal(of: row) }
@@ -54,7 +61,7 @@ struct Quarantine: Sendable {
         for id in entering where open[id] == nil {
             guard let row = found[id], known[Record.quarantined + id] != Self.dismissal(of: row)
             else { continue }
-            open[id] = row.section
+            add(row, as: id)
             findings.batch.records[Record.quarantined + id] = try row.record
             lines.append(["id": .string(id)] + row.json)
             new.append(row)
@@ -78,7 +85,7 @@ struct Quarantine: Sendable {
         ) {
             if action == .dismiss {
                 findings.dismissed.insert(row.id)
-            } else if findings.retry(row, settings) {
+            } else if findings.retry(row, watched, settings) {
                 findings.resolved.insert(row.id)
             } else {
                 continue
@@ -96,7 +103,20 @@ struct Quarantine: Sendable {
 
 extension Findings {
     /// Books a quarantined row, or has it read again, and returns false if it must stay in the quarantine.
-    fileprivate mutating func retry(_ row: QuarantinedRow, _ settings: SourceSettings) -> Bool {
+    fileprivate mutating func retry(
+        _ row: QuarantinedRow,
+        _ watched: [String: String],
+        _ settings: SourceSettings
+    ) -> Bool {
+        if let name = row.watched, row.id == WatchedRow.questionID(name) {
+            guard var old = watched[name].flatMap(WatchedRow.init(record:)),
+                let columns = settings.movements?.columns,
+                rebook(old, columns, currency: settings.currency, since: row.readAt)
+            else { return false }
+            old.booked = old.values
+            batch.records[name] = old.record
+            return true
+        }
         if row.isBookable, let columns = settings.movements?.columns {
             let isBooked = add(
                 movement: SourceRow(row.values),
@@ -108,12 +128,41 @@ extension Findings {
             return isBooked
         }
         // Debezium sends no row a second time.
-        guard !settings.usesDebezium else { return false }
+        guard !settings.usesDebezium, row.section != QuarantinedRow.codes else { return false }
         if row.section == QuarantinedRow.catalogue, let sku = row.values["sku"] {
             for prefix in [Record.product, Record.stocked] {
                 batch.records.updateValue(nil, forKey: prefix + sku)
             }
         }
         return true
+    }
+
+    /// Replaces what a row has booked by what it says now, and returns false if that makes no sense.
+    private mutating func rebook(
+        _ row: WatchedRow,
+        _ columns: MovementColumns,
+        currency: String?,
+        since: Int64
+    ) -> Bool {
+        let measure = measure(of: row.values, columns.sku)
+        guard (try? columns.entries(row.values, in: measure, currency: currency)) != nil else {
+            return false
+        }
+        let isCounted = row.fate == .counted
+        reverse(
+            movement: row.booked,
+            columns,
+            currency: currency,
+            isStockOnly: isCounted,
+            orAt: row.readAt,
+            overdueSince: since
+        )
+        return add(
+            movement: row.values,
+            columns,
+            currency: currency,
+            isStockOnly: isCounted,
+            overdueSince: since
+        )
     }
 }

@@ -24,6 +24,7 @@ struct WriteBack {
     private var lastPriced: String?
     private var nextPass = ContinuousClock.now
     private var nextCleanUp = ContinuousClock.now
+    private var areStatementsChecked = false
 
     init(_ settings: SourceSettings, database: ODBCDatabase, destination: AgentDestination) {
         self.settings = settings
@@ -40,6 +41,8 @@ struct WriteBack {
         do {
             try await writeOrders(&written, &failure)
             try await writePrices(&written, &failure)
+            if !areStatementsChecked { try await settings.checkStatements(in: database) }
+            areStatementsChecked = true
         } catch {
             failure = error
         }

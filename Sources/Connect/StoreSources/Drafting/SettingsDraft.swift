@@ -14,7 +14,7 @@ package struct SettingsDraft {
 
     package let text: String
 
-    package init(of connection: String, for location: LocationID, currency: String) throws {
+    package init(of connection: String, for location: LocationID, currency: String?) throws {
         let schema = try SourceSchema(connection)
         var lines = [
             "# A draft: check it, and then run `estoque-connect dry-run \(location)`."
@@ -44,7 +44,10 @@ package struct SettingsDraft {
         } else {
             lines.append(Self.line("connection", connection))
         }
-        lines.append(Self.line("currency", currency))
+        if currency == nil {
+            lines.append("# EUR is only the default: give the currency of the store's prices.")
+        }
+        lines.append(Self.line("currency", currency ?? "EUR"))
         text = (lines + content.sections).joined(separator: "\n")
     }
 

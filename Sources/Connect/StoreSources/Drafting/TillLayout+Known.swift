@@ -35,7 +35,7 @@ extension TillLayout {
                   AND s.sale_id = CAST(SUBSTRING_INDEX(m.trans_comment, ' ', -1) AS UNSIGNED)
                   AND ABS(s.quantity_purchased) = ABS(m.trans_inventory)) AS price
             FROM {inventory} m JOIN {items} i ON i.item_id = m.trans_items
-            WHERE m.trans_id BETWEEN ? AND ? AND m.trans_location = :location AND i.stock_type = 0
+            WHERE m.trans_id BETWEEN ? AND ? AND m.trans_location = :location
             ORDER BY m.trans_id LIMIT 1000'''
             signed = true
             kind = "kind"
@@ -92,7 +92,7 @@ extension TillLayout {
               d.price * (1 + COALESCE((SELECT MAX(t.rate) FROM {taxes} t
                 WHERE t.category = p.taxcat AND t.custcategory IS NULL AND t.parentid IS NULL), 0)) AS price
             FROM {stockdiary} d JOIN {products} p ON p.id = d.product
-            WHERE d.datenew BETWEEN ? AND ? AND d.location = :location AND NOT p.isservice'''
+            WHERE d.datenew BETWEEN ? AND ? AND d.location = :location'''
             cursor = "datenew"
             key = ["id"]
             signed = true

@@ -166,7 +166,7 @@ extension DebeziumReader {
         findings.batch.records[Record.countedAt] = "\(Date().milliseconds)"
         if totals.isEmpty { state.hasAllBalances = false }
         guard state.hasAllBalances else { return }
-        let listed = totals.map { findings.renames.first($0.sku) }
+        let listed = totals.map { findings.names.first($0.sku) }
         let expected = try await destination.records(prefixed: Record.expected)
             .filter { ExpectedBalance(record: $0.value).quantity != 0 }.map {
                 SKU(unchecked: $0.key)
@@ -198,7 +198,7 @@ extension DebeziumReader {
         if !state.hasAllBalances {
             // Without a snapshot, an item's balance is known from its first event, and is taken to be right then.
             let expected = try await destination.records(prefixed: Record.expected)
-            let known = Set(totals.map { findings.renames.first($0.sku) })
+            let known = Set(totals.map { findings.names.first($0.sku) })
             skipped.formUnion(Set(expected.keys.map { SKU(unchecked: $0) }).subtracting(known))
             for (sku, var total) in totals where total.booked == nil && skipped.insert(sku).inserted
             {
@@ -207,7 +207,7 @@ extension DebeziumReader {
                 else { continue }
                 total.booked = quantity
                 self[Record.total + sku.text] = try total.recordText()
-                self[ExpectedBalance.recordName(findings.renames.first(sku))] =
+                self[ExpectedBalance.recordName(findings.names.first(sku))] =
                     ExpectedBalance(quantity: quantity, agreedAt: 0).record
             }
         }

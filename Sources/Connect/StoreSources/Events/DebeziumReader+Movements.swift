@@ -109,7 +109,9 @@ extension DebeziumReader {
         }
         seen.fate = old.fate
         let measure = (try? row.sku(columns.sku)).map { findings.measures[$0] } ?? .piece
-        let entries = [before, row].map { try? columns.entry($0, in: measure, currency: currency) }
+        let entries = [before, row].map {
+            try? columns.entries($0, in: measure, currency: currency)
+        }
         let isSame = before == row || entries[0] != nil && entries[0] == entries[1]
         guard event.operation != .snapshot, !isSame || seen.values == nil else { return }
         reverse(old, columns)

@@ -25,6 +25,8 @@ struct BalanceComparison {
     let destination: any Destination
     /// The drift that the last comparison has seen.
     private var suspected: [SKU: Quantity] = [:]
+    /// The items that have had a row, until they are expected to have none left.
+    private var wereListed: Set<SKU> = []
 
     init(_ columns: BalanceColumns, destination: any Destination) {
         (self.columns, self.destination) = (columns, destination)
@@ -36,16 +38,19 @@ struct BalanceComparison {
         moved: Set<SKU>,
         into findings: inout Findings
     ) async throws {
-        let renames = findings.renames
-        let moved = Set(moved.map(renames.first))
+        let names = findings.names
+        let moved = Set(moved.map(names.first))
         let records = try await destination.records(prefixed: Record.expected)
         let isFirst = try await destination.record(Record.compared) == nil
         var (balances, listed) = findings.read(balances: rows, columns)
         let expected = records.mapValues { ExpectedBalance(record: $0).quantity }
         // An item without a row has none left, but one that only ever sells, such as a service, keeps no balance.
-        for (name, quantity) in expected where quantity > 0 {
+        wereListed = wereListed.filter { expected[$0.text] ?? 0 != 0 }.union(listed)
+        for (name, quantity) in expected {
             let sku = SKU(unchecked: name)
-            if !listed.contains(sku) { balances.append((sku, 0, "")) }
+            guard quantity > 0 || wereListed.contains(sku), !listed.contains(names.first(sku))
+            else { continue }
+            balances.append((sku, 0, ""))
         }
         guard !isFirst else {
             if moved.isEmpty { try await adopt(balances.map { ($0.sku, $0.quantity) }, &findings) }
@@ -54,7 +59,7 @@ struct BalanceComparison {
         var lasting: [(sku: SKU, balance: Quantity, drift: Quantity)] = []
         var seen = suspected.filter { moved.contains($0.key) }
         for (sku, quantity, _) in balances {
-            let first = renames.first(sku)
+            let first = names.first(sku)
             let drift = quantity - (expected[first.text] ?? 0)
             guard drift != 0, !moved.contains(first) else { continue }
             seen[first] = drift
@@ -112,7 +117,7 @@ struct BalanceComparison {
         at time: Int64,
         _ findings: inout Findings
     ) {
-        findings.batch.records[ExpectedBalance.recordName(findings.renames.first(sku))] =
+        findings.batch.records[ExpectedBalance.recordName(findings.names.first(sku))] =
             ExpectedBalance(quantity: quantity, agreedAt: time).record
     }
 }

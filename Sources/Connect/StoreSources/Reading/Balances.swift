@@ -30,7 +30,7 @@ struct Balances {
         into findings: inout Findings
     ) throws -> Set<SKU> {
         guard !rows.isEmpty || known.isEmpty else { throw SourceError.noBalances }
-        let renames = findings.renames
+        let names = findings.names
         let (balances, items) = findings.read(balances: rows, columns)
         let listed = rows.compactMap { try? $0.sku(columns.sku) }
         for (sku, quantity, version) in balances {
@@ -42,7 +42,7 @@ struct Balances {
             set(Balance(quantity: quantity, version: version), of: sku, &findings)
         }
         for sku in Set(known.keys).subtracting(listed).sorted() {
-            guard items.contains(renames.first(sku)) else {
+            guard items.contains(names.first(sku)) else {
                 set(Balance(quantity: 0, version: ""), of: sku, &findings)
                 continue
             }
@@ -74,11 +74,11 @@ extension Findings {
         balances rows: [SourceRow],
         _ columns: BalanceColumns
     ) -> (balances: [(sku: SKU, quantity: Quantity, version: String)], items: Set<SKU>) {
-        let renames = renames
+        let names = names
         var rowCounts: [SKU: Int] = [:]
         for row in rows {
             if let sku = try? row.sku(columns.sku) {
-                rowCounts[renames.first(sku), default: 0] += 1
+                rowCounts[names.first(sku), default: 0] += 1
             }
         }
         var balances: [(sku: SKU, quantity: Quantity, version: String)] = []
@@ -86,7 +86,7 @@ extension Findings {
             let measure = measure(of: row, columns.sku)
             let read = attempt(row, of: BalanceColumns.section) { () throws(BadRow) in
                 let sku = try row.sku(columns.sku)
-                guard rowCounts[renames.first(sku)] == 1 else {
+                guard rowCounts[names.first(sku)] == 1 else {
                     throw BadRow("the item has several rows: add them up in the query")
                 }
                 return (sku, try row.quantity(columns.quantity, in: measure))

@@ -26,8 +26,10 @@ enum Record {
     static let lostLength = "lost-length"
     /// The location's time zone, as it was last read.
     static let zone = "time-zone"
-    /// By the store's code: the first SKU of the item that has the product's barcode.
+    /// By the store's code: the first SKU of the item that it stands for, and a further word if the code is no longer used.
     static let code = "code/"
+    /// By the store's code: a hash of the product's title when the products were last read.
+    static let title = "title/"
     /// By SKU: the safety stock that an item had before the store discontinued it.
     static let discontinued = "discontinued/"
     /// By reservation and SKU: the second at which an order line was written back with 0, and that line.
@@ -66,7 +68,7 @@ enum Record {
 protocol Destination: Sendable {
     /// The units of the items that are not sold by the piece, as far as they are known.
     var measures: Measures { get async }
-    var renames: Renames { get }
+    var names: ItemNames { get }
     /// Returns the zone of the source's times that have no offset.
     func timeZone() async throws -> TimeZone
     /// Returns the store's stock of an item in the ledger, or nil if that isn't known.
@@ -85,7 +87,7 @@ protocol Destination: Sendable {
 }
 
 extension Destination {
-    var renames: Renames { Renames() }
+    var names: ItemNames { ItemNames() }
 
     func timeZone() async throws -> TimeZone { .gmt }
 
@@ -93,7 +95,7 @@ extension Destination {
 
     /// Returns empty findings, with all that is needed to read rows into them.
     func findings() async throws -> Findings {
-        Findings(measures: await measures, renames: renames, zone: try await timeZone())
+        Findings(measures: await measures, names: names, zone: try await timeZone())
     }
 
     func record(_ name: String) async throws -> String? { try await records(named: [name])[name] }

@@ -36,8 +36,8 @@ extension Findings {
         async throws
     {
         guard settings.balances != nil, !batch.entries.isEmpty else { return }
-        let renames = renames
-        func name(_ sku: SKU) -> String { ExpectedBalance.recordName(renames.first(sku)) }
+        let names = names
+        func name(_ sku: SKU) -> String { ExpectedBalance.recordName(names.first(sku)) }
         let records = try await destination.records(named: skus.map(name) + [Record.countedAt])
         let countedAt = records[Record.countedAt].flatMap { Int64($0) } ?? 0
         for (sku, change, since) in overdue

@@ -12,7 +12,7 @@ struct Findings: Sendable {
     var rowCount = 0
     /// The units in which quantities are read, as they were known before the read.
     var measures = Measures()
-    var renames = Renames()
+    var names = ItemNames()
     /// The items of all rows with a quantity, including those that were quarantined.
     var named: Set<SKU> = []
     /// The zone of the times that have no offset.
@@ -27,6 +27,9 @@ struct Findings: Sendable {
     var overdue: [(sku: SKU, change: Quantity, since: Int64)] = []
     /// The movements that the store has deleted, which the batch reverses.
     var deleted: [SourceRow] = []
+    /// The number of movements that have changed or gone with their product, and stay as they were booked.
+    var keptRows = 0
+    var codeChanges: [CodeChange] = []
     /// The movements that a restore has taken from the store, which stay booked.
     var lost: [SourceRow] = []
     /// The result of comparing the balances, or nil if they weren't compared.
@@ -80,13 +83,9 @@ struct Findings: Sendable {
         rowCount += 1
         let measure = measure(of: row, columns.sku)
         do {
-            guard var entry = try columns.entry(row, in: measure, currency: currency, zone: zone)
-            else { return true }
-            if let since = overdueSince {
-                overdue.append((entry.lines[0].sku, entry.change(by: entry.lines[0]), since))
-                entry.time = entry.time ?? LogTime(milliseconds: since)
+            for entry in try columns.entries(row, in: measure, currency: currency, zone: zone) {
+                add(movement: entry, isStockOnly: isStockOnly, overdueSince: overdueSince)
             }
-            add(movement: entry, isStockOnly: isStockOnly)
             return true
         } catch {
             var bad = QuarantinedRow(
@@ -106,25 +105,32 @@ struct Findings: Sendable {
         _ columns: MovementColumns,
         currency: String?,
         isStockOnly: Bool = false,
-        orAt time: Int64? = nil
+        orAt time: Int64? = nil,
+        overdueSince: Int64? = nil
     ) {
         rowCount += 1
         let measure = measure(of: row, columns.sku)
         // A row that makes no sense has booked nothing.
-        guard
-            var entry = try? columns.entry(
-                row,
-                in: measure,
-                currency: currency,
-                zone: zone,
-                isReversed: true
-            )
-        else { return }
-        entry.time = entry.time ?? time.map(LogTime.init(milliseconds:))
-        add(movement: entry, isStockOnly: isStockOnly)
+        let entries = try? columns.entries(
+            row,
+            in: measure,
+            currency: currency,
+            zone: zone,
+            isReversed: true
+        )
+        for var entry in entries ?? [] {
+            entry.time = entry.time ?? time.map(LogTime.init(milliseconds:))
+            add(movement: entry, isStockOnly: isStockOnly, overdueSince: overdueSince)
+        }
     }
 
-    private mutating func add(movement entry: SourceEntry, isStockOnly: Bool) {
+    private mutating func add(movement entry: SourceEntry, isStockOnly: Bool, overdueSince: Int64?)
+    {
+        var entry = entry
+        if let since = overdueSince {
+            overdue.append((entry.lines[0].sku, entry.change(by: entry.lines[0]), since))
+            entry.time = entry.time ?? LogTime(milliseconds: since)
+        }
         // Without a document, nothing says that two rows belong to one sale.
         guard isStockOnly else { return add(entry, mayJoin: entry.document != nil) }
         let lines = entry.lines.map {

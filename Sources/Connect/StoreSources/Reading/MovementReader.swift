@@ -22,7 +22,9 @@ struct MovementReader<Database: SQLDatabase> {
     let destination: any Destination
     /// A hash of the query and its columns' meaning.
     let settings: String
-    private let currency: String?
+    let source: SourceSettings
+    /// Whether the table has shown that its voids are no sales with the wrong sign.
+    private var isSignChecked: Bool
     var cursor = Cursor(after: -1)
     private(set) var start: Int64 = 0
     /// The review in progress: the position at which it goes on, and the lowest one that must stay watched.
@@ -35,9 +37,13 @@ struct MovementReader<Database: SQLDatabase> {
     var columns: MovementColumns { table.mapping.columns }
     var isReviewing: Bool { review != nil }
 
-    init(_ table: MovementTable<Database>, currency: String?, destination: any Destination) {
-        (self.table, self.currency, self.destination) = (table, currency, destination)
-        settings = digest([table.mapping.origin, currency] + table.mapping.columns.meaning)
+    var currency: String? { source.currency }
+
+    init(_ table: MovementTable<Database>, of source: SourceSettings, destination: any Destination)
+    {
+        (self.table, self.source, self.destination) = (table, source, destination)
+        settings = digest([table.mapping.origin, source.currency] + table.mapping.columns.meaning)
+        isSignChecked = table.mapping.columns.isSignStated
     }
 
     /// Names the columns that make a row's position and key, because the records are of no use with others.
@@ -157,7 +163,7 @@ struct MovementReader<Database: SQLDatabase> {
         }
     }
 
-    /// Books the differences in the first page of a range, or returns nil after dealing with rows that are gone.
+    /// Books the differences in the first page of a range, or returns nil after dealing with rows that are gone or changed.
     private mutating func read(
         _ positions: ClosedRange<Int64>,
         _ areCounted: Bool,
@@ -165,7 +171,11 @@ struct MovementReader<Database: SQLDatabase> {
     ) async throws -> (through: Int64, watched: [Watched])? {
         let page = try await table.page(positions)
         let watched = try await self.watched(page.positions, findings)
-        if try await explain(missing(watched, from: page.rows), &findings) {
+        if !isSignChecked, page.rows.contains(where: { columns.isVoid($0.values) }) {
+            try columns.checkSign(of: try await table.sample())
+            isSignChecked = true
+        }
+        if try await explain(changes(of: watched, in: page.rows, findings), &findings) {
             beginReview()
             return nil
         }
@@ -202,21 +212,6 @@ struct MovementReader<Database: SQLDatabase> {
         }.sorted { $0.position != $1.position ? $0.position < $1.position : $0.name < $1.name }
     }
 
-    /// Returns the remembered rows that the table lacks, or whose key another movement has taken.
-    func missing(_ watched: [Watched], from rows: [Row]) -> [Watched] {
-        let present = Dictionary(rows.map { ($0.name, $0.values) }) { $1 }
-        return watched.filter { name, _, old in
-            guard let row = present[name] else { return true }
-            guard old.settings == settings, old.content != WatchedRow.content(of: row) else {
-                return false
-            }
-            // A row in the quarantine may have had its item corrected.
-            let values = old.values
-            let sku = old.fate == .quarantined || old.fate == .dismissed ? nil : columns.sku
-            return [sku, columns.document, columns.time].contains { values[$0] != row[$0] }
-        }
-    }
-
     // MARK: Booking
 
     private mutating func add(_ row: Row, isCounted: Bool, _ findings: inout Findings) {
@@ -243,20 +238,26 @@ struct MovementReader<Database: SQLDatabase> {
             book(row, readAt: old.readAt, &findings)
         case .purged: watch(row, .counted, readAt: old.readAt, &findings)
         case .booked where old.settings == settings && changesMeaning(row, old, findings):
-            reverse(old, &findings)
+            reverse(old, named: row.name, &findings)
             book(row, &findings)
         case .counted where old.settings == settings && changesMeaning(row, old, findings):
-            reverse(old, &findings)
+            reverse(old, named: row.name, &findings)
             findings.add(movement: row.values, columns, currency: currency, isStockOnly: true)
             watch(row, .counted, readAt: old.readAt, &findings)
+        case .booked where old.settings == settings, .counted where old.settings == settings:
+            keep(row, as: old, &findings)
         default: watch(row, old.fate, readAt: old.readAt, &findings)
         }
     }
 
     private func changesMeaning(_ row: Row, _ old: WatchedRow, _ findings: Findings) -> Bool {
         let measure = (try? row.values.sku(columns.sku)).map { findings.measures[$0] } ?? .piece
-        let entries = [row.values, old.values].map {
-            try? columns.entry($0, in: measure, currency: currency)
+        var values = old.values.values
+        if item(of: old.values, findings) == item(of: row.values, findings) {
+            values[columns.sku] = row.values[columns.sku]
+        }
+        let entries = [row.values, SourceRow(values)].map {
+            try? columns.entries($0, in: measure, currency: currency)
         }
         return entries[0] != entries[1] || entries[0] == nil
     }
@@ -280,15 +281,25 @@ struct MovementReader<Database: SQLDatabase> {
     }
 
     /// Undoes what a row has done to the ledger.
-    func reverse(_ old: WatchedRow, _ findings: inout Findings) {
+    func reverse(_ old: WatchedRow, named name: String, _ findings: inout Findings) {
+        findings.resolved.insert(WatchedRow.questionID(name))
         guard old.settings == settings, old.fate == .booked || old.fate == .counted else { return }
         findings.reverse(
-            movement: old.values,
+            movement: old.booked,
             columns,
             currency: currency,
             isStockOnly: old.fate == .counted,
             orAt: old.readAt
         )
+    }
+
+    /// Remembers a row's new values without booking them; `movesItem` says that its stock is now under its new code.
+    func keep(_ row: Row, as old: WatchedRow, movesItem: Bool = false, _ findings: inout Findings) {
+        var watched = WatchedRow(row.values, old.fate, settings: settings, readAt: old.readAt)
+        var booked = old.booked.values
+        if movesItem { booked[columns.sku] = row.values[columns.sku] }
+        watched.booked = SourceRow(booked)
+        findings.batch.records[row.name] = watched.record
     }
 
     private func watch(

@@ -93,8 +93,18 @@ struct MovementTable<Database: SQLDatabase> {
     private func rows(ids: ClosedRange<Int64>) async throws -> [Row] {
         let column = mapping.columns.key[0]
         var next = ids.lowerBound
-        return try await mapping.rows(in: database, [.bound(next), .bound(ids.upperBound)]).map {
-            row in
+        let rows: [SourceRow]
+        do {
+            rows = try await mapping.rows(in: database, [.bound(next), .bound(ids.upperBound)])
+        } catch let error as SourceError where error.description.contains(/SQLSTATE (42883|22)/) {
+            throw SourceError(
+                """
+                \(error). The cursor \(column) is read as a whole number. If it is a time, add the setting key, as in: \
+                key = ["id"]
+                """
+            )
+        }
+        return try rows.map { row in
             guard let id = row[column].flatMap({ Int64($0) }), id >= next, id <= ids.upperBound
             else {
                 throw SourceError(

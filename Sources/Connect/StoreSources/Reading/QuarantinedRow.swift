@@ -18,6 +18,8 @@ struct QuarantinedRow: Codable, Sendable {
 
     /// The section of the items whose commands the ledger has refused.
     static let catalogue = "catalogue"
+    /// The section of the products whose code the store has changed.
+    static let codes = "codes"
 
     /// The id by which commands name the row.
     var id: String { subject ?? digest([json.rendered]) }

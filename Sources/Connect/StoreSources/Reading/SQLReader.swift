@@ -83,7 +83,7 @@ struct SQLReader<Database: SQLDatabase>: SourceReader {
             let clock = SourceTime(Date(), in: zone).clock
             return MovementReader(
                 MovementTable(mapping: $0, database: database, clock: clock),
-                currency: settings.currency,
+                of: settings,
                 destination: destination
             )
         }
@@ -156,7 +156,7 @@ struct SQLReader<Database: SQLDatabase>: SourceReader {
         var first = Balances()
         let listed = try first.compare(with: rows, columns, into: &findings)
         if !listed.isEmpty {
-            let stocked = try await destination.stockedItems() + moved.map(findings.renames.first)
+            let stocked = try await destination.stockedItems() + moved.map(findings.names.first)
             for sku in Set(stocked).subtracting(listed).sorted() {
                 findings.add(balance: 0, of: sku, before: nil)
             }
@@ -168,7 +168,7 @@ struct SQLReader<Database: SQLDatabase>: SourceReader {
             findings.batch.records.updateValue(nil, forKey: Record.expected + sku)
         }
         for line in findings.batch.entries.filter({ $0.kind == .count }).flatMap(\.lines) {
-            findings.batch.records[ExpectedBalance.recordName(findings.renames.first(line.sku))] =
+            findings.batch.records[ExpectedBalance.recordName(findings.names.first(line.sku))] =
                 ExpectedBalance(quantity: line.quantity, agreedAt: 0).record
         }
         findings.batch.records[Record.countedAt] = "\(Date().milliseconds)"
@@ -222,6 +222,7 @@ struct SQLReader<Database: SQLDatabase>: SourceReader {
             guard let rows = try await settings.balances?.rows(in: database) else { return nil }
             guard rows.isEmpty else { return .success(rows) }
             let expected = try await destination.records(prefixed: Record.expected)
+            if expected.isEmpty, let error = settings.unknownLocation { return .failure(error) }
             let hasStock = expected.values.contains { ExpectedBalance(record: $0).quantity > 0 }
             return hasStock ? .failure(.noBalances) : .success([])
         } catch let error as SourceError {
@@ -247,7 +248,29 @@ struct SQLReader<Database: SQLDatabase>: SourceReader {
             findings.add(product: row, mapping.columns, currency: settings.currency)
         }
         findings.wholeSections.insert(ProductColumns.section)
+        findings.compareTitles(with: try await destination.records(prefixed: Record.title))
         lookedUp.formUnion(skus.union(findings.products.map(\.sku)))
         nextRefresh = .now + settings.refresh
+    }
+}
+
+extension Findings {
+    /// Finds the codes that have changed since the products were last read: one has gone, and another has its title.
+    fileprivate mutating func compareTitles(with before: [String: String]) {
+        let now = Dictionary(products.map { ($0.sku.text, digest([$0.title])) }) { $1 }
+        let gone = Dictionary(grouping: before.filter { now[$0.key] == nil }, by: \.value)
+        let new = Dictionary(grouping: now.filter { before[$0.key] == nil }, by: \.value)
+        for (title, old) in gone.sorted(by: { $0.key < $1.key }) {
+            for (code, _) in old { batch.records.updateValue(nil, forKey: Record.title + code) }
+            guard old.count == 1, let new = new[title], new.count == 1 else { continue }
+            let change = CodeChange(
+                old: SKU(unchecked: old[0].key),
+                new: SKU(unchecked: new[0].key)
+            )
+            if !codeChanges.contains(change) { codeChanges.append(change) }
+        }
+        for (code, title) in now where before[code] != title {
+            batch.records[Record.title + code] = title
+        }
     }
 }

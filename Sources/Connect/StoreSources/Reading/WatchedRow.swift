@@ -20,8 +20,9 @@ struct WatchedRow {
     /// A hash of the settings by which the row was read; under other settings it can't be compared.
     let settings: String
     /// A hash of the row's values.
-    let content: String
-    private let json: String
+    private(set) var content: String
+    /// The row's values as they were last read, and on a second line those that were booked, if they differ.
+    private var json: String
 
     init(_ row: SourceRow, _ fate: Fate, settings: String, readAt: Int64) {
         (self.fate, self.settings, self.readAt) = (fate, settings, readAt)
@@ -39,9 +40,30 @@ struct WatchedRow {
 
     var record: String { "\(fate.rawValue) \(readAt) \(settings) \(content) \(json)" }
 
-    var values: SourceRow {
-        SourceRow((try? JSONDecoder().decode([String: String].self, from: Data(json.utf8))) ?? [:])
+    var values: SourceRow { Self.row(lines[0]) }
+
+    /// The values that are in the ledger, which a later edit of the product or its tax leaves as they were.
+    var booked: SourceRow {
+        get { Self.row(lines[lines.count - 1]) }
+        set {
+            let further = newValue == values ? "" : "\n" + JSONValue(newValue.values).rendered
+            json = String(Substring(lines[0])) + further
+        }
     }
+
+    private var lines: [Substring.UTF8View] { json.utf8.split(separator: 0x0A) }
+
+    private static func row(_ json: Substring.UTF8View) -> SourceRow {
+        SourceRow((try? JSONDecoder().decode([String: String].self, from: Data(json))) ?? [:])
+    }
+
+    /// Whether the query has stopped returning the row, although it wasn't deleted.
+    var isHidden: Bool { content == "hidden" }
+
+    mutating func hide() { content = "hidden" }
+
+    /// Returns the id of the quarantine's question whether a row was edited, given its record's name.
+    static func questionID(_ name: String) -> String { digest([name]) }
 
     /// Returns the id that the row has in the quarantine, given its record's name.
     func quarantineID(_ name: String) -> String { digest([name, content]) }

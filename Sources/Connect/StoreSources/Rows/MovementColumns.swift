@@ -1,4 +1,5 @@
 import AgentCore
+import CLIOutput
 import ConnectSupport
 import Foundation
 import Ledger
@@ -26,6 +27,8 @@ struct MovementColumns: Columns {
     let quantity: String
     /// Whether the quantity is the change of stock, and so is negative for a sale.
     let isSigned: Bool
+    /// Whether the settings say so either way.
+    let isSignStated: Bool
     let kind: String?
     /// The meaning of each value of the column `kind`.
     private var kinds = Dictionary(uniqueKeysWithValues: Kind.allCases.map { ($0.rawValue, $0) })
@@ -48,7 +51,8 @@ struct MovementColumns: Columns {
         guard !key.isEmpty else { throw table.error("key", "must list at least one column") }
         sku = try table.text("sku") ?? "sku"
         quantity = try table.text("quantity") ?? "quantity"
-        isSigned = try table.flag("signed") ?? false
+        let signed = try table.flag("signed")
+        (isSigned, isSignStated) = (signed ?? false, signed != nil)
         kind = try table.text("kind")
         price = try table.text("price")
         document = try table.text("document")
@@ -74,13 +78,81 @@ struct MovementColumns: Columns {
         return digest([row[sku], units.map { "\($0.value)" }, row[document]])
     }
 
-    /// Returns the movement of a row, or the one that undoes it, or nil if it moves nothing.
-    func entry(
+    /// Returns the unit price of a sale or a return, in the currency's smallest unit, or nil for any other row.
+    func amount(of row: SourceRow, currency: String?) -> Int64? {
+        guard let currency, let text = row[price], let kind = try? readKind(of: row),
+            [.sale, .return].contains(kind)
+        else { return nil }
+        return ScaledNumber(text, decimals: Money.decimals(of: currency))?.value
+    }
+
+    /// Whether a row is a sale whose sign makes it a void.
+    func isVoid(_ row: SourceRow) -> Bool { soldUnits(of: row) < 0 }
+
+    private func soldUnits(of row: SourceRow) -> Int64 {
+        guard (try? readKind(of: row)) == .sale, let text = row[quantity],
+            let units = ScaledNumber(text, decimals: Measure.decimalsMax)?.value
+        else { return 0 }
+        return isSigned ? -units : units
+    }
+
+    /// Checks that most sales are no voids, which they would be under the wrong setting `signed`.
+    func checkSign(of rows: [SourceRow]) throws(SourceError) {
+        let surplus = rows.reduce(0) { $0 - soldUnits(of: $1).signum() }
+        guard surplus > (isSignStated ? 2 : 0) else { return }
+        throw SourceError(
+            """
+            most recent sales would be booked as returns. Set signed = true in the movements if a sale's \(quantity) is \
+            negative, and otherwise signed = false
+            """
+        )
+    }
+
+    /// Returns all that a row books, or all that undoes it.
+    ///
+    /// The ledger has no negative prices. So a discount line books its money as the opposite movement at the positive
+    /// price, and an adjustment moves the stock as the row says.
+    func entries(
         _ row: SourceRow,
         in measure: Measure,
         currency: String?,
         zone: TimeZone = .gmt,
         isReversed: Bool = false
+    ) throws(BadRow) -> [SourceEntry] {
+        var values = row.values
+        let isDiscount = amount(of: row, currency: currency) ?? 0 < 0
+        if isDiscount, let price {
+            values[price]?.removeFirst()
+            if let order { values[order] = nil }
+        }
+        guard
+            let entry = try entry(
+                isDiscount ? SourceRow(values) : row,
+                in: measure,
+                currency: currency,
+                zone: zone,
+                isReversed: isReversed != isDiscount
+            )
+        else { return [] }
+        guard isDiscount else { return [entry] }
+        let change = -2 * entry.change(by: entry.lines[0])
+        var stock = SourceEntry(
+            .adjustment(reason: .sourceAdjustment),
+            lines: [SourceEntry.Line(sku: entry.lines[0].sku, quantity: change)],
+            document: entry.document
+        )
+        stock.time = entry.time
+        // The rise comes first, so that no order seems oversold in between.
+        return change > 0 ? [stock, entry] : [entry, stock]
+    }
+
+    /// Returns the movement of a row, or the one that undoes it, or nil if it moves nothing.
+    private func entry(
+        _ row: SourceRow,
+        in measure: Measure,
+        currency: String?,
+        zone: TimeZone,
+        isReversed: Bool
     ) throws(BadRow) -> SourceEntry? {
         let kind = try readKind(of: row)
         guard kind != .ignore else { return nil }

@@ -2,6 +2,7 @@ import AgentCore
 import ConnectSupport
 import Foundation
 import Ledger
+import LedgerClient
 import Logging
 import ODBC
 import StoreAgent
@@ -13,6 +14,7 @@ struct SourceLoop {
     private let destination: AgentDestination
     private var reader: (any SourceReader)?
     private var writeBack: WriteBack
+    private var isCurrencyChecked = false
 
     init(_ settings: SourceSettings, destination: AgentDestination) {
         self.settings = settings
@@ -51,6 +53,7 @@ struct SourceLoop {
             let cause = trouble == .notReady ? status.linkProblem : nil
             throw SourceError(cause ?? trouble.problem)
         }
+        try await checkCurrency()
         var reader = reader.take() ?? makeReader()
         do {
             try await serveRequests()
@@ -69,6 +72,17 @@ struct SourceLoop {
             try await destination.store([Record.halted: reason])
             throw SourceError(reason)
         }
+    }
+
+    /// Keeps a store from starting in the wrong currency. One that has started goes on, also without the cluster.
+    private mutating func checkCurrency() async throws {
+        guard !isCurrencyChecked, settings.currency != nil else { return }
+        if try await destination.records(named: [Record.loaded, Record.rewrite]).isEmpty {
+            try settings.checkCurrency(
+                against: try await destination.client.settingsIfServed(.stale)
+            )
+        }
+        isCurrencyChecked = true
     }
 
     private func makeReader() -> any SourceReader {

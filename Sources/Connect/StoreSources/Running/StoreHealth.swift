@@ -3,6 +3,8 @@ import Ledger
 /// All that a store's connector has dropped, or can't explain.
 struct StoreHealth: Sendable {
     var quarantinedRows = 0
+    /// The reasons of the quarantined rows that are about a changed code.
+    var codeChanges: [String] = []
     var comparison = BalanceComparison.Result()
     var silentTables: [String] = []
     var isHalted = false
@@ -26,7 +28,7 @@ struct StoreHealth: Sendable {
 
     /// Returns each problem with its remedy, except for a halt, which has its own reason.
     func problems(at location: LocationID) -> [String] {
-        var problems: [String] = []
+        var problems = Array(codeChanges.sorted().prefix(3))
         if quarantinedRows > 0 {
             let rows = quarantinedRows == 1 ? "1 row is" : "\(quarantinedRows) rows are"
             problems.append(

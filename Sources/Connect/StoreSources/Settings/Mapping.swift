@@ -91,6 +91,18 @@ struct WriteStatement<Field: RawRepresentable<String> & CaseIterable & Sendable>
         }
     }
 
+    /// Checks what can be known without running the statement, which is in the section `name`.
+    func check(_ name: String, in database: ODBCDatabase) async throws {
+        guard fields.count >= statement.parameterCount else {
+            throw SourceError(
+                "the statement of \(name) has \(statement.parameterCount) ?, but its parameters list \(fields.count)"
+            )
+        }
+        if let error = try await database.unknownName(in: sql, parameters { _ in .null }) {
+            throw SourceError("the statement of \(name) can't run: \(error)")
+        }
+    }
+
     func parameters(_ value: (Field) -> Parameter) -> [Parameter] {
         statement.parameters(fields.map(value))
     }

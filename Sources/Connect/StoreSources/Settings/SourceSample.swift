@@ -45,14 +45,22 @@ struct SourceSample {
             }
             note(rows, of: mapping, sku: sku, &findings)
         }
+        var hasRows = items.contains { $0.section == BalanceColumns.section }
         if let mapping = settings.movements {
-            let rows = try await MovementTable(mapping: mapping, database: database).sample()
+            let table = MovementTable(mapping: mapping, database: database)
+            let rows = try await table.sample()
+            hasRows = hasRows || !rows.isEmpty
+            if !hasRows, table.isTimed { hasRows = try await table.hasRow(before: table.clock) }
+            do { try mapping.columns.checkSign(of: rows) } catch {
+                problems.append(error.description)
+            }
             allowDecimals(in: rows, sku: mapping.columns.sku)
             for row in rows {
                 findings.add(movement: row, mapping.columns, currency: settings.currency)
             }
             note(rows, of: mapping, sku: mapping.columns.sku, &findings)
         }
+        if !hasRows, let error = settings.unknownLocation { problems.append(error.description) }
     }
 
     private mutating func note<Kind>(

@@ -19,6 +19,8 @@ package struct SourceSettings: Sendable {
     /// The last part of the path to which Debezium posts, or nil if the store is read by SQL.
     let debeziumSecret: String?
     let currency: String?
+    /// Whether the currency is meant to differ from the ledger's.
+    let hasForeignCurrency: Bool
     /// The safety stock that an item without one gets when the store first reports it.
     let safetyStock: Quantity
     let poll: Duration
@@ -98,6 +100,7 @@ package struct SourceSettings: Sendable {
         connection = connections[0] ?? connections[1] ?? ""
         debeziumSecret = try table.secret(inFile: "debeziumSecretFile")
         currency = try table.text("currency")
+        hasForeignCurrency = try table.flag("foreignCurrency") ?? false
         safetyStock = Quantity(try table.integer("safetyStock", in: 0...1_000_000) ?? 1)
         poll = try table.duration("poll") ?? .milliseconds(500)
         refresh = try table.duration("refresh") ?? .seconds(60)

@@ -6,6 +6,8 @@ struct SourceStatement: Sendable {
     let sql: String
     /// The index among all parameters of each `:location`, with its value.
     private var locations: [(index: Int, value: String)] = []
+    /// The number of `?` that the user wrote.
+    private(set) var parameterCount = 0
 
     var namesLocation: Bool { !locations.isEmpty }
 
@@ -38,6 +40,7 @@ struct SourceStatement: Sendable {
             if found == ":location" || found == "?" { count += 1 }
         }
         self.sql = sql + rest
+        parameterCount = count - locations.count
     }
 
     /// Returns all parameters, given those for the `?` that the user wrote.
