@@ -33,8 +33,11 @@ import Testing
     /// Returns an encoded message for each place in a type that can hold a line, with one line about cheese there.
     private func samples(of type: String, inside: [String] = []) -> [(path: String, bytes: [UInt8])]
     {
-        // A shortage and an item state their own measures, and an order's lines state those of its wait.
-        let exempt = [".estoque.v1.Shortage", ".estoque.v1.Item", ".estoque.v1.OrderWait"]
+        // A shortage and an item state their own measures, and an order's lines state those of its wait and its booking.
+        let exempt = [
+            ".estoque.v1.Shortage", ".estoque.v1.Item", ".estoque.v1.OrderWait",
+            ".estoque.v1.OrderBooking",
+        ]
         guard !inside.contains(type), !exempt.contains(type) else { return [] }
         let fields = fields[type] ?? []
         if let sku = fields.first(where: { $0.name == "sku" }) {

@@ -146,6 +146,37 @@ extension Chain {
         }
     }
 
+    @Test(arguments: [true, false])
+    func `goodwill follows its sale into the margin`(hasOtherCosts: Bool) async throws {
+        let chain = try Chain(units: 0)
+        if hasOtherCosts { try chain.buy(line(.cup, 1), for: 0) }
+        try chain.send(.receive(Receive(lines: [line(.tea, 10)])))
+        let entry = chain.state.header.journalSequence
+        let price = Money(amount: 1_000, currency: "EUR")
+        let order = BookPaidOrder(
+            source: Reference(unchecked: "shop"),
+            number: Reference(unchecked: "7"),
+            lines: [OrderLine(sku: .tea, location: .lisbon, quantity: 2, price: price)],
+            payment: Reference(unchecked: "pi")
+        )
+        try chain.send(order.command)
+        try chain.send(.fulfill(Fulfill(reservation: order.reservation)))
+        let goodwill = RefundOrder(
+            reservation: order.reservation,
+            refundID: Reference(unchecked: "re"),
+            amount: Money(amount: 500, currency: "EUR")
+        )
+        try chain.send(goodwill.command)
+        let lines = [PurchaseLine(sku: .tea, quantity: 1, cost: 300)]
+        try chain.send(
+            .correctCost(
+                CorrectCost(entry: entry, location: .lisbon, lines: lines, currency: "EUR")
+            )
+        )
+        let total = try await chain.costs().ranking.total
+        #expect([total.revenue, total.uncostedRevenue, total.margin] == [1_500, 0, 900])
+    }
+
     @Test func `a delivery's cost takes the place of its units' opening cost`() async throws {
         let chain = try Chain(units: 0)
         try chain.send(.receive(Receive(lines: [line(.tea, 10)])))

@@ -162,13 +162,13 @@ struct ReportWriter {
         if row.movements.allSatisfy({ $0.onHand == 0 }) {
             for line in trade {
                 let day = try day(of: row.logTime, at: line.key.location)
-                try costs.add(adjustment: line, on: day, ledger, database.connection)
+                try costs.add(adjustment: line, of: row, on: day, ledger, database.connection)
             }
         }
         guard !row.values.isEmpty else { return }
         var days: [Day] = []
         for change in row.values { days.append(try day(of: row.logTime, at: change.key.location)) }
-        try costs.add(row, trade: trade, on: days, ledger, measures)
+        try costs.add(row, trade: trade, on: days, ledger, database.connection, measures)
     }
 
     private mutating func add(

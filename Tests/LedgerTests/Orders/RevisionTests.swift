@@ -242,6 +242,45 @@ extension Command {
         #expect(try figures() == [2_000, 2_000, 0, 0, 0])
     }
 
+    @Test(arguments: [true, false])
+    mutating func `a refund is credited once if its units go later`(isShipped: Bool) throws {
+        scene.run(.state(1, south(3), isPaid: true))
+        if isShipped { scene.run(.fulfill(.shops)) }
+        scene.run(.state(2, south(3), isPaid: true, refunds: [1_000]))
+        let back = ReturnLine(sku: .apple, soldAt: .south, quantity: 1)
+        if isShipped {
+            #expect(try scene.reservation(.shops).basket.refund(for: [back]) == [.euros(cents: 0)])
+            scene.run(.refund(nil, for: back, of: .reservation(.shops)))
+        } else {
+            scene.run(.state(3, south(2), isPaid: true, refunds: [1_000]))
+        }
+        #expect(try figures() == [2_000, 3_000, 1_000, 0, 0])
+        try scene.expectSoundJournal()
+    }
+
+    @Test mutating func `amounts that the shop corrects are replaced`() throws {
+        scene.run(.state(1, south(1), paid: 10_000), .state(2, south(1), paid: 0))
+        #expect(try figures() == [1_000, 0, 0, 1_000, 0] && !scene.reservation(.shops).isPaid)
+        for (revision, refund) in [(3, 500), (4, 50), (5, 0), (6, 700)] as [(UInt64, Int64)] {
+            scene.run(.state(revision, south(1), paid: 1_000, refunds: [refund]))
+            #expect(try figures() == [1_000 - refund, 1_000, refund, 0, 0])
+        }
+        #expect(scene.send(.state(7, south(1), paid: 600, refunds: [700])).outcome.isRefusal)
+        try scene.expectSoundJournal()
+    }
+
+    @Test mutating func `a payment that staff took back returns only with another amount`() throws {
+        let entry = TakeBackPayment.Entry.payment(Reference(unchecked: "pi_1"))
+        scene.run(
+            .state(1, south(1), paid: 10_000),
+            .takeBackPayment(TakeBackPayment(reservation: .shops, entry: entry)),
+            .state(2, south(1), paid: 10_000)
+        )
+        #expect(try figures() == [1_000, 0, 0, 1_000, 0])
+        scene.run(.state(3, south(1), paid: 1_000))
+        #expect(try figures() == [1_000, 1_000, 0, 0, 0] && scene.reservation(.shops).isPaid)
+    }
+
     @Test mutating func `a refund beyond the payment refuses the whole revision`() throws {
         scene.run(.state(1, south(2), isPaid: true))
         #expect(

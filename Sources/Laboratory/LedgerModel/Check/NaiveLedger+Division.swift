@@ -137,10 +137,21 @@ extension NaiveLedger {
             }
             guard let trace = correction.trace else { continue }
             let all = trace.values.reduce(0, +)
-            let inTransit = transfers.keys.reduce(0) { $0 + (trace[.inTransit($1, to: id)] ?? 0) }
-            let units = [trace[.onHand(id)], inTransit, trace[.sold(id)], trace[.lost(id)]]
-            let isNear = zip(parts, units).allSatisfy { part, units in
-                abs(Double(part) - Double(total) * (units ?? 0) / all) <= Self.tolerance
+            let inTransit: Double = transfers.keys.reduce(0) {
+                $0 + (trace[.inTransit($1, to: id)] ?? 0)
+            }
+            let places: [Double?] = [
+                trace[.onHand(id)], inTransit, trace[.sold(id)], trace[.lost(id)],
+            ]
+            var units = places.map { $0 ?? 0 }
+            var found = parts
+            if total < 0, change?.after.amount == 0 {
+                // Stock is never worth less than nothing, so the cost of sales takes the rest of its part.
+                (units[0], units[2]) = (0, units[0] + units[2])
+                (found[0], found[2]) = (0, found[0] + found[2])
+            }
+            let isNear = zip(found, units).allSatisfy { part, units in
+                abs(Double(part) - Double(total) * units / all) <= Self.tolerance
             }
             guard isNear else { return "the division at \(id)" }
         }

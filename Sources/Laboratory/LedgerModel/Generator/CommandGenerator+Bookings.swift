@@ -70,17 +70,18 @@ extension CommandGenerator {
         )
     }
 
-    /// Usually repeats the order's payment and refunds, and sometimes adds to them.
+    /// Usually repeats the order's payment and refunds, and sometimes adds to them or corrects them.
     private mutating func addMoney(to booking: inout BookPaidOrder, after order: Reservation?) {
         let known = order?.payments.first?.reference ?? order?.takenBack.last?.reference
         booking.payment = rarely(4) ? nil : rarely(6) ? name("pay") : known ?? name("pay")
         if rarely(booking.payment == nil ? 30 : 4) {
             booking.paid = cost()
-            booking.paid?.amount += order?.account(in: "EUR").paid ?? 0
+            if !rarely(4) { booking.paid?.amount += order?.account(in: "EUR").paid ?? 0 }
         }
         for refund in order?.refunds ?? [] where !rarely(4) {
             guard let id = refund.id, !booking.refunds.map(\.id).contains(id) else { continue }
-            booking.refunds.append(ShopRefund(id: id, amount: refund.payment?.net ?? money()))
+            let amount = rarely(5) ? smallAmount() : refund.payment?.net ?? money()
+            booking.refunds.append(ShopRefund(id: id, amount: amount))
         }
         guard booking.payment != nil || rarely(4) else { return }
         for _ in 0..<chance.pick([0, 0, 0, 1, 2]) {

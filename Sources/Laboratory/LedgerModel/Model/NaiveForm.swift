@@ -112,7 +112,7 @@ enum NaiveForm {
             && order.revision.map { $0 > 0 } ?? !order.isCancelled
             && (order.paid == nil || order.payment != nil)
             && (order.refunds.isEmpty || areDistinct(order.refunds.map(\.id)))
-            && order.refunds.allSatisfy { accepts($0.amount) && $0.amount.amount > 0 }
+            && order.refunds.allSatisfy { accepts($0.amount) }
     }
 
     private static func isVoidable(_ goods: ReturnGoods) -> Bool {

@@ -27,10 +27,7 @@ extension NaiveLedger {
             lines: wanted,
             uncovered: uncovered(by: order, at: wanted.map(\.pair))
         )
-        try recordPayment(in: command, of: &order, total: stated.terms?.total ?? [])
-        for refund in command.refunds where !order.refunds.map(\.id).contains(refund.id) {
-            try payBack(refund.amount, of: &order, as: refund.id)
-        }
+        try recordMoney(in: command, of: &order, total: stated.terms?.total ?? [])
         if order.recipient == nil, order.state == .confirmed {
             address(&order, to: command.recipient)
         }
@@ -158,28 +155,6 @@ extension NaiveLedger {
             let taken = after.level(pair).reserved - level(pair).reserved
             return pair.line(min(taken, after.level(pair).overpromised))
         }.filter { $0.quantity > 0 }
-    }
-
-    /// Records what the shop has received beyond the order's payments, unless staff have taken that payment back.
-    private func recordPayment(
-        in command: BookPaidOrder,
-        of order: inout Reservation,
-        total: [Money]
-    ) throws(Refused) {
-        guard let id = command.payment, !order.wasTakenBack(.payment(id)) else { return }
-        if let paid = command.paid {
-            try require(order.priceCurrencies.contains(paid.currency), else: .anyMalformed)
-        } else if order.payments.map(\.reference).contains(id) {
-            return
-        }
-        var amounts = (command.paid.map { [$0] } ?? total).map {
-            Money(amount: $0.amount - order.account(in: $0.currency).paid, currency: $0.currency)
-        }
-        // Only the first payment of a free order is recorded although it is 0.
-        if order.payments.count + order.tillPayments.count > 0 {
-            amounts.removeAll { $0.amount <= 0 }
-        }
-        if !amounts.isEmpty { pay(amounts, for: &order, as: id) }
     }
 }
 

@@ -78,6 +78,7 @@ extension NaiveLedger {
             // What a till's discount exceeds the goods by comes off the shipping.
             let currency = till.amount.currency
             order.reduce(by: -changed.account(in: currency).goods, in: currency, as: .shipping)
+            order.dropExcessReductions()
         }
         order.markIfPaid(by: OrderPayment(reference: till.receipt, time: time, amount: till.amount))
         return order

@@ -172,6 +172,17 @@ extension Reservation {
         for currency in currencies {
             add(.lapsed, of: max(0, -account(in: currency).goods), in: currency)
         }
+        guard booking?.revision ?? 0 > 0 else { return }
+        // A shop's goodwill goes before anything is owed, beginning with that on the shipping.
+        for currency in currencies {
+            if lines.contains(where: { bought($0) > 0 }), terms?.shipping != nil, waivers.isEmpty {
+                let given = max(0, -adjusted(by: .shipping, in: currency))
+                let owed = account(in: currency).owed
+                add(.shipping, of: min(owed, given), in: currency)
+            }
+            let given = max(0, -adjusted(by: .goodwill, .lapsed, in: currency))
+            add(.lapsed, of: min(account(in: currency).owed, given), in: currency)
+        }
     }
 
     /// Marks an order as paid when nothing is due for the first time.

@@ -142,7 +142,7 @@ extension BookPaidOrder: LedgerCommand, PricingCommand {
         if let paid { validation.check(price: paid, "paid") }
         guard validation.fits(refunds, "refunds") else { return }
         for (index, refund) in refunds.enumerated() {
-            validation.check(paid: refund.amount, "refunds[\(index)].amount")
+            validation.check(price: refund.amount, "refunds[\(index)].amount")
         }
         validation.require(
             Set(refunds.map(\.id)).count == refunds.count,

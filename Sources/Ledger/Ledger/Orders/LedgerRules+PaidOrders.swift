@@ -195,33 +195,3 @@ extension BookPaidOrder {
         )
     }
 }
-
-extension Reservation {
-    /// Records the shop's payment and refunds, except what the order has or staff have taken back.
-    fileprivate mutating func recordMoney(
-        of command: BookPaidOrder,
-        total: [Money],
-        at now: LogTime
-    ) -> Refusal? {
-        if let reference = command.payment, !hasTakenBack(.payment, reference),
-            command.paid != nil && knowsAmounts
-                || !payments.contains(where: { $0.reference == reference })
-        {
-            if let refusal = command.paid.flatMap({ refusal(of: $0, "paid") }) { return refusal }
-            guard payments.count < LedgerLimits.linesMax else {
-                return .malformed("payment", "is one too many for the order")
-            }
-            // A shop also calls an order paid when a till has taken the money at pick-up.
-            let (accounts, isFirst) = (accounts, payments.isEmpty && tillPayments.isEmpty)
-            let amounts = (command.paid.map { [$0] } ?? total).map {
-                let rest = Int128($0.amount) - accounts[$0.currency].paid
-                return Money(amount: Int64(clamping: rest), currency: $0.currency)
-            }
-            pay(amounts.filter { $0.amount > 0 || isFirst }, as: reference, at: now)
-        }
-        for refund in command.refunds where !refunds.contains(where: { $0.id == refund.id }) {
-            if let refusal = payBack([refund.amount], as: refund.id) { return refusal }
-        }
-        return nil
-    }
-}

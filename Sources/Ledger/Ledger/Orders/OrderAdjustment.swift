@@ -70,6 +70,7 @@ extension Reservation {
         for account in accounts where account.goods < 0 {
             adjust(by: -account.goods, in: account.currency, as: .lapsed)
         }
+        lapseShopGoodwill()
     }
 
     /// Marks units of each line as returned, and returns the amounts by which that lowers the total.

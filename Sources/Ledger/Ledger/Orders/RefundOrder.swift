@@ -90,23 +90,29 @@ extension Reservation {
             return .malformed("reservation_id", "has too many refunds for another")
         }
         for amount in amounts {
-            let currency = amount.currency
-            let nothing = Money(amount: 0, currency: currency)
-            if let left = basket.refundable(in: currency) ?? (isPaid ? nil : nothing),
-                amount.amount > left.amount
-            {
-                return .exceedsPayment(remaining: left)
-            }
-            if knowsWhatWasPaid {
-                let goodwill = Int128(amount.amount) - accounts(for: expectedUnits)[currency].owed
-                lowerTotal(by: goodwill, in: currency, as: .goodwill)
-            }
+            if let refusal = allowRefund(of: amount) { return refusal }
             let payment = Payment(
                 receipt: id,
-                currency: currency,
+                currency: amount.currency,
                 tenders: [Payment.Part(label: Payment.external, amount: amount.amount)]
             )
             refunds.append(Refund(id: id, payment: payment, version: version))
+        }
+        return nil
+    }
+
+    /// Checks an amount that is about to be refunded, and lowers the total by the part of it that isn't owed.
+    mutating func allowRefund(of amount: Money) -> Refusal? {
+        let currency = amount.currency
+        let nothing = Money(amount: 0, currency: currency)
+        if let left = basket.refundable(in: currency) ?? (isPaid ? nil : nothing),
+            amount.amount > left.amount
+        {
+            return .exceedsPayment(remaining: left)
+        }
+        if knowsWhatWasPaid {
+            let goodwill = Int128(amount.amount) - accounts(for: expectedUnits)[currency].owed
+            lowerTotal(by: goodwill, in: currency, as: .goodwill)
         }
         return nil
     }

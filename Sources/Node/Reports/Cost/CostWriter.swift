@@ -66,6 +66,7 @@ struct CostSums: Equatable {
 /// store_cost   the same for all items together, as item 0
 /// level_value  each stock level's costed units and value
 /// item_sales   each item's cost of sales so far, and the part of it that had no price
+/// uncosted_adjustment  the goodwill, waivers and new prices of orders whose goods had no cost yet
 /// ```
 struct CostWriter {
     private struct Slot: Hashable {
@@ -89,6 +90,9 @@ struct CostWriter {
         CREATE TABLE store_cost \(costColumns);
         CREATE TABLE level_value (key INTEGER PRIMARY KEY, units INTEGER, amount INTEGER, in_transit INTEGER);
         CREATE TABLE item_sales (item INTEGER PRIMARY KEY, cost INTEGER, unpriced INTEGER);
+        CREATE TABLE uncosted_adjustment (
+            key INTEGER, reservation TEXT, sequence INTEGER, amount INTEGER, counted INTEGER,
+            PRIMARY KEY (key, reservation, sequence)) WITHOUT ROWID;
         """
 
     private var sums: [Slot: CostSums] = [:]
@@ -105,6 +109,7 @@ struct CostWriter {
         trade: [TradeLine],
         on days: [Day],
         _ ledger: DatabaseReader,
+        _ connection: Connection,
         _ measures: [ItemKey: Measure]
     ) throws(DatabaseError) {
         if currency == nil { currency = try ledger.costCurrency() }
@@ -140,6 +145,7 @@ struct CostWriter {
                     at: change.key,
                     in: currency,
                     ledger,
+                    connection,
                     measures
                 )
                 added.add(late)
@@ -152,22 +158,37 @@ struct CostWriter {
     }
 
     /// Adds goodwill or a waiver to the revenue, which the margin counts if the level has had a value.
+    ///
+    /// Otherwise it is kept by order and currency, and follows its sale into the margin when that gets a cost.
     mutating func add(
         adjustment line: TradeLine,
+        of row: JournalRow,
         on day: Day,
         _ ledger: DatabaseReader,
         _ connection: Connection
     ) throws(DatabaseError) {
         if currency == nil { currency = try ledger.costCurrency() }
-        guard line.takings.currency == currency else { return }
+        guard line.takings.currency == currency ?? line.takings.currency else { return }
         func isStored(_ condition: String) throws(DatabaseError) -> Bool {
             try connection.integer("SELECT EXISTS (SELECT 1 FROM level_value \(condition))") != 0
         }
         // The sales from before the first cost are in no figure of these tables.
-        if values.isEmpty, try !isStored("") { return }
-        let wasStored = try isStored("WHERE key = \(line.key.rawValue)")
+        let isCounted = try isStored("") || !values.isEmpty
+        let isCosted = try isStored("WHERE key = \(line.key.rawValue)") || values[line.key] != nil
+        if !isCosted, let order = row.reservation {
+            let net = line.takings.net
+            try connection.prepare("REPLACE INTO uncosted_adjustment VALUES (?, ?, ?, ?, ?)")
+                .bind(
+                    values: Int64(line.key.rawValue),
+                    "\(order.id) \(line.takings.currency)",
+                    Int64(row.sequence),
+                    net,
+                    isCounted ? net : 0
+                ).run()
+        }
+        guard isCounted else { return }
         var added = CostSums()
-        added[wasStored || values[line.key] != nil ? .revenue : .uncostedRevenue] = line.takings.net
+        added[isCosted ? .revenue : .uncostedRevenue] = line.takings.net
         add(added, to: Slot(day: day, key: line.key))
     }
 

@@ -10,6 +10,7 @@ extension CostedSales {
         at key: LevelKey,
         in currency: String?,
         _ ledger: DatabaseReader,
+        _ connection: Connection,
         _ measures: [ItemKey: Measure]
     ) throws(DatabaseError) -> CostSums {
         var sums = CostSums()
@@ -22,6 +23,7 @@ extension CostedSales {
             newestFirst: false,
             limit: Int(clamping: lastRow - firstRow + 1)
         )
+        var orders: Set<ReservationID> = []
         for sequence in Set(sequences).sorted() {
             let row = try ledger.anyRow(sequence)
             let uncosted = -row.uncosted(at: key).change
@@ -39,6 +41,14 @@ extension CostedSales {
             priced += uncosted
             revenue.add(net)
             if !row.values.isEmpty { counted.add(net) }
+            guard let order = row.reservation, orders.insert(order.id).inserted else { continue }
+            let adjustments = try connection.prepare(
+                "SELECT amount, counted FROM uncosted_adjustment WHERE key = ? AND reservation = ?"
+            ).bind(values: Int64(key.rawValue), "\(order.id) \(takings.currency)")
+            while try adjustments.step() {
+                revenue.add(adjustments.integer(0))
+                counted.add(adjustments.integer(1))
+            }
         }
         guard sold > 0 else {
             sums[.unpricedCost].add(cost)
