@@ -26,7 +26,9 @@ struct FakeShop {
         }
     }
 
-    /// Places or changes an order, or deletes it. The stock follows at once, and reads do from `time` on.
+    /// Places or changes an order, or deletes it.
+    ///
+    /// The stock follows at once, and reads do from `time` on.
     mutating func set(_ number: String, to order: ShopOrder?, visibleAt time: LogTime? = nil) {
         let before = orders[number]
         for sku in Set(((before?.lines ?? []) + (order?.lines ?? [])).compactMap(\.sku)) {
@@ -57,7 +59,7 @@ struct FakeShop {
     }
 
     mutating func advance(to now: LogTime) {
-        hidden.filter { $0.value <= now }.keys.sorted().forEach { show($0) }
+        for entry in hidden.filter { $0.value <= now }.keys.sorted() { show(entry) }
     }
 
     private mutating func show(_ number: String) {

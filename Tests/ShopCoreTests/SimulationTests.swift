@@ -10,7 +10,9 @@ private struct Simulation {
 
     var world = World(skus, stock: 12, shown: 12)
     private var random: SplitMix
-    /// Whether only the shop takes units, and no write lands after its call has ended. Then nothing may be oversold.
+    /// Whether only the shop takes units, and no write lands after its call has ended.
+    ///
+    /// Then nothing may be oversold.
     private let isStrict: Bool
     private var delayed: [ShopSync.Effect] = []
     private var placed = 0

@@ -167,7 +167,9 @@ struct World {
 
     mutating func answer(_ answer: ShopSync.Answer) { core.receive(answer, at: now) }
 
-    /// Lets the core work for some time. `intercept` may act before an effect, or answer it in place of the world.
+    /// Lets the core work for some time.
+    ///
+    /// `intercept` may act before an effect, or answer it in place of the world.
     mutating func work(
         seconds: UInt64 = 20,
         intercept: (inout World, ShopSync.Effect) -> ShopSync.Answer? = { _, _ in nil }

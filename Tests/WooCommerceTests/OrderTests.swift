@@ -6,7 +6,9 @@ import Testing
 @testable import WooCommerce
 
 @Suite struct OrderTests {
-    /// Three teas for 9.99 with tax, and 4.00 for shipping. `changes` replace members, and are JSON.
+    /// Three teas for 9.99 with tax, and 4.00 for shipping.
+    ///
+    /// `changes` replace members, and are JSON.
     private func json(_ changes: [String: String] = [:]) -> Data {
         let members = [
             "id": "7", "status": #""processing""#, "currency": #""EUR""#, "total": #""13.990000""#,

@@ -7,7 +7,9 @@ package struct EventDecoder: Sendable {
     /// The last millisecond of the year 9999, so that no arithmetic on an event's time overflows.
     private static let timeMax: UInt64 = 253_402_300_799_999
 
-    /// Takes the tables by any name that ``ChangeEvent/isOf(_:)`` accepts. A table may be listed several times.
+    /// Takes the tables by any name that ``ChangeEvent/isOf(_:)`` accepts.
+    ///
+    /// A table may be listed several times.
     package init(tables: [(name: String, wanted: WantedTable)]) { self.tables = tables }
 
     /// Returns the changes and the heartbeats, or nil if the body isn't JSON.

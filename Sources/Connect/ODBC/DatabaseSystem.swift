@@ -1,6 +1,8 @@
 import CODBC
 
-/// How a database system and its driver differ from the others. The defaults are what the standards guarantee.
+/// How a database system and its driver differ from the others.
+///
+/// The defaults are what the standards guarantee.
 struct DatabaseSystem {
     /// The way to make several queries see one state of the database without locking out its writers.
     enum Snapshot {

@@ -76,7 +76,9 @@ package final class ODBCConnection {
         return count
     }
 
-    /// Returns the database's error if a statement names a table or column that it lacks. The statement isn't run.
+    /// Returns the database's error if a statement names a table or column that it lacks.
+    ///
+    /// The statement isn't run.
     func unknownName(in sql: String, _ parameters: [Parameter]) -> ODBCError? {
         do {
             guard system != "SQLite" else {

@@ -58,7 +58,9 @@ package final class ODBCDatabase: SQLDatabase {
         try await run { connection, _ in try connection.execute(sql, parameters) }
     }
 
-    /// Returns the database's error if a statement names a table or column that it lacks. The statement isn't run.
+    /// Returns the database's error if a statement names a table or column that it lacks.
+    ///
+    /// The statement isn't run.
     package func unknownName(in sql: String, _ parameters: [Parameter]) async throws -> ODBCError? {
         try await run { connection, _ in connection.unknownName(in: sql, parameters) }
     }

@@ -1,7 +1,9 @@
 package import Ledger
 
 extension ShopSync {
-    /// The next thing that the core needs done. Every effect but `wait` gets one ``Answer``.
+    /// The next thing that the core needs done.
+    ///
+    /// Every effect but `wait` gets one ``Answer``.
     package enum Effect: Equatable, Sendable {
         /// Store these together, and answer `done`.
         case save(ShopProgress, [OrderRecord])

@@ -90,7 +90,9 @@ package struct ShopSync: Sendable {
         return status
     }
 
-    /// Takes an event. No effect may be in flight.
+    /// Takes an event.
+    ///
+    /// No effect may be in flight.
     package mutating func handle(_ event: Event, at now: LogTime) {
         precondition(step == nil, "events come between effects")
         switch event {

@@ -17,7 +17,9 @@ struct OrderBook: Sendable {
     private var numbers: [ReservationID: String] = [:]
     private var reports: [String: OrderReport.End] = [:]
     private var lastRevision: UInt64 = 0
-    /// For each SKU, the units that are booked less those that the shop has subtracted. The shop's number needs them added.
+    /// For each SKU, the units that are booked less those that the shop has subtracted.
+    ///
+    /// The shop's number needs them added.
     private(set) var claims: [String: ShopQuantity] = [:]
     /// What keeps each order from being booked or reported in full.
     private(set) var problems: [String: String] = [:]
@@ -42,7 +44,9 @@ struct OrderBook: Sendable {
 
     // MARK: - What the shop says
 
-    /// Takes an order as the shop has it. `stored` is its record from the disk, and `isDirect` says that it was read by number.
+    /// Takes an order as the shop has it.
+    ///
+    /// `stored` is its record from the disk, and `isDirect` says that it was read by number.
     mutating func accept(_ order: ShopOrder, stored: OrderRecord?, isDirect: Bool) {
         let (number, order) = (order.number, order.checked)
         let known = orders[number]?.record ?? stored
@@ -208,7 +212,9 @@ struct OrderBook: Sendable {
         }
     }
 
-    /// Stops following an order that has a problem. What the ledger has of it stays there.
+    /// Stops following an order that has a problem.
+    ///
+    /// What the ledger has of it stays there.
     mutating func skip(_ number: String) {
         guard problems[number] != nil, var followed = orders[number] else { return }
         (followed.record.isSkipped, followed.record.isActive) = (true, false)

@@ -11,13 +11,17 @@ package struct OrderRecord: Equatable, Codable, Sendable {
     package let number: String
     /// The id of the order in the ledger.
     package let reservation: String
-    /// Whether the order is open, or has work left. Only these records are kept in memory.
+    /// Whether the order is open, or has work left.
+    ///
+    /// Only these records are kept in memory.
     package var isActive = true
     /// The shop's revision and a digest of the order, as it was last read.
     var revision: UInt64 = 0
     var digest: UInt64 = 0
     var booking: Booking?
-    /// The status with which the order was last finished. It keeps an order that the ledger has retired from returning.
+    /// The status with which the order was last finished.
+    ///
+    /// It keeps an order that the ledger has retired from returning.
     var lastEnd: ShopOrder.Status?
     /// Whether the order predated the first read when it was first seen, which later reads by number don't tell.
     var predatesFirstRead = false
@@ -30,7 +34,9 @@ package struct OrderRecord: Equatable, Codable, Sendable {
     /// The ids of the payments and refunds that the shop has ever stated, which tell them from those of staff and tills.
     var paymentIDs: Set<String> = []
     var refundIDs: Set<String> = []
-    /// The units that the ledger had handed over when it last had the order as fulfilled. Fewer mean a void.
+    /// The units that the ledger had handed over when it last had the order as fulfilled.
+    ///
+    /// Fewer mean a void.
     var handedOver: Int64 = 0
 
     init(number: String, in channel: Channel) {

@@ -7,7 +7,9 @@ struct StockLeft {
 
     init(at locations: [LocationID]) { self.locations = locations }
 
-    /// Returns the parts of each of the goods. Units that were placed `before` stay, and the others add the fewest parcels.
+    /// Returns the parts of each of the goods.
+    ///
+    /// Units that were placed `before` stay, and the others add the fewest parcels.
     mutating func place(_ goods: [Statement.Goods], after before: [StockLine]) -> [[StockLine]] {
         let earlier = Dictionary(grouping: before, by: \.sku)
         var wanted = goods.map(\.quantity)

@@ -88,7 +88,9 @@ struct ProductBook: Sendable {
 
     // MARK: - Changes
 
-    /// Takes a page of the catalogue. After the last, every product is compared with the ledger.
+    /// Takes a page of the catalogue.
+    ///
+    /// After the last, every product is compared with the ledger.
     mutating func accept(_ page: ProductPage, at now: LogTime) {
         for product in page.products where !channel.ignoredSKUs.contains(product.sku) {
             let slot = slots[product.sku] ?? Slot(states.count)

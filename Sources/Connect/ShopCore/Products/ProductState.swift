@@ -27,7 +27,9 @@ struct ProductState: Sendable {
         product = read
     }
 
-    /// Returns the price to write, if any. A product without a price gets none, since that could put it on sale.
+    /// Returns the price to write, if any.
+    ///
+    /// A product without a price gets none, since that could put it on sale.
     func price(for target: Int64?) -> Int64? {
         product.price == nil || product.price == target ? nil : target
     }

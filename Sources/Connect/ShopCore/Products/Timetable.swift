@@ -1,6 +1,8 @@
 import Ledger
 
-/// The times at which products are due. Times must be set in rising order, and only a product's last one counts.
+/// The times at which products are due.
+///
+/// Times must be set in rising order, and only a product's last one counts.
 struct Timetable: Sendable {
     private var entries: ArraySlice<(time: LogTime, slot: ProductBook.Slot)> = []
     private var times: [ProductBook.Slot: LogTime] = [:]

@@ -6,7 +6,9 @@ package struct Channel: Sendable {
     package var name: Reference
     /// The currency of the shop's prices.
     package var currency: String
-    /// The locations that supply the shop, in order of preference. There is at least one.
+    /// The locations that supply the shop, in order of preference.
+    ///
+    /// There is at least one.
     package var locations: [LocationID]
     /// The units of each item that the shop doesn't show.
     package var buffer = ShopQuantity.zero
@@ -48,7 +50,9 @@ package struct Channel: Sendable {
         return max(.zero, units).cut(toDecimals: stockDecimals)
     }
 
-    /// Returns the price to write, or nil if the shop keeps its own. A price of 0 counts as not set.
+    /// Returns the price to write, or nil if the shop keeps its own.
+    ///
+    /// A price of 0 counts as not set.
     func price(of item: LedgerItem) -> Int64? {
         guard pushesPrices, let price = item.price, price.currency == currency, price.amount > 0
         else { return nil }

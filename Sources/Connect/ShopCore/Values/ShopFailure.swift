@@ -1,4 +1,6 @@
-/// The failure of a whole call to a shop. After a write's failure, any part of it may have been applied, or may still be.
+/// The failure of a whole call to a shop.
+///
+/// After a write's failure, any part of it may have been applied, or may still be.
 package enum ShopFailure: Error, Equatable, CustomStringConvertible {
     /// The shop wants fewer calls, and none for the given time if it named one.
     case throttled(retryAfter: Duration?)

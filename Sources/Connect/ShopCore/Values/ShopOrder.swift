@@ -1,4 +1,6 @@
-/// An order of a shop as it is now. Amounts are in minor units of `currency`, with tax, and not negative.
+/// An order of a shop as it is now.
+///
+/// Amounts are in minor units of `currency`, with tax, and not negative.
 package struct ShopOrder: Equatable, Sendable {
     package enum Status: String, Codable, CaseIterable, Sendable {
         /// The customer waits for the goods, whether or not the order is paid.
@@ -14,7 +16,9 @@ package struct ShopOrder: Equatable, Sendable {
         package var quantity: ShopQuantity
         /// The amount that these units cost together, after the line's own discounts.
         package var total: Int64
-        /// Whether the shop has lowered its stock number by these units. If not, it holds them apart and does so later.
+        /// Whether the shop has lowered its stock number by these units.
+        ///
+        /// If not, it holds them apart and does so later.
         package var isSubtracted: Bool
 
         package init(sku: String?, quantity: ShopQuantity, total: Int64, isSubtracted: Bool) {
@@ -32,7 +36,9 @@ package struct ShopOrder: Equatable, Sendable {
         package init(id: String, amount: Int64) { (self.id, self.amount) = (id, amount) }
     }
 
-    /// The person who gets the goods. The core cleans and shortens the texts.
+    /// The person who gets the goods.
+    ///
+    /// The core cleans and shortens the texts.
     package struct Customer: Equatable, Sendable {
         package var name: String
         package var contact: String
@@ -44,9 +50,13 @@ package struct ShopOrder: Equatable, Sendable {
         }
     }
 
-    /// The key by which the adapter finds the order again. The ledger's order is `SHOP:NUMBER`.
+    /// The key by which the adapter finds the order again.
+    ///
+    /// The ledger's order is `SHOP:NUMBER`.
     package var number: String
-    /// A number that rises with the order's changes, such as the time of the last. Two states may share one.
+    /// A number that rises with the order's changes, such as the time of the last.
+    ///
+    /// Two states may share one.
     package var revision: UInt64
     package var status: Status
     package var currency: String
@@ -59,11 +69,17 @@ package struct ShopOrder: Equatable, Sendable {
     /// All refunds so far.
     package var refunds: [Transaction] = []
     package var customer: Customer?
-    /// Whether the order was placed before the first read. If it is first seen shipped or cancelled, it isn't booked.
+    /// Whether the order was placed before the first read.
+    ///
+    /// If it is first seen shipped or cancelled, it isn't booked.
     package var predatesFirstRead = false
-    /// Whether the shop has put the order away, and may no longer show all of it. That changes no order that was finished.
+    /// Whether the shop has put the order away, and may no longer show all of it.
+    ///
+    /// That changes no order that was finished.
     package var isArchived = false
-    /// Why the adapter can't read the order, with the remedy. Only `number` and `predatesFirstRead` count then.
+    /// Why the adapter can't read the order, with the remedy.
+    ///
+    /// Only `number` and `predatesFirstRead` count then.
     package var defect: String?
 
     package init(number: String, revision: UInt64, status: Status, currency: String, lines: [Line])
@@ -84,7 +100,9 @@ package struct OrderPage: Equatable, Sendable {
     package var orders: [ShopOrder]
     /// The adapter's own text for the place after this page, which is stored and may be passed back days later.
     package var cursor: String
-    /// Whether the next page can be read at once. Otherwise the read has reached the present.
+    /// Whether the next page can be read at once.
+    ///
+    /// Otherwise the read has reached the present.
     package var hasMore: Bool
 
     package init(orders: [ShopOrder], cursor: String, hasMore: Bool) {

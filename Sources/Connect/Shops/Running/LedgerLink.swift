@@ -118,7 +118,9 @@ struct LedgerLink: Sendable {
         }
     }
 
-    /// Passes on the ledger's changes until the stream breaks. The first notice says that earlier ones were missed.
+    /// Passes on the ledger's changes until the stream breaks.
+    ///
+    /// The first notice says that earlier ones were missed.
     func follow(_ onNotice: @escaping @Sendable (LedgerNotice) -> Void) async throws {
         try await checkLocations()
         let position = try await client.currentPosition()

@@ -40,7 +40,9 @@ struct OrderQueries: Sendable {
         }
     }
 
-    /// Returns the orders that exist. Those that were placed until `start` predate the first read.
+    /// Returns the orders that exist.
+    ///
+    /// Those that were placed until `start` predate the first read.
     func read(
         _ numbers: [String],
         start: Int64?,

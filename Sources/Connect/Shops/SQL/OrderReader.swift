@@ -24,13 +24,17 @@ actor OrderReader {
     }
 
     private static let pageSize = 100
-    /// No time zone is further ahead. A later time is a mistake, which must not hide all changes until then.
+    /// No time zone is further ahead.
+    ///
+    /// A later time is a mistake, which must not hide all changes until then.
     private static let aheadSecondsMax = 15.0 * 3_600
 
     private let queries: OrderQueries
     private let database: ODBCDatabase
     private let lookBack: Duration
-    /// The numbers that are left of each list, and the cursor after them. After a restart, a list is made again.
+    /// The numbers that are left of each list, and the cursor after them.
+    ///
+    /// After a restart, a list is made again.
     private var lists: [UUID: (numbers: ArraySlice<String>, end: Cursor)] = [:]
 
     init(_ queries: OrderQueries, in database: ODBCDatabase, lookBack: Duration) {

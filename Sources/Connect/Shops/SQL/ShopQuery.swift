@@ -3,7 +3,9 @@ import Foundation
 import ODBC
 import ShopCore
 
-/// A query from the settings, which selects all rows of one kind. The adapter filters it as a subquery.
+/// A query from the settings, which selects all rows of one kind.
+///
+/// The adapter filters it as a subquery.
 struct ShopQuery: Sendable {
     /// One row, whose values are trimmed, and nil if they are NULL or their column is absent.
     struct Row {

@@ -5,7 +5,9 @@ import Ledger
 /// In its texts, `{table}` stands for that table's name in the database, and `{store}` for the store's id.
 struct TillLayout: Sendable {
     let name: String
-    /// The columns that the queries use, by table. An installation may give all tables one prefix.
+    /// The columns that the queries use, by table.
+    ///
+    /// An installation may give all tables one prefix.
     let tables: [(name: String, columns: String)]
     /// The query for each location's value and name.
     let locations: String

@@ -11,7 +11,9 @@ actor DebeziumInbox {
     private var last: Int64?
     /// The tables of which an event was stored since the start.
     private var storedTables: Set<String> = []
-    /// The newest event that concerns no row of the store. It waits for the next write, and so costs none.
+    /// The newest event that concerns no row of the store.
+    ///
+    /// It waits for the next write, and so costs none.
     private var passedOver: ChangeEvent?
 
     init(_ settings: SourceSettings, destination: any Destination) {

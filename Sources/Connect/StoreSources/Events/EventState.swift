@@ -57,7 +57,9 @@ struct EventState: Codable, Equatable {
 }
 
 extension Record {
-    /// An ``EventState``. This name and those below begin with ``row``, so that a recount deletes them.
+    /// An ``EventState``.
+    ///
+    /// This name and those below begin with ``row``, so that a recount deletes them.
     static let eventState = row + "state"
     /// By SKU: an ``ItemTotal``.
     static let total = row + "total/"

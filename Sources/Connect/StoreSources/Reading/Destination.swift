@@ -14,7 +14,9 @@ enum Record {
     static let gap = "gap/"
     /// The position from which movements are watched, and the kind of their cursor.
     static let window = "movement-window"
-    /// By position and key: a ``WatchedRow``. It sorts last, so that a poll reads no other records with it.
+    /// By position and key: a ``WatchedRow``.
+    ///
+    /// It sorts last, so that a poll reads no other records with it.
     static let watched = "watched/"
     /// By first SKU: an ``ExpectedBalance``.
     static let expected = "expected/"

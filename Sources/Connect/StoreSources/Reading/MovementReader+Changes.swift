@@ -42,7 +42,9 @@ extension MovementReader {
         (try? row.sku(columns.sku)).map(findings.names.first)
     }
 
-    /// Orders rows by age. A row with a date in the future is as old as its reading.
+    /// Orders rows by age.
+    ///
+    /// A row with a date in the future is as old as its reading.
     func rank(of one: Watched, _ findings: Findings) -> Int64 {
         guard table.isTimed else { return one.position }
         let readAt = Date(timeIntervalSince1970: Double(one.row.readAt / 1_000))
@@ -138,7 +140,7 @@ extension MovementReader {
         )
     }
 
-    /// Rule 1. A row is comparable if an edit of the product would have changed it too.
+    /// Applies rule 1, for which a row is comparable if an edit of the product would have changed it too.
     private func isCashiersEdit(_ change: Change, _ survey: Survey, _ findings: Findings) -> Bool {
         let values = change.old.row.values
         let unchanged = survey.unchanged[item(of: values, findings)] ?? [:]

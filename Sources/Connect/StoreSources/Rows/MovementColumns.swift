@@ -20,7 +20,9 @@ struct MovementColumns: Columns {
     let hasTimeCursor: Bool
     /// The columns that identify a row.
     let key: [String]
-    /// The seconds for which SQL reads a row again, to notice an edit or a deletion. Later deletions are purges.
+    /// The seconds for which SQL reads a row again, to notice an edit or a deletion.
+    ///
+    /// Later deletions are purges.
     let lookBack: Int64
     let time: String?
     let sku: String

@@ -74,7 +74,9 @@ struct SourceLoop {
         }
     }
 
-    /// Keeps a store from starting in the wrong currency. One that has started goes on, also without the cluster.
+    /// Keeps a store from starting in the wrong currency.
+    ///
+    /// One that has started goes on, also without the cluster.
     private mutating func checkCurrency() async throws {
         guard !isCurrencyChecked, settings.currency != nil else { return }
         if try await destination.records(named: [Record.loaded, Record.rewrite]).isEmpty {

@@ -32,7 +32,9 @@ struct RESTClient: Sendable {
 
     /// The largest page of a list.
     static let pageSize = 100
-    /// The largest answer that is read. A batch answers with whole products, and their descriptions.
+    /// The largest answer that is read.
+    ///
+    /// A batch answers with whole products, and their descriptions.
     private static let bodyLimit = 64 << 20
 
     private let settings: WooCommerceSettings
@@ -64,7 +66,9 @@ struct RESTClient: Sendable {
         try await send(.GET, path, query, body: nil)
     }
 
-    /// Changes something. WordPress takes a POST for a PUT, which some web hosts forbid.
+    /// Changes something.
+    ///
+    /// WordPress takes a POST for a PUT, which some web hosts forbid.
     func post<Value: Decodable>(_ path: String, _ body: some Encodable) async throws -> Value {
         try await send(.POST, path, [:], body: JSONEncoder().encode(body)).value
     }
@@ -116,7 +120,9 @@ struct RESTClient: Sendable {
         }
     }
 
-    /// Sends a request and reads the whole answer. The HTTP client's own deadline doesn't cover the body.
+    /// Sends a request and reads the whole answer.
+    ///
+    /// The HTTP client's own deadline doesn't cover the body.
     private func exchange(_ request: HTTPClientRequest) async throws -> (HTTPClientResponse, Data) {
         try await withThrowingTaskGroup(of: (HTTPClientResponse, Data).self) { group in
             group.addTask {

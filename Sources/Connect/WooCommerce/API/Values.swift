@@ -2,7 +2,9 @@ import Foundation
 import ShopCore
 import Shops
 
-/// A decimal number, which WooCommerce writes as a JSON number or as text. Empty text is zero.
+/// A decimal number, which WooCommerce writes as a JSON number or as text.
+///
+/// Empty text is zero.
 struct Number: Decodable, Sendable {
     var value: Decimal
 
@@ -18,7 +20,9 @@ struct Number: Decodable, Sendable {
 }
 
 extension Decimal {
-    /// The number as a quantity. Every ``Number`` is small enough for that.
+    /// The number as a quantity.
+    ///
+    /// Every ``Number`` is small enough for that.
     var quantity: ShopQuantity { ShopQuantity(description) ?? .zero }
 
     func minorUnits(of currency: String) -> Int64 {
@@ -40,7 +44,9 @@ struct Timestamp: Decodable, Sendable {
         seconds = Int(date.timeIntervalSince1970)
     }
 
-    /// The text for a filter. WordPress would convert a time that ends in `Z` to the shop's zone, also to compare it with GMT.
+    /// The text for a filter.
+    ///
+    /// WordPress would convert a time that ends in `Z` to the shop's zone, also to compare it with GMT.
     var text: String {
         let date = Date(timeIntervalSince1970: Double(seconds))
         return String(Date.ISO8601FormatStyle().format(date).dropLast())

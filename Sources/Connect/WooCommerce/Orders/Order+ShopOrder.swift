@@ -17,9 +17,7 @@ extension Order {
 
     /// Translates the order, so that its lines, shipping and discount add up to the shop's total.
     ///
-    /// - Parameters:
-    ///   - details: The order's refunds with their lines.
-    ///   - services: The ids of products and variations that are not goods.
+    /// `details` has the order's refunds with their lines, and `services` the ids of the products that are not goods.
     func shopOrder(
         statuses: [String: ShopOrder.Status],
         details: [Refund],

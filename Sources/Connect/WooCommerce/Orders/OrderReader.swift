@@ -11,7 +11,9 @@ actor OrderReader {
     private var filter: ChangeFilter?
     /// The shop's time minus this machine's, in seconds.
     private var clockDifference = 0
-    /// Refunds by id. WooCommerce can't edit one.
+    /// Refunds by id.
+    ///
+    /// WooCommerce can't edit one.
     private var refunds: [Int: Refund] = [:]
     /// Whether each product or variation is a service or download, by id.
     private var isService: [Int: Bool] = [:]
@@ -122,7 +124,9 @@ actor OrderReader {
         return read.count == named.count ? read : nil
     }
 
-    /// Returns the ids of the lines' products that are virtual and have no stock number. A deleted one counts as goods.
+    /// Returns the ids of the lines' products that are virtual and have no stock number.
+    ///
+    /// A deleted one counts as goods.
     private func services(among lines: [LineItem], from shop: RESTClient) async throws -> Set<Int> {
         let doubtful = lines.filter { !$0.hasReducedStock && $0.sku != nil && $0.productID != 0 }
         let unknown = doubtful.filter { isService[$0.soldID] == nil }

@@ -10,9 +10,13 @@ struct Product: Row {
     static let fields = CodingKeys.allCases.map(\.rawValue).joined(separator: ",")
 
     var id: Int
-    /// The variable product of a variation, or 0. The list of one product's variations may leave it out.
+    /// The variable product of a variation, or 0.
+    ///
+    /// The list of one product's variations may leave it out.
     var parentID: Int
-    /// The SKU, or an empty string. A variation without one shows its parent's.
+    /// The SKU, or an empty string.
+    ///
+    /// A variation without one shows its parent's.
     var sku: String
     /// Who keeps the stock number.
     var keeper: Keeper

@@ -2,7 +2,9 @@ import ShopCore
 
 /// Reads a shop's products and variations.
 struct ProductReader {
-    /// A place in the catalogue. Each page of products is followed by the variations of each variable one.
+    /// A place in the catalogue.
+    ///
+    /// Each page of products is followed by the variations of each variable one.
     private struct Position: TextPosition {
         struct Parent: Codable {
             var id: Int
@@ -15,7 +17,9 @@ struct ProductReader {
         var products: ListPosition? = ListPosition()
     }
 
-    /// The maximum length of a list of SKUs in a URL. Web servers accept 8 KB for the whole line.
+    /// The maximum length of a list of SKUs in a URL.
+    ///
+    /// Web servers accept 8 KB for the whole line.
     private static let queryLimit = 4_000
 
     let shop: RESTClient
@@ -72,7 +76,9 @@ struct ProductReader {
         }
     }
 
-    /// Joins SKUs with commas. The shop finds one that has a comma itself only if it is asked for that one alone.
+    /// Joins SKUs with commas.
+    ///
+    /// The shop finds one that has a comma itself only if it is asked for that one alone.
     static func queries(for skus: [String]) -> [String] {
         var lists: [String] = []
         var length = queryLimit

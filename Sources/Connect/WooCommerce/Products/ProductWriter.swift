@@ -7,7 +7,9 @@ import Shops
 struct ProductWriter {
     private struct Change: Encodable {
         var id: Int
-        /// The difference to the stock number. Unlike a new number, it keeps a sale made since the product was read.
+        /// The difference to the stock number.
+        ///
+        /// Unlike a new number, it keeps a sale made since the product was read.
         var delta: Decimal?
         var price: String?
 
@@ -38,7 +40,9 @@ struct ProductWriter {
 
     let shop: RESTClient
     let currency: String
-    /// Why no price may be written. Stock numbers are written all the same.
+    /// Why no price may be written.
+    ///
+    /// Stock numbers are written all the same.
     let priceProblem: String?
 
     func write(_ writes: [ProductWrite]) async throws -> [ProductWrite.Result] {
