@@ -59,7 +59,7 @@ struct FakeShop {
     }
 
     mutating func advance(to now: LogTime) {
-        for entry in hidden.filter { $0.value <= now }.keys.sorted() { show(entry) }
+        for number in hidden.filter({ $0.value <= now }).keys.sorted() { show(number) }
     }
 
     private mutating func show(_ number: String) {
