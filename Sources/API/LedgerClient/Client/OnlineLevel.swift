@@ -6,11 +6,14 @@ import SwiftProtobuf
 public struct OnlineLevel: Equatable, Sendable {
     /// The item's present SKU.
     public var sku: SKU
+    /// The location that has the stock.
     public var location: LocationID
+    /// The quantities, from which the available and the promisable units follow.
     public var stock: OnlineStock
     /// The location's price, or else the item's, or nil if neither has one.
     public var price: Money?
 
+    /// Creates a level from its parts.
     public init(sku: SKU, location: LocationID, stock: OnlineStock, price: Money? = nil) {
         (self.sku, self.location, self.stock, self.price) = (sku, location, stock, price)
     }
