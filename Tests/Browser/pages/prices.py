@@ -158,7 +158,7 @@ def an_orders_page_shows_what_is_paid_cancelled_and_refunded(shop):
         log = (node.directory / "log").read_text()
         assert "customer exported" in log and "customer erased" in log and "ana@" not in log, log
         page = visitor.go("/ops")
-        expect(page.locator("#journal .kind")).to_contain_text(["customer data erased", "order paid elsewhere", "order policy changed"])
+        expect(page.locator("#journal .kind")).to_contain_text(["customer data erased", "order from another shop", "order policy changed"])
         expect(page.locator("#conflicts .kind")).to_have_text("oversold")
 
 

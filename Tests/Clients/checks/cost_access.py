@@ -116,7 +116,9 @@ def the_cli_sets_costs_and_prints_their_reports(cluster: Cluster) -> None:
         record, = csv.DictReader(io.StringIO(printed))
         assert [record[name] for name in ("on_hand", "unit", "unit_cost", "value", "currency")] == ["1.900", "kg", "15.00", "28.50",
                                                                                                     "BRL"], record
-        assert "add --currency" in run(cluster, "stock", "receive", "ham@deli=1", "--cost", "ham=1", *at, code=2)
+        # The costs so far give the currency.
+        run(cluster, "stock", "receive", "ham@deli=1", "--cost", "ham=1", *at)
+        assert run(cluster, "cost", "value", *fresh)["total"]["value"] == 2950
 
 
 def grpc_answers(node: Any, place: Any, token: str) -> Iterator[tuple[str, str]]:
