@@ -159,7 +159,8 @@ def changes_wait_for_an_offline_store_and_lose_to_its_hand_over_unless_they_are_
         assert summary(shop.settled(moved)) == ("CONFIRMED", "MOVED", [other])
         assert summary(shop.settled(collected)) == ("FULFILLED", "UNCHANGED", [store])
         assert summary(shop.settled(cancelled)) == ("RELEASED", "CANCELLED", [store])
-        assert shop.reserved(sku, store, other) == [0, 2]
+        assert summary(shop.settled(forced)) == ("FULFILLED", "UNCHANGED", [store])
+        assert shop.reserved(sku, store, other) == [0, 1]
         (conflict,) = [one for one in shop.rows("conflict", "list")["conflicts"] if one["location"] == store]
         assert (conflict["kind"], conflict["sku"]) == ("UNMATCHED", sku), conflict
         eventually(lambda: not waiting(till), 30, "the till has no order left")
