@@ -139,7 +139,9 @@ import Testing
             )
             heartbeat.sourceHealth = faulty
             try await cluster.commit(.submitFacts(heartbeat), at: "n1")
-            #expect(try await agent(cluster, "n1")?.sourceHealth == faulty)
+            try await eventually("the list has the health") {
+                try await agent(cluster, "n1")?.sourceHealth == faulty
+            }
             #expect(try await hear(cluster, "n1", health: faulty) != nil)
             #expect(try await hear(cluster, "n1") != nil)
             #expect(try await hear(cluster, "n1", health: SourceHealth()) == nil)
