@@ -76,7 +76,7 @@ struct SourceLoop {
 
     /// Keeps a store from starting in the wrong currency.
     ///
-    /// One that has started goes on, also without the cluster.
+    /// A store that has started before is not checked, so that it can restart while the cluster is unreachable.
     private mutating func checkCurrency() async throws {
         guard !isCurrencyChecked, settings.currency != nil else { return }
         if try await destination.records(named: [Record.loaded, Record.rewrite]).isEmpty {

@@ -32,7 +32,7 @@ enum ChangeFilter: Equatable {
         }
     }
 
-    /// Returns the query for the orders that changed after `time`, or for as many of them as the shop can bear to list.
+    /// Returns the query for the orders that changed after `time`, or for the recently placed ones if the shop can't tell.
     func query(after time: Int, now: Int) -> [String: String] {
         let hour = 3_600
         switch self {

@@ -1,12 +1,10 @@
-/// A place in the endless reading of a shop's orders.
-///
-/// Times are the shop's, in seconds since 1970.
+/// The position up to which a shop's orders have been read, with the shop's times in seconds since 1970.
 ///
 /// A pass lists, by id, the orders that changed since the previous pass began. Sorting by the time of the change would
 /// skip orders, because that time has no fractions of a second, and moves an order while the list is read. The trash is a
 /// list of its own, and is read last.
 struct OrderCursor: TextPosition, Equatable {
-    /// The time by which passes overlap.
+    /// The seconds by which passes overlap.
     ///
     /// WooCommerce dates a change before it has saved all of it, and uses no transaction.
     static let overlap = 60

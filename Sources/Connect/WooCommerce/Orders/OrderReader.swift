@@ -11,9 +11,7 @@ actor OrderReader {
     private var filter: ChangeFilter?
     /// The shop's time minus this machine's, in seconds.
     private var clockDifference = 0
-    /// Refunds by id.
-    ///
-    /// WooCommerce can't edit one.
+    /// The refunds that were read, by id, which can be cached because WooCommerce can't edit a refund.
     private var refunds: [Int: Refund] = [:]
     /// Whether each product or variation is a service or download, by id.
     private var isService: [Int: Bool] = [:]
@@ -126,7 +124,7 @@ actor OrderReader {
 
     /// Returns the ids of the lines' products that are virtual and have no stock number.
     ///
-    /// A deleted one counts as goods.
+    /// A deleted product counts as goods.
     private func services(among lines: [LineItem], from shop: RESTClient) async throws -> Set<Int> {
         let doubtful = lines.filter { !$0.hasReducedStock && $0.sku != nil && $0.productID != 0 }
         let unknown = doubtful.filter { isService[$0.soldID] == nil }

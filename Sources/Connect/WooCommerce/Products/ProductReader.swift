@@ -76,9 +76,9 @@ struct ProductReader {
         }
     }
 
-    /// Joins SKUs with commas.
+    /// Joins SKUs into comma-separated lists that fit into a URL.
     ///
-    /// The shop finds one that has a comma itself only if it is asked for that one alone.
+    /// A SKU that contains a comma gets a query of its own, because the shop finds it no other way.
     static func queries(for skus: [String]) -> [String] {
         var lists: [String] = []
         var length = queryLimit
