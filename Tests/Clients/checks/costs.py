@@ -30,6 +30,7 @@ USUAL = {
 }
 # The less that a reservation costs, the more it takes to stand out from what idle nodes do.
 SESSIONS = 60
+TRICKLE = 80
 
 
 def counts(node, process=None):
@@ -49,19 +50,23 @@ def counted(cluster):
             yield own
 
 
-def cost(own, work):
-    """What the nodes do until their databases have the work, less what they do in as long a time without any."""
+def cost(own, work, count, trickle):
+    """What the nodes do for each of the `count` reservations of `work`, until their databases have them.
+
+    What they do by the clock is subtracted, because a busy machine takes longer. Some of that happens only after a
+    write, so it is measured during `trickle`, which makes TRICKLE reservations slowly.
+    """
     def spent(during):
         begun, before = time.monotonic(), [counts(node) for node in own.nodes]
-        during()
+        until_stored(during)
         after = [counts(node) for node in own.nodes]
         return time.monotonic() - begun, {
             name: sum(getattr(late, name) - getattr(early, name) for early, late in zip(before, after))
             for name in ("allocations", "syncs")}
 
-    def until_stored():
+    def until_stored(during):
         leader = own.leader()
-        work(leader)
+        during(leader)
         # A status is of the last tick, and may lack the last of it.
         position = leader.stock.GetAvailability(reads_pb2.GetAvailabilityRequest(
             skus=["-"], consistency=reads_pb2.Consistency(level="LEVEL_LINEARIZABLE")), timeout=10).stamp.position
@@ -70,9 +75,10 @@ def cost(own, work):
             time.sleep(0.25)
 
     deadline = time.monotonic() + 120
-    idle_seconds, idle = spent(lambda: time.sleep(2))
-    seconds, busy = spent(until_stored)
-    return {name: busy[name] - idle[name] * seconds / idle_seconds for name in busy}
+    quiet_seconds, quiet = spent(trickle)
+    seconds, busy = spent(work)
+    share = seconds / quiet_seconds
+    return {name: round((busy[name] - quiet[name] * share) / (count - TRICKLE * share), 2) for name in busy}
 
 
 @check
@@ -91,6 +97,11 @@ def a_reservation_costs_no_more_than_usual(cluster):
             for _ in range(1_000):
                 reserve(leader, sku, location, 1, owner=owner())
 
+        def trickle(leader):
+            for _ in range(TRICKLE):
+                reserve(leader, sku, location, 1, owner=owner())
+                time.sleep(0.05)
+
         def in_a_session(leader):
             for _ in range(SESSIONS):
                 session(leader, [[tagged(tag, "Reserve", reservation_id=new_id(), owner=owner(), ttl_ms=600_000,
@@ -99,7 +110,7 @@ def a_reservation_costs_no_more_than_usual(cluster):
         for way, work, count in (("alone", alone, 1_000), ("in a session", in_a_session, SESSIONS * 500)):
             # An election, or a stall in which ticks are lost, spoils a count; what has grown is so each time.
             for _ in range(3):
-                found = {name: round(total / count, 2) for name, total in cost(own, work).items()}
+                found = cost(own, work, count, trickle)
                 print(f"          {way}: {found}", flush=True)
                 if all(found[name] <= 1.1 * usual for name, usual in USUAL[way].items()):
                     break
