@@ -281,6 +281,18 @@ extension Command {
         #expect(try figures() == [1_000, 1_000, 0, 0, 0] && scene.reservation(.shops).isPaid)
     }
 
+    @Test
+    mutating func `an order that a till was paid for stays paid when the shop drops its payment`()
+        throws
+    {
+        var pickUp = Fact.paidPickUp(2, at: 1_000)
+        pickUp.command = .fulfill(.shops, .line(2))
+        scene.run(.state(1, .line(2), paid: 2_000))
+        scene.report(&chain, pickUp)
+        scene.run(.state(2, .line(2), paid: 0))
+        #expect(try figures() == [2_000, 2_000, 0, 0, 0] && scene.reservation(.shops).isPaid)
+    }
+
     @Test mutating func `a refund beyond the payment refuses the whole revision`() throws {
         scene.run(.state(1, south(2), isPaid: true))
         #expect(

@@ -47,18 +47,18 @@ extension NaiveLedger {
         var amounts = (command.paid.map { [$0] } ?? total).map {
             Money(amount: $0.amount - order.account(in: $0.currency).paid, currency: $0.currency)
         }
-        // An amount of 0 is recorded only for a free order, or as a part of a new order's total.
+        // An amount of 0 is recorded only for a free order.
         let isFree =
             order.payments.isEmpty && order.tillPayments.isEmpty
             && order.currencies.allSatisfy { order.account(in: $0).due == 0 }
-        let isTotal = command.paid == nil && reservations[order.id] == nil
-        if !isFree, !isTotal { amounts.removeAll { $0.amount <= 0 } }
+        if !isFree { amounts.removeAll { $0.amount <= 0 } }
         guard !own.isEmpty || !order.repeatsTakenBack(.payment, id, amounts) else { return }
         pay(amounts, for: &order, as: id)
-        guard let last = order.payments.last else { return }
-        order.markIfPaid(
-            by: OrderPayment(reference: last.reference, time: time, amount: last.amount)
-        )
+        let all =
+            order.payments.map { ($0.reference, $0.amount) }
+            + order.tillPayments.map { ($0.receipt, $0.amount) }
+        guard let (reference, amount) = all.last else { return }
+        order.markIfPaid(by: OrderPayment(reference: reference, time: time, amount: amount))
     }
 
     private mutating func record(_ refund: ShopRefund, of order: inout Reservation) throws(Refused)

@@ -55,6 +55,11 @@ extension Reservation {
             lowerTotal(by: excess, in: last.amount.currency, as: .shipping)
         }
         lapseExcess()
+        markPaidIfSettled(at: time)
+    }
+
+    /// Marks the order as paid by its last payment, a till's if it has one, if nothing is due.
+    mutating func markPaidIfSettled(at time: LogTime) {
         if let last = tillPayments.last {
             markPaidIfSettled(by: last.receipt, amount: last.amount, at: time)
         } else if let last = payments.last, let amount = last.amount {

@@ -47,14 +47,10 @@ extension Reservation {
         let amounts = (command.paid.map { [$0] } ?? total).map {
             let rest = Int128($0.amount) - accounts[$0.currency].paid
             return Money(amount: Int64(clamping: rest), currency: $0.currency)
-        }.filter {
-            $0.amount > 0 || isFree || $0.amount == 0 && command.paid == nil && version == 1
-        }
+        }.filter { $0.amount > 0 || isFree }
         guard !own.isEmpty || !isStillTakenBack(.payment, reference, amounts) else { return nil }
         pay(amounts, as: reference, at: now)
-        if let last = payments.last, let amount = last.amount {
-            markPaidIfSettled(by: last.reference, amount: amount, at: now)
-        }
+        markPaidIfSettled(at: now)
         return nil
     }
 
