@@ -425,6 +425,20 @@ import Testing
         #expect(shop.answers[1_000].receipt?.lines.map(\.overdrawn) == [0])
     }
 
+    @Test mutating func `a request isn't declined for units that an open exchange may leave`()
+        throws
+    {
+        let call = try command(of: exchange(try shop.sellPaid(1), cups: 1))
+        shop.countAsOffline()
+        let id = shop.request(shop.level(Shop.cup).onHand, Shop.cup)
+        shop.settle()
+        #expect(shop.booked(id)?.state == .requested)
+        shop.calls.append(call)
+        shop.settle()
+        shop.pass(10_000)
+        #expect(shop.booked(id)?.routing?.lastStep == .declined)
+    }
+
     @Test(arguments: [false, true])
     mutating func `an exchange and a sale that wait for the same grant don't share a unit`(
         saleIsFirst: Bool

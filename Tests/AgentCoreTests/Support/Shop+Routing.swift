@@ -23,6 +23,11 @@ extension Shop {
     /// Cuts the connection, and lets the ledger know.
     mutating func goOffline() {
         cut()
+        countAsOffline()
+    }
+
+    /// Makes the ledger count the shop as offline, as after a recall that it answered too late.
+    mutating func countAsOffline() {
         let silence = DisconnectStore(
             location: Self.location,
             expectedVersion: cluster.agent(Self.location)?.version ?? 0,
@@ -31,13 +36,13 @@ extension Shop {
         #expect(!cluster.apply(.disconnectStore(silence)).isRefusal)
     }
 
-    /// Places a request for tea at the offline shop.
-    mutating func request(_ quantity: Quantity) -> ReservationID {
+    /// Places a request at the offline shop.
+    mutating func request(_ quantity: Quantity, _ sku: SKU = Shop.tea) -> ReservationID {
         let id = ReservationID(unchecked: "request-\(mint())")
         var hold = Reserve(
             reservation: id,
             owner: Owner(kind: .customer, reference: Reference(unchecked: id.text)),
-            lines: [Self.line(quantity)],
+            lines: [Self.line(quantity, sku)],
             ttl: LedgerLimits.ttlMax
         )
         hold.mayRequest = true

@@ -24,8 +24,11 @@ extension AgentCore {
     mutating func prepareWaits() throws(Rows.Failure) {
         let new = orderWaits.oldest.filter { $0.preparedAt == nil }
         guard !new.isEmpty, mayAnswerWaits else { return }
+        let requested = Set(new.flatMap(\.requested)).sorted()
+        // An open exchange keeps its units, which the request could still get if the ledger refuses the return.
+        guard requested.allSatisfy({ returns.exchanged($0) == 0 }) else { return }
         if !settings.has(.keepsRequestedUnits) {
-            try giveBack(upTo: Set(new.flatMap(\.requested)).sorted().map { ($0, .max) })
+            try giveBack(upTo: requested.map { ($0, .max) })
         }
         orderWaits.markPrepared(at: head.lastSeenTime)
         link.reportSoon()
