@@ -95,6 +95,28 @@ import Testing
         shop.expectAgreement()
     }
 
+    @Test mutating func `a unit that comes back leaves no more allotment than the ledger has`() {
+        changeUnit()
+        shop.pass(60_000)
+        shop.pass(60_000)
+        let all = ItemLine(sku: Shop.tea, quantity: LedgerLimits.quantityMax)
+        shop.cluster.apply(.recallAllotment(RecallAllotment(location: Shop.location, lines: [all])))
+        shop.settle()
+        let coarser = ChangeUnit(sku: Shop.tea, measure: Measure(unit: "kg", decimals: 1))
+        #expect(shop.cluster.apply(.changeUnit(coarser)) == .version(3))
+        // The ledger sets this delivery aside, because it is no whole number of 100 g.
+        _ = shop.begin(.receive(Receive(lines: [Shop.line(2_050)])))
+        while !shop.calls.isEmpty {
+            let call = shop.calls.removeFirst()
+            shop.handle([.answered(call: call.id, shop.cluster.answer(call.payload))])
+        }
+        #expect(shop.cluster.state.journal.contains { $0.kind == .setAsideFact })
+        #expect(shop.cluster.apply(Self.weigh) == .version(4))
+        shop.pass(60_000)
+        shop.pass(60_000)
+        #expect(shop.stock().usableAllotment == shop.level().allotted)
+    }
+
     @Test mutating func `the ledger sets aside what a delivery in the former unit has allotted`() {
         changeUnit()
         shop.cut()

@@ -67,8 +67,10 @@ extension AgentWorld {
             guard let item = cluster.state.itemKey(sku), let stock = core.stock(sku) else {
                 continue
             }
-            // Steps of different units can't be compared.
-            guard core.measures[sku] == cluster.state.measure(of: sku) else { continue }
+            // An agent corrects its allotment only when it learns of a change of unit.
+            guard stock.item.unitChanges == cluster.state.renames.unitChanges(of: sku) else {
+                continue
+            }
             let key = StoreRecordKey.allotment(LevelKey(location: locationKey, item: item))
             var open: Quantity = 0
             if case .allotment(let allotment)? = cluster.state.storeRecord(key) {

@@ -25,10 +25,8 @@ extension AgentCore {
         for item in items where try self.item(item.firstSKU)?.version ?? 0 < item.version {
             let sku = item.firstSKU
             if try self.item(sku)?.state ?? .active != item.state { review.add(sku) }
-            if measures[sku] != item.measure {
-                try endWaits { $0 == sku }
-                if !item.unitChanges.isEmpty { try doubtAllotment(of: sku) }
-            }
+            if measures[sku] != item.measure { try endWaits { $0 == sku } }
+            if renames.unitChanges(of: sku) != item.unitChanges { try doubtAllotment(of: sku) }
             staged.set(.item(item), AgentKey(.item, sku.text))
             for name in item.skus { try set(item.measure, of: name) }
             list(ifRenamed: item)

@@ -140,7 +140,7 @@ extension AgentCore {
     private mutating func promote() throws(Rows.Failure) {
         guard let session else { return }
         try endWaits { [measures] in measures[$0] != session.measures[$0] }
-        let earlier = head.mirror == nil || session.isOfRestoredLedger ? nil : measures
+        let earlier = head.mirror == nil || session.isOfRestoredLedger ? nil : renames
         head.mirror = AgentHead.Mirror(position: session.position, known: session.known)
         head.allotmentsUnknownThrough = nil
         staged.clear(session.dropped)
@@ -161,9 +161,7 @@ extension AgentCore {
         guard let earlier else { return }
         for entry in try staged.records(.renamed, after: nil, limit: .max) {
             let sku = SKU(unchecked: entry.name)
-            guard earlier[sku] != measures[sku], !renames.unitChanges(of: sku).isEmpty else {
-                continue
-            }
+            guard earlier.unitChanges(of: sku) != renames.unitChanges(of: sku) else { continue }
             try doubtAllotment(of: sku)
         }
     }

@@ -30,9 +30,10 @@ extension AgentCore {
         return try staged.record(AgentKey(.stale, sku.text)) != nil
     }
 
-    /// Learns the allotments from the ledger again, if an item's has grown in a unit that the item no longer has.
+    /// Learns the allotments from the ledger again, if an item's has grown before the agent knew of a change of unit.
     ///
-    /// The ledger counts such a delivery in the new unit, so it has allotted other steps than the agent has.
+    /// The ledger converts such a delivery or sets it aside, so it has allotted other steps than the agent has. That
+    /// also holds if a later change has brought the former unit back.
     mutating func doubtAllotment(of sku: SKU) throws(Rows.Failure) {
         guard try allotment(sku).open > 0 else { return }
         staged.set(nil, AgentKey(.allotment, sku.text))
