@@ -213,6 +213,24 @@ import Testing
         #expect(days.map(\.units) == [3] && days.map { $0["EUR"].net } == [3_600])
     }
 
+    @Test func `a store's own return of an unknown item counts once its conflict is applied`()
+        async throws
+    {
+        let chain = try Chain()
+        let new = SKU(unchecked: "new")
+        var fact = Fact(command: .adjust(Adjust(lines: [line(new, 2)], reason: .sourceReturn)))
+        fact.prices = [Money(amount: 250, currency: "EUR")]
+        try chain.report(fact, at: .lisbon)
+        try chain.send(.upsertItem(UpsertItem(sku: new, title: "New")))
+        let conflict = StoreRecordKey.factConflict(LocationKey(1), 1, 1, line: 0)
+        let reason = Reference(unchecked: "created")
+        try chain.send(
+            ResolveConflict(conflict: conflict, decision: .apply, reason: reason).command
+        )
+        let total = try await chain.total()
+        #expect(total.returnedUnits == 2 && total["EUR"].net == -500)
+    }
+
     @Test func `of all adjustments, only a return from a store's own system counts`() async throws {
         let chain = try Chain()
         for (units, reason) in [(Quantity(2), "RETURN"), (5, "FOUND"), (-7, "LOSS")] {

@@ -34,7 +34,8 @@ extension LedgerRules {
             if case .receive(let receive) = fact.command, !receive.costs.isEmpty {
                 conflict.cost = receive.costs[index]
             }
-            if fact.command.kind == .sell || conflict.cost != nil {
+            let isReturn = fact.command.journalNote.reason == .sourceReturn && line.change > 0
+            if fact.command.kind == .sell || isReturn || conflict.cost != nil {
                 conflict.trade = FactTrace(
                     mark: mark,
                     hash: submitted.hash,
@@ -122,7 +123,7 @@ extension LedgerRules {
         return nil
     }
 
-    /// Journals a sale, or a delivery with a `cost`, in a row of its own, so that reports don't take it for a correction.
+    /// Journals a sale, a return or a delivery with a `cost` in its own row, so that reports don't take it for a correction.
     private static func bookLateTrade<State: LedgerRows>(
         _ trade: FactTrace,
         _ line: MergedLine,
