@@ -68,3 +68,31 @@ def one_debezium_feeds_several_locations_and_a_silent_table_is_a_problem(site: S
     post(event("c", "moves", 1, 2, 2), event("u", "stock", 3, 2, 5), event("u", "stock", 1, 1, 0))
     await_stock(50, 5)
     eventually(lambda: post({"ts_ms": 2}) or not site.problems(), site.problems)
+
+
+@check_each("movements", "balances")
+def a_changed_code_stays_the_same_item_and_a_stopped_debezium_is_a_problem(site: Site, kind: str) -> None:
+    (site.directory / "secret").write_text(SECRET)
+    site.start('[[store]]\nlocation = "lisbon"\ndebeziumSecretFile = "secret"\npoll = "50ms"\nrefresh = "50ms"\n'
+               + "".join(f'[store.{name}]\ntable = "{name}"\n' for name in {kind, "balances", "products"}))
+    def post(*events: dict) -> None:
+        assert http(site.connector.port, f"/debezium/lisbon/{SECRET}", json.dumps(events).encode())[0] == 204
+    def event(operation: str, table: str, position: int, sku: str, quantity: int = 0, snapshot: str = "false") -> dict:
+        return {"op": operation, "before" if operation == "d" else "after": {"id": 1, "sku": sku, "quantity": quantity},
+                "source": {"schema": "public", "table": table, "lsn": position, "ts_ms": 1, "snapshot": snapshot}}
+
+    post(event("r", "products", 1, "TEA", snapshot="first"), event("r", "balances", 1, "TEA", 10, "last"))
+    post(event("c", "movements", 2, "TEA", 2), event("u", "balances", 3, "TEA", 8))
+    await_levels(site, {"TEA": 8})
+    post(event("d", "products", 4, "TEA"), event("c", "products", 4, "SENCHA"), event("u", "movements", 5, "SENCHA", 2),
+         event("d", "balances", 6, "TEA"), event("c", "balances", 6, "SENCHA", 8))
+    await_problem(site, "estoque item rename TEA SENCHA")
+    site.estoque("item", "rename", "TEA", "SENCHA")
+    sale = event("c", "movements", 7, "SENCHA", 1)
+    sale["after"]["id"] = 2
+    post(sale, event("u", "balances", 8, "SENCHA", 7))
+    await_levels(site, {"SENCHA": 7})
+    eventually(lambda: post({"ts_ms": 2}) or not site.problems(), site.problems)
+    assert [change for _, _, change in journal(site)] == [10, -2, -1]
+    if kind == "balances":
+        await_problem(site, "Debezium sends nothing")

@@ -15,6 +15,8 @@ actor DebeziumInbox {
     ///
     /// It waits for the next write, and so costs none.
     private var passedOver: ChangeEvent?
+    /// The time of Debezium's last request, or of the start.
+    private(set) var lastHeard = ContinuousClock.now
 
     init(_ settings: SourceSettings, destination: any Destination) {
         tables = settings.eventTables
@@ -35,6 +37,7 @@ actor DebeziumInbox {
     }
 
     private func store(_ events: [ChangeEvent]) async throws {
+        lastHeard = .now
         let stored = last == nil ? try await destination.record(Record.lastEvent) : nil
         var number = last ?? stored.flatMap { Int64($0) } ?? 0
         var records: [String: String?] = [:]

@@ -5,6 +5,8 @@ import Ledger
 
 /// The sum of an item's rows in the table of balances.
 struct ItemTotal: Codable {
+    /// The code under which the source has the item now.
+    var code: String
     /// The ``EventState/generation`` of the rows in the sum.
     var generation: Int
     /// The sum in the source's unit, which is read in the item's only when it is used.
@@ -16,6 +18,9 @@ struct ItemTotal: Codable {
 extension DebeziumReader {
     /// The decimal places at which rows are added up: more than any item has, and fewer than a double's noise.
     private static let decimals = 7
+
+    /// Returns the name of an item's total, which is the same for all of its codes.
+    func totalName(of sku: SKU) -> String { Record.total + findings.names.first(sku).text }
 
     /// Begins the balances anew if the event is the first of a new snapshot.
     mutating func followSnapshot(_ event: ChangeEvent) {
@@ -82,24 +87,27 @@ extension DebeziumReader {
         (seen.values, seen.generation) = (isOurs ? row.values : nil, state.generation)
         seen.summary = nil
         self[name] = try seen.recordText()
-        for sku in Set(changes.map(\.sku)).sorted() {
+        let byItem = Dictionary(grouping: changes) { totalName(of: $0.sku) }
+        for (name, changes) in byItem.sorted(by: { $0.key < $1.key }) {
+            let sku = changes[changes.count - 1].sku
             var total =
-                try self[Record.total + sku.text].map(ItemTotal.init(recordText:))
-                ?? ItemTotal(generation: state.generation)
+                try self[name].map(ItemTotal.init(recordText:))
+                ?? ItemTotal(code: sku.text, generation: state.generation)
+            total.code = sku.text
             if settings.movements == nil, let summary = old.summary {
                 total.booked = Quantity(summary)
             }
             if total.generation != state.generation {
                 (total.generation, total.sum) = (state.generation, 0)
             }
-            for change in changes where change.sku == sku { total.sum += change.amount }
+            for change in changes { total.sum += change.amount }
             // Where there are movements, they cause the changes, and only a snapshot counts.
             if state.snapshot == nil, settings.movements == nil || event.operation == .snapshot {
                 book(&total, of: sku, columns)
             } else {
                 resolve(sku.text, of: table.section)
             }
-            self[Record.total + sku.text] = try total.recordText()
+            self[name] = try total.recordText()
             if comparison != nil, event.operation != .snapshot { moved.now.insert(sku) }
         }
     }
@@ -149,8 +157,8 @@ extension DebeziumReader {
     }
 
     private func currentTotals() async throws -> [(sku: SKU, total: ItemTotal)] {
-        try await destination.records(prefixed: Record.total)
-            .map { (sku: SKU(unchecked: $0.key), total: try ItemTotal(recordText: $0.value)) }
+        try await destination.records(prefixed: Record.total).values
+            .map(ItemTotal.init(recordText:)).map { (sku: SKU(unchecked: $0.code), total: $0) }
             .filter { $0.total.generation == state.generation }.sorted { $0.sku < $1.sku }
     }
 
@@ -161,7 +169,7 @@ extension DebeziumReader {
         let totals = try await currentTotals()
         for (sku, var total) in totals {
             book(&total, of: sku, columns)
-            self[Record.total + sku.text] = try total.recordText()
+            self[totalName(of: sku)] = try total.recordText()
         }
         findings.batch.records[Record.countedAt] = "\(Date().milliseconds)"
         if totals.isEmpty { state.hasAllBalances = false }
@@ -174,7 +182,7 @@ extension DebeziumReader {
         for sku in Set(try await destination.stockedItems() + expected).subtracting(listed).sorted()
         {
             findings.add(balance: 0, of: sku, before: nil)
-            self[Record.total + sku.text] = nil
+            self[totalName(of: sku)] = nil
         }
     }
 
@@ -206,7 +214,7 @@ extension DebeziumReader {
                 guard let quantity = try? row.quantity(columns.quantity, in: findings.measures[sku])
                 else { continue }
                 total.booked = quantity
-                self[Record.total + sku.text] = try total.recordText()
+                self[totalName(of: sku)] = try total.recordText()
                 self[ExpectedBalance.recordName(findings.names.first(sku))] =
                     ExpectedBalance(quantity: quantity, agreedAt: 0).record
             }

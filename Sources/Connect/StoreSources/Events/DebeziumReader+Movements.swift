@@ -109,8 +109,11 @@ extension DebeziumReader {
         }
         seen.fate = old.fate
         let measure = (try? row.sku(columns.sku)).map { findings.measures[$0] } ?? .piece
-        let entries = [before, row].map {
-            try? columns.entries($0, in: measure, currency: currency)
+        // A changed code may cascade to past movements, which are still those of the same item.
+        let entries = [before, row].map { [names = findings.names] row in
+            var values = row.values
+            values[columns.sku] = (try? row.sku(columns.sku)).map { names.first($0).text }
+            return try? columns.entries(SourceRow(values), in: measure, currency: currency)
         }
         let isSame = before == row || entries[0] != nil && entries[0] == entries[1]
         guard event.operation != .snapshot, !isSame || seen.values == nil else { return }

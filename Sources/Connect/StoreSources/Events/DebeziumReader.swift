@@ -114,13 +114,22 @@ struct DebeziumReader: SourceReader {
     }
 
     private mutating func take(product event: ChangeEvent, of table: EventTable) throws {
-        guard let columns = settings.products?.columns, !event.after.isEmpty,
-            table.filter.admits(event.row)
-        else { return }
+        guard let columns = settings.products?.columns else { return }
+        if event.operation == .delete {
+            (state.deletedCode, state.deletedAt) = (event.row[columns.sku], event.position)
+        }
+        guard !event.after.isEmpty, table.filter.admits(event.row) else { return }
         if let name = table.recordName(event.row) {
             var seen = try SeenRow(self[name])
             guard try seen.advance(to: event) else { return }
             self[name] = try seen.recordText()
+        }
+        // A change of the key arrives as a deletion and an insertion at one position.
+        if event.operation == .create, event.position == state.deletedAt,
+            let old = state.deletedCode.take().flatMap({ SKU($0) }),
+            let new = try? event.row.sku(columns.sku), old != new
+        {
+            findings.codeChanges.append(CodeChange(old: old, new: new))
         }
         reading(event.row[columns.sku], of: table.section) { [currency = settings.currency] in
             $0.add(product: event.row, columns, currency: currency)
@@ -166,12 +175,13 @@ struct DebeziumReader: SourceReader {
         let names = changes.compactMap { table, row in table.recordName(row) }
         records = try await destination.records(named: names)
         guard let sku = settings.balances?.columns.sku else { return }
-        var skus: Set<String> = []
+        var totals: Set<String> = []
         for (table, row) in changes where table.section == BalanceColumns.section {
             let old = try SeenRow(table.recordName(row).flatMap { records[$0] })
-            skus.formUnion([row[sku], old.values?[sku]].compactMap(\.self))
+            let skus = [row, SourceRow(old.values ?? [:])].compactMap { try? $0.sku(sku) }
+            totals.formUnion(skus.map(totalName))
         }
-        records.merge(try await destination.records(named: skus.map { Record.total + $0 })) { $1 }
+        records.merge(try await destination.records(named: Array(totals))) { $1 }
     }
 
     mutating func begin() async throws {

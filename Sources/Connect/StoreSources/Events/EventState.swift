@@ -27,6 +27,8 @@ struct EventState: Codable, Equatable {
     var movementCount: Int64 = 0, firstMovement: Int64 = 1
     /// Whether deleted movements wait for the end of their run.
     var hasDeletions = false
+    /// The code of the product that was deleted last, and the position of that event.
+    var deletedCode: String?, deletedAt: String?
 
     /// Notes that a section's table was emptied, or returns false if the event is a repeat.
     mutating func note(truncation event: ChangeEvent, of section: String) -> Bool {
@@ -61,7 +63,7 @@ extension Record {
     ///
     /// This name and those below begin with ``row``, so that a recount deletes them.
     static let eventState = row + "state"
-    /// By SKU: an ``ItemTotal``.
+    /// By first SKU: an ``ItemTotal``.
     static let total = row + "total/"
     /// By ``SeenRow/number``: present for each movement that exists.
     static let arrival = row + "arrival/"

@@ -153,6 +153,15 @@ struct Findings: Sendable {
         rowCount += 1
         let line = SourceEntry.Line(sku: sku, quantity: balance - (before ?? 0))
         let kind: SourceEntry.Kind = before == nil ? .count : .adjustment(reason: .sourceAdjustment)
+        // A balance that moves to another code of its item must not empty the shelf for a moment, and release holds.
+        if before != nil, let last = batch.entries.last, last.kind == kind,
+            let removal = last.lines.last, removal.quantity == -line.quantity, removal.sku != sku,
+            names.first(removal.sku) == names.first(sku)
+        {
+            batch.entries[batch.entries.count - 1].lines.removeLast()
+            if last.lines.count == 1 { batch.entries.removeLast() }
+            return
+        }
         add(SourceEntry(kind, lines: [line]), mayJoin: true)
     }
 

@@ -111,13 +111,24 @@ package final class StoreComponent: Component {
         }
     }
 
+    /// The problem if Debezium has stopped, which the reader can't tell from a quiet store.
+    private var silence: String? {
+        get async {
+            let patience = max(settings.refresh, .seconds(15))
+            guard settings.usesDebezium, await inbox.lastHeard + patience < .now else { return nil }
+            return
+                "Debezium sends nothing: check that it runs, and that heartbeat.interval.ms is set"
+        }
+    }
+
     package func status() async -> ComponentStatus {
         guard let agent = try? await destination.agent.status() else {
             return ComponentStatus(problem: "the store's agent has stopped", metrics: [])
         }
         let (counts, health) = destination.state.withLock { ($0.counts, $0.health) }
         let failure = problem.withLock { $0 } ?? agent.linkProblem
-        let problems = [failure].compactMap(\.self) + health.problems(at: settings.location)
+        let problems =
+            [failure, await silence].compactMap(\.self) + health.problems(at: settings.location)
         func metric(_ name: String, _ help: String, _ value: some BinaryInteger) -> Metric {
             Metric("store_\(name)", help, ["location": settings.location.text], Double(value))
         }
