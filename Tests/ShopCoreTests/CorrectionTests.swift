@@ -33,6 +33,88 @@ import Testing
         return world.order("1")?.balance.flatMap { [$0.paid, $0.refunded] } ?? []
     }
 
+    /// Changes the order as the shop shows it, without an effect on the shop's stock.
+    private mutating func restate(_ change: (inout ShopOrder) -> Void) {
+        let products = world.shop.products
+        world.shop.edit("1", change)
+        world.shop.products = products
+        world.work()
+    }
+
+    @Test(arguments: [
+        ([7, 3, 4], "coffee"), ([7, 3, 4], "unknown"), ([7, 3], "coffee"), ([7], ""),
+    ])
+    mutating func `a line keeps its item when its product gets another SKU or is deleted`(
+        ids: [Int],
+        sku: String
+    ) {
+        world.create("coffee")
+        restate { $0.lines[0].ids = [7, 3, 4] }
+        world.handle(.compare)
+        world.work()
+        restate { ($0.lines[0].ids, $0.lines[0].sku, $0.status) = (ids, sku, .shipped) }
+        #expect(world.order("1")?.lines.map { "\($0.sku) \($0.fulfilled)" } == ["tea 2"])
+        #expect(problem == "")
+    }
+
+    @Test mutating func `a line follows the shop to another product`() {
+        world.create("coffee")
+        restate { $0.lines[0].ids = [7, 3] }
+        world.handle(.compare)
+        world.work()
+        restate { ($0.lines[0].ids, $0.lines[0].sku) = ([7, 5], "coffee") }
+        #expect((world.level("tea").reserved, world.level("coffee").reserved) == (0, 2))
+    }
+
+    @Test mutating func `units stay reserved when an unknown SKU takes their place`() {
+        restate { $0.lines[0].sku = "unknown" }
+        #expect(problem.hasPrefix("tea stays reserved") && world.level("tea").reserved == 2)
+    }
+
+    @Test mutating func `a shipped order isn't sold again under another SKU`() {
+        world.create("coffee")
+        restate { $0.status = .shipped }
+        restate { $0.lines[0].sku = "coffee" }
+        #expect(problem.hasPrefix("tea was handed over") && world.level("coffee").onHand == 0)
+        takeBack(voids: false)
+        world.work()
+        #expect((problem, world.level("coffee").onHand) == ("", -2))
+    }
+
+    @Test mutating func `an edit doesn't change what was paid in a shop that only has a total`() {
+        func edit(units: Int, refund: Int64 = 0) -> [Int64] {
+            restate { order in
+                order.lines = [.line("tea", units)]
+                order.payment = ShopOrder.Transaction(id: "paid", amount: 100 * Int64(units))
+                order.refunds = [ShopOrder.Transaction(id: "r", amount: refund)]
+                order.assumesPaidAmount = true
+            }
+            return world.order("1")?.balance.flatMap { [$0.paid, $0.due, $0.owed] } ?? []
+        }
+        #expect(edit(units: 2) == [200, 0, 0])
+        #expect(edit(units: 3) == [200, 100, 0])
+        #expect(edit(units: 1) == [200, 0, 100])
+        #expect(edit(units: 1, refund: 100) == [200, 0, 0])
+    }
+
+    @Test(arguments: ["1", "2"], [true, false])
+    mutating func `an order that was shipped and cancelled between two reads waits for a person`(
+        number: String,
+        hasLeft: Bool
+    ) {
+        var order = ShopOrder(number, .line("tea", 2), status: .cancelled)
+        order.wasShipped = true
+        world.place(order)
+        world.work()
+        #expect(world.order(number)?.state == .confirmed)
+        #expect(world.core.status.orderProblems[number]?.contains("shipped it and then") == true)
+        let id = ReservationID.web(number)
+        world.run(hasLeft ? .fulfill(Fulfill(reservation: id)) : .release(Release(reservation: id)))
+        world.work()
+        let problem = world.core.status.orderProblems[number]
+        #expect(hasLeft ? problem?.contains("book their return") == true : problem == nil)
+    }
+
     @Test mutating func `a payment or refund that the shop lowers or removes is corrected`() {
         let steps: [(Int64?, Int64?)] = [
             (200, 50), (200, 0), (200, 30), (200, nil), (150, 20), (nil, nil), (200, nil),

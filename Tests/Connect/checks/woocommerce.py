@@ -93,8 +93,11 @@ def follow_orders(site: Site, shop: WooCommerce) -> None:
     site.estoque("reservation", "fulfill", f"web:{paid.id}")
     await_equal(site, lambda: paid.status, "completed")
     # One that is refunded afterwards is on no shelf until a store takes it back.
+    # The shop shows a line with the SKU that its product has now.
+    red.sku = "TEE-L"
     shop.refund(paid, (small, 1))
     await_balance(site, paid, 6490, 8290, 1800)
+    red.sku = ""
     await_stock(site, small, 6, 6, 0)
 
     shop.set_status(unpaid, "completed")

@@ -16,6 +16,10 @@ struct FollowedOrder: Sendable {
         case finish(ShopOrder.Status)
     }
 
+    private static let missedShipment =
+        "the shop has shipped it and then cancelled it: "
+        + "hand it over in the ledger if its goods have left, or else cancel it there"
+
     var record: OrderRecord
     /// The order as it was last read, or nil until the first read after a start.
     var order: ShopOrder?
@@ -43,7 +47,21 @@ struct FollowedOrder: Sendable {
             guard now >= deletedUntil else { return (.wait, nil) }
             return (.finish(existing?.hasHandedOver == true ? .shipped : .cancelled), nil)
         }
-        let statement = Statement(order, in: channel, view)
+        var stated = order
+        if order.status == .cancelled, order.wasShipped, record.handedOver == 0,
+            record.lastEnd == nil
+        {
+            // The shipment was never read, so the units stay reserved until a person says whether they have left.
+            if existing?.state == .confirmed { return (.wait, Self.missedShipment) }
+            if existing == nil { stated.status = .open }
+        }
+        let statement = Statement(stated, in: channel, view)
+        if order.status != .cancelled, let problem = existing.flatMap(statement.replacement) {
+            return (.wait, problem)
+        }
+        record.soldLines = order.lines
+            .filter { !$0.ids.isEmpty && $0.sku.map(statement.leftOut.contains) != true }
+            .map { OrderRecord.SoldLine(ids: $0.ids, sku: $0.sku) }
         let problem = (order.status == .cancelled ? nil : statement.problem) ?? refundRefusal
         let booking = OrderRecord.Booking(
             digest: digest(

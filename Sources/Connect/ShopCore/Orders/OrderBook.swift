@@ -48,8 +48,9 @@ struct OrderBook: Sendable {
     ///
     /// `stored` is its record from the disk, and `isDirect` says that it was read by number.
     mutating func accept(_ order: ShopOrder, stored: OrderRecord?, isDirect: Bool) {
-        let (number, order) = (order.number, order.checked)
+        let number = order.number
         let known = orders[number]?.record ?? stored
+        let order = known?.restoring(order.checked) ?? order.checked
         var followed =
             orders[number]
             ?? FollowedOrder(record: known ?? OrderRecord(number: number, in: channel))
@@ -105,6 +106,9 @@ struct OrderBook: Sendable {
         }
         (record.revision, record.digest) = (order.revision, order.contentDigest)
         record.subtracted = subtracted
+        if order.assumesPaidAmount {
+            record.totalAtPayment = order.payment.map { record.totalAtPayment ?? $0.amount }
+        }
         if let id = order.payment?.id { record.paymentIDs.insert(Reference(standingFor: id).text) }
         record.refundIDs.formUnion(order.refunds.map { Reference(standingFor: $0.id).text })
         // Removed units may be free in the ledger before its answer arrives.

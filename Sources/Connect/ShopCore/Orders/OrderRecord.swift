@@ -8,6 +8,12 @@ package struct OrderRecord: Equatable, Codable, Sendable {
         var revision: UInt64
     }
 
+    /// A line that was booked, by its `ShopOrder.Line.ids`.
+    struct SoldLine: Equatable, Codable, Sendable {
+        var ids: [Int]
+        var sku: String?
+    }
+
     package let number: String
     /// The id of the order in the ledger.
     package let reservation: String
@@ -38,9 +44,29 @@ package struct OrderRecord: Equatable, Codable, Sendable {
     ///
     /// Fewer mean a void.
     var handedOver: Int64 = 0
+    var soldLines: [SoldLine] = []
+    /// The order's total when it was first seen paid, if the shop doesn't store the amount that was paid.
+    var totalAtPayment: Int64?
 
     init(number: String, in channel: Channel) {
         (self.number, reservation) = (number, channel.reservation(ofOrder: number).text)
+    }
+
+    /// Returns the order with the SKUs that it was sold under and the amount that was paid, which some shops forget.
+    func restoring(_ order: ShopOrder) -> ShopOrder {
+        var order = order
+        let sold = Dictionary(grouping: soldLines, by: \.ids.first)
+        for (index, line) in order.lines.enumerated() {
+            guard let known = sold[line.ids.first]?.first, known.ids.starts(with: line.ids)
+            else { continue }
+            (order.lines[index].ids, order.lines[index].sku) = (known.ids, known.sku)
+        }
+        if let totalAtPayment {
+            // Larger refunds show that the customer has also paid for what was added later.
+            let refunded = order.refunds.reduce(0) { $0 + $1.amount }
+            order.payment?.amount = max(totalAtPayment, refunded)
+        }
+        return order
     }
 }
 

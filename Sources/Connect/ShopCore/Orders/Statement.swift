@@ -56,13 +56,27 @@ struct Statement {
                 "the item \(sku) can't be sold in a quantity of \(line.quantity.text): "
                 + "correct the order, or the item's unit"
         } else if sku.isEmpty {
-            reason = "a line has no SKU: give its product one"
+            reason = "a line has no SKU: give its product one, or replace the line"
         } else {
             reason = "the ledger has no item \(sku): create it, or add it to ignoreSKUs"
         }
         leftOut.append(sku)
         problem = problem ?? reason
         return nil
+    }
+
+    /// Returns a problem if the shop may only have changed an item's SKU, where a revision would free or sell units.
+    func replacement(in existing: Reservation) -> String? {
+        let (stated, booked) = (Set(goods.map(\.item.sku)), Set(existing.lines.map(\.sku)))
+        let dropped = existing.lines.filter { !stated.contains($0.sku) }
+        if let problem, let line = dropped.first(where: { $0.outstanding > 0 }) {
+            return "\(line.sku) stays reserved for it, because \(problem)"
+        }
+        guard let line = dropped.first(where: { $0.fulfilled > $0.returned }),
+            let added = stated.subtracting(booked).min()
+        else { return nil }
+        return "\(line.sku) was handed over, but the shop now has \(added) in its place: "
+            + "book the return of \(line.sku) if it was exchanged, or skip the order"
     }
 
     /// Returns the command that states the order without its payment and refunds, and takes the units that it adds out of `stock`.

@@ -20,6 +20,10 @@ package struct ShopOrder: Equatable, Sendable {
         ///
         /// If not, it holds them apart and does so later.
         package var isSubtracted: Bool
+        /// The ids of the line and of its product, if the shop shows the product's present SKU and not the one it sold.
+        ///
+        /// The ids of a deleted product are left out.
+        package var ids: [Int] = []
 
         package init(sku: String?, quantity: ShopQuantity, total: Int64, isSubtracted: Bool) {
             (self.sku, self.quantity) = (sku, quantity)
@@ -66,9 +70,13 @@ package struct ShopOrder: Equatable, Sendable {
     package var discount: Int64 = 0
     /// All that the shop has received, before refunds, or nil while the order is unpaid.
     package var payment: Transaction?
+    /// Whether the shop doesn't store the amount that was paid, so that the payment's is the order's present total.
+    package var assumesPaidAmount = false
     /// All refunds so far.
     package var refunds: [Transaction] = []
     package var customer: Customer?
+    /// Whether the order was shipped at some time, as far as the shop tells.
+    package var wasShipped = false
     /// Whether the order was placed before the first read.
     ///
     /// If it is first seen shipped or cancelled, it isn't booked.

@@ -51,15 +51,15 @@ extension Order {
             let worth = units > 0 ? max(0, amount(of: line) - refunded) : 0
             rest -= worth + refunded
             guard units > 0 else { continue }
-            order.lines.append(
-                ShopOrder.Line(
-                    sku: services.contains(line.soldID) ? nil : line.sku ?? "",
-                    quantity: units.quantity,
-                    total: worth,
-                    isSubtracted: line.hasReducedStock
-                        || (state != .cancelled && builtInStatus != .pending)
-                )
+            var sold = ShopOrder.Line(
+                sku: services.contains(line.soldID) ? nil : line.sku ?? "",
+                quantity: units.quantity,
+                total: worth,
+                isSubtracted: line.hasReducedStock
+                    || (state != .cancelled && builtInStatus != .pending)
             )
+            sold.ids = [line.id, line.productID, line.variationID].prefix { $0 != 0 }
+            order.lines.append(sold)
         }
         if rest > 0 {
             let one = ShopQuantity(whole: 1)
@@ -75,7 +75,8 @@ extension Order {
                 .map { .init(id: "\($0.id)", amount: abs($0.total.value.minorUnits(of: currency))) }
                 .filter { $0.amount > 0 }
         }
-        order.customer = customer
+        (order.customer, order.wasShipped) = (customer, completed != nil)
+        order.assumesPaidAmount = true
         // The refunds go into the trash with their order, where the API doesn't show them.
         order.isArchived = builtInStatus == .trash
         return order
