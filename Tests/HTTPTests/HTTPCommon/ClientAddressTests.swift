@@ -142,7 +142,7 @@ import Testing
             $0.books.items[nil] = ItemPage(items: [], nextPageToken: nil)
             $0.books.isHeld = true
         }
-        let limits = changed { $0.queriesPerClientMax = 1 }
+        let limits = changed { ($0.queriesPerClientMax, $0.queuedQueriesPerClientMax) = (1, 0) }
         let proxies = try TrustedProxies("127.0.0.1")
         try await withServer(node, limits: limits, proxies: proxies) {
             server in

@@ -17,13 +17,17 @@ final class ReadService: Sendable {
     let configuration: NodeHTTPConfiguration
     private let waiting = Atomic<Int>(0)
     private let compressing = Atomic<Int>(0)
-    private let queriesPerClient = ClientCounts()
+    private let queriesPerClient: ClientQueues
     private let pages: ReplyCache
 
     init(node: any LedgerNode, configuration: NodeHTTPConfiguration) {
         self.node = node
         queries = node as? any LedgerQueryService
         self.configuration = configuration
+        queriesPerClient = ClientQueues(
+            runningMax: configuration.limits.queriesPerClientMax,
+            waitingMax: configuration.limits.queuedQueriesPerClientMax
+        )
         pages = ReplyCache(bytesMax: configuration.limits.replyCacheBytesMax)
     }
 
@@ -81,7 +85,7 @@ final class ReadService: Sendable {
 
     /// Starts a read on the node, or returns an error if too many reads are in flight, in total or for this client.
     ///
-    /// If the read starts, the completion runs once, on any thread, no later than the deadline.
+    /// If the read starts, the completion runs once, on any thread: by the deadline, or when its turn comes.
     func load(
         _ request: ReadRequest,
         of client: String,
@@ -93,18 +97,20 @@ final class ReadService: Sendable {
             waiting.subtract(1, ordering: .relaxed)
             return HTTPProblem(.overloaded)
         }
-        if request.isDatabaseQuery, !queriesPerClient.enter(client, max: limits.queriesPerClientMax)
-        {
-            waiting.subtract(1, ordering: .relaxed)
-            return HTTPProblem(.tooManyRequests)
-        }
         let finish = { @Sendable [self] (outcome: ReadResult.Outcome) in
             waiting.subtract(1, ordering: .relaxed)
             if request.isDatabaseQuery { queriesPerClient.leave(client) }
             completion(ReadResult(outcome: outcome, at: .now()))
         }
         if request.isDatabaseQuery {
-            queryDatabase(request, deadline, finish)
+            let isAccepted = queriesPerClient.enter(client) { [self] in
+                guard .now() < deadline else { return finish(.failed(.overloaded)) }
+                queryDatabase(request, deadline, finish)
+            }
+            guard isAccepted else {
+                waiting.subtract(1, ordering: .relaxed)
+                return HTTPProblem(.tooManyRequests)
+            }
         } else if request.skus.isEmpty {
             loadDocument(request, deadline, finish)
         } else {

@@ -19,8 +19,10 @@ package struct HTTPLimits: Sendable {
     package var pageSizeDefault = 100
     /// The maximum number of reads waiting for the node, over all connections; further ones get 503.
     package var waitingReadsMax = 1_024
-    /// The maximum number of database queries in flight for one client address; further ones get 429.
+    /// The maximum number of database queries in flight for one client address; further ones wait.
     package var queriesPerClientMax = 32
+    /// The maximum number of those that wait, which leaves others half of `waitingReadsMax`; further ones get 429.
+    package var queuedQueriesPerClientMax = 480
     /// The size of the `ReplyCache`, which holds encoded replies about items until those items change.
     package var replyCacheBytesMax = 32 << 20
     /// The minimum size of a body that is compressed for clients that accept gzip.

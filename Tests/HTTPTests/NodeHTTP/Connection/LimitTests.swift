@@ -170,28 +170,30 @@ import Testing
     }
 
     @Test
-    func `a client with too many database queries gets 429, while its other reads are served`()
+    func
+        `a client's further database queries wait, then get 429, while its other reads are served`()
         async throws
     {
         let node = FakeNode()
         node.with { $0.books.items[nil] = ItemPage(items: [], nextPageToken: nil) }
         node.with { $0.books.isHeld = true }
-        let limits = changed { $0.queriesPerClientMax = 2 }
+        let limits = changed {
+            ($0.queriesPerClientMax, $0.queuedQueriesPerClientMax) = (2, 3)
+            $0.readTimeout = .seconds(60)
+        }
         try await withServer(node, limits: limits) { server in
             try await withThrowingTaskGroup { group in
-                for _ in 0..<2 {
-                    group.addTask { try await server.get("/v1/items").status }
-                }
-                try await eventually("both reads wait") { node.with { $0.held.count } == 2 }
-                let third = try await server.get("/v1/items")
-                #expect(third.status == 429)
-                #expect(third.headers["retry-after"] == "1")
-                #expect(third.body.contains("too-many-requests"))
+                for _ in 0..<6 { group.addTask { try await server.get("/v1/items") } }
+                let refused = try #require(try await group.next())
+                #expect(refused.status == 429)
+                #expect(refused.headers["retry-after"] == "1")
+                #expect(refused.body.contains("too-many-requests"))
+                try await eventually("two reads run") { node.with { $0.held.count } == 2 }
                 // The limit doesn't apply to reads from memory.
                 #expect(try await server.get("/v1/items/a").status == 404)
                 node.with { $0.books.isHeld = false }
                 node.releaseHeld()
-                for try await status in group { #expect(status == 200) }
+                for try await response in group { #expect(response.status == 200) }
                 #expect(try await server.get("/v1/items").status == 200)
             }
         }
