@@ -7,20 +7,22 @@ package struct CertificateOptions: ParsableArguments {
     /// The environment variable that is used if `--certificates` is not given.
     package static let variable = "ESTOQUE_CERTIFICATES"
 
-    @Option(
-        name: .customLong("certificates"),
-        help: ArgumentHelp(
+    static var help: ArgumentHelp {
+        ArgumentHelp(
             "For a cluster with TLS: a folder with authority.pem and, to identify you, certificate.pem and key.pem.",
             discussion: "Default: $ESTOQUE_CERTIFICATES, or no TLS.",
             valueName: "folder"
         )
-    )
-    var folder: String?
+    }
+
+    @Option(help: Self.help) var certificates: String?
+
+    package func read() throws -> ClientCertificates? { try Self.read(certificates) }
 
     /// Loads the certificates.
     ///
     /// Returns nil if no folder is given, which means plaintext.
-    package func read() throws -> ClientCertificates? {
+    static func read(_ folder: String?) throws -> ClientCertificates? {
         let named = folder ?? ProcessInfo.processInfo.environment[Self.variable] ?? ""
         guard !named.isEmpty else { return nil }
         do {

@@ -2,6 +2,7 @@ package import ArgumentParser
 package import CLIOutput
 import Foundation
 package import Ledger
+package import LedgerAPI
 package import LedgerClient
 import ProcessSupport
 
@@ -39,9 +40,9 @@ package struct ConnectionOptions: ParsableArguments {
     )
     package var chosenTimeout: Duration?
 
-    @OptionGroup package var certificates: CertificateOptions
-
-    @OptionGroup package var token: TokenOptions
+    // These two are not option groups, because nested groups slow each command's start in a debug build.
+    @Option(help: CertificateOptions.help) var certificates: String?
+    @Option(help: TokenOptions.help) var tokenFile: String?
 
     @Option(help: "The output format: table for people, json for programs.")
     package var output: OutputFormat = .table
@@ -50,6 +51,12 @@ package struct ConnectionOptions: ParsableArguments {
 
     /// The value of `--timeout`, or the default of five seconds.
     package var timeout: Duration { chosenTimeout ?? .seconds(5) }
+
+    package func readCertificates() throws -> ClientCertificates? {
+        try CertificateOptions.read(certificates)
+    }
+
+    package func readToken() throws -> BearerToken? { try TokenOptions.read(tokenFile) }
 
     /// Returns the nodes to contact: from `--node`, or else from the environment, or else the node on this machine.
     package func nodes() throws -> [NodeAddress] {
@@ -99,8 +106,8 @@ package struct ConnectionOptions: ParsableArguments {
         options.waitsForArrivingAnswer = chosenTimeout == nil
         options.attemptTimeout = min(attemptTimeout, timeout)
         options.connectTimeout = min(options.connectTimeout, timeout)
-        options.certificates = try certificates.read()
-        options.token = try token.read()
+        options.certificates = try readCertificates()
+        options.token = try readToken()
         let client = EstoqueClient(nodes: try nodes(), actor: actor, options: options)
         return try await client.closing(after: body)
     }

@@ -9,20 +9,22 @@ package struct TokenOptions: ParsableArguments {
     /// The environment variable that holds the token if `--token-file` is not given.
     package static let variable = "ESTOQUE_TOKEN"
 
-    @Option(
-        name: .customLong("token-file"),
-        help: ArgumentHelp(
+    static var help: ArgumentHelp {
+        ArgumentHelp(
             "A file with your access token.",
             discussion: "Default: the token in $ESTOQUE_TOKEN, or none.",
             valueName: "file"
         )
-    )
-    var file: String?
+    }
+
+    @Option(help: Self.help) var tokenFile: String?
+
+    package func read() throws -> BearerToken? { try Self.read(tokenFile) }
 
     /// Reads the token from the file or the environment.
     ///
     /// Returns nil if neither is set.
-    package func read() throws -> BearerToken? {
+    static func read(_ file: String?) throws -> BearerToken? {
         guard let file else {
             let text = ProcessInfo.processInfo.environment[Self.variable] ?? ""
             guard !text.isEmpty else { return nil }

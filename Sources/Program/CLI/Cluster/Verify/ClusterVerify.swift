@@ -29,8 +29,8 @@ struct ClusterVerify: AsyncParsableCommand {
         let nodes = try connection.nodes()
         let check = ClusterCheck(
             nodes: nodes,
-            certificates: try connection.certificates.read(),
-            token: try connection.token.read(),
+            certificates: try connection.readCertificates(),
+            token: try connection.readToken(),
             timeout: connection.timeout
         )
         let result = await check.run { node, progress in
