@@ -748,23 +748,6 @@ for target in package.targets where target.name == "LedgerAPI" {
     )
 }
 
-// For `cluster/build`: the tests spend their time in these targets, so optimizing them saves more than it costs.
-if Context.environment["BUILD_OPTIMIZED_CORES"] != nil {
-    let busiest = [
-        "Bytes", "Raft", "RaftLog", "RaftTransport", "Ledger", "LedgerDatabase", "Node", "Replica",
-        "LedgerMachine", "SQLiteSupport", "LedgerQueries", "LedgerVerify", "NodeInterface",
-        "JournalFeed",
-        "AgentCore", "Doubles", "Histories", "LedgerModel", "Simulation",
-    ]
-    // Keep the debug assertions. `-num-threads` makes a whole-module build emit the object files that SwiftPM expects.
-    let flags = [
-        "-O", "-assert-config", "Debug", "-whole-module-optimization", "-num-threads", "2",
-    ]
-    for target in package.targets where busiest.contains(target.name) {
-        target.swiftSettings?.append(.unsafeFlags(flags, .when(configuration: .debug)))
-    }
-}
-
 func module(
     _ name: String,
     in folder: String,

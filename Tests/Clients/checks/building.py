@@ -13,7 +13,7 @@ ROOT = pathlib.Path(__file__).parents[3]
 def the_precompiled_header_is_made_again_after_a_system_header_has_changed(cluster):
     work = cluster.nodes[0].directory / "building"
     (work / "cluster").mkdir(parents=True)
-    for script in ("build", "prepare"):
+    for script in ("build", "compiler", "prepare"):
         shutil.copy(ROOT / "cluster" / script, work / "cluster")
     # This folder stands for the system's headers, which a test must not touch.
     header = work / "system/bitset"
@@ -21,8 +21,8 @@ def the_precompiled_header_is_made_again_after_a_system_header_has_changed(clust
     environment = {**os.environ, "CPLUS_INCLUDE_PATH": str(header.parent)}
 
     def precompiled():
-        flags = subprocess.run([work / "cluster/build", "--flags"], env=environment, capture_output=True, text=True, check=True)
-        file = pathlib.Path(flags.stdout.split()[-1])
+        subprocess.run([work / "cluster/build", "--with", "--help"], env=environment, capture_output=True, check=True)
+        (file,) = work.glob(".build/*.pch")
         return file.stat().st_mtime_ns, file.read_bytes()
 
     header.write_text("#include_next <bitset>\n")

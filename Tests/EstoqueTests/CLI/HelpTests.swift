@@ -1,36 +1,30 @@
-import ArgumentParser
 import Foundation
 import Testing
 
+@testable import ArgumentParser
 @testable import CLI
 @testable import Lab
 @testable import Server
 
 @Suite struct `Command line help` {
-    private static func discussions(_ command: any ParsableCommand.Type) -> [String] {
-        [command.configuration.discussion] + command.configuration.subcommands.flatMap(discussions)
+    private static func commands(_ root: any ParsableCommand.Type) -> [any ParsableCommand.Type] {
+        [root] + root.configuration.subcommands.flatMap(commands)
     }
 
     /// Returns the arguments of each example command in the help texts, split as a shell would split them.
     private static func examples(_ root: any ParsableCommand.Type) -> [[String]] {
-        let lines = discussions(root).flatMap {
-            $0.replacing("\\\n", with: " ").split(separator: "\n")
+        let lines = commands(root).flatMap {
+            $0.configuration.discussion.replacing("\\\n", with: " ").split(separator: "\n")
         }
         return lines.compactMap { $0.wholeMatch(of: /(?:Examples?:)? *estoque(?:-lab)? (.*)/)?.1 }
             .map { $0.matches(of: /'([^']*)'|(\S+)/).map { String($0.1 ?? $0.2 ?? "") } }
     }
 
-    /// Parses with the subcommand alone, for speed: a debug build validates all commands below the parser on every
-    /// call.
-    private static func parse(
-        _ words: ArraySlice<String>,
-        _ command: any ParsableCommand.Type
-    ) throws {
-        let named = command.configuration.subcommands.first {
-            $0.configuration.commandName == words.first
+    /// ArgumentParser checks this only if it was compiled with `DEBUG`, which `cluster/build` leaves out.
+    @Test func `no command declares a name twice, or arguments that can't be parsed`() {
+        for command in Self.commands(Estoque.self) + Self.commands(Laboratory.self) {
+            #expect(throws: Never.self, "\(command)") { try command._validate(parent: nil) }
         }
-        if let named { return try parse(words.dropFirst(), named) }
-        _ = try command.parseAsRoot(Array(words))
     }
 
     @Test func `every example in the help texts parses as a valid command`() {
@@ -41,7 +35,7 @@ import Testing
             let examples = Self.examples(root)
             #expect(examples.count >= atLeast)
             for words in examples {
-                #expect(throws: Never.self, "\(words)") { try Self.parse(words[...], root) }
+                #expect(throws: Never.self, "\(words)") { try root.parseAsRoot(words) }
             }
         }
     }

@@ -217,10 +217,10 @@ final class Cluster {
     }
 
     private func links(_ from: NodeID?, _ to: NodeID?) -> [Link] {
-        ids.flatMap { sender in
-            ids.map { Link(from: sender, to: $0) }
+        let receivers = to.map { [$0] } ?? ids
+        return (from.map { [$0] } ?? ids).flatMap { sender in
+            receivers.map { Link(from: sender, to: $0) }
         }
-        .filter { (from == nil || $0.from == from) && (to == nil || $0.to == to) }
     }
 
     private func post(_ message: Envelope) {
