@@ -57,9 +57,17 @@ import Testing
     }
 
     #if KNOWN_BUGS
+    /// A seed that finds each bug, at which the test starts because a run takes seconds.
+    ///
+    /// A bug that isn't listed is found by seed 1.
+    private static let firstSeeds: [AgentBug: UInt64] = [
+        .ignoresRecalls: 3, .keepsRequestedUnits: 10, .readsLaggingNode: 2,
+        .sellsExchangedUnits: 33,
+    ]
+
     @Test(arguments: AgentBug.allCases)
-    func `the store simulation finds each known agent bug`(bug: AgentBug) {
-        let seeds = (1...80 as ClosedRange<UInt64>).lazy
+    func `the store simulation finds each known agent bug`(bug: AgentBug) throws {
+        let first = Self.firstSeeds[bug] ?? 1
         let nodes = bug == .readsLaggingNode ? 3 : nil
         let expected: Violation.Rule =
             switch bug {
@@ -68,11 +76,11 @@ import Testing
             case .readsLaggingNode: .history
             case .handsOverGivenUpOrder, .reviewsBeforeReporting, .keepsRequestedUnits: .orders
             }
-        #expect(
-            seeds.contains {
-                AgentRun.run(seed: $0, nodes: nodes, bug: bug).failure?.violation.rule == expected
-            }
-        )
+        let found = (first..<first + 80).first {
+            AgentRun.run(seed: $0, nodes: nodes, bug: bug).failure?.violation.rule == expected
+        }
+        let seed = try #require(found)
+        if seed != first { print("Set the first seed of \(bug) to \(seed), to save time.") }
     }
     #endif
 

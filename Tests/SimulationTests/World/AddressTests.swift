@@ -11,7 +11,8 @@ import Testing
     {
         var hasCorrected = false
         var hasReusedName = false
-        for seed in 1...1_000 as ClosedRange<UInt64> where !(hasCorrected && hasReusedName) {
+        // The search starts at a seed that has both, to save time.
+        for seed in 64...1_000 as ClosedRange<UInt64> where !(hasCorrected && hasReusedName) {
             let world = World(SimulationOptions(seed: seed, nodes: 3, operations: 300))
             guard let plan = world.plan.membership, plan.makesTypos,
                 plan.every <= Span.milliseconds(100)
