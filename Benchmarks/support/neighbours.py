@@ -13,8 +13,6 @@ import tempfile
 
 from local_cluster import Cluster, free_ports
 
-LEVELS = 10_000
-
 
 def output(*words, **options):
     return subprocess.run(list(map(str, words)), check=True, capture_output=True, text=True, timeout=300, **options).stdout
@@ -29,7 +27,7 @@ def serving(port, *words, **options):
     process = subprocess.Popen(list(map(str, words)), stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL, **options)
     try:
         Cluster.wait(listens, f"{words[0]} listens")
-        yield
+        yield process
     finally:
         process.terminate()
         process.wait(60)
@@ -38,6 +36,15 @@ def serving(port, *words, **options):
 def compiled(name, directory):
     output("clang", "-O2", pathlib.Path(__file__).with_name(f"{name}.c"), "-o", f"{directory}/{name}")
     return f"{directory}/{name}"
+
+
+def redis_benchmark(port, callers, seconds, *words):
+    def run(count):
+        [row] = csv.DictReader(output("redis-benchmark", "-p", port, "-c", callers, "-n", count, "--csv", *words).splitlines())
+        return float(row["rps"]), float(row["p50_latency_ms"]), float(row["p99_latency_ms"])
+
+    # redis-benchmark takes a count, not a time.
+    return run(round(seconds * run(2_000 + 200 * callers)[0]))
 
 
 class Redis:
@@ -63,7 +70,8 @@ class Redis:
             yield
 
     @classmethod
-    def measure(cls, callers, seconds, is_hot):
+    def measure(cls, callers, seconds, levels, depth=1):
+        """With a depth, so many callers share each connection, and send their scripts and one WAIT together."""
         primary, *replicas = free_ports(3)
 
         def have_copied():
@@ -76,8 +84,18 @@ class Redis:
                 stack.enter_context(cls.node(port, "--port", port, "--replicaof", "127.0.0.1", primary))
             Cluster.wait(have_copied, "the replicas")
             script = output("redis-cli", "-p", primary, "SCRIPT", "LOAD", cls.SCRIPT).strip()
-            told = output(compiled("waiting_callers", directory), primary, callers, seconds, script, 1 if is_hot else LEVELS)
+            told = output(compiled("waiting_callers", directory), primary, callers // depth, seconds, levels, "redis", script, depth)
             return tuple(map(float, told.split()))
+
+    @classmethod
+    def read(cls, callers, seconds, items, value, count):
+        """Reads `count` random items with each request, from one server that has the value for every item."""
+        [port] = free_ports(1)
+        with cls.node(port, "--port", port, "--appendonly", "no"):
+            fill = "for n = 0, ARGV[1] - 1 do redis.call('SET', string.format('item:%012d', n), ARGV[2]) end"
+            output("redis-cli", "-e", "-p", port, "EVAL", fill, 0, items, value)
+            keys = ["item:__rand_int__"] * count
+            return redis_benchmark(port, callers, seconds, "-r", items, "GET" if count == 1 else "MGET", *keys)
 
 
 class BareReplicas:
@@ -85,25 +103,19 @@ class BareReplicas:
     IS_THERE = bool(shutil.which("redis-benchmark") and shutil.which("clang"))
 
     @staticmethod
-    def measure(callers, seconds, is_hot):
+    def measure(callers, seconds, levels):
         [port] = free_ports(1)
-
-        def run(count):
-            [row] = csv.DictReader(output("redis-benchmark", "-p", port, "-c", callers, "-n", count, "--csv", "ECHO", "x" * 64).splitlines())
-            return float(row["rps"]), float(row["p50_latency_ms"]), float(row["p99_latency_ms"])
-
         with tempfile.TemporaryDirectory() as directory:
             with serving(port, compiled("bare_replicas", directory), port, directory):
-                # redis-benchmark takes a count, not a time.
-                return run(round(seconds * run(2_000 + 200 * callers)[0]))
+                return redis_benchmark(port, callers, seconds, "ECHO", "x" * 64)
 
 
 class PostgreSQL:
     """A primary and two standbys, of which one has synced before the answer; a reservation is one statement."""
     BIN = max(glob.glob("/usr/lib/postgresql/*/bin/postgres"), default="").removesuffix("postgres")
     IS_THERE = bool(BIN)
-    SCHEMA = f"""
-        CREATE TABLE level AS SELECT id, 100000000::bigint AS on_hand, 0::bigint AS reserved FROM generate_series(1, {LEVELS}) id;
+    SCHEMA = """
+        CREATE TABLE level AS SELECT id, 100000000::bigint AS on_hand, 0::bigint AS reserved FROM generate_series(1, {levels}) id;
         ALTER TABLE level ADD PRIMARY KEY (id);
         CREATE TABLE reservation (id uuid PRIMARY KEY, level int, units int, expires timestamptz);"""
     RESERVE = """
@@ -111,7 +123,7 @@ class PostgreSQL:
         INSERT INTO reservation SELECT gen_random_uuid(), id, 1, now() + interval '10 minutes' FROM taken;"""
 
     @classmethod
-    def measure(cls, callers, seconds, is_hot):
+    def measure(cls, callers, seconds, levels):
         with tempfile.TemporaryDirectory() as directory, contextlib.ExitStack() as stack:
             options = {"cwd": directory, "env": os.environ | {"HOME": directory, "PGSSLMODE": "disable"}}
             # It refuses to run as root.
@@ -132,8 +144,8 @@ class PostgreSQL:
             for name, port in zip("ab", ports[1:]):
                 output(cls.BIN + "pg_basebackup", *primary, "-D", name, "-R", "-c", "fast", **options)
                 start(name, port)
-            output(cls.BIN + "psql", *primary, "-c", cls.SCHEMA, "postgres", **options)
-            pathlib.Path(directory, "reserve.sql").write_text(f"\\set level random(1, {1 if is_hot else LEVELS})\n{cls.RESERVE}")
+            output(cls.BIN + "psql", *primary, "-c", cls.SCHEMA.format(levels=levels), "postgres", **options)
+            pathlib.Path(directory, "reserve.sql").write_text(f"\\set level random(1, {levels})\n{cls.RESERVE}")
             bench = (cls.BIN + "pgbench", *primary, "-n", "-M", "prepared", "-f", "reserve.sql", "-c", callers)
             # Its time runs while it connects; then it warms up for one at least, as Estoque's load does.
             connecting = float(re.search(r"connection time = ([0-9.]+)", output(*bench, "-t", 1, "postgres", **options))[1]) / 1_000
