@@ -1,4 +1,4 @@
-"""This program and the previous release in one cluster; `Tests/Released/run` builds that one, and asks for these."""
+"""This program and the previous release in one cluster; `Tests/Released/upgrade` builds that one, and asks for these."""
 import concurrent.futures
 import os
 import signal
