@@ -71,7 +71,7 @@ class Redis:
 
     @classmethod
     def measure(cls, callers, seconds, levels, depth=1):
-        """With a depth, so many callers share each connection, and send their scripts and one WAIT together."""
+        """Each connection serves `depth` callers, who send their scripts and one WAIT together."""
         primary, *replicas = free_ports(3)
 
         def have_copied():
