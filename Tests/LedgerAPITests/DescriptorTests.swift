@@ -31,7 +31,8 @@ import Testing
         (
             "estoque.v1.StockService",
             [
-                "GetItem", "BatchGetItems", "GetLocation", "GetStockLevel", "GetAvailability",
+                "GetItem", "BatchGetItems", "GetLocation", "GetStockLevel", "BatchGetStockLevels",
+                "GetAvailability",
                 "GetOnlineStock", "GetReservation", "GetSale", "GetTransfer", "GetOffer",
             ]
         ),

@@ -1,12 +1,12 @@
 package import Ledger
 
-/// Identifies one row of the ledger, or a list of items.
+/// Identifies one row of the ledger, or a list of items or stock levels.
 package enum RowName: Sendable {
     case reservation(ReservationID)
     case sale(SaleID)
     case transfer(TransferID)
     case offer(SKU, LocationID)
-    case level(SKU, LocationID)
+    case levels([(sku: SKU, location: LocationID)])
     case location(LocationID)
     case items([SKU])
     case orderPolicy
@@ -15,6 +15,7 @@ package enum RowName: Sendable {
 
 /// The result of looking up an item's stock level at a location.
 package enum LevelLookupResult: Sendable {
+    case noItem
     case noLocation
     /// The stock level, which is all zeros if the item never had stock at the location.
     case level(StockLevel)
@@ -45,10 +46,10 @@ package struct Lookup<Row: Sendable>: Sendable {
     package static func offer(_ sku: SKU, at location: LocationID) -> Self where Row == Offer {
         Self(name: .offer(sku, location))
     }
-    /// Looks up a stock level; the result is nil if the item doesn't exist.
-    package static func level(_ sku: SKU, at location: LocationID) -> Self
-    where Row == LevelLookupResult {
-        Self(name: .level(sku, location))
+    /// Looks up stock levels, with one result for each.
+    package static func levels(_ names: [(sku: SKU, location: LocationID)]) -> Self
+    where Row == [LevelLookupResult] {
+        Self(name: .levels(names))
     }
     package static func location(_ id: LocationID) -> Self where Row == Location {
         Self(name: .location(id))
@@ -70,14 +71,12 @@ package struct Lookup<Row: Sendable>: Sendable {
             guard let item = try rows.itemKey(sku), let locationKey = try rows.locationKey(location)
             else { return nil }
             return try rows.offer(LevelKey(location: locationKey, item: item)) as? Row
-        case .level(let sku, let location):
-            guard let item = try rows.itemKey(sku) else { return nil }
-            guard let locationKey = try rows.locationKey(location) else {
-                return LevelLookupResult.noLocation as? Row
-            }
-            return LevelLookupResult.level(
-                try rows.level(LevelKey(location: locationKey, item: item))
-            ) as? Row
+        case .levels(let names):
+            return try names.map { name throws(Rows.Failure) -> LevelLookupResult in
+                guard let item = try rows.itemKey(name.sku) else { return .noItem }
+                guard let location = try rows.locationKey(name.location) else { return .noLocation }
+                return .level(try rows.level(LevelKey(location: location, item: item)))
+            } as? Row
         case .location(let id):
             guard let key = try rows.locationKey(id) else { return nil }
             return try rows.location(key) as? Row

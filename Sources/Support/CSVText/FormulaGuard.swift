@@ -27,10 +27,8 @@ package enum FormulaGuard {
     }
 
     /// Returns a cell's original text, without the apostrophe that escaping added.
-    package static func text<Bytes: BidirectionalCollection<UInt8>>(
-        _ cell: Bytes
-    ) -> Bytes.SubSequence {
-        cell.first == apostrophe && isComputed(cell) ? cell.dropFirst() : cell[...]
+    package static func text(_ cell: ArraySlice<UInt8>) -> ArraySlice<UInt8> {
+        cell.first == apostrophe && isComputed(cell) ? cell.dropFirst() : cell
     }
 
     /// Returns whether the text looks like a formula.

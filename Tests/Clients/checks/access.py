@@ -140,6 +140,7 @@ METHODS = {
     "GetItem": (ALL, lambda p: reads_pb2.GetItemRequest(sku=p.sku)),
     "GetLocation": (ALL, lambda p: reads_pb2.GetLocationRequest(location_id=p.location)),
     "GetStockLevel": (ALL, lambda p: reads_pb2.GetStockLevelRequest(sku=p.sku, location_id=p.location)),
+    "BatchGetStockLevels": (ALL, lambda p: reads_pb2.BatchGetStockLevelsRequest(levels=[{"sku": p.sku, "location_id": p.location}])),
     "BatchGetItems": (ALL, lambda p: reads_pb2.BatchGetItemsRequest(skus=[p.sku])),
     "GetAvailability": (ALL, lambda p: reads_pb2.GetAvailabilityRequest(skus=[p.sku])),
     "GetOnlineStock": (BOOKS, lambda p: reads_pb2.GetOnlineStockRequest(skus=[p.sku])),

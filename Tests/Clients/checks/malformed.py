@@ -162,6 +162,9 @@ def reads_name_what_is_wrong_too(cluster):
             request = getattr(reads_pb2, f"{method}Request")(skus=skus)
             failure = failing(lambda: getattr(stock, method)(request, timeout=5))
             assert (failure.code, failure.fields) == (Code.INVALID_ARGUMENT, ["skus"]), failure
+    for count in (0, 101):
+        request = reads_pb2.BatchGetStockLevelsRequest(levels=[{"sku": "s", "location_id": "l"}] * count)
+        assert failing(lambda: stock.BatchGetStockLevels(request, timeout=5)).fields == ["levels"]
     for bad, field in ((reads_pb2.Consistency(level=99), "consistency.level"),
                        (reads_pb2.Consistency(level=2, max_staleness_ms=2**64 - 1),
                         "consistency.max_staleness_ms")):

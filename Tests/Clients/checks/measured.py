@@ -167,6 +167,7 @@ def a_grpc_caller_gets_every_weighed_line_with_its_unit(cluster):
                 (node.stock.BatchGetItems, reads_pb2.BatchGetItemsRequest(skus=["tea", "cheese"])),
                 (node.stock.GetAvailability, reads_pb2.GetAvailabilityRequest(skus=["tea", "cheese"])),
                 (node.stock.GetStockLevel, reads_pb2.GetStockLevelRequest(sku="cheese", location_id="shop")),
+                (node.stock.BatchGetStockLevels, reads_pb2.BatchGetStockLevelsRequest(levels=[{"sku": "cheese", "location_id": "shop"}])),
                 (node.stock.GetOffer, reads_pb2.GetOfferRequest(sku="cheese", location_id="shop")),
                 (node.books.GetStockAsOf, books_pb2.GetStockAsOfRequest(sku="cheese", position=position)),
                 (node.books.ListHistory, books_pb2.ListHistoryRequest(sku="cheese"))):

@@ -31,6 +31,8 @@ def every_read_at_every_level_at_every_node(cluster):
         "BatchGetItems": reads_pb2.BatchGetItemsRequest(skus=[sku, new_name("no"), other]),
         "GetLocation": reads_pb2.GetLocationRequest(location_id=location),
         "GetStockLevel": reads_pb2.GetStockLevelRequest(sku=sku, location_id=location),
+        "BatchGetStockLevels": reads_pb2.BatchGetStockLevelsRequest(levels=[
+            {"sku": s, "location_id": l} for s, l in ((other, location), ("no", location), (sku, "no"), (sku, location))]),
         "GetAvailability": reads_pb2.GetAvailabilityRequest(skus=[sku, new_name("no")]),
         "GetReservation": reads_pb2.GetReservationRequest(reservation_id=rid),
     }
@@ -53,6 +55,8 @@ def every_read_at_every_level_at_every_node(cluster):
                 if method == "GetStockLevel":
                     got = answer.level
                     assert (got.on_hand, got.reserved, got.available) == (8, 2, 6), got
+                if method == "BatchGetStockLevels":
+                    assert [(l.sku, l.available) for l in answer.levels] == [(other, 0), (sku, 6)], answer
                 if method == "GetItem":
                     assert [l.available for l in answer.levels] == [6], answer
                 if method == "BatchGetItems":

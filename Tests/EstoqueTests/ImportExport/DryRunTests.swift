@@ -74,7 +74,7 @@ import Testing
         let (effects, _) = try await dryRun(text, as: StockRows.self, at: cluster, limits: limits)
         #expect(effects.movements.map(\.before).sorted() == [10, 20, 30, 40])
         #expect(effects.movements.map(\.after).sorted() == [24, 29, 48, 62])
-        #expect(cluster.stockedItemReads == 2)
+        #expect(cluster.levelCalls.reduce(0, +) == 4)
 
         let holds = """
             reservation,owner,sku,location,quantity

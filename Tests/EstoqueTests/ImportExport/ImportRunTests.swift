@@ -74,12 +74,24 @@ import Testing
             let tried = try await dryRun(text, as: rows, at: cluster).report
             let report = try await runImport(text, as: rows, into: cluster)
             #expect([tried.tally.imported, report.tally.imported] == [2, 2], "\(text)")
-            #expect(cluster.stockedItemReads == 0, "\(text)")
         }
         try await bring(ItemRows.self, "sku,price,currency\na,1.50,EUR\nb,2.50,EUR\n")
         try await bring(OfferRows.self, "sku,location,price,currency\na,s1,1,EUR\na,s2,2,EUR\n")
         try await bring(StockRows.self, Self.receipts + "a,s1,5,d\nb,s1,5,d\n")
         try await bring(StockRows.self, "sku,location,counted,book\na,s1,4,5\nb,s1,3,5\n")
+        // The dry run reads the receipts' two levels, and both runs read those of the counts.
+        #expect(cluster.levelCalls == [2, 2, 2])
+    }
+
+    @Test func `an import of opening stock reads many levels in each call`() async throws {
+        let cluster = FakeCluster().stocked()
+        let items = "sku,title\n" + (0..<1_000).map { "i\($0),Item\n" }.joined()
+        _ = try await runImport(items, as: ItemRows.self, into: cluster)
+        let stock = "sku,location,opening\n" + (0..<1_000).map { "i\($0),s1,5\n" }.joined()
+        let report = try await runImport(stock, as: StockRows.self, into: cluster)
+        #expect(report.tally.imported == 1_000)
+        #expect(cluster.levelCalls.reduce(0, +) == 1_000)
+        #expect(cluster.levelCalls.count <= 1_000 / ImportLimits.initialCallSize)
     }
 
     @Test func `lines imported with --import-id are recognized when imported again without it`()

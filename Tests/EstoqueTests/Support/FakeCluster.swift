@@ -25,7 +25,7 @@ final class FakeCluster: BatchSender, LedgerReader {
         var inFlightMax = 0
         var reads = 0
         var readsMax = 0
-        var stockedItemReads = 0
+        var levelCalls: [Int] = []
         var hasRecovered = false
         /// The microseconds that `passDays` has added to the ledger's clock.
         var delay: UInt64 = 0
@@ -67,8 +67,8 @@ final class FakeCluster: BatchSender, LedgerReader {
     var callSizes: [Int] { state.withLock { $0.callSizes } }
     var inFlightMax: Int { state.withLock { $0.inFlightMax } }
     var readsMax: Int { state.withLock { $0.readsMax } }
-    /// The number of reads that fetched an item with its levels at all locations.
-    var stockedItemReads: Int { state.withLock { $0.stockedItemReads } }
+    /// The number of stock levels in each read of levels so far.
+    var levelCalls: [Int] { state.withLock { $0.levelCalls } }
 
     func onHand(_ sku: String, _ location: String) -> Quantity? {
         state.withLock { state in
@@ -182,25 +182,6 @@ final class FakeCluster: BatchSender, LedgerReader {
         }
     }
 
-    func item(_ sku: SKU, from position: Position) async throws(EstoqueError) -> StockedItem? {
-        await read { state in
-            state.stockedItemReads += 1
-            guard let key = state.ledger.itemKey(sku), let item = state.ledger.item(key) else {
-                return nil
-            }
-            var levels: [LevelView] = []
-            var place = LocationKey(1)
-            while let location = state.ledger.location(place) {
-                let level = state.ledger.level(LevelKey(location: place, item: key))
-                if level.version > 0 {
-                    levels.append(LevelView(sku: sku, location: location.id, level: level))
-                }
-                place = LocationKey(place.rawValue + 1)
-            }
-            return StockedItem(item: item, levels: levels)
-        }
-    }
-
     func offer(
         _ sku: SKU,
         at location: LocationID,
@@ -229,15 +210,19 @@ final class FakeCluster: BatchSender, LedgerReader {
         }
     }
 
-    func level(
-        _ name: LevelIdentifiers,
+    func levels(
+        _ names: [LevelIdentifiers],
         from position: Position
-    ) async throws(EstoqueError) -> StockLevel? {
+    ) async throws(EstoqueError) -> [LevelView] {
         await read { state in
-            guard let item = state.ledger.itemKey(name.sku),
-                let place = state.ledger.locationKey(name.location)
-            else { return nil }
-            return state.ledger.level(LevelKey(location: place, item: item))
+            state.levelCalls.append(names.count)
+            return names.compactMap { name in
+                guard let item = state.ledger.itemKey(name.sku),
+                    let place = state.ledger.locationKey(name.location)
+                else { return nil }
+                let level = state.ledger.level(LevelKey(location: place, item: item))
+                return LevelView(sku: name.sku, location: name.location, level: level)
+            }
         }
     }
 

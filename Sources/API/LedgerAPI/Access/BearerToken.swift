@@ -10,11 +10,7 @@ public struct BearerToken: Sendable {
 
     /// Generates a new token from 256 random bits.
     public init() {
-        let bytes = SymmetricKey(size: .bits256).withUnsafeBytes { [UInt8]($0) }
-        text =
-            Self.prefix
-            + bytes.map { $0 < 16 ? "0\(String($0, radix: 16))" : String($0, radix: 16) }
-            .joined()
+        text = Self.prefix + SymmetricKey(size: .bits256).withUnsafeBytes(\.hexadecimal)
     }
 
     /// Wraps an existing token, or returns nil unless the text is 16 to 256 printable ASCII characters without spaces.
@@ -42,8 +38,9 @@ public struct BearerToken: Sendable {
 
     /// Returns the text after `Bearer`, without validating it, or nil for any other authorization scheme.
     fileprivate static func text(in authorization: String) -> String? {
-        let parts = authorization.split(separator: " ", maxSplits: 1)
-        return parts.count == 2 && parts[0].lowercased() == "bearer" ? String(parts[1]) : nil
+        let parts = authorization.utf8.split(separator: UInt8(ascii: " "), maxSplits: 1)
+        guard parts.count == 2, String(parts[0])?.lowercased() == "bearer" else { return nil }
+        return String(parts[1])
     }
 }
 

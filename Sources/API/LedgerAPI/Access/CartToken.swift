@@ -27,9 +27,9 @@ package struct CartToken: Equatable, Sendable {
 
     /// The owner that the ledger records for this cart's holds, derived from a hash of the secret.
     package var owner: Owner {
-        let digits = Array("0123456789abcdef")
-        let digest = SHA256.hash(data: Array(text.utf8)).prefix(16)
-            .flatMap { [digits[Int($0 >> 4)], digits[Int($0 & 0xF)]] }
-        return Owner(kind: .customer, reference: Reference(unchecked: "web:" + String(digest)))
+        let digest = SHA256.hash(data: Array(text.utf8)).withUnsafeBytes {
+            $0.prefix(16).hexadecimal
+        }
+        return Owner(kind: .customer, reference: Reference(unchecked: "web:" + digest))
     }
 }

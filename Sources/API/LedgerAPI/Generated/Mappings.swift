@@ -3129,6 +3129,12 @@ extension ProtoOnlineLevel: MeasuredMessage {
     }
 }
 
+extension ProtoBatchGetStockLevelsResponse: MeasuredMessage {
+    package mutating func visitLines(_ visitor: inout LineVisitor) {
+        if !self.levels.isEmpty { visitor.visit(&self.levels) }
+    }
+}
+
 extension ServicePath {
     package static let listAccess = "/estoque.v1.AccessService/ListAccess"
 }
@@ -3577,6 +3583,19 @@ extension ProtoGetStockLevelRequest: MethodRequest {
 extension ProtoGetStockLevelRequest: ConsistencyRequest {}
 
 extension ProtoGetStockLevelResponse: StampedResponse {}
+
+extension ServicePath {
+    package static let batchGetStockLevels = "/estoque.v1.StockService/BatchGetStockLevels"
+}
+
+extension ProtoBatchGetStockLevelsRequest: MethodRequest {
+    package typealias Response = ProtoBatchGetStockLevelsResponse
+    package static let path = ServicePath.batchGetStockLevels
+}
+
+extension ProtoBatchGetStockLevelsRequest: ConsistencyRequest {}
+
+extension ProtoBatchGetStockLevelsResponse: StampedResponse {}
 
 extension ServicePath {
     package static let getAvailability = "/estoque.v1.StockService/GetAvailability"

@@ -58,6 +58,19 @@ extension EstoqueClient {
         return try await read(query, consistency, timeout) { LevelView($0.level) }
     }
 
+    /// Returns up to 100 stock levels in the order requested, except those of unknown items or locations.
+    public func stockLevels(
+        _ names: [(sku: SKU, location: LocationID)],
+        _ consistency: ReadConsistency = .stale,
+        timeout: Duration? = nil
+    ) async throws(EstoqueError) -> ReadResult<[LevelView]> {
+        var query = ProtoBatchGetStockLevelsRequest()
+        query.levels = names.map { name in
+            .with { ($0.sku, $0.locationID) = (name.sku.text, name.location.text) }
+        }
+        return try await read(query, consistency, timeout) { $0.levels.mapAll(LevelView.init) }
+    }
+
     /// Returns the availability for sale of up to 100 items, at one location or over all of them.
     public func availability(
         _ skus: [SKU],

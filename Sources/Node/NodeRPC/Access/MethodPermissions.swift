@@ -13,6 +13,7 @@ enum MethodPermissions {
             ServicePath.batchGetItems: .goods,
             ServicePath.getLocation: .goods,
             ServicePath.getStockLevel: .goods,
+            ServicePath.batchGetStockLevels: .goods,
             ServicePath.getAvailability: .goods,
             ServicePath.getOffer: .goods,
             ServicePath.getMeasures: .goods,

@@ -34,21 +34,10 @@ extension LedgerServices {
             let locations = ids.isEmpty ? nil : ids.sorted()
             return try skus(request.skus).map { ($0, locations) }
         }
-        guard request.skus.isEmpty, request.locationIds.isEmpty,
-            request.levels.count <= APILimits.skusPerReadMax
-        else {
-            throw InvalidRequest(
-                field: "levels",
-                "must be at most \(APILimits.skusPerReadMax), and come without skus and location_ids"
-            )
+        guard request.skus.isEmpty, request.locationIds.isEmpty else {
+            throw InvalidRequest(field: "levels", "must come without skus and location_ids")
         }
-        var wanted: [(sku: SKU, locations: [LocationID]?)] = []
-        for level in request.levels {
-            let sku: SKU = try identifier(level.sku, "levels.sku")
-            let location: LocationID = try identifier(level.locationID, "levels.location_id")
-            wanted.append((sku, [location]))
-        }
-        return wanted
+        return try levelNames(request.levels).map { ($0.sku, [$0.location]) }
     }
 }
 

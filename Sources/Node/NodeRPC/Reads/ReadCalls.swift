@@ -61,13 +61,23 @@ extension LedgerServices {
         router.method { (request: ProtoGetStockLevelRequest, call) throws(InvalidRequest) in
             let sku: SKU = try identifier(request.sku, "sku")
             let location: LocationID = try identifier(request.locationID, "location_id")
-            try find(.level(sku, at: location), request, for: call) {
+            try find(.levels([(sku, location)]), request, for: call) {
                 (read, response) throws(Problem) in
-                switch read.value {
-                case nil: throw Problem(.itemNotFound(sku))
+                switch read.value?.first {
+                case nil, .noItem: throw Problem(.itemNotFound(sku))
                 case .noLocation: throw Problem(.locationNotFound(location))
                 case .level(let level):
                     response.level = ProtoStockLevel(sku: sku, location: location, level: level)
+                }
+            }
+        }
+        router.method { (request: ProtoBatchGetStockLevelsRequest, call) throws(InvalidRequest) in
+            let names = try levelNames(request.levels)
+            try find(.levels(names), request, for: call) { read, response in
+                for case (let name, .level(let level)) in zip(names, read.value ?? []) {
+                    response.levels.append(
+                        ProtoStockLevel(sku: name.sku, location: name.location, level: level)
+                    )
                 }
             }
         }
@@ -120,6 +130,20 @@ extension LedgerServices {
             skus.append(try identifier(text, "skus[\(index)]"))
         }
         return skus
+    }
+
+    func levelNames(
+        _ levels: [ProtoGetOnlineStockRequest.Level]
+    ) throws(InvalidRequest) -> [(sku: SKU, location: LocationID)] {
+        guard 1...APILimits.skusPerReadMax ~= levels.count else {
+            throw InvalidRequest(field: "levels", "must be 1 to \(APILimits.skusPerReadMax) levels")
+        }
+        return try levels.map { level throws(InvalidRequest) in
+            (
+                try identifier(level.sku, "levels.sku"),
+                try identifier(level.locationID, "levels.location_id")
+            )
+        }
     }
 }
 

@@ -52,16 +52,23 @@ extension TillNode {
             read(consistency, completion) { tillService throws(AgentStopped) in
                 try await tillService.offer(sku) as? Row
             }
-        case .level(let sku, let location):
-            let isOwn = location == tillService.location
-            read(consistency) { (result: Result<Stamped<Row?>, ReadFailure>) in
-                // For another location, the agent can only report that the item doesn't exist.
+        case .levels(let names):
+            read(consistency) { (result: Result<Stamped<[LevelLookupResult]?>, ReadFailure>) in
                 completion(
-                    result.flatMap { isOwn || $0.value == nil ? result : .failure(.noQuorum) }
+                    result.flatMap { read in
+                        guard let levels = read.value else { return .failure(.noQuorum) }
+                        return .success(Stamped(value: levels as? Row, stamp: read.stamp))
+                    }
                 )
             } _: { tillService throws(AgentStopped) in
-                try await tillService.stock(sku).map { LevelLookupResult.level(StockLevel(of: $0)) }
-                    as? Row
+                var levels: [LevelLookupResult] = []
+                for (sku, location) in names {
+                    let stock = try await tillService.stock(sku)
+                    // For another location, the agent can only report that the item doesn't exist.
+                    guard stock == nil || location == tillService.location else { return nil }
+                    levels.append(stock.map { .level(StockLevel(of: $0)) } ?? .noItem)
+                }
+                return levels
             }
         case .items(let skus):
             read(consistency, completion) { tillService throws(AgentStopped) in

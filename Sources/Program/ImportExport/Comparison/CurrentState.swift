@@ -53,9 +53,7 @@ package struct CurrentState: Sendable {
             }
         }
         items = try await reader.items(skus, from: position, callSize: callSize)
-        levels = try await reader.read(counted) {
-            try await $0.level($1, from: position)
-        }
+        levels = try await reader.levels(counted, from: position, callSize: callSize)
         locations = try await reader.read(locationIDs) {
             try await $0.location($1, from: position)
         }

@@ -6,17 +6,15 @@ package import LedgerClient
 package protocol LedgerReader: Sendable {
     /// Returns a position that includes every write acknowledged so far.
     func position() async throws(EstoqueError) -> Position
-    /// Returns the item with its stock at all locations, as of `position` or later, or nil if it doesn't exist.
-    func item(_ sku: SKU, from position: Position) async throws(EstoqueError) -> StockedItem?
     /// Returns those of the items that exist.
     ///
     /// Their stock is left out, because a chain has far more levels than items.
     func items(_ skus: [SKU], from position: Position) async throws(EstoqueError) -> [Item]
-    /// Returns the stock level, or nil if the item or the location doesn't exist.
-    func level(
-        _ name: LevelIdentifiers,
+    /// Returns those of the stock levels whose item and location exist.
+    func levels(
+        _ names: [LevelIdentifiers],
         from position: Position
-    ) async throws(EstoqueError) -> StockLevel?
+    ) async throws(EstoqueError) -> [LevelView]
     /// Returns the offer for an item at a location, or nil if there is none.
     func offer(
         _ sku: SKU,
@@ -67,13 +65,25 @@ extension LedgerReader {
         from position: Position,
         callSize: Int = ImportLimits.initialCallSize
     ) async throws -> [SKU: Item] {
-        let size = min(callSize, APILimits.skusPerReadMax)
-        let all = Array(skus)
         var found: [SKU: Item] = [:]
-        for start in stride(from: 0, to: all.count, by: size) {
-            let some = Array(all[start...].prefix(size))
+        for some in skus.calls(of: callSize) {
             for item in try await items(some, from: position) {
                 for sku in [item.sku] + item.aliases { found[sku] = item }
+            }
+        }
+        return found
+    }
+
+    /// Reads any number of stock levels, at most `callSize` in each call.
+    func levels(
+        _ names: Set<LevelIdentifiers>,
+        from position: Position,
+        callSize: Int = APILimits.skusPerReadMax
+    ) async throws -> [LevelIdentifiers: StockLevel] {
+        var found = [LevelIdentifiers: StockLevel](minimumCapacity: names.count)
+        for some in names.calls(of: callSize) {
+            for view in try await levels(some, from: position) {
+                found[LevelIdentifiers(view.sku, at: view.location)] = view.level
             }
         }
         return found
@@ -98,6 +108,14 @@ extension LedgerReader {
             for try await (key, value) in group { found[key] = value }
             return found
         }
+    }
+}
+
+extension Set {
+    /// Splits the keys into those of each read, which has at most `callSize` and no more than a node accepts.
+    fileprivate func calls(of callSize: Int) -> [[Element]] {
+        let (all, size) = (Array(self), Swift.min(callSize, APILimits.skusPerReadMax))
+        return stride(from: 0, to: count, by: size).map { Array(all[$0...].prefix(size)) }
     }
 }
 

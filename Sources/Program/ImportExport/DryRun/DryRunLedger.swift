@@ -8,10 +8,8 @@ struct DryRunLedger {
     private var rows = InMemoryLedgerState()
     /// For each SKU that has been looked up, whether the item exists in the ledger.
     private var queriedItems: [SKU: Bool] = [:]
-    /// The stock levels that have been fetched individually.
+    /// The stock levels that have been looked up.
     private var queriedLevels: Set<LevelIdentifiers> = []
-    /// For each item whose levels were all fetched, the levels that no line has used yet.
-    private var unnamedLevels: [SKU: [LocationID: StockLevel]] = [:]
     private var queriedLocations: Set<LocationID> = []
     /// The measures of the items that have been looked up.
     private var measures = Measures()
@@ -47,7 +45,7 @@ struct DryRunLedger {
         case .reserve(var hold):
             // The copy has no agents, so assume that each store is connected and gives its allotment back.
             for line in hold.lines {
-                guard let key = useLevel(line.level) else { continue }
+                guard let key = key(line.level) else { continue }
                 var level = rows.level(key)
                 level.allotted = 0
                 rows.setLevel(level, key: key)
@@ -76,18 +74,8 @@ struct DryRunLedger {
         return LevelKey(location: location, item: item)
     }
 
-    private mutating func onHand(_ name: LevelIdentifiers) -> Quantity {
-        guard let key = useLevel(name) else { return 0 }
-        return rows.level(key).onHand
-    }
-
-    /// Returns a level's key; on first use, the level is moved from `unnamedLevels` into `rows`.
-    private mutating func useLevel(_ name: LevelIdentifiers) -> LevelKey? {
-        guard let key = key(name) else { return nil }
-        if let level = unnamedLevels[name.sku]?.removeValue(forKey: name.location) {
-            rows.setLevel(level, key: key)
-        }
-        return key
+    private func onHand(_ name: LevelIdentifiers) -> Quantity {
+        key(name).map { rows.level($0).onHand } ?? 0
     }
 
     private static func levels(of command: Command) -> [LevelIdentifiers] {
@@ -152,44 +140,17 @@ struct DryRunLedger {
             if let key = key(name), rows.offer(key) == nil { rows.setOffer(offer, key: key) }
         }
         let unknown = levels.filter {
-            queriedItems[$0.sku] == true && unnamedLevels[$0.sku] == nil
-                && !queriedLevels.contains($0)
+            queriedItems[$0.sku] == true && queriedLevels.insert($0).inserted
         }
-        // For one location, fetch single levels. For several, fetch all of an item's levels at once to save requests.
-        if queriedLocations.count == 1 {
-            try await load(levels: unknown, beside: read?.levels ?? [:], reader, position)
-        } else {
-            try await loadLevels(of: Set(unknown.map(\.sku)), reader, position)
-        }
-    }
-
-    private mutating func load(
-        levels names: Set<LevelIdentifiers>,
-        beside read: [LevelIdentifiers: StockLevel],
-        _ reader: some LedgerReader,
-        _ position: Position
-    ) async throws {
-        let found = try await reader.read(names.subtracting(read.keys)) {
-            try await $0.level($1, from: position)
-        }
-        queriedLevels.formUnion(names)
-        for name in names {
-            guard let level = found[name] ?? read[name], let key = key(name) else { continue }
+        let stock = try await reader.levels(
+            unknown.filter { read?.levels[$0] == nil },
+            from: position
+        )
+        for name in unknown {
+            guard let level = stock[name] ?? read?.levels[name], let key = key(name) else {
+                continue
+            }
             rows.setLevel(level, key: key)
-        }
-    }
-
-    private mutating func loadLevels(
-        of skus: Set<SKU>,
-        _ reader: some LedgerReader,
-        _ position: Position
-    ) async throws {
-        let found = try await reader.read(skus) { try await $0.item($1, from: position) }
-        for sku in skus {
-            let levels = (found[sku]?.levels ?? [])
-                .filter { !queriedLevels.contains(LevelIdentifiers(sku, at: $0.location)) }
-                .map { ($0.location, $0.level) }
-            unnamedLevels[sku] = Dictionary(levels) { first, _ in first }
         }
     }
 }

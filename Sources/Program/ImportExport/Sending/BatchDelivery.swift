@@ -14,6 +14,8 @@ struct BatchDelivery {
     private(set) var outdated: [Int] = []
     /// The indexes of the entries that the last call sent.
     private var sentIndexes: [Int] = []
+    /// The total ``Command/weight`` of the last call.
+    private(set) var sentWeight = 0
     /// The index of the first entry without an outcome.
     private var firstOpen = 0
 
@@ -47,15 +49,15 @@ struct BatchDelivery {
     mutating func requests(actor: Ledger.Actor, atMost requestsMax: Int) -> [Request] {
         sentIndexes.removeAll(keepingCapacity: true)
         var requests: [Request] = []
-        var weight = 0
+        sentWeight = 0
         firstOpen = outcomesSoFar[firstOpen...].firstIndex { $0 == nil } ?? outcomesSoFar.count
         for index in firstOpen..<entries.count where outcomesSoFar[index] == nil {
-            guard weight < requestsMax else { break }
+            guard sentWeight < requestsMax else { break }
             guard case .command(let command, let identity) = entries[index].content else {
                 continue
             }
             sentIndexes.append(index)
-            weight += command.weight
+            sentWeight += command.weight
             requests.append(Request(id: identity.requestID, actor: actor, command: command))
         }
         return requests

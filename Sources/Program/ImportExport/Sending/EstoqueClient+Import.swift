@@ -13,17 +13,6 @@ extension EstoqueClient: BatchSender, LedgerReader {
         try await availability([SKU(unchecked: "-")], .linearizable, timeout: timeout).position
     }
 
-    package func item(
-        _ sku: SKU,
-        from position: Position
-    ) async throws(EstoqueError) -> StockedItem? {
-        do {
-            return try await item(sku, .session(minPosition: position)).value
-        } catch  where error.reason == .itemNotFound {
-            return nil
-        }
-    }
-
     package func offer(
         _ sku: SKU,
         at location: LocationID,
@@ -52,20 +41,12 @@ extension EstoqueClient: BatchSender, LedgerReader {
         try await items(skus, .session(minPosition: position)).value
     }
 
-    package func level(
-        _ name: LevelIdentifiers,
+    package func levels(
+        _ names: [LevelIdentifiers],
         from position: Position
-    ) async throws(EstoqueError) -> StockLevel? {
-        do {
-            return try await stockLevel(
-                name.sku,
-                at: name.location,
-                .session(minPosition: position)
-            )
-            .value.level
-        } catch  where error.reason == .itemNotFound || error.reason == .locationNotFound {
-            return nil
-        }
+    ) async throws(EstoqueError) -> [LevelView] {
+        let names = names.map { ($0.sku, $0.location) }
+        return try await stockLevels(names, .session(minPosition: position)).value
     }
 
     package func reservation(

@@ -53,8 +53,7 @@ package struct ImportRun<Sender: BatchSender>: Sendable {
 
         var current: Int { size.withLock(\.rows) }
 
-        func note(_ requests: [Request], took: Duration) {
-            let weight = requests.reduce(0) { $0 + $1.command.weight }
+        func note(_ weight: Int, took: Duration) {
             size.withLock { $0.note(weight, took: took) }
         }
     }
@@ -155,7 +154,7 @@ package struct ImportRun<Sender: BatchSender>: Sendable {
                 }
                 let sentAt = ContinuousClock.now
                 let results = try await sender.batch(requests, timeout: limits.timeout)
-                callSize.note(requests, took: .now - sentAt)
+                callSize.note(open.sentWeight, took: .now - sentAt)
                 problem = open.take(results)
             } catch let error as EstoqueError {
                 problem = error
