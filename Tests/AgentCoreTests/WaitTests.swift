@@ -75,6 +75,18 @@ import Testing
         #expect(shop.core.pickUps(limit: 2).map(\.id) == Array(ids[1...]))
     }
 
+    @Test mutating func `a search for pick-ups goes on over several steps, until its page is full`()
+    {
+        shop.cluster.apply(.receive(Receive(lines: [Shop.line(300)])))
+        shop.settle()
+        let ids = (0..<250).map { _ in shop.recallAndOrder(1) }.sorted { $0.text < $1.text }
+        let wanted = [ids[0], ids[3], ids[120], ids[230], ids[249]]
+        let found = AgentScan.whole(from: [Reservation](), after: ids[0].text) { scan in
+            shop.core.findPickUps(limit: 3, where: { wanted.contains($0.id) }, &scan)
+        }
+        #expect(found.map(\.id) == Array(wanted[1...3]))
+    }
+
     @Test mutating func `a hand-over during an outage comes before a cancellation`() {
         let id = shop.recallAndOrder(3)
         shop.goOffline()

@@ -48,7 +48,11 @@ import Testing
         ) async throws(AgentStopped) -> [AgentStock] {
             []
         }
-        func pickUps(after: String?, limit: Int) async throws(AgentStopped) -> [Reservation] { [] }
+        func pickUps(
+            after: String?,
+            limit: Int,
+            where: @escaping @Sendable (Reservation) -> Bool
+        ) async throws(AgentStopped) -> [Reservation] { [] }
         func transfers(after: String?, limit: Int) async throws(AgentStopped) -> [Transfer] { [] }
         func purchaseOrders(
             after id: PurchaseOrderID?,

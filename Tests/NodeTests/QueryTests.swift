@@ -21,6 +21,19 @@ import Testing
         settings.limits.database.indexSegmentRows = 100
     }
 
+    @Test func `only a query that waits for unsealed entries hurries the next transaction`() {
+        var tracker = PersistenceTracker()
+        tracker.sealed(at: Position(5), completeAsOf: nil)
+        tracker.wait(for: Position(5), deadline: .distantFuture) { _ in }
+        #expect(!tracker.isUnsealedAwaited)
+        tracker.wait(for: Position(6), deadline: .distantFuture) { _ in }
+        #expect(tracker.isUnsealedAwaited)
+        tracker.stored(through: Position(5))
+        #expect(tracker.isUnsealedAwaited)
+        tracker.sealed(at: Position(7), completeAsOf: nil)
+        #expect(!tracker.isUnsealedAwaited)
+    }
+
     @Test(arguments: [true, false])
     func `every node returns the same changes, up to its last applied entry`(
         keepsLittle: Bool

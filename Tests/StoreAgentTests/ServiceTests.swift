@@ -152,7 +152,7 @@ struct ServiceTests {
                 try await service.items(matching: "green", limit: 50, groupsVariants: false).count
                     == 1
             )
-            #expect(try await service.pickUps(after: nil, limit: 100).isEmpty)
+            #expect(try await service.pickUps(after: nil, limit: 100, where: { _ in true }).isEmpty)
             #expect(try await service.transfers(after: nil, limit: 100).isEmpty)
             let none = ReservationID(unchecked: "none")
             #expect(

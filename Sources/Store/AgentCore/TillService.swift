@@ -28,8 +28,12 @@ package protocol TillService: Sendable {
     ) async throws(AgentStopped) -> [AgentStock]
     /// Returns the item and the quantity that a scanned code stands for.
     func scanned(_ code: String) async throws(AgentStopped) -> ScannedItem
-    /// Returns a page of the store's open reservations, in id order after `name`.
-    func pickUps(after name: String?, limit: Int) async throws(AgentStopped) -> [Reservation]
+    /// Returns a page of the store's open reservations that `matches` accepts, in id order after `name`.
+    func pickUps(
+        after name: String?,
+        limit: Int,
+        where matches: @escaping @Sendable (Reservation) -> Bool
+    ) async throws(AgentStopped) -> [Reservation]
     /// Returns a page of the open transfers from and to the store, in id order after `name`.
     func transfers(after name: String?, limit: Int) async throws(AgentStopped) -> [Transfer]
     /// Returns a page of the store's purchase orders by number, including those that a pending delivery has closed.

@@ -12,18 +12,10 @@ import NodeInterface
 extension TillResponder {
     /// Returns a page of the orders, or of those with the query's number, name or contact.
     func pickUps(_ query: ListQuery) async throws(AgentStopped) -> [Reservation] {
-        guard !query.text.allSatisfy(\.isWhitespace) else {
-            return try await agent.pickUps(after: query.after, limit: query.limit)
+        let pattern = query.text.allSatisfy(\.isWhitespace) ? nil : OrderPattern(query.text)
+        return try await agent.pickUps(after: query.after, limit: query.limit) {
+            pattern?.matches($0) ?? true
         }
-        let pattern = OrderPattern(query.text)
-        var (found, after) = ([Reservation](), query.after)
-        while found.count < query.limit {
-            let page = try await agent.pickUps(after: after, limit: limits.pageSizeMax)
-            guard let last = page.last else { break }
-            found += page.filter(pattern.matches)
-            after = last.id.text
-        }
-        return Array(found.prefix(query.limit))
     }
 
     /// Answers with the amounts that a hand-over with the same body would have to charge.

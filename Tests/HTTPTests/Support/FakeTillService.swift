@@ -138,8 +138,16 @@ final class FakeTillService: TillService {
         }
     }
 
-    func pickUps(after name: String?, limit: Int) async throws(AgentStopped) -> [Reservation] {
-        try look { $0.core.pickUps(after: name, limit: limit) }
+    func pickUps(
+        after name: String?,
+        limit: Int,
+        where matches: @escaping @Sendable (Reservation) -> Bool
+    ) async throws(AgentStopped) -> [Reservation] {
+        try look { state in
+            AgentScan.whole(from: [], after: name) {
+                state.core.findPickUps(limit: limit, where: matches, &$0)
+            }
+        }
     }
 
     func transfers(after name: String?, limit: Int) async throws(AgentStopped) -> [Transfer] {

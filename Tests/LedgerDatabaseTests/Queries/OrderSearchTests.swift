@@ -89,6 +89,26 @@ struct OrderSearchTests {
         #expect(try finder.orderIDs(of: .order(number.text.lowercased())).0 == [])
     }
 
+    @Test func `an erasure takes a whole contact in any spelling, and no other`() throws {
+        var shop = try OrderShop()
+        let contacts = [
+            "Rui.S@Example.com", "rui.s@example.com\u{A0}", "ruis@example.com", "(011) 98765-4321",
+            "ZÉ@example.com", "ze\u{301}@example.com", "ze@example.com",
+        ]
+        for (number, contact) in zip(1..., contacts) {
+            try shop.order(number, for: Recipient(name: "Somebody", contact: contact))
+        }
+        try shop.twin.settle()
+        let owners = [
+            " RUI.s@example.com": [1, 2], "011987654321": [4], "98765-4321": [],
+            "zé@example.com": [5, 6], "ZE\u{301}@example.com": [5, 6], "ze@example.com": [7],
+        ]
+        for (contact, numbers) in owners {
+            let found = try CustomerFinder(shop.reader).orderIDs(of: .contact(contact)).0
+            #expect(found == numbers.map { OrderShop.id($0) }, "\(contact)")
+        }
+    }
+
     @Test func `names and contacts match whatever their case, accents and punctuation`() throws {
         var shop = try OrderShop()
         try shop.order(1, for: Self.ana)

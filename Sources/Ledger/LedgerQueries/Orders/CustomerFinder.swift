@@ -55,7 +55,19 @@ package struct CustomerFinder {
                     "must be a telephone number or an e-mail address of at most \(LedgerLimits.titleBytesMax) bytes"
             )
         }
-        return try reader.orders { Self.comparable(contact: $0.contact) == contact }
+        let letters = Array(Self.lettersAndDigits(of: contact))
+        return try reader.orders { recipient in
+            // Unicode's rules take microseconds for each recipient, but an ASCII contact's bytes already rule most out.
+            let mayMatch =
+                Self.lettersAndDigits(of: recipient.contact).elementsEqual(letters)
+                || !recipient.contact.utf8.allSatisfy(UTF8.isASCII)
+            return mayMatch && Self.comparable(contact: recipient.contact) == contact
+        }
+    }
+
+    /// Returns the ASCII letters, in lower case, and digits of a text.
+    private static func lettersAndDigits(of text: String) -> some Sequence<UInt8> {
+        text.utf8.lazy.filter(RecipientPattern.isLetterOrDigit).map { $0 | 0x20 }
     }
 
     /// Returns the orders with a number, which must all be one customer's, so that nobody else is erased or exported.

@@ -1,7 +1,7 @@
 package import Ledger
 
 /// Matches orders in memory as ``OrderSearch`` does in the database: by number in any spelling, name or contact.
-package struct OrderPattern {
+package struct OrderPattern: Sendable {
     private let numbers: [Reference]
     private let recipient: RecipientPattern
 

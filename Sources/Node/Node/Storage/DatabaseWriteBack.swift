@@ -9,6 +9,9 @@ import SQLiteSupport
 
 /// Writes applied changes to the database in batched transactions, and tracks the stored position.
 final class DatabaseWriteBack {
+    /// How many times sooner a transaction is closed while a query waits for it, as a till's return does.
+    private static let awaitedSpeedUp: UInt64 = 8
+
     private unowned let node: NodeLoop
     var storedPosition: Position
     var checkpointedPosition = Position(0)
@@ -16,7 +19,7 @@ final class DatabaseWriteBack {
     var databaseEpoch: UInt64 = 1
     var persistence = PersistenceTracker()
     var digests = BoundaryDigests()
-    private var nextSeal = NodeInstant(nanoseconds: 0)
+    private var lastSeal: NodeInstant?
     private var reportedBacklog = 0
 
     init(_ node: NodeLoop) {
@@ -34,10 +37,12 @@ final class DatabaseWriteBack {
                 entries: entries,
                 bytes: node.withCore { $0.machine.state.unsealedBytes }
             )
-            if weight >= node.limits.sealEntries || now >= nextSeal {
-                nextSeal = now.advanced(
-                    byNanoseconds: UInt64(node.limits.sealMilliseconds) * 1_000_000
-                )
+            let interval = UInt64(node.limits.sealMilliseconds) * 1_000_000
+            let wait = persistence.isUnsealedAwaited ? interval / Self.awaitedSpeedUp : interval
+            if weight >= node.limits.sealEntries
+                || lastSeal.map({ now.nanoseconds(since: $0) >= wait }) ?? true
+            {
+                lastSeal = now
                 node.core.seal()
             }
         }

@@ -27,6 +27,12 @@ struct PersistenceTracker {
     /// The staleness proof of the most recently sealed write batch.
     var lastSealed: NodeInstant? { seals.last?.completeAsOf ?? completeAsOf }
 
+    /// Whether a reader waits for a position that no sealed write batch includes.
+    var isUnsealedAwaited: Bool {
+        guard let sealed = seals.last?.position else { return !waiters.isEmpty }
+        return waiters.contains { $0.position > sealed }
+    }
+
     /// Records that a write batch was sealed at `position`, with the staleness proof that the state had then.
     mutating func sealed(at position: Position, completeAsOf: NodeInstant?) {
         seals.append(Seal(position: position, completeAsOf: completeAsOf))

@@ -50,7 +50,7 @@ extension AgentCore {
     /// Returns nil for a request, and for an order of which the store has given up all that was left.
     ///
     /// Units that the store gives up, or has not promised yet, count as released.
-    private mutating func tillView(of mirrored: Reservation) throws(Rows.Failure) -> Reservation? {
+    mutating func tillView(of mirrored: Reservation) throws(Rows.Failure) -> Reservation? {
         guard mirrored.state == .confirmed || mirrored.lines.allSatisfy({ $0.waiting == 0 }),
             mirrored.state != .requested
         else { return nil }
@@ -103,7 +103,7 @@ extension AgentCore {
     }
 
     /// Marks the orders that have units which were not found, or that the store's stock doesn't cover.
-    private mutating func markingRisks(
+    mutating func markingRisks(
         of orders: [Reservation]
     ) throws(Rows.Failure) -> [Reservation] {
         var shortages: [SKU: Quantity] = [:]

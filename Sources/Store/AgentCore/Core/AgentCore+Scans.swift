@@ -11,7 +11,9 @@ package struct AgentScan<Value: Sendable>: Sendable {
     /// The sequence of the agent's last fact when the scan began.
     fileprivate var sequence: UInt64?
 
-    package init(from value: Value) { self.value = value }
+    package init(from value: Value, after name: String? = nil) {
+        (self.value, after) = (value, name)
+    }
 
     /// Moves the cursor after `name`, or ends the scan if `name` is nil.
     fileprivate mutating func advance(after name: String?) {
@@ -24,6 +26,7 @@ package struct AgentScan<Value: Sendable>: Sendable {
 extension AgentCore {
     package static var titlesPerStep: Int { 2_000 }
     package static var allotmentsPerStep: Int { 500 }
+    package static var ordersPerStep: Int { 100 }
     package static var receiptsPerStep: Int { 64 }
 
     /// Runs one step of an item search by title words or SKU prefix.
@@ -62,6 +65,21 @@ extension AgentCore {
     private mutating func variants(of product: String) throws(Rows.Failure) -> [AgentStock] {
         try staged.rows.variants(of: product, limit: AgentSearch.variantsMax)
             .map { item throws(Rows.Failure) in try stock(of: item) }
+    }
+
+    /// Runs one step of a search among the orders that ``pickUps(after:limit:)`` lists.
+    package mutating func findPickUps(
+        limit: Int,
+        where matches: (Reservation) -> Bool,
+        _ scan: inout AgentScan<[Reservation]>
+    ) throws(Rows.Failure) {
+        try flush()
+        let page = try mirroredOrders(after: scan.after, limit: Self.ordersPerStep)
+        for order in page where scan.value.count < limit && matches(order) {
+            if let view = try tillView(of: order) { scan.value.append(view) }
+        }
+        scan.advance(after: scan.value.count < limit ? page.last?.id.text : nil)
+        if scan.isDone { scan.value = try markingRisks(of: scan.value) }
     }
 
     /// Runs one step of summing the usable allotments of all items, in whole units.

@@ -43,11 +43,12 @@ extension AgentService {
 
     package func pickUps(
         after name: String?,
-        limit: Int
+        limit: Int,
+        where matches: @escaping @Sendable (Reservation) -> Bool
     ) async throws(AgentStopped) -> [Reservation] {
         let limit = max(1, min(limit, Self.rowsMax))
-        return try await query { core throws(DatabaseError) in
-            try core.pickUps(after: name, limit: limit)
+        return try await scan(from: [], after: name) { core, scan throws(DatabaseError) in
+            try core.findPickUps(limit: limit, where: matches, &scan)
         }
     }
 

@@ -189,10 +189,11 @@ package final class AgentService<Codec: FactCodec>: TillService {
     /// Runs each step of a scan as a separate query, so that till requests are served between the steps.
     func scan<Value>(
         from value: Value,
+        after name: String? = nil,
         by step:
             @escaping @Sendable (inout Core, inout AgentScan<Value>) throws(DatabaseError) -> Void
     ) async throws(AgentStopped) -> Value {
-        var scan = AgentScan(from: value)
+        var scan = AgentScan(from: value, after: name)
         while !scan.isDone {
             scan = try await query { [scan] core throws(DatabaseError) in
                 var scan = scan
