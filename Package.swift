@@ -741,8 +741,10 @@ for target in package.targets where ![.system, .plugin, .binary].contains(target
     target.swiftSettings?.append(.enableUpcomingFeature("InternalImportsByDefault"))
 }
 
-// A generated message with many fields keeps them in a class, and checking each access costs a tenth of an import.
-for target in package.targets where target.name == "LedgerAPI" {
+// Generated messages and byte buffers keep their contents in classes, and checking each access costs a tenth of an
+// import, or half of encoding a response. Debug builds, and so all tests, keep the checks.
+let encoders = ["LedgerAPI", "HTTPSupport", "HTTPCommon", "NodeRoutes", "NodeHTTP"]
+for target in package.targets where encoders.contains(target.name) {
     target.swiftSettings?.append(
         .unsafeFlags(["-enforce-exclusivity=unchecked"], .when(configuration: .release))
     )

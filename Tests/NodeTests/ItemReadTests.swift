@@ -37,6 +37,7 @@ import Testing
             let skus = names.map { SKU(unchecked: $0) }
             try await cluster.commit(.place("s1"), at: id)
             for name in names { try await cluster.commit(.item(name), at: id) }
+            node.shared.view.removeAll(at: Position(0))
             try await withThrowingTaskGroup { group in
                 group.addTask {
                     for _ in 0..<150 {
@@ -192,6 +193,43 @@ import Testing
             }
             try await cluster.commit(receive(["tea"]), at: cluster.leader())
             #expect(node.itemsInView(skus)?.value[0]?.levels.map(\.level.onHand) == [2])
+        }
+    }
+
+    @Test func `a new item is in the view without a fetch, and as a fetch would find it`()
+        async throws
+    {
+        try await NodeCluster.run(1) { cluster in
+            let id = try await cluster.leader()
+            let node = try await cluster.node(id)
+            let skus = ["tea", "rice"].map { SKU(unchecked: $0) }
+            let commands = [Command.item("tea"), .place("s1"), receive(["tea"]), .item("rice")]
+            let requests = commands.enumerated().map { Request("together-\($0)", $1) }
+            node.submit(requests, deadline: .now() + .minutes(1)) { _, _ in }
+            try await cluster.commit(receive(["tea", "rice"]), at: id)
+            let cached = try #require(node.itemsInView(skus)).value
+            #expect(cached.map { $0?.levels.map(\.level.onHand) } == [[2], [1]])
+            node.shared.view.removeAll(at: Position(0))
+            // An item that is edited may have stock, so it must not enter the view like a new one.
+            try await cluster.commit(UpsertItem(sku: skus[0], title: "Green tea").command, at: id)
+            #expect(node.itemsInView([skus[0]]) == nil)
+            #expect(try await node.read(skus).value.map { $0?.levels } == cached.map { $0?.levels })
+        }
+    }
+
+    @Test func `the catalogue counts as unchanged until any item is added or edited`() async throws
+    {
+        try await NodeCluster.run(1) { cluster in
+            let id = try await cluster.leader()
+            let node = try await cluster.node(id)
+            try await cluster.commit(.place("s1"), at: id)
+            let edit = UpsertItem(sku: SKU(unchecked: "tea"), title: "Green tea").command
+            for command in [Command.item("tea"), edit] {
+                let edited = try await cluster.commit(command, at: id).position
+                let received = try await cluster.commit(receive(["tea"]), at: id).position
+                #expect(node.stamp(ifCatalogueUnchangedSince: edited)?.position == received)
+                #expect(node.stamp(ifCatalogueUnchangedSince: Position(edited.rawValue - 1)) == nil)
+            }
         }
     }
 

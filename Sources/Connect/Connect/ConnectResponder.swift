@@ -13,7 +13,7 @@ struct ConnectResponder: HTTPResponder {
     let hosts: AcceptedHosts
 
     /// Debezium's batches of events are large, and the store's component limits them.
-    func takesFile(_ head: HTTPRequestHead) -> Bool { true }
+    func bodyUse(of head: HTTPRequestHead) -> BodyUse { .file }
 
     func respond(to request: HTTPRequest) async throws -> HTTPResponse {
         if let problem = hosts.problem(with: request[header: "host"]) {

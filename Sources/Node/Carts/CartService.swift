@@ -59,7 +59,7 @@ package final class CartService: Sendable {
         var hold: Reservation?
         if let changed { hold = try await find(changed, ownedBy: cart.owner, deadline) }
         if validateOnly { return await node.validate(request, deadline) }
-        let client = cart.address?.client ?? ""
+        var client: String { cart.address?.client ?? "" }
         if case .confirm = request.command, cart.isVisitor, let hold, let visitors {
             return try await visitors.confirm(hold, of: client, by: deadline) {
                 await node.submit(request, deadline)

@@ -234,6 +234,10 @@ package final class ReplicaNode: LedgerNode {
         shared.stamp(ifUnchanged: skus, since: earlier)
     }
 
+    package func stamp(ifCatalogueUnchangedSince earlier: Position) -> ReadStamp? {
+        shared.stamp(ifCatalogueUnchangedSince: earlier)
+    }
+
     package func knowsLocation(_ id: LocationID) -> Bool { shared.knows(id) }
 
     package func find<Row>(

@@ -3,6 +3,7 @@ import JournalFeed
 import Ledger
 import NIOCore
 import NodeInterface
+import Raft
 import Replica
 import Synchronization
 
@@ -19,6 +20,31 @@ final class SharedNodeState: Sendable {
         var storedCompleteAsOf: NodeInstant?
         var metrics = NodeMetrics(samples: [])
         var watermark: SalesWatermark?
+    }
+
+    /// The part of the published state that stamps a read, and that is cheap to copy.
+    private struct Proof {
+        let node: NodeID
+        let role: NodeRole
+        let completeAsOf: NodeInstant?
+        let isSoleAuthority: Bool
+        let watermark: SalesWatermark?
+
+        init(_ published: Published) {
+            (node, role) = (published.status.id, published.status.role)
+            (completeAsOf, isSoleAuthority) = (published.completeAsOf, published.isSoleAuthority)
+            watermark = published.watermark
+        }
+
+        var staleness: TimeAmount? {
+            isSoleAuthority ? .zero : completeAsOf.map(SharedNodeState.staleness(since:))
+        }
+
+        func stamp(at position: Position) -> ReadStamp {
+            var stamp = ReadStamp(position: position, staleness: staleness, node: node, role: role)
+            stamp.watermark = watermark
+            return stamp
+        }
     }
 
     let inbox = Inbox()
@@ -54,7 +80,7 @@ final class SharedNodeState: Sendable {
             published.status.hasCaughtUp =
                 hadCaughtUp
                 || status.isReady
-                    && Self.staleness(published).map { $0 <= Self.caughtUpStaleness } == true
+                    && Proof(published).staleness.map { $0 <= Self.caughtUpStaleness } == true
         }
     }
 
@@ -83,7 +109,7 @@ final class SharedNodeState: Sendable {
                 role: published.status.role
             )
             if published.isStored {
-                stamp.staleness = Self.staleness(published)
+                stamp.staleness = Proof(published).staleness
             } else if let completeAsOf = published.storedCompleteAsOf {
                 stamp.staleness = Self.staleness(since: completeAsOf)
             }
@@ -103,7 +129,7 @@ final class SharedNodeState: Sendable {
     func status() -> NodeStatus {
         published.withLock { published in
             var status = published.status
-            status.staleness = Self.staleness(published)
+            status.staleness = Proof(published).staleness
             return status
         }
     }
@@ -133,21 +159,25 @@ final class SharedNodeState: Sendable {
         }?.stamp
     }
 
+    func stamp(ifCatalogueUnchangedSince earlier: Position) -> ReadStamp? {
+        stamped { view.position(ifCatalogueUnchangedSince: earlier).map { ((), $0) } }?.stamp
+    }
+
     /// Reads from the view and stamps the result, taking the staleness proof *before* the read.
     ///
     /// The data is then at least as fresh as the stamp claims. In the opposite order, a proof for later entries could
     /// be attached to older data.
     private func stamped<Value>(_ read: () -> (Value, Position)?) -> Stamped<Value>? {
-        let proof = published.withLock { $0.status.isReady ? $0 : nil }
+        let proof = published.withLock { published in
+            published.status.isReady ? Proof(published) : nil
+        }
         guard let proof, let (value, position) = read() else { return nil }
-        var stamp = ReadStamp(
-            position: position,
-            staleness: Self.staleness(proof),
-            node: proof.status.id,
-            role: proof.status.role
-        )
-        stamp.watermark = proof.watermark
-        return Stamped(value: value, stamp: stamp)
+        return Stamped(value: value, stamp: proof.stamp(at: position))
+    }
+
+    /// Returns the stamp for a read of the applied state, which must run on the node's loop.
+    func stamp(at position: Position) -> ReadStamp {
+        published.withLock { Proof($0) }.stamp(at: position)
     }
 
     /// Caches that a location exists, first emptying the cache if it is full.
@@ -159,11 +189,6 @@ final class SharedNodeState: Sendable {
     }
 
     func knows(_ id: LocationID) -> Bool { locations.withLock { $0.contains(id) } }
-
-    private static func staleness(_ published: Published) -> TimeAmount? {
-        if published.isSoleAuthority { return .zero }
-        return published.completeAsOf.map(staleness(since:))
-    }
 
     private static func staleness(since completeAsOf: NodeInstant) -> TimeAmount {
         let staleness = SystemClock.monotonic().nanoseconds(since: completeAsOf)

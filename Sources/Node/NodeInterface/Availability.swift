@@ -45,12 +45,12 @@ package struct Availability: Equatable, Sendable {
         at location: LocationID? = nil,
         watermark: SalesWatermark? = nil
     ) {
-        guard let view, view.item.state == .active else {
+        guard let view, view.isActive else {
             status = .unknownItem
             available = 0
             return
         }
-        measure = view.item.measure
+        measure = view.measure
         var totals = location == nil ? view.totals : LevelTotals()
         if let level = location.flatMap(view.level) {
             totals.count(level, in: measure)

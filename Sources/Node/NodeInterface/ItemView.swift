@@ -2,14 +2,37 @@ package import Ledger
 
 /// One item with its stock levels and offers at all locations, as of one position.
 package struct ItemView: Equatable, Sendable {
+    /// Keeps an item's many strings and arrays behind one reference, because every read copies the view.
+    private final class SharedItem: Equatable, Sendable {
+        let item: Item
+        let measure: Measure
+        /// The approximate memory used by the item.
+        let bytes: Int
+
+        init(_ item: Item) {
+            (self.item, measure) = (item, item.measure)
+            let texts =
+                item.image.utf8.count + item.product.utf8.count + item.productTitle.utf8.count
+            let details = item.barcodes.reduce(texts) { $0 + 32 + $1.utf8.count }
+            bytes = (item.attributes + item.options).reduce(192 + item.title.utf8.count + details) {
+                $0 + 64 + $1.name.utf8.count + $1.value.utf8.count
+            }
+        }
+
+        static func == (left: SharedItem, right: SharedItem) -> Bool { left.item == right.item }
+    }
+
+    private var shared: SharedItem
+
     package var item: Item {
-        didSet {
+        get { shared.item }
+        set {
             // The totals are capped in whole units, so they depend on the measure.
-            guard item.measure != oldValue.measure else { return }
-            totals = LevelTotals()
-            for level in levels { count(level) }
+            self = ItemView(item: newValue, levels: levels, offers: offers)
         }
     }
+    var measure: Measure { shared.measure }
+    var isActive: Bool { shared.item.state == .active }
     /// The stock levels, sorted by location id, omitting locations where the item never had stock.
     package private(set) var levels: [LocatedLevel]
     private(set) var totals = LevelTotals()
@@ -21,21 +44,21 @@ package struct ItemView: Equatable, Sendable {
     package var offers: [LocatedOffer]
 
     package init(item: Item, levels: [LocatedLevel], offers: [LocatedOffer] = []) {
-        self.item = item
+        shared = SharedItem(item)
         self.levels = levels
         self.offers = offers
         for level in levels { count(level) }
     }
 
     private mutating func count(_ level: LocatedLevel) {
-        totals.count(level, in: item.measure)
+        totals.count(level, in: measure)
         if let agent = level.place.agent { lastLinkChange = max(lastLinkChange, agent.since) }
     }
 
     /// A number that increases with each change to the item or its levels, offers or locations, identically on all
     /// nodes.
     package var version: UInt64 {
-        offers.reduce(item.version &+ totals.versions) { $0 &+ $1.version }
+        offers.reduce(shared.item.version &+ totals.versions) { $0 &+ $1.version }
     }
 
     /// Returns the stock level at a location, or nil if the item never had stock there.
@@ -55,19 +78,15 @@ package struct ItemView: Equatable, Sendable {
     /// Returns the location's own price if it has one, otherwise the item's base price, or nil if there is no price.
     package func price(at location: LocationID?) -> Money? {
         if let location, let price = offer(at: location)?.price { return price }
-        return item.currency.isEmpty ? nil : Money(amount: item.price, currency: item.currency)
+        let (amount, currency) = (shared.item.price, shared.item.currency)
+        return currency.isEmpty ? nil : Money(amount: amount, currency: currency)
     }
 
     /// The approximate memory used by this value.
     package var memoryBytes: Int {
-        let texts = item.image.utf8.count + item.product.utf8.count + item.productTitle.utf8.count
-        let details = item.barcodes.reduce(texts) { $0 + 32 + $1.utf8.count }
         // `LocationInfo` is shared, so it isn't counted. Use the arrays' counts, because copying changes their
         // capacity.
-        let rows = MemoryLayout<LocatedLevel>.stride * levels.count + 80 * offers.count
-        return (item.attributes + item.options).reduce(
-            192 + item.title.utf8.count + details + rows
-        ) { $0 + 64 + $1.name.utf8.count + $1.value.utf8.count }
+        shared.bytes + MemoryLayout<LocatedLevel>.stride * levels.count + 80 * offers.count
     }
 }
 
@@ -77,7 +96,7 @@ extension ItemView {
         count(level)
         let index = levels.insertionIndex(of: level.place.location) { $0.place.location }
         if index < levels.count, levels[index].place.location == level.place.location {
-            totals.count(levels[index], in: item.measure, times: -1)
+            totals.count(levels[index], in: measure, times: -1)
             levels[index] = level
         } else {
             // Grow by one slot; the default doubling would double every item's memory when a store opens.

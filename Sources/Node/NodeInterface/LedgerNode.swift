@@ -153,6 +153,9 @@ package protocol LedgerNode: AnyObject, Sendable {
     /// Returns the stamp that `itemsInView` would give now, but only if the items are unchanged since `earlier`.
     func stamp(ifUnchanged skus: [SKU], since earlier: Position) -> ReadStamp?
 
+    /// Returns the stamp that `itemsInView` would give now, but only if no item was added or edited after `earlier`.
+    func stamp(ifCatalogueUnchangedSince earlier: Position) -> ReadStamp?
+
     /// Returns true if a location is known to exist, without using the node's loop; false means unknown.
     ///
     /// Locations are never deleted, so a positive result can be cached forever.
@@ -218,6 +221,8 @@ extension LedgerNode {
 
     /// The default, for nodes without a view, never confirms that items are unchanged.
     package func stamp(ifUnchanged skus: [SKU], since earlier: Position) -> ReadStamp? { nil }
+
+    package func stamp(ifCatalogueUnchangedSince earlier: Position) -> ReadStamp? { nil }
 
     /// The default, for nodes that don't cache locations, always reports "unknown".
     package func knowsLocation(_ id: LocationID) -> Bool { false }

@@ -95,6 +95,7 @@ package final class Route: Hashable, Sendable {
     package let example: String
     /// The query parameters that the route accepts.
     package let parameters: [RouteParameter]
+    let parameterNames: [String]
     /// Whether other parameters are ignored instead of refused, because a release accepted them.
     package let ignoresUnknownParameters: Bool
     /// The name of the request body's schema, if the body may be JSON.
@@ -139,6 +140,7 @@ package final class Route: Hashable, Sendable {
         self.description = description
         self.example = example ?? path
         self.parameters = parameters
+        parameterNames = parameters.map(\.name)
         self.ignoresUnknownParameters = ignoresUnknownParameters
         self.body = body
         self.takesFile = takesFile

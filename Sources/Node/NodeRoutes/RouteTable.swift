@@ -3,11 +3,21 @@ import WebAssets
 
 /// Finds the route of a request among a list of routes.
 package struct RouteTable: Sendable {
-    private let patterns: [(route: Route, path: [UInt8])]
+    /// The patterns, grouped by ``group(of:)``, so that a request is compared with only a few.
+    private var groups: [[(route: Route, path: [UInt8])]] = Array(repeating: [], count: 256)
 
     /// Creates a table, in which an earlier route takes precedence.
     package init(_ routes: [Route]) {
-        patterns = routes.filter { $0.kind != .page }.map { ($0, Array($0.path.utf8)) }
+        for route in routes where route.kind != .page {
+            let path = Array(route.path.utf8)
+            precondition(!path.prefix(5).contains(UInt8(ascii: "{")), "a path starts with a name")
+            groups[Self.group(of: path[...])].append((route, path))
+        }
+    }
+
+    /// Returns a path's fifth byte, which is the first after `/v1/`.
+    private static func group(of path: ArraySlice<UInt8>) -> Int {
+        path.count > 4 ? Int(path[path.startIndex + 4]) : 0
     }
 
     /// Parses the target of a request line: a path, or an absolute `http` URL (RFC 9112, 3.2.2).
@@ -18,7 +28,7 @@ package struct RouteTable: Sendable {
         let path = whole.prefix { $0 != UInt8(ascii: "?") }
         let query = whole[path.endIndex...].dropFirst()
         var first: RequestTarget?
-        for pattern in patterns {
+        for pattern in groups[Self.group(of: path)] {
             guard let segments = Self.match(path, with: pattern.path) else { continue }
             let target = RequestTarget(route: pattern.route, segments: segments, query: query)
             if pattern.route.supports(method) { return target }
@@ -37,7 +47,8 @@ package struct RouteTable: Sendable {
     /// Returns the methods of all routes with this route's path, as the `Allow` header lists them.
     package func allow(_ route: Route) -> String {
         let methods =
-            [route.method] + patterns.filter { $0.route.path == route.path }.map(\.route.method)
+            [route.method]
+            + groups.joined().filter { $0.route.path == route.path }.map(\.route.method)
         return (methods.contains(.GET) ? "GET, HEAD, " : "")
             + (methods.contains(.POST) ? "POST, " : "") + "OPTIONS"
     }

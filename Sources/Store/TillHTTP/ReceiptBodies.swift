@@ -9,10 +9,8 @@ import NodeInterface
 /// Writes receipts, baskets and orders as JSON.
 extension ByteBuffer {
     mutating func writeTillReceipt(_ receipt: TillReceipt, _ measures: MeasureDirectory) {
-        writeStaticString("{\"epoch\":")
-        writeDecimal(UInt64(receipt.epoch))
-        writeStaticString(",\"sequence\":")
-        writeDecimal(receipt.sequence)
+        writeDecimal("{\"epoch\":", UInt64(receipt.epoch))
+        writeDecimal(",\"sequence\":", receipt.sequence)
         writeText(",\"sale\":", receipt.sale?.text)
         writeText(",\"time\":", receipt.time.rfc3339)
         writeList(",\"lines\":", receipt.lines) { body, line in
@@ -29,8 +27,7 @@ extension ByteBuffer {
             writeText(",\"order\":", number?.text)
         case .returned(let check):
             writeText(",\"kind\":", "RETURN")
-            writeStaticString(",\"checked\":")
-            writeJSONBool(check == .checked)
+            writeFlag(",\"checked\":", check == .checked)
             if check != .checked {
                 writeText(",\"unchecked\":", check == .offline ? "OFFLINE" : "NOT_FOUND")
             }
@@ -56,8 +53,7 @@ extension ByteBuffer {
             writeNumber("epoch", Int64(receipt.epoch))
             writeNumber("sequence", Int64(clamping: receipt.sequence))
         }
-        writeStaticString(",\"checked\":")
-        writeJSONBool(found.isChecked)
+        writeFlag(",\"checked\":", found.isChecked)
         writeList(",\"lines\":", lines) { body, line in
             body.writeLineStart(line.sku, line.units, line.price, line.total, measures)
             if let own = found.receipt?.lines.first(where: { $0.sku == line.sku }) {

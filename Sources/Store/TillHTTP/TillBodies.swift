@@ -98,8 +98,7 @@ extension ByteBuffer {
         writeNumber("sequence", Int64(clamping: head.sequence))
         writeNumber("acknowledged", Int64(clamping: head.acknowledged))
         writeNumber("position", Int64(clamping: head.mirror?.position.rawValue ?? 0))
-        writeStaticString(",\"copying\":")
-        writeJSONBool(status.isSyncing)
+        writeFlag(",\"copying\":", status.isSyncing)
         writeNumber("waiting", Int64(status.waiting))
         writeNumber("priceEdits", Int64(status.edits))
         writeCounts(status.counts)
@@ -109,8 +108,7 @@ extension ByteBuffer {
 
     /// Writes the agent's counters since it started.
     private mutating func writeCounts(_ counts: AgentCounts) {
-        writeStaticString(",\"sinceStart\":{\"sales\":")
-        writeDecimal(counts.sales)
+        writeDecimal(",\"sinceStart\":{\"sales\":", counts.sales)
         writeNumber("facts", Int64(clamping: counts.facts))
         writeNumber("refused", Int64(clamping: counts.refused))
         writeNumber("overdrawnUnits", Int64(clamping: counts.overdrawnUnits))

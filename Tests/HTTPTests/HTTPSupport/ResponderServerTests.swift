@@ -8,19 +8,24 @@ import Testing
 
 /// The staff address, the till and the connector have the protections of the node's HTTP address.
 @Suite(.timeLimit(.minutes(1))) struct `a server with one responder` {
-    /// Answers with the length of the body, except at `/refuses` and `/injects`; `/file` takes a file.
+    /// Answers with the length of the body, except at `/refuses`, `/injects` and `/command`; `/file` takes a file.
     private struct Server: HTTPResponder, Service {
         var limits = ListenerLimits()
         let onListening: @Sendable (SocketAddress) async -> Void
 
-        func takesFile(_ head: HTTPRequestHead) -> Bool {
-            head.uri == "/file" || head.uri == "/refuses"
+        func bodyUse(of head: HTTPRequestHead) -> BodyUse {
+            ["/file": .file, "/refuses": .file, "/command": .command][head.uri] ?? .text
         }
 
         func respond(to request: HTTPRequest) async throws -> HTTPResponse {
             if request.head.uri == "/refuses" { return HTTPResponse(status: 403) }
             if request.head.uri == "/injects" {
                 return HTTPResponse(status: 200, headers: ["a": "b\r\nset-cookie: c"])
+            }
+            if let body = request.wholeBody {
+                try await Task.sleep(for: .milliseconds(1))
+                let status = request.channel.eventLoop.inEventLoop ? 200 : 500
+                return HTTPResponse(status: status, body: .bytes(body))
             }
             var count = 0
             while let chunk = try await request.nextBodyChunk() { count += chunk.readableBytes }
@@ -73,7 +78,23 @@ import Testing
         }
     }
 
-    @Test(arguments: ["/", "/file"])
+    @Test func `pipelined commands get their whole bodies, and stay on the event loop`()
+        async throws
+    {
+        let head = "POST /command HTTP/1.1\r\nHost: t\r\n"
+        try await connect { connection in
+            try await connection.send(head + "Transfer-Encoding: chunked\r\n\r\n2\r\nab\r\n")
+            try await connection.send(
+                "1\r\nc\r\n0\r\n\r\n" + head + "\r\n" + head + "Content-Length: 1\r\n\r\nd"
+            )
+            for body in ["abc", "", "d"] {
+                let response = try await connection.response()
+                #expect((response.status, response.body) == (200, body))
+            }
+        }
+    }
+
+    @Test(arguments: ["/", "/file", "/command"])
     func `a body that stops arriving gets 408`(target: String) async throws {
         try await connect(clientTimeout: .milliseconds(50)) { connection in
             try await connection.send(

@@ -111,6 +111,10 @@ final class FakeNode: LedgerNode {
         with { state in state.unchangedSince.flatMap { $0 <= earlier ? state.stamp : nil } }
     }
 
+    func stamp(ifCatalogueUnchangedSince earlier: Position) -> ReadStamp? {
+        stamp(ifUnchanged: [], since: earlier)
+    }
+
     func knowsLocation(_ id: LocationID) -> Bool { with { $0.knownLocations.contains(id) } }
 
     func items(
@@ -195,7 +199,7 @@ final class FakeNode: LedgerNode {
                 found = location as? Row
             case .orderPolicy: found = books.orderPolicy as? Row
             case .settings: found = LedgerSettings(currency: "EUR") as? Row
-            case .level, .items: break
+            case .levels, .items: break
             }
             return Stamped(value: found, stamp: state.stamp)
         }

@@ -190,6 +190,17 @@ import Testing
         #expect(view.read(page)?.items.count == 2)
     }
 
+    @Test func `new items use the free space of the availability cache, and evict nothing`() {
+        let view = AvailabilityView(countMax: 4, bytesMax: .max)
+        for number in 0..<2 { view.insert(nil, for: name(number)) }
+        let added = (2..<10).map {
+            AvailabilityView.Change.newItem(item("s\($0)"), ItemKey(UInt32($0)))
+        }
+        view.advance(to: Position(1), by: added + [.level(name(3), level("l", onHand: 7))])
+        #expect((0..<10).filter { view.contains(name($0)) } == [0, 1, 2, 3])
+        #expect(view.read([name(3)])?.items[0]?.levels.map(\.level.onHand) == [7])
+    }
+
     @Test func `inserting the same SKU repeatedly counts as one cache entry`() {
         let view = AvailabilityView(countMax: 3, bytesMax: .max)
         for _ in 0..<50 { view.insert(nil, for: "a") }
@@ -200,7 +211,8 @@ import Testing
         #expect(view.count == 1)
     }
 
-    @Test func `changes update the items in the availability cache, and never add new items to it`()
+    @Test
+    func `changes update the items in the availability cache, and never add older items to it`()
         throws
     {
         let view = AvailabilityView(countMax: 10, bytesMax: .max)

@@ -49,10 +49,8 @@ package struct EntityTag: Equatable, Sendable {
 
     /// Writes ``text(isCompressed:)``.
     package func write(into buffer: inout ByteBuffer, isCompressed: Bool) {
-        buffer.writeInteger(UInt8(ascii: "\""))
-        buffer.writeHex(digest)
-        if isCompressed { buffer.writeStaticString("-gzip") }
-        buffer.writeInteger(UInt8(ascii: "\""))
+        buffer.writeHex("\"", digest)
+        buffer.writeLiteral(isCompressed ? "-gzip\"" : "\"")
     }
 
     /// The representation that a client has cached.

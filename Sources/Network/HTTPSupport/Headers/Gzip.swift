@@ -74,16 +74,15 @@ extension Substring {
     }
 }
 
-/// Holds the compressed form of a body that is sent many times, computed on first use.
+/// Holds the compressed form of a body that is sent many times.
 package final class CompressionCache: Sendable {
     private let compressed = Mutex<ByteBuffer?>(nil)
 
     package init() {}
 
-    package func compress(_ body: ByteBuffer) -> ByteBuffer? {
-        compressed.withLock { compressed in
-            compressed = compressed ?? Gzip.compress(body)
-            return compressed
-        }
+    /// Nil until the body has been compressed.
+    package var body: ByteBuffer? {
+        get { compressed.withLock { $0 } }
+        set { compressed.withLock { $0 = newValue } }
     }
 }

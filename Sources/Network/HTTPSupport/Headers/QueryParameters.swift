@@ -10,35 +10,30 @@ package struct QueryParameters: Sequence, IteratorProtocol {
         package var value: String?
     }
 
-    private var rest: ArraySlice<UInt8>
+    private let query: ArraySlice<UInt8>
+    private var start = 0
 
-    package init(_ query: ArraySlice<UInt8>) { rest = query }
+    package init(_ query: ArraySlice<UInt8>) { self.query = query }
 
     package mutating func next() -> Pair? {
-        while let first = rest.first {
-            if first == UInt8(ascii: "&") {
-                rest.removeFirst()
-                continue
-            }
-            let end = rest.firstIndex(of: UInt8(ascii: "&")) ?? rest.endIndex
-            let pair = rest[..<end]
-            rest = rest[end...]
-            guard let equals = pair.firstIndex(of: UInt8(ascii: "=")) else {
-                return Pair(name: Self.decode(pair), value: "")
-            }
-            return Pair(
-                name: Self.decode(pair[..<equals]),
-                value: Self.decode(pair[(equals + 1)...])
-            )
+        let query = query
+        return query.withUnsafeBufferPointer { bytes in
+            let pair = bytes[start...].drop { $0 == UInt8(ascii: "&") }
+                .prefix { $0 != UInt8(ascii: "&") }
+            guard !pair.isEmpty else { return nil }
+            start = pair.endIndex
+            let name = pair.prefix { $0 != UInt8(ascii: "=") }
+            return Pair(name: Self.decode(name), value: Self.decode(pair.dropFirst(name.count + 1)))
         }
-        return nil
     }
 
-    private static func decode(_ bytes: ArraySlice<UInt8>) -> String? {
+    private static func decode(_ bytes: Slice<UnsafeBufferPointer<UInt8>>) -> String? {
         let (plus, space) = (UInt8(ascii: "+"), UInt8(ascii: " "))
-        return PercentEncoding.decode(
-            bytes.contains(plus) ? bytes.map { $0 == plus ? space : $0 }[...] : bytes
-        )
+        // Most names and values are plain ASCII, and validating UTF-8 is many times slower.
+        if bytes.allSatisfy({ UTF8.isASCII($0) && $0 != plus && $0 != UInt8(ascii: "%") }) {
+            return String(decoding: UnsafeBufferPointer(rebasing: bytes), as: UTF8.self)
+        }
+        return PercentEncoding.decode(bytes.map { $0 == plus ? space : $0 }[...])
     }
 }
 

@@ -33,7 +33,7 @@ extension HTTPConnection {
         guard delegate.admit(&head) else { return }
         // A file is requested only once the responder reads it, so that a refused upload is never sent.
         if !handling.takesFile { requestBody() }
-        if let responder = handling.responder { start(responder, head) }
+        if handling.body == .command { commandHead = head } else { startResponder(head) }
     }
 
     /// Returns any fault that the request's head already shows, so that the body needn't be read.
@@ -102,7 +102,11 @@ extension HTTPConnection {
         stage = .received
         // The client has sent everything, and the response may be an event stream that lasts for hours.
         setDeadline(.distantFuture)
-        if handling.responder == nil { delegate?.respond(to: takeBody()) }
+        if let head = commandHead.take() {
+            startResponder(head, wholeBody: takeBody())
+        } else if handling.responder == nil {
+            delegate?.respond(to: takeBody())
+        }
     }
 
     private func takeBody() -> ByteBuffer {
@@ -112,23 +116,30 @@ extension HTTPConnection {
 
     /// Frees the body, once the response has been sent or can't be sent any more.
     func dropBody() {
-        body = ByteBuffer()
+        (body, commandHead) = (ByteBuffer(), nil)
         bodyReader.take()?.fail(ChannelError.ioOnClosedChannel)
     }
 
     // MARK: Responders
 
-    private func start(_ responder: any HTTPResponder, _ head: HTTPRequestHead) {
+    private func startResponder(_ head: HTTPRequestHead, wholeBody: ByteBuffer? = nil) {
+        guard let responder = handling.responder else { return }
         let (loop, number) = (channel.eventLoop, requestNumber)
         let connection = NIOLoopBound(self, eventLoop: loop)
-        let request = HTTPRequest(head: head, channel: channel) {
+        let request = HTTPRequest(
+            head: head,
+            channel: channel,
+            origin: handling.origin,
+            wholeBody: wholeBody
+        ) {
             try await loop.flatSubmit { connection.value.nextBodyChunk(of: number) }.get()
         }
-        Task {
+        Task(executorPreference: wholeBody == nil ? nil : executor) {
             let response = (try? await responder.respond(to: request)) ?? HTTPResponse(status: 500)
-            loop.execute {
+            let send: @Sendable () -> Void = {
                 if connection.value.requestNumber == number { connection.value.send(response) }
             }
+            if loop.inEventLoop { send() } else { loop.execute(send) }
         }
     }
 

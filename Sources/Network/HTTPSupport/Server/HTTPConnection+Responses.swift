@@ -40,15 +40,13 @@ extension HTTPConnection {
         let now = NIODeadline.now()
         let hasBody = status != 204 && status != 304
         let sendsBody = hasBody && !terms.omitsBody
-        var wire = ByteBuffer()
-        wire.reserveCapacity(768 + (sendsBody ? body.readableBytes : 0))
+        var wire = channel.allocator.buffer(capacity: 768 + (sendsBody ? body.readableBytes : 0))
         beginHead(status, closes: closes, at: now, &wire, headers)
         if hasBody {
-            wire.writeStaticString("content-length: ")
-            wire.writeDecimal(UInt64(body.readableBytes))
-            wire.writeStaticString("\r\n")
+            wire.writeDecimal("content-length: ", UInt64(body.readableBytes))
+            wire.writeLiteral("\r\n")
         }
-        wire.writeStaticString("\r\n")
+        wire.writeLiteral("\r\n")
         if sendsBody { wire.writeImmutableBuffer(body) }
         write(wire)
         endResponse(at: now)
@@ -60,8 +58,8 @@ extension HTTPConnection {
         var wire = ByteBuffer()
         wire.reserveCapacity(768)
         beginHead(status, closes: handling.responder == nil, at: .now(), &wire, headers)
-        if terms.supportsChunks { wire.writeStaticString("transfer-encoding: chunked\r\n") }
-        wire.writeStaticString("\r\n")
+        if terms.supportsChunks { wire.writeLiteral("transfer-encoding: chunked\r\n") }
+        wire.writeLiteral("\r\n")
         response = .streaming
         write(wire)
     }
@@ -76,9 +74,9 @@ extension HTTPConnection {
             var chunk = ByteBuffer()
             chunk.reserveCapacity(bytes.readableBytes + 12)
             chunk.writeString(String(bytes.readableBytes, radix: 16))
-            chunk.writeStaticString("\r\n")
+            chunk.writeLiteral("\r\n")
             chunk.writeImmutableBuffer(bytes)
-            chunk.writeStaticString("\r\n")
+            chunk.writeLiteral("\r\n")
             write(chunk)
         } else {
             write(bytes)
@@ -159,20 +157,17 @@ extension HTTPConnection {
         _ wire: inout ByteBuffer,
         _ headers: HeaderWriter
     ) {
-        wire.writeStaticString("HTTP/1.1 ")
-        wire.writeDecimal(Int64(status))
-        wire.writeInteger(UInt8(ascii: " "))
-        wire.writeString(HTTPResponseStatus(statusCode: status).reasonPhrase)
-        wire.writeStaticString("\r\ndate: ")
-        wire.writeString(date.now())
-        wire.writeStaticString("\r\n")
+        wire.writeDecimal("HTTP/1.1 ", Int64(status))
+        wire.writeLiteral(" ", HTTPResponseStatus(statusCode: status).reasonPhrase)
+        wire.writeLiteral("\r\ndate: ", date.now())
+        wire.writeLiteral("\r\n")
         headers(&wire, now)
         wire.writeHeaders(handling.headers)
         // If the client has held back its body, its next request would be taken for that body.
         if closes || isDraining || admission != .served || terms.awaitsContinue {
             terms.isLast = true
         }
-        if terms.isLast { wire.writeStaticString("connection: close\r\n") }
+        if terms.isLast { wire.writeLiteral("connection: close\r\n") }
         if stage != .idle { delegate?.finished(status: status, at: now) }
     }
 
@@ -233,10 +228,9 @@ extension ByteBuffer {
     /// Writes the lines of header fields.
     package mutating func writeHeaders(_ fields: some Sequence<(name: String, value: String)>) {
         for (name, value) in fields {
-            writeString(name)
-            writeStaticString(": ")
-            writeString(value)
-            writeStaticString("\r\n")
+            writeLiteral("", name)
+            writeLiteral(": ", value)
+            writeLiteral("\r\n")
         }
     }
 }

@@ -78,6 +78,9 @@ package final class HTTPConnection: ChannelDuplexHandler {
     var response = Response.pending
     var handling = RequestHandling()
     var terms = ResponseTerms()
+    /// The head of a ``BodyUse/command`` whose body is still arriving.
+    var commandHead: HTTPRequestHead?
+    private(set) lazy var executor = EventLoopExecutor(channel.eventLoop)
     /// The part of the body that has arrived and that nobody has taken yet.
     var body = ByteBuffer()
     /// The body bytes received so far, charged to the buffer budget.

@@ -23,14 +23,17 @@ package protocol HTTPConnectionDelegate: AnyObject {
 package struct RequestHandling {
     /// Answers the request in a task; without it, the delegate answers on the event loop.
     package var responder: (any HTTPResponder)?
-    /// Whether the body may have any length, because the responder reads it in chunks and limits it itself.
-    package var takesFile = false
+    package var body = BodyUse.text
+    /// What the delegate knows about the client, which the responder gets as ``HTTPRequest/origin``.
+    package var origin: (any Sendable)?
     /// Whether the request is a health probe, which a spare connection may make.
     package var isProbe = false
     /// The headers to add to the response, whoever sends it.
     package var headers: [(name: String, value: String)] = []
 
     package init() {}
+
+    var takesFile: Bool { body == .file }
 }
 
 /// A reason for which an ``HTTPConnection`` refuses a request, or the connection itself.

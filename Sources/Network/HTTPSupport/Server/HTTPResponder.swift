@@ -5,12 +5,24 @@ package import NIOHTTP1
 package protocol HTTPResponder: Sendable {
     /// Returns the response. An error becomes an empty response with status 500.
     func respond(to request: HTTPRequest) async throws -> HTTPResponse
-    /// Returns whether the request's body is a file, which may exceed ``ListenerLimits/bodyBytesMax``.
-    func takesFile(_ head: HTTPRequestHead) -> Bool
+    /// Returns how the connection should pass a request's body.
+    func bodyUse(of head: HTTPRequestHead) -> BodyUse
 }
 
 extension HTTPResponder {
-    package func takesFile(_ head: HTTPRequestHead) -> Bool { false }
+    package func bodyUse(of head: HTTPRequestHead) -> BodyUse { .text }
+}
+
+/// What a responder does with a request's body.
+package enum BodyUse: Sendable {
+    /// It reads at most ``ListenerLimits/bodyBytesMax``, or nothing.
+    case text
+    /// It reads a body of any length in chunks, and limits the length itself.
+    case file
+    /// It parses a short command and waits for the result.
+    ///
+    /// That is less work than a change of threads, so its task runs on the event loop, once the body is complete.
+    case command
 }
 
 extension HTTPRequestHead {
@@ -25,6 +37,10 @@ package struct HTTPRequest: Sendable {
     package let head: HTTPRequestHead
     /// The connection on which the request arrived.
     package let channel: any Channel
+    /// The ``RequestHandling/origin`` that the server's delegate has set.
+    package let origin: (any Sendable)?
+    /// The body of a ``BodyUse/command``, for which no chunks follow; nil for any other request.
+    package let wholeBody: ByteBuffer?
     /// Returns the next chunk of the body, or nil at its end, and throws if the client disconnects.
     package let nextBodyChunk: @Sendable () async throws -> ByteBuffer?
 
@@ -34,7 +50,7 @@ package struct HTTPRequest: Sendable {
     /// The value of a header, with repeated headers joined by commas.
     package subscript(header name: String) -> String? {
         let values = head.headers[name]
-        return values.isEmpty ? nil : values.joined(separator: ", ")
+        return values.count > 1 ? values.joined(separator: ", ") : values.first
     }
 }
 
@@ -62,8 +78,10 @@ package struct HTTPResponse: Sendable {
 
     /// Whether no header has a character with which a client's text could add a header or end the head.
     var isSafeToSend: Bool {
-        headers.allSatisfy { name, value in
-            [name, value].allSatisfy { $0.utf8.allSatisfy { $0 >= 0x20 || $0 == 0x09 } }
+        func isSafe(_ text: String) -> Bool {
+            var text = text
+            return text.withUTF8 { $0.allSatisfy { $0 >= 0x20 || $0 == 0x09 } }
         }
+        return headers.allSatisfy { isSafe($0.name) && isSafe($0.value) }
     }
 }

@@ -14,15 +14,13 @@ extension EncodedEvent {
             case .location: .location
             }
         var buffer = ByteBuffer()
-        buffer.writeStaticString("event: ")
-        buffer.writeString(kind.rawValue)
+        buffer.writeLiteral("event: ", kind.rawValue)
         buffer.writeStaticString("\ndata: ")
         jsonOffset = buffer.writerIndex
         buffer.writeObject(content, scope)
         // Removes the object's closing brace, so that `position` and `prev` can be appended.
         buffer.moveWriterIndex(to: buffer.writerIndex - 1)
-        buffer.writeStaticString(",\"position\":")
-        buffer.writeDecimal(position.rawValue)
+        buffer.writeDecimal(",\"position\":", position.rawValue)
         buffer.writeStaticString(",\"prev\":")
         bytes = buffer
     }
@@ -42,8 +40,7 @@ extension EncodedEvent {
         buffer.writeDecimal(prev.rawValue)
         buffer.writeStaticString("}\n")
         if let id {
-            buffer.writeStaticString("id: ")
-            buffer.writeDecimal(id.rawValue)
+            buffer.writeDecimal("id: ", id.rawValue)
             buffer.writeStaticString("\n")
         }
         buffer.writeStaticString("\n")

@@ -148,8 +148,7 @@ extension FeedHub {
             body.writePolled(event, prev: watcher.previous)
             watcher.previous = event.record.position
         }
-        body.writeStaticString("],\"next\":")
-        body.writeDecimal(cursor(of: watcher, behind: events).rawValue)
+        body.writeDecimal("],\"next\":", cursor(of: watcher, behind: events).rawValue)
         body.writeStaticString("}\n")
         counts.events += UInt64(events.count)
         var reply = Reply(status: 200, contentType: "application/json", body: body)

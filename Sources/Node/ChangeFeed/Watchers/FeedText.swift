@@ -9,8 +9,7 @@ import struct Raft.NodeID
 extension ByteBuffer {
     /// Writes the `retry` field, which tells the client how long to wait before reconnecting.
     mutating func writeRetry(_ delay: TimeAmount) {
-        writeStaticString("retry: ")
-        writeDecimal(delay.nanoseconds / 1_000_000)
+        writeDecimal("retry: ", delay.nanoseconds / 1_000_000)
         writeStaticString("\n\n")
     }
 
@@ -23,12 +22,10 @@ extension ByteBuffer {
     ) {
         writeStaticString("event: bookmark\n")
         if isCursor {
-            writeStaticString("id: ")
-            writeDecimal(position.rawValue)
+            writeDecimal("id: ", position.rawValue)
             writeStaticString("\n")
         }
-        writeStaticString("data: {\"position\":")
-        writeDecimal(position.rawValue)
+        writeDecimal("data: {\"position\":", position.rawValue)
         writeStaticString(",\"stalenessMs\":")
         if let staleness {
             writeDecimal(staleness.millisecondsRoundedUp)
@@ -41,10 +38,8 @@ extension ByteBuffer {
 
     /// Writes a `reset` event, whose empty `id` makes browsers reconnect without a cursor.
     mutating func writeReset(_ reset: FeedReset, _ position: Position) {
-        writeStaticString("event: reset\nid\ndata: {\"reason\":\"")
-        writeString(reset.rawValue)
-        writeStaticString("\",\"position\":")
-        writeDecimal(position.rawValue)
+        writeLiteral("event: reset\nid\ndata: {\"reason\":\"", reset.rawValue)
+        writeDecimal("\",\"position\":", position.rawValue)
         writeStaticString("}\n\n")
     }
 
@@ -54,8 +49,7 @@ extension ByteBuffer {
     /// Writes one element of a poll's `events` array.
     mutating func writePolled(_ event: FeedEvent, prev: Position) {
         let encoded = event.record.encoded(event.scope)
-        writeStaticString("{\"event\":\"")
-        writeString(encoded.kind.rawValue)
+        writeLiteral("{\"event\":\"", encoded.kind.rawValue)
         writeStaticString("\",\"data\":")
         encoded.writeJSON(prev: prev, into: &self)
         writeStaticString("}")

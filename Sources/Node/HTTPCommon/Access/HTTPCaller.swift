@@ -9,8 +9,6 @@ package import NIOHTTP1
 package enum HTTPCaller {
     /// The internal header that passes the caller's name to the responders; a client's own value is removed.
     package static let nameField = "estoque-caller"
-    /// The internal header that passes the client's IP address to the responders.
-    static let clientField = "estoque-client"
 
     /// Authorizes a request: returns the error if it is denied, and otherwise adds the caller's name to `head`.
     package static func objection(

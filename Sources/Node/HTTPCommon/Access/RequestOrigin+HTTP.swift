@@ -13,18 +13,8 @@ extension RequestOrigin {
         )
     }
 
-    /// The origin of a request that a connection's handler has passed on, after ``stamp(_:)``.
-    package init(_ request: HTTPRequest) {
-        self.init(
-            address: request[header: HTTPCaller.clientField].flatMap { IPAddress($0) },
-            trace: RequestTrace { request[header: $0] }
-        )
-    }
-
-    /// Stores the client's address in an internal header for the responders, replacing any value that the client sent.
-    package func stamp(_ head: inout HTTPRequestHead) {
-        head.headers.replaceOrAdd(name: HTTPCaller.clientField, value: address?.description ?? "")
-    }
+    /// The origin of a request that a connection's delegate has passed on to a responder.
+    package init(_ request: HTTPRequest) { self = request.origin as? Self ?? Self() }
 }
 
 extension TrustedProxies {

@@ -25,27 +25,26 @@ extension ByteBuffer {
     package mutating func writeItems(_ page: ItemPage) {
         writeList("{\"items\":", page.items) { $0.writeEntry($1) }
         if !page.variants.isEmpty {
-            writeStaticString(",\"variants\":{")
+            writeLiteral(",\"variants\":{")
             for (index, product) in page.variants.keys.sorted().enumerated() {
                 writeText(index > 0 ? "," : "", product)
                 writeList(":", page.variants[product] ?? []) { $0.writeEntry($1) }
             }
-            writeStaticString("}")
+            writeLiteral("}")
         }
         if let facets = page.facets {
             let members = Dictionary(grouping: facets, by: \.name).map { name, found in
                 JSONValue.Member(name: name, value: .array(found.map { .text($0.value) }))
             }
-            writeStaticString(",\"facets\":")
+            writeLiteral(",\"facets\":")
             writeJSON(.object(members.sorted { $0.name < $1.name }))
         }
         writeText(",\"nextPageToken\":", page.nextPageToken)
-        writeStaticString("}\n")
+        writeLiteral("}\n")
     }
 
     package mutating func writeVersion(_ version: UInt64) {
-        writeStaticString(",\"version\":")
-        writeDecimal(version)
-        writeStaticString("}")
+        writeDecimal(",\"version\":", version)
+        writeLiteral("}")
     }
 }

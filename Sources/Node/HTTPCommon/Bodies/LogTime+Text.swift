@@ -1,3 +1,4 @@
+import Glibc
 import Ledger
 import LedgerAPI
 
@@ -17,9 +18,28 @@ extension LogTime {
     }
 
     /// The time in UTC with six fractional digits; log times never exceed the year 9999.
+    ///
+    /// It fills in the digits itself, because each item of a page has a time, and `strftime` takes longer than the rest.
     package var rfc3339: String {
-        let (seconds, micros) = microseconds.quotientAndRemainder(dividingBy: 1_000_000)
-        let fraction = "." + String(1_000_000 + micros).dropFirst() + "Z"
-        return UTCText.dateAndTime.text(of: Int(seconds)) + fraction
+        var (seconds, parts) = (Int(microseconds / 1_000_000), tm())
+        gmtime_r(&seconds, &parts)
+        return String(unsafeUninitializedCapacity: 27) { text in
+            func fill(_ digits: Range<Int>, with value: Int32, then sign: Unicode.Scalar) {
+                var rest = value
+                for index in digits.reversed() {
+                    text[index] = UInt8(ascii: "0") + UInt8(rest % 10)
+                    rest /= 10
+                }
+                text[digits.upperBound] = UInt8(ascii: sign)
+            }
+            fill(0..<4, with: parts.tm_year + 1900, then: "-")
+            fill(5..<7, with: parts.tm_mon + 1, then: "-")
+            fill(8..<10, with: parts.tm_mday, then: "T")
+            fill(11..<13, with: parts.tm_hour, then: ":")
+            fill(14..<16, with: parts.tm_min, then: ":")
+            fill(17..<19, with: parts.tm_sec, then: ".")
+            fill(20..<26, with: Int32(microseconds % 1_000_000), then: "Z")
+            return 27
+        }
     }
 }

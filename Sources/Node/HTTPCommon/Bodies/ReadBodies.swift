@@ -12,19 +12,18 @@ extension ByteBuffer {
         watermark: SalesWatermark?
     ) {
         reserveCapacity(64 + 224 * skus.count)
-        writeStaticString("{")
+        writeLiteral("{")
         if let location {
-            writeStaticString("\"location\":")
-            writeJSONString(location.text)
-            writeStaticString(",")
+            writeText("\"location\":", location.text)
+            writeLiteral(",")
         }
-        writeStaticString("\"items\":[")
+        writeLiteral("\"items\":[")
         for (index, (sku, view)) in zip(skus, views).enumerated() {
-            if index > 0 { writeStaticString(",") }
+            if index > 0 { writeLiteral(",") }
             let availability = Availability(view, at: location, watermark: watermark)
             writeEntry(sku, availability, view?.version ?? 0)
         }
-        writeStaticString("]}\n")
+        writeLiteral("]}\n")
     }
 
     /// Writes one item's availability as a JSON object; feed events also pass the location.
@@ -34,49 +33,41 @@ extension ByteBuffer {
         _ version: UInt64,
         at location: LocationID? = nil
     ) {
-        writeStaticString("{\"sku\":")
-        writeJSONString(sku.text)
+        writeText("{\"sku\":", sku.text)
         if let location { writeText(",\"location\":", location.text) }
         writeAvailability(availability, version: version)
-        writeStaticString("}")
+        writeLiteral("}")
     }
 
     /// Appends the availability members to an open object; `availableCapped` means that there may be more units.
     package mutating func writeAvailability(_ availability: Availability, version: UInt64) {
         writeMeasure(availability.measure)
-        writeStaticString(",\"status\":\"")
-        writeString(availability.status.rawValue)
-        writeStaticString("\",\"available\":")
-        writeDecimal(availability.available)
-        writeStaticString(",\"availableCapped\":")
-        writeJSONBool(availability.isCapped)
+        writeLiteral(",\"status\":\"", availability.status.rawValue)
+        writeDecimal("\",\"available\":", availability.available)
+        writeFlag(",\"availableCapped\":", availability.isCapped)
         writeNumber("guaranteed", availability.guaranteed)
-        writeStaticString(",\"connected\":")
-        writeJSONBool(availability.isConnected)
+        writeFlag(",\"connected\":", availability.isConnected)
         writeText(",\"knownThrough\":", availability.knownThrough?.rfc3339)
-        writeStaticString(",\"price\":")
+        writeLiteral(",\"price\":")
         writePrice(availability.price)
-        writeStaticString(",\"version\":")
-        writeDecimal(version)
+        writeDecimal(",\"version\":", version)
     }
 
     /// Writes a price in minor units, like `{"amount":1999,"currency":"EUR"}`, or `null`.
     package mutating func writePrice(_ price: Money?) {
         guard let price else {
-            writeStaticString("null")
+            writeLiteral("null")
             return
         }
-        writeStaticString("{\"amount\":")
-        writeDecimal(price.amount)
-        writeStaticString(",\"currency\":")
-        writeJSONString(price.currency)
-        writeStaticString("}")
+        writeDecimal("{\"amount\":", price.amount)
+        writeText(",\"currency\":", price.currency)
+        writeLiteral("}")
     }
 
     /// Writes a catalogue item as a whole response body.
     package mutating func writeItem(_ view: ItemView) {
         writeEntry(view.item)
-        writeStaticString("\n")
+        writeLiteral("\n")
     }
 
     /// Writes a catalogue item as a JSON object, without a final newline.
@@ -99,7 +90,7 @@ extension ByteBuffer {
         if let agent {
             writeText(",\"agent\":{\"lastSeen\":", agent.seen.rfc3339)
             writeNumber("silentMs", agent.now.milliseconds(since: agent.seen))
-            writeStaticString("}")
+            writeLiteral("}")
         }
         writeVersion(location.version)
     }
@@ -112,8 +103,7 @@ extension ByteBuffer {
         measures: MeasureDirectory
     ) {
         writeSKU("{\"sku\":", sku, measures)
-        writeStaticString(",\"location\":")
-        writeJSONString(location.text)
+        writeText(",\"location\":", location.text)
         writeNumber("onHand", level.onHand)
         writeNumber("reserved", level.reserved)
         writeNumber("allotted", level.allotted)

@@ -30,7 +30,7 @@ extension ByteBuffer {
             if line.waiting != 0 { body.writeNumber("waiting", line.waiting) }
             if index < prices.count { body.writeLinePrice(prices[index]) }
             body.writeLineTotal(reservation.lineTotal(index))
-            body.writeStaticString("}")
+            body.writeLiteral("}")
         }
         writeText(",\"expireTime\":", reservation.expireTime.rfc3339)
         writeText(",\"maxExpireTime\":", reservation.maxExpireTime.rfc3339)
@@ -41,7 +41,7 @@ extension ByteBuffer {
                 writeText(",\"recipient\":{\"name\":", recipient.name)
                 writeText(",\"contact\":", recipient.contact)
                 writeText(",\"address\":", recipient.address)
-                writeStaticString("}")
+                writeLiteral("}")
             }
         }
         writeTerms(of: reservation)
@@ -49,7 +49,7 @@ extension ByteBuffer {
         writeMoney(of: reservation)
         writeRefunds(reservation.refunds)
         if let booking = reservation.booking { write(",\"booking\":", booking, .http(measures)) }
-        if reservation.isAtRisk { writeStaticString(",\"atRisk\":true") }
+        if reservation.isAtRisk { writeLiteral(",\"atRisk\":true") }
         if let routing = reservation.routing { write(",\"routing\":", routing, .http(measures)) }
         writeVersion(reservation.version)
     }
@@ -67,7 +67,7 @@ extension ByteBuffer {
             if measures[line.sku].isMeasured {
                 body.writeLineTotal(sale.receipt?.total(ofLine: index, quantity: line.sold))
             }
-            body.writeStaticString("}")
+            body.writeLiteral("}")
         }
         writePayment(ifAny: sale.receipt?.payment)
         writeRefunds(sale.refunds)
@@ -77,20 +77,20 @@ extension ByteBuffer {
     package mutating func writeRefund(_ refund: Refund) {
         writeText("{\"id\":", refund.id?.text)
         writeText(",\"receipt\":", refund.receipt?.text)
-        writeStaticString(",\"amount\":")
+        writeLiteral(",\"amount\":")
         writePrice(refund.amount)
-        writeStaticString("}")
+        writeLiteral("}")
     }
 
     private mutating func writeLinePrice(_ price: Money?) {
-        writeStaticString(",\"price\":")
+        writeLiteral(",\"price\":")
         writePrice(price)
     }
 
     /// Writes what a line comes to, which an agreed total or a scale's label may have set apart from price and quantity.
     private mutating func writeLineTotal(_ total: Money?) {
         guard let total else { return }
-        writeStaticString(",\"total\":")
+        writeLiteral(",\"total\":")
         writePrice(total)
     }
 
@@ -100,21 +100,21 @@ extension ByteBuffer {
         writeList(",\"currentTotal\":", order.currentTotal) { $0.writePrice($1) }
         writeList(",\"amountDue\":", order.amountDue) { $0.writePrice($1) }
         if let payBy = terms.payBy { writeText(",\"payBy\":", payBy.rfc3339) }
-        if terms.isExpired { writeStaticString(",\"expired\":true") }
+        if terms.isExpired { writeLiteral(",\"expired\":true") }
     }
 
     private mutating func writePayments(of order: Reservation) {
         if let payment = order.payment {
             writeText(",\"payment\":{\"reference\":", payment.reference.text)
             writeText(",\"time\":", payment.time.rfc3339)
-            writeStaticString("}")
+            writeLiteral("}")
         }
         guard !order.tillPayments.isEmpty else { return }
         writeList(",\"tillPayments\":", order.tillPayments) { body, payment in
             body.writeText("{\"receipt\":", payment.receipt.text)
-            body.writeStaticString(",\"amount\":")
+            body.writeLiteral(",\"amount\":")
             body.writePrice(payment.amount)
-            body.writeStaticString("}")
+            body.writeLiteral("}")
         }
     }
 
@@ -125,7 +125,7 @@ extension ByteBuffer {
         }
         for member in Reservation.moneyShape.json(order, .http).members {
             writeText(",", member.name)
-            writeStaticString(":")
+            writeLiteral(":")
             writeJSON(member.value)
         }
     }

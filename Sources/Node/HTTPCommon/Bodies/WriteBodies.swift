@@ -13,7 +13,7 @@ extension ByteBuffer {
         measures: MeasureDirectory,
         note: String? = nil
     ) {
-        writeStaticString("{")
+        writeLiteral("{")
         writeCommitFields(of: answer)
         if let note { writeText(",\"note\":", note) }
         switch answer.outcome {
@@ -23,16 +23,16 @@ extension ByteBuffer {
         // No level can be outdated, because HTTP counts don't send a book version.
         case .counted(let levels, _): writeLevels(levels, measures)
         case .sale(let sale):
-            writeStaticString(",\"returnedOf\":")
+            writeLiteral(",\"returnedOf\":")
             writeSale(sale, measures: measures)
         case .reservation(let reservation):
-            writeStaticString(",\"reservation\":")
+            writeLiteral(",\"reservation\":")
             writeReservation(reservation, measures: measures)
         case .transfer(let transfer):
-            writeStaticString(",\"transfer\":")
+            writeLiteral(",\"transfer\":")
             writeTransfer(transfer, measures: measures)
         case .offer(let offer):
-            writeStaticString(",\"offer\":")
+            writeLiteral(",\"offer\":")
             writeOffer(offer, measure: measures[offer.sku])
         case .version(let version): writeNumber("version", Int64(clamping: version))
         case .supplier(let supplier): write(",\"supplier\":", supplier)
@@ -41,16 +41,14 @@ extension ByteBuffer {
         case .store, .facts, .allotments, .erased, .refused:
             preconditionFailure("no HTTP write has this kind of outcome")
         }
-        writeStaticString("}\n")
+        writeLiteral("}\n")
     }
 
     /// Writes the `time`, `position` and `replayed` members of an answer.
     package mutating func writeCommitFields(of answer: Answer) {
         writeText("\"time\":", answer.logTime.rfc3339)
-        writeStaticString(",\"position\":")
-        writeDecimal(answer.position.rawValue)
-        writeStaticString(",\"replayed\":")
-        writeJSONBool(answer.replayed)
+        writeDecimal(",\"position\":", answer.position.rawValue)
+        writeFlag(",\"replayed\":", answer.replayed)
     }
 
     private mutating func writeLevels(_ levels: [LevelView], _ measures: MeasureDirectory) {

@@ -42,26 +42,24 @@ package struct Freshness: Equatable, Sendable {
 
     /// Writes a read's headers: its position, node, role and staleness.
     package func writeHeaders(into head: inout ByteBuffer, at now: NIODeadline) {
-        head.writeStaticString("estoque-position: ")
-        head.writeDecimal(stamp.position.rawValue)
-        head.writeStaticString("\r\nestoque-node: ")
-        head.writeString(stamp.node.name)
-        head.writeStaticString("\r\nestoque-role: ")
-        head.writeString(stamp.role.rawValue)
-        head.writeStaticString("\r\nestoque-staleness-ms: ")
+        head.writeDecimal("estoque-position: ", stamp.position.rawValue)
+        head.writeLiteral("\r\nestoque-node: ", stamp.node.name)
+        head.writeLiteral("\r\nestoque-role: ", stamp.role.rawValue)
+        head.writeLiteral("\r\nestoque-staleness-ms: ")
         if let staleness = staleness(at: now) {
             head.writeDecimal(staleness.millisecondsRoundedUp)
             // An age is only true when it is sent, whereas this timestamp stays true while the reply sits in a cache.
             let wall = UInt64(max(Date().timeIntervalSince1970, 0) * 1_000)
-            head.writeStaticString("\r\nestoque-as-of-ms: ")
-            head.writeDecimal(wall - min(wall, staleness.millisecondsRoundedUp))
+            head.writeDecimal(
+                "\r\nestoque-as-of-ms: ",
+                wall - min(wall, staleness.millisecondsRoundedUp)
+            )
             // Rounds down to whole seconds. Rounding up would make every reply from a follower one second old at once,
             // and so too old to cache.
-            head.writeStaticString("\r\nage: ")
-            head.writeDecimal(max(staleness.nanoseconds, 0) / 1_000_000_000)
-            head.writeStaticString("\r\n")
+            head.writeDecimal("\r\nage: ", max(staleness.nanoseconds, 0) / 1_000_000_000)
+            head.writeLiteral("\r\n")
         } else {
-            head.writeStaticString("unknown\r\n")
+            head.writeLiteral("unknown\r\n")
         }
     }
 }

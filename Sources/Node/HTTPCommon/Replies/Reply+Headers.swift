@@ -29,20 +29,18 @@ extension Reply {
     /// Header injection is impossible, because every value either comes from the server's own code or is an identifier
     /// or node name, whose types allow only printable ASCII.
     package func writeHeaders(into wire: inout ByteBuffer, at now: NIODeadline) {
-        wire.writeStaticString("cache-control: ")
-        wire.writeStaticString(cacheControl)
+        wire.writeLiteral("cache-control: ", cacheControl)
         if let contentType {
-            wire.writeStaticString("\r\ncontent-type: ")
-            wire.writeString(contentType)
+            wire.writeLiteral("\r\ncontent-type: ", contentType)
         }
         if let tag {
-            wire.writeStaticString("\r\netag: ")
+            wire.writeLiteral("\r\netag: ")
             tag.write(into: &wire, isCompressed: isCompressed)
         }
-        if isCompressed, status != 304 { wire.writeStaticString("\r\ncontent-encoding: gzip") }
-        if isCompressible { wire.writeStaticString("\r\nvary: accept-encoding") }
-        wire.writeStaticString("\r\n")
-        wire.writeStaticString(Self.sharingHeaders)
+        if isCompressed, status != 304 { wire.writeLiteral("\r\ncontent-encoding: gzip") }
+        if isCompressible { wire.writeLiteral("\r\nvary: accept-encoding") }
+        wire.writeLiteral("\r\n")
+        wire.writeLiteral(Self.sharingHeaders)
         freshness?.writeHeaders(into: &wire, at: now)
         wire.writeHeaders(fields)
     }

@@ -37,6 +37,13 @@ package struct Reply: Sendable {
         return Reply(status: status, contentType: "application/json", body: body)
     }
 
+    /// Compresses the body, and keeps the result in ``compression``.
+    package func compressedBody() -> ByteBuffer? {
+        let compressed = Gzip.compress(body)
+        compression?.body = compressed
+        return compressed
+    }
+
     /// Returns a copy with the compressed body, or the reply unchanged if `body` is nil.
     package func compressed(_ body: ByteBuffer?) -> Reply {
         guard let body else { return self }
@@ -56,7 +63,7 @@ package struct Reply: Sendable {
     }
 
     /// The value of `Cache-Control`.
-    package var cacheControl: StaticString {
+    package var cacheControl: String {
         switch caching {
         case .moment: "public, max-age=1, must-revalidate"
         case .minutes: "public, max-age=300"
@@ -71,8 +78,9 @@ extension Reply {
     /// `isShared` lets scripts of other origins read it.
     package func response(isShared: Bool) -> HTTPResponse {
         var headers = HTTPHeaders()
+        headers.reserveCapacity(4 + fields.count)
         if let contentType { headers.add(name: "content-type", value: contentType) }
-        headers.add(name: "cache-control", value: "\(cacheControl)")
+        headers.add(name: "cache-control", value: cacheControl)
         headers.add(name: "x-content-type-options", value: "nosniff")
         if isShared { headers.add(name: "access-control-allow-origin", value: "*") }
         for (name, value) in freshness?.headers(at: .now()) ?? [] {

@@ -8,10 +8,9 @@ extension HTTPRequest {
     /// Throws if the request is cross-origin or its content type isn't JSON.
     package func checkSendsJSON() throws(HTTPProblem) {
         try SameOrigin.check(self)
-        let media = self[header: "content-type"]?.prefix { $0 != ";" }.lowercased().filter {
-            $0 != " "
+        guard self[header: "content-type"]?.isJSONMediaType == true else {
+            throw HTTPProblem(.unsupportedMediaType)
         }
-        if media != "application/json" { throw HTTPProblem(.unsupportedMediaType) }
     }
 
     /// Returns the required `Idempotency-Key` header as the request id, which makes retries safe.
@@ -29,10 +28,10 @@ extension HTTPRequest {
     }
 
     package func body(upTo bytesMax: Int) async throws(HTTPProblem) -> ByteBuffer {
-        var body = ByteBuffer()
+        var body = wholeBody ?? ByteBuffer()
         let announced = announcedBytes
         do {
-            while max(announced, body.readableBytes) <= bytesMax,
+            while wholeBody == nil, max(announced, body.readableBytes) <= bytesMax,
                 let chunk = try await nextBodyChunk()
             {
                 body.writeImmutableBuffer(chunk)
@@ -44,6 +43,14 @@ extension HTTPRequest {
             throw HTTPProblem(fault: .bodyTooLarge(bytesMax: bytesMax))
         }
         return body
+    }
+}
+
+extension String {
+    /// Whether this value of `Content-Type` is `application/json`, in any case and with any parameters.
+    package var isJSONMediaType: Bool {
+        self == "application/json"
+            || prefix { $0 != ";" }.lowercased().filter { $0 != " " } == "application/json"
     }
 }
 

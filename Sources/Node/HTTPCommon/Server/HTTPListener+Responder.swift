@@ -50,6 +50,7 @@ private final class ResponderDelegate: HTTPConnectionDelegate {
     private let connection: HTTPConnection
     private let responder: any HTTPResponder
     private let tracing: RequestTracing
+    private lazy var peer = connection.channel.remoteAddress.flatMap { IPAddress($0) }
     private var current: (head: HTTPRequestHead, origin: RequestOrigin, start: NIODeadline)?
 
     init(_ connection: HTTPConnection, _ responder: any HTTPResponder, _ tracing: RequestTracing) {
@@ -59,20 +60,16 @@ private final class ResponderDelegate: HTTPConnectionDelegate {
     }
 
     func begin(_ head: HTTPRequestHead, at now: NIODeadline) -> RequestHandling {
-        let peer = connection.channel.remoteAddress.flatMap { IPAddress($0) }
         let origin = RequestOrigin(head, from: peer, trusting: tracing.proxies)
         current = (head, origin, now)
         var handling = RequestHandling()
-        handling.responder = responder
-        handling.takesFile = head.method == .POST && responder.takesFile(head)
+        (handling.responder, handling.origin) = (responder, origin)
+        if head.method == .POST { handling.body = responder.bodyUse(of: head) }
         handling.headers = origin.trace.headers
         return handling
     }
 
-    func admit(_ head: inout HTTPRequestHead) -> Bool {
-        current?.origin.stamp(&head)
-        return true
-    }
+    func admit(_ head: inout HTTPRequestHead) -> Bool { true }
 
     func respond(to body: ByteBuffer) { preconditionFailure("every request has a responder") }
 

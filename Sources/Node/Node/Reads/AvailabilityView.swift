@@ -7,9 +7,10 @@ import Synchronization
 /// Readers always see exactly the state at `position`, because the loop updates the position and all changed entries
 /// under one lock. A missing item must be fetched by the loop. Items are cached under their first SKU.
 final class AvailabilityView: Sendable {
-    /// A change made by an applied batch, which is ignored if its item isn't cached.
+    /// A change made by an applied batch, which is ignored if it concerns an older item that isn't cached.
     enum Change {
-        /// A new or edited item; a new item must precede its levels and offers.
+        /// An item that didn't exist before, which is cached if there is free space; it must precede its levels and offers.
+        case newItem(Item, ItemKey)
         case item(Item, ItemKey)
         case level(SKU, LocatedLevel)
         case offer(SKU, LocatedOffer)
@@ -24,9 +25,16 @@ final class AvailabilityView: Sendable {
         var locations: [LocationID: LocationInfo] = [:]
         var locationChanges = 0
         var locationsChangedAt = Position(0)
+        /// A position after which no item, cached or not, has been added or edited.
+        var catalogueChangedAt = Position(0)
 
         mutating func apply(_ change: Change) {
             switch change {
+            case .newItem(let item, let key):
+                entries.insertUnused(
+                    .init(sku: item.firstSKU, since: position, locationChanges: locationChanges)
+                )
+                apply(.item(item, key))
             case .item(let item, let key):
                 edit(item.firstSKU) { entry in
                     let (levels, offers) = (entry.view?.levels ?? [], entry.view?.offers ?? [])
@@ -91,6 +99,13 @@ final class AvailabilityView: Sendable {
         }
     }
 
+    /// Returns the view's position if certainly no item was added or edited after `earlier`, and nil otherwise.
+    func position(ifCatalogueUnchangedSince earlier: Position) -> Position? {
+        content.withLock {
+            $0.catalogueChangedAt <= earlier && earlier <= $0.position ? $0.position : nil
+        }
+    }
+
     /// Caches an item, which the loop must have fetched at the view's current position.
     func insert(_ view: ItemView?, for sku: SKU, key: ItemKey?) {
         content.withLock {
@@ -107,9 +122,10 @@ final class AvailabilityView: Sendable {
     }
 
     /// Advances the view to `position` by applying, in order, the changes since its previous position.
-    func advance(to position: Position, by changes: [Change]) {
+    func advance(to position: Position, by changes: [Change], editsCatalogue: Bool = false) {
         content.withLock { content in
             content.position = position
+            if editsCatalogue { content.catalogueChangedAt = position }
             for change in changes { content.apply(change) }
         }
     }
@@ -132,7 +148,7 @@ final class AvailabilityView: Sendable {
     func removeAll(at position: Position) {
         content.withLock {
             let none = ViewEntries(countMax: $0.entries.countMax, bytesMax: $0.entries.bytesMax)
-            $0 = Content(position: position, entries: none)
+            $0 = Content(position: position, entries: none, catalogueChangedAt: position)
         }
     }
 }

@@ -230,14 +230,7 @@ final class StateReads {
         guard !node.isStateUnavailable else { return .failure(.notReady) }
         do {
             let value = try read()
-            let status = node.shared.status()
-            var stamp = ReadStamp(
-                position: Position(node.core.appliedIndex.rawValue),
-                staleness: status.staleness,
-                node: status.id,
-                role: status.role
-            )
-            stamp.watermark = node.shared.watermark
+            let stamp = node.shared.stamp(at: Position(node.core.appliedIndex.rawValue))
             return .success(Stamped(value: value, stamp: stamp))
         } catch {
             node.health.stateFailed(error)

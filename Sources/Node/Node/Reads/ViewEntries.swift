@@ -70,13 +70,25 @@ struct ViewEntries {
 
     mutating func insert(_ entry: Entry) {
         guard !contains(entry.sku) else { return edit(entry.sku) { $0 = entry } }
+        order.append(add(entry))
+        shrink()
+    }
+
+    /// Inserts an entry that nobody has requested, as the first to be evicted, unless its SKU is cached.
+    mutating func insertUnused(_ entry: Entry) {
+        guard !contains(entry.sku) else { return }
+        order.prepend(add(entry))
+        shrink()
+    }
+
+    /// Stores an entry, and returns its slot.
+    private mutating func add(_ entry: Entry) -> Int {
         let slot = unused.popLast() ?? entries.count
         if slot == entries.count { entries.append(entry) } else { entries[slot] = entry }
         bySKU.insert(slot, hash: entry.sku.slotHash)
         if let key = entry.key { byKey.insert(slot, hash: key.slotHash) }
-        order.append(slot)
         bytes += entry.bytes
-        shrink()
+        return slot
     }
 
     private func slot(of sku: SKU) -> Int? {
@@ -103,12 +115,16 @@ private struct UseOrder {
 
     var first: Int { links[0].later - 1 }
 
-    /// Appends a slot, which must be either a removed one or the next unused number.
-    mutating func append(_ slot: Int) {
-        let link = (earlier: links[0].earlier, later: 0)
+    mutating func append(_ slot: Int) { insert(slot, between: links[0].earlier, and: 0) }
+
+    mutating func prepend(_ slot: Int) { insert(slot, between: 0, and: links[0].later) }
+
+    /// Links a slot, which must be either a removed one or the next unused number.
+    private mutating func insert(_ slot: Int, between earlier: Int, and later: Int) {
+        let link = (earlier: earlier, later: later)
         if slot + 1 == links.count { links.append(link) } else { links[slot + 1] = link }
-        links[link.earlier].later = slot + 1
-        links[0].earlier = slot + 1
+        links[earlier].later = slot + 1
+        links[later].earlier = slot + 1
     }
 
     mutating func remove(_ slot: Int) {

@@ -13,6 +13,8 @@ final class ViewUpdater {
     private unowned let node: NodeLoop
     /// A cache of location details for the view; an entry is dropped when its location or its agent's link changes.
     var locations: [LocationKey: LocationInfo] = [:]
+    /// The highest item key at the view's position; an item with a higher one is new.
+    private var lastItemKey = UInt32.max
     /// The outcomes of all entries applied since the node started.
     private(set) var tally = LedgerTally()
     /// The index that the node must apply before its grant table is complete, or nil once it is.
@@ -72,8 +74,10 @@ final class ViewUpdater {
         let position = Position(node.core.appliedIndex.rawValue)
         do throws(SQLiteLedgerState.Failure) {
             try noteLocationChanges(at: position)
-            let changes = node.shared.view.count == 0 ? [] : try viewChanges()
-            node.shared.view.advance(to: position, by: changes)
+            let editsCatalogue = node.withCore { !$0.machine.changes.items.isEmpty }
+            let changes = editsCatalogue || node.shared.view.count > 0 ? try viewChanges() : []
+            lastItemKey = node.withCore { $0.machine.state.header.lastItemKey }
+            node.shared.view.advance(to: position, by: changes, editsCatalogue: editsCatalogue)
         } catch {
             node.health.stateFailed(error)
             return
@@ -107,33 +111,33 @@ final class ViewUpdater {
         }
     }
 
-    /// Returns the current value of each changed row that affects a cached item.
+    /// Returns the current value of each changed row that affects a cached or a new item.
     ///
-    /// Items come first, so that a new item exists before its levels are set.
+    /// Items come first, so that a new item exists before its levels are set. Caching it now costs no disk read.
     private func viewChanges() throws(SQLiteLedgerState.Failure) -> [AvailabilityView.Change] {
         var changes: [AvailabilityView.Change] = []
-        // A new item may be cached as "doesn't exist", in which case the view doesn't know its key yet.
-        var edited: [ItemKey: SKU] = [:]
+        var newSKUs: [ItemKey: SKU] = [:]
         for key in Set(node.core.machine.changes.items) {
-            guard let item = try node.core.machine.state.item(key),
-                node.shared.view.contains(item.firstSKU)
-            else {
-                continue
+            guard let item = try node.core.machine.state.item(key) else { continue }
+            if key.rawValue > lastItemKey {
+                changes.append(.newItem(item, key))
+                newSKUs[key] = item.firstSKU
+            } else if node.shared.view.contains(item.firstSKU) {
+                changes.append(.item(item, key))
             }
-            changes.append(.item(item, key))
-            edited[key] = item.firstSKU
         }
         // Don't look the SKU up in the state: sales don't load the item row, and most of a large catalogue is on disk.
         func skuInView(_ key: LevelKey) -> SKU? {
-            node.shared.view.sku(of: key.item) ?? edited[key.item]
+            node.shared.view.sku(of: key.item) ?? newSKUs[key.item]
         }
         for key in Set(node.core.machine.changes.locations + node.core.machine.changes.stores) {
             // Skip new locations: any level at one is new too, and is reported by the next loop.
             if let place = try place(key), place.version > 1 { changes.append(.location(place)) }
         }
-        var reported = Set<LevelKey>()
-        for key in node.core.machine.changes.levels {
-            guard let sku = skuInView(key), reported.insert(key).inserted,
+        var previous: LevelKey?
+        for key in node.core.machine.changes.levels where key != previous {
+            previous = key
+            guard let sku = skuInView(key),
                 let level = try locate(node.core.machine.state.level(key), at: key)
             else { continue }
             changes.append(.level(sku, level))
@@ -182,6 +186,7 @@ final class ViewUpdater {
 
     /// Publishes all measures, renames and access records, at startup and after a snapshot has been installed.
     func loadDirectories() {
+        lastItemKey = node.core.machine.state.header.lastItemKey
         node.shared.measures.replace(with: node.core.machine.state.measures)
         node.shared.measures.replace(with: node.core.machine.state.renames)
         for row in 0..<StoreRecordKey.accessRows { publishAccess(.access(row)) }

@@ -66,7 +66,7 @@ extension NodeConnection: FeedClient {
     /// Checks the caller's access again, at most once a second, so that a revocation also ends open streams.
     private func isStillAuthorized(_ request: RequestContext) -> Bool {
         let now = NIODeadline.now()
-        guard service.configuration.enforcesRoles, now - admittedAt > .seconds(1) else {
+        guard enforcesRoles, now - admittedAt > .seconds(1) else {
             return true
         }
         admittedAt = now

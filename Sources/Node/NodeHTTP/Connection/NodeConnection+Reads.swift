@@ -30,7 +30,7 @@ extension NodeConnection {
             return answer(reply)
         }
         request.isAnonymous =
-            service.configuration.enforcesRoles
+            enforcesRoles
             ? !current.head.headers.contains(name: HTTPCaller.nameField)
             : service.configuration.callerWithoutRoles.name == .anonymous
         let deadline = service.deadline(for: request)
@@ -39,7 +39,7 @@ extension NodeConnection {
         connection.setDeadline(deadline + limits.readTimeout)
         let number = connection.requestNumber
         let delegate = NIOLoopBound(self, eventLoop: eventLoop)
-        let client = current.origin.address?.client ?? ""
+        let client = request.isDatabaseQuery ? current.origin.address?.client ?? "" : ""
         let problem = service.load(request, of: client, deadline: deadline) { [eventLoop] result in
             eventLoop.execute { delegate.value.loaded(number, result) }
         }
@@ -54,15 +54,18 @@ extension NodeConnection {
             return
         }
         guard current.head.method == .POST else { throw .methodNotAllowed(current.route) }
-        guard let type = current.head.headers.first(name: "content-type") else { return }
-        let media = type.prefix { $0 != ";" }.lowercased().filter { $0 != " " }
-        if media != "application/json" { throw HTTPProblem(.unsupportedMediaType) }
+        if current.head.headers.first(name: "content-type")?.isJSONMediaType == false {
+            throw HTTPProblem(.unsupportedMediaType)
+        }
     }
 
     private func loaded(_ number: UInt64, _ result: ReadResult) {
         // Otherwise the client has disconnected, or has already received a timeout error.
-        guard case .read(let request) = wait, connection.requestNumber == number else { return }
-        answer(service.reply(to: request, with: result))
+        guard case .read(let request) = wait, connection.requestNumber == number, let current
+        else { return }
+        var reply = service.reply(to: request, with: result)
+        service.cache(&reply, to: request, for: current.head.uri)
+        answer(reply)
     }
 
     /// Sends a reply, as 304 if the client's ETag matches, or compressed if the client accepts gzip.
@@ -72,14 +75,14 @@ extension NodeConnection {
         guard reply.negotiate(with: head, compressedBytesMin: limits.compressedBytesMin) else {
             return send(reply)
         }
+        if let body = reply.compression?.body { return send(reply.compressed(body)) }
         // A small body is compressed at once, and a large one on another thread so as not to block the event loop.
         guard reply.body.readableBytes > limits.compressedInPlaceMax else {
-            let body = reply.compression?.compress(reply.body) ?? Gzip.compress(reply.body)
-            return send(reply.compressed(body))
+            return send(reply.compressed(reply.compressedBody()))
         }
         let number = connection.requestNumber
         let delegate = NIOLoopBound(self, eventLoop: eventLoop)
-        let isTaken = service.compress(reply.body) { [eventLoop] body in
+        let isTaken = service.compress(reply) { [eventLoop] body in
             eventLoop.execute { delegate.value.compressed(number, body) }
         }
         guard isTaken else { return send(reply) }

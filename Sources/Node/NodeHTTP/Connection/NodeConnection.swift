@@ -60,6 +60,9 @@ final class NodeConnection: HTTPConnectionDelegate {
         self.responder = responder
     }
 
+    /// Whether roles are enforced now, which can change with any request.
+    var enforcesRoles: Bool { service.configuration.authorizer?.ifEnforced != nil }
+
     func begin(_ head: HTTPRequestHead, at now: NIODeadline) -> RequestHandling {
         let target = RequestTarget(head.uri, method: head.method)
         let origin = RequestOrigin(head, from: peer, trusting: service.configuration.trustedProxies)
@@ -68,11 +71,12 @@ final class NodeConnection: HTTPConnectionDelegate {
         var handling = RequestHandling()
         switch target.route.kind {
         case .read, .reference, .feed: break
-        default: handling.responder = responder
+        default: (handling.responder, handling.origin) = (responder, origin)
         }
         // Only a caller who is authorized before the body is read may send a file.
-        handling.takesFile =
-            target.route.takesFile && head.method == .POST && service.configuration.enforcesRoles
+        if head.method == .POST, !target.route.takesFile || enforcesRoles {
+            handling.body = target.route.bodyUse
+        }
         handling.isProbe = target.route.kind == .probe
         handling.headers = origin.trace.headers
         return handling
@@ -105,7 +109,6 @@ final class NodeConnection: HTTPConnectionDelegate {
             head.headers.remove(name: HTTPCaller.nameField)
         }
         let route = target.route
-        if route.isWrite || route.kind == .staff { origin.stamp(&head) }
         guard let authorizer = service.configuration.authorizer?.ifEnforced else {
             let host = head.headers.first(name: "host")
             if let problem = service.configuration.hosts.problem(with: host) { return problem }
@@ -136,7 +139,7 @@ final class NodeConnection: HTTPConnectionDelegate {
     func send(_ reply: Reply, closes: Bool = false) {
         var reply = reply
         // A reply to an authenticated caller must not be served to others from a shared cache.
-        if service.configuration.enforcesRoles,
+        if enforcesRoles,
             current?.head.headers.contains(name: HTTPCaller.nameField) == true
         {
             reply.caching = .none

@@ -8,7 +8,6 @@ import NIOCore
 import NIOHTTP1
 import NodeInterface
 import NodeRoutes
-import Synchronization
 
 /// Handles the requests with which carts take and change holds, and move or cancel their orders.
 ///
@@ -18,8 +17,6 @@ final class HoldResponder: Sendable {
     private let carts: CartService
     private let directory: MeasureDirectory
     private let limits: HTTPLimits
-    /// The number of requests in flight, counted from before their bodies are read.
-    private let inFlight = Atomic<Int>(0)
 
     init(carts: CartService, directory: MeasureDirectory, limits: HTTPLimits) {
         self.directory = directory
@@ -33,9 +30,6 @@ final class HoldResponder: Sendable {
             guard request.method == .POST else { throw .methodNotAllowed(target.route) }
             try request.checkSendsJSON()
             _ = try ReadQuery(target, limits)
-            let count = inFlight.add(1, ordering: .relaxed).newValue
-            defer { inFlight.subtract(1, ordering: .relaxed) }
-            guard count <= limits.writesInFlightMax else { throw HTTPProblem(.overloaded) }
             return try await answer(
                 try await request.body(upTo: limits.bodyBytesMax),
                 target,
@@ -82,7 +76,8 @@ final class HoldResponder: Sendable {
         _ action: HoldAction,
         _ measures: MeasureDirectory
     ) -> Reply {
-        var body = ByteBuffer(staticString: "{\"hold\":")
+        var body = ByteBufferAllocator().buffer(capacity: 1_024)
+        body.writeLiteral("{\"hold\":")
         body.writeReservation(reservation, measures: measures)
         body.writeStaticString(",")
         body.writeCommitFields(of: answer)

@@ -33,12 +33,9 @@ final class ReadService: Sendable {
 
     /// Returns the cached reply for this request target with a fresh stamp, if its items haven't changed.
     func cachedReply(for target: String) -> Reply? {
+        guard let page = pages[target] else { return nil }
         let startedAt = NIODeadline.now()
-        guard let page = pages[target],
-            let stamp = node.stamp(ifUnchanged: page.request.skus, since: page.position),
-            // The body includes the time up to which the stores' sales are known, so that must be unchanged too.
-            stamp.watermark?.time == page.reply.freshness?.stamp.watermark?.time
-        else { return nil }
+        guard let stamp = stamp(ifUnchanged: page) else { return nil }
         let freshness = Freshness(stamp: stamp, since: startedAt)
         if let refusal = refusal(of: page.request.consistency, freshness) { return refusal }
         var reply = page.reply
@@ -46,10 +43,24 @@ final class ReadService: Sendable {
         return reply
     }
 
-    /// Caches a successful reply, except for a session read, whose position makes its URL unlikely to recur.
+    private func stamp(ifUnchanged page: ReplyCache.Page) -> ReadStamp? {
+        if page.request.isSearch { return node.stamp(ifCatalogueUnchangedSince: page.position) }
+        let stamp = node.stamp(ifUnchanged: page.request.skus, since: page.position)
+        // The body includes the time up to which the stores' sales are known, so that must be unchanged too.
+        return stamp?.watermark?.time == page.reply.freshness?.stamp.watermark?.time ? stamp : nil
+    }
+
+    /// Caches the successful reply to a search, or a long reply about items whose target has been requested before.
     func cache(_ reply: inout Reply, to request: ReadRequest, for target: String) {
-        if case .session = request.consistency { return }
+        switch request.consistency {
+        case .stale, .bounded: break
+        // A session read's position makes its target unlikely to recur.
+        case .session, .linearizable: return
+        }
         guard reply.status == 200, request.isCacheable, let stamp = reply.freshness?.stamp
+        else { return }
+        let isLong = reply.body.readableBytes >= configuration.limits.compressedBytesMin
+        guard request.isSearch || isLong && !request.skus.isEmpty && pages.isRepeated(target)
         else { return }
         reply.compression = CompressionCache()
         pages.cache(
@@ -153,9 +164,9 @@ final class ReadService: Sendable {
         return .now() + limits.readTimeout
     }
 
-    /// Compresses a body on another thread, or returns false if too many compressions are in flight.
+    /// Compresses a reply's body on another thread, or returns false if too many compressions are in flight.
     func compress(
-        _ body: ByteBuffer,
+        _ reply: Reply,
         completion: @escaping @Sendable (ByteBuffer?) -> Void
     ) -> Bool {
         let limit = configuration.limits.compressionsMax
@@ -164,7 +175,7 @@ final class ReadService: Sendable {
             return false
         }
         NIOThreadPool.singleton.submit { [self] state in
-            let compressed = state == .active ? Gzip.compress(body) : nil
+            let compressed = state == .active ? reply.compressedBody() : nil
             compressing.subtract(1, ordering: .relaxed)
             completion(compressed)
         }

@@ -61,6 +61,8 @@ struct ReadRequest: Equatable, Sendable {
         }
     }
 
+    var isSearch: Bool { if case .search = resource { true } else { false } }
+
     /// Whether the read is answered from the database rather than from memory.
     var isDatabaseQuery: Bool {
         switch resource {

@@ -1,4 +1,5 @@
 import HTTPCommon
+import HTTPSupport
 import NodeRoutes
 import StaffHTTP
 
@@ -17,6 +18,12 @@ extension Route {
     var index: Int {
         guard let index = Self.indices[self] else { preconditionFailure("\(id) is not listed") }
         return index
+    }
+
+    /// How the connection passes the body of a `POST` to this route.
+    var bodyUse: BodyUse {
+        if takesFile { return .file }
+        return key == .required || self == .holds || self == .hold ? .command : .text
     }
 
     /// The methods that the route's path supports, as the `Allow` header lists them.

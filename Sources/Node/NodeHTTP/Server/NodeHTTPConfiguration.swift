@@ -38,9 +38,6 @@ package struct NodeHTTPConfiguration: Sendable {
     package var storefront = Storefront()
     package var staff = StaffServices()
 
-    /// Whether roles are enforced now, which can change with any request.
-    var enforcesRoles: Bool { authorizer?.ifEnforced != nil }
-
     package init(host: String = "127.0.0.1", port: Int = 8080) {
         self.host = host
         self.port = port

@@ -20,8 +20,8 @@ struct StaffAddressResponder: HTTPResponder {
     let session: SessionResponder
     let hosts: AcceptedHosts
 
-    func takesFile(_ head: HTTPRequestHead) -> Bool {
-        RequestTarget(head.uri, method: head.method).route.takesFile
+    func bodyUse(of head: HTTPRequestHead) -> BodyUse {
+        RequestTarget(head.uri, method: head.method).route.bodyUse
     }
 
     func respond(to request: HTTPRequest) async -> HTTPResponse {

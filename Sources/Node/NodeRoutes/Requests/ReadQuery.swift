@@ -26,7 +26,7 @@ package struct ReadQuery: Sendable {
                 throw .invalidQuery("a parameter's name is not percent-encoded UTF-8")
             }
             if name == Parameter.measured { continue }
-            guard target.route.parameters.contains(where: { $0.name == name }) else {
+            guard target.route.parameterNames.contains(name) else {
                 if target.route.ignoresUnknownParameters { continue }
                 throw .invalid(name, "is not a parameter of this resource")
             }
@@ -137,7 +137,8 @@ package struct ReadQuery: Sendable {
         guard skus.count < max else {
             throw .invalid("sku", "is given too often; the limit is \(max)")
         }
-        skus.append(try Parameter.identifier(text, "sku"))
+        guard let sku = SKU(text) else { throw .invalid("sku", SKU.rule.words) }
+        skus.append(sku)
     }
 
     private static func once(_ isFirst: Bool, _ name: String) throws(HTTPProblem) {

@@ -40,7 +40,7 @@ package enum StaffAccess: Sendable {
         needing need: AccessNeed,
         _ operation: String
     ) throws(HTTPProblem) -> AccessGrant? {
-        let token = HTTPCaller.token(in: request, or: .node)
+        lazy var token = HTTPCaller.token(in: request, or: .node)
         switch current {
         case .nobody: throw .staffOnly
         case .everybody: return nil

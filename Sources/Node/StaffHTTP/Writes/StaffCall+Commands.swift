@@ -13,7 +13,8 @@ extension StaffCall {
     func submit(_ form: RequestBody<Command>) async throws(HTTPProblem) -> HTTPResponse {
         try request.checkSendsJSON()
         let id = try request.idempotencyKey()
-        let command = try form.parse(try await body(), about: target.subject)
+        let json = try BodyValue.read(try await request.body(upTo: limits.bodyBytesMax))
+        let command = try form.parse(json, about: target.subject)
         let ledgerRequest = Ledger.Request(id: id, actor: actor, command: command)
         try ledgerRequest.check()
         let deadline = NIODeadline.now() + limits.writeTimeout
@@ -31,7 +32,7 @@ extension StaffCall {
             throw HTTPProblem(refusal).naming(write: index)
         }
         let answer = try result.acceptedAnswer()
-        var body = ByteBuffer()
+        var body = ByteBufferAllocator().buffer(capacity: 512)
         body.writeAnswer(answer, to: command, measures: measures, note: note)
         var reply = Reply(status: 200, contentType: "application/json", body: body)
         reply.fields.append(("estoque-position", "\(answer.position.rawValue)"))
@@ -88,6 +89,7 @@ extension Authorizer {
         } catch {
             throw HTTPProblem(error)
         }
+        guard !remaining.isEmpty else { return }
         let objection = await withCheckedContinuation { continuation in
             check(remaining, of: grant, name, from: origin, on: node, deadline: deadline) {
                 continuation.resume(returning: $0)

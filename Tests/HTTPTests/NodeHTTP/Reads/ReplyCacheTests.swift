@@ -6,6 +6,7 @@ import Node
 import NodeInterface
 import Testing
 
+@testable import LedgerQueries
 @testable import NodeHTTP
 
 @Suite struct `the reply cache` {
@@ -17,11 +18,12 @@ import Testing
         return node
     }
 
-    @Test func `a cached reply is reused with a fresh stamp until one of its items changes`()
+    @Test func `a repeated reply is reused with a fresh stamp until one of its items changes`()
         async throws
     {
         let node = node()
         try await withServer(node) { server in
+            _ = try await server.get(page)
             let first = try await server.get(page)
             node.with { $0.stamp.position = Position(50) }
             let second = try await server.get(page)
@@ -33,7 +35,7 @@ import Testing
                 #expect(zipped.headers["content-encoding"] == "gzip")
                 #expect(zipped.bytes == Gzip.compress(first.bytes))
             }
-            #expect(node.with { $0.viewReads } == 1)
+            #expect(node.with { $0.viewReads } == 2)
 
             let item = Item(blank: SKU(unchecked: "K7"))
             node.with {
@@ -59,7 +61,7 @@ import Testing
         shelf.place = LocationInfo(place("x"), agent: agent)
         node.put("K0", levels: [shelf])
         try await withServer(node) { server in
-            for second in UInt64(1)...2 {
+            for second in UInt64(1)...3 {
                 let time = LogTime(microseconds: second * 1_000_000)
                 node.with { $0.stamp.watermark = SalesWatermark(time: time, position: Position(1)) }
                 let body = try await server.get(page).body
@@ -73,11 +75,39 @@ import Testing
         let node = node()
         try await withServer(node) { server in
             let bounded = page + "&consistency=bounded&max_staleness=10s"
-            #expect(try await server.get(bounded).status == 200)
+            for _ in 0..<2 { #expect(try await server.get(bounded).status == 200) }
             node.with { $0.stamp.staleness = .seconds(11) }
             #expect(try await server.get(bounded).status == 503)
-            for _ in 0..<2 { _ = try await server.get(page + "&consistency=linearizable") }
-            #expect(node.asked == [.linearizable, .linearizable])
+            for _ in 0..<3 { _ = try await server.get(page + "&consistency=linearizable") }
+            #expect(node.asked == [.linearizable, .linearizable, .linearizable])
+        }
+    }
+
+    @Test func `a repeated search is answered from the cache until the catalogue changes`()
+        async throws
+    {
+        let node = node()
+        func stock(_ title: String) {
+            var item = Item(blank: SKU(unchecked: "K"))
+            item.title = title
+            let items = Array(repeating: item, count: 200)
+            node.with { $0.books.items[nil] = ItemPage(items: items, nextPageToken: nil) }
+        }
+        stock("Old")
+        try await withServer(node) { server in
+            for _ in 0..<3 {
+                let plain = try await server.get("/v1/items")
+                let zipped = try await server.get("/v1/items", headers: ["Accept-Encoding: gzip"])
+                #expect(zipped.bytes == Gzip.compress(plain.bytes))
+            }
+            #expect(node.with { $0.books.searches.count } == 1)
+            for query in ["consistency=linearizable", "consistency=session&min_position=1"] {
+                for _ in 0..<3 { _ = try await server.get("/v1/items?" + query) }
+            }
+            #expect(node.with { $0.books.searches.count } == 7)
+            stock("New")
+            node.with { $0.unchangedSince = Position(1_000) }
+            #expect(try await server.get("/v1/items").body.contains("New"))
         }
     }
 
