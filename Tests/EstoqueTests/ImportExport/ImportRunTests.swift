@@ -88,7 +88,12 @@ import Testing
         let items = "sku,title\n" + (0..<1_000).map { "i\($0),Item\n" }.joined()
         _ = try await runImport(items, as: ItemRows.self, into: cluster)
         let stock = "sku,location,opening\n" + (0..<1_000).map { "i\($0),s1,5\n" }.joined()
-        let report = try await runImport(stock, as: StockRows.self, into: cluster)
+        let report = try await runImport(
+            stock,
+            as: StockRows.self,
+            into: cluster,
+            limits: ImportLimits()
+        )
         #expect(report.tally.imported == 1_000)
         #expect(cluster.levelCalls.reduce(0, +) == 1_000)
         #expect(cluster.levelCalls.count <= 1_000 / ImportLimits.initialCallSize)
