@@ -11,7 +11,7 @@ from checks.backup import founded, killed_later, run
 from checks.http_reads import http_ask
 from checks.metrics import exposition, samples
 from checks.harness import check, eventually
-from estoque.v1 import books_pb2, commands_pb2, types_pb2
+from estoque.v1 import books_pb2, commands_pb2, reads_pb2, types_pb2
 
 # The time within which docs/privacy.md promises that an erased customer has left the live files.
 BOUND_SECONDS = 60
@@ -60,8 +60,10 @@ def wait_until_gone(recipient, paths, since):
 
 def recipients(node):
     """Returns the recipient of each order, from the list of reservations."""
+    # The position in a node's status may be a tick older than its last answer.
+    newest = reads_pb2.GetAvailabilityRequest(skus=["-"], consistency={"level": "LEVEL_LINEARIZABLE"})
     request = books_pb2.ListTableRequest(table=books_pb2.ListTableRequest.TABLE_RESERVATIONS, page_size=5_000,
-                                         min_position=node.status().applied_position)
+                                         min_position=node.stock.GetAvailability(newest, timeout=30).stamp.position)
     found = {}
     while True:
         page = node.books.ListTable(request, timeout=30)

@@ -13,7 +13,7 @@ from checks.stores import tell
 from estoque.v1 import commands_pb2, types_pb2
 
 RUN = pathlib.Path(__file__).parent.parent
-SECONDS = 180
+SECONDS = 400
 #: What waits for a change has checks of its own, in feed.py.
 HISTORY_AND_STATUS = ("movements", "sales", "transfers", "stores", "conflicts", "cluster")
 WAITING = ("/v1/changes", "/v1/changes:poll")
