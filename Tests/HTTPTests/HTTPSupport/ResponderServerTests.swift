@@ -23,7 +23,8 @@ import Testing
                 return HTTPResponse(status: 200, headers: ["a": "b\r\nset-cookie: c"])
             }
             if let body = request.wholeBody {
-                try await Task.sleep(for: .milliseconds(1))
+                // The task must come back to the event loop after it has waited for another thread.
+                await Task.detached {}.value
                 let status = request.channel.eventLoop.inEventLoop ? 200 : 500
                 return HTTPResponse(status: status, body: .bytes(body))
             }
