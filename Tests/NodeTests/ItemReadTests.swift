@@ -206,9 +206,9 @@ import Testing
             let commands = [Command.item("tea"), .place("s1"), receive(["tea"]), .item("rice")]
             let requests = commands.enumerated().map { Request("together-\($0)", $1) }
             node.submit(requests, deadline: .now() + .minutes(1)) { _, _ in }
-            try await cluster.commit(receive(["tea", "rice"]), at: id)
+            try await cluster.commit(receive(["rice"]), at: id)
             let cached = try #require(node.itemsInView(skus)).value
-            #expect(cached.map { $0?.levels.map(\.level.onHand) } == [[2], [1]])
+            #expect(cached.map { $0?.levels.map(\.level.onHand) } == [[1], [1]])
             node.shared.view.removeAll(at: Position(0))
             // An item that is edited may have stock, so it must not enter the view like a new one.
             try await cluster.commit(UpsertItem(sku: skus[0], title: "Green tea").command, at: id)

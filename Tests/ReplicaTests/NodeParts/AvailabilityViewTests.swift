@@ -50,14 +50,15 @@ import Testing
         let offer = LocatedOffer(Offer(blank: name(1), at: LocationID(unchecked: "l")))
         func insert(_ number: Int) {
             let levels = [level("l", onHand: 1)]
-            view.insert(ItemView(item: item("s\(number)"), levels: levels), for: name(number))
+            let item = ItemView(item: item("s\(number)"), levels: levels)
+            view.insert(item, for: name(number), key: ItemKey(UInt32(number)))
         }
         func unchanged(_ numbers: Int..., since position: UInt64) -> UInt64? {
             view.position(ifUnchanged: numbers.map(name), since: Position(position))?.rawValue
         }
         for number in 0...1 { insert(number) }
         let changes: [AvailabilityView.Change] = [
-            .level(name(1), level("l", onHand: 2)), .offer(name(1), offer),
+            .level(ItemKey(1), level("l", onHand: 2)), .offer(ItemKey(1), offer),
             .item(item("s1"), ItemKey(1)),
         ]
         for (position, change) in zip(UInt64(1)..., changes) {
@@ -127,12 +128,13 @@ import Testing
         for number in 0..<2_000 {
             let levels = (0..<(number % 7)).map { level("l\($0)", onHand: 1) }
             let item = item("s\(number)", title: title)
-            view.insert(ItemView(item: item, levels: levels), for: name(number))
+            let key = ItemKey(UInt32(number))
+            view.insert(ItemView(item: item, levels: levels), for: name(number), key: key)
             #expect(view.bytes <= 64 << 10)
         }
         #expect(view.count > 10)
         // Levels that are added later count too.
-        let kept = (0..<2_000).map(name).filter(view.contains)
+        let kept = (0..<UInt32(2_000)).map { ItemKey($0) }.filter(view.contains(key:))
         for turn in 0..<100 {
             view.advance(
                 to: Position(UInt64(turn)),
@@ -196,9 +198,23 @@ import Testing
         let added = (2..<10).map {
             AvailabilityView.Change.newItem(item("s\($0)"), ItemKey(UInt32($0)))
         }
-        view.advance(to: Position(1), by: added + [.level(name(3), level("l", onHand: 7))])
+        view.advance(to: Position(1), by: added + [.level(ItemKey(3), level("l", onHand: 7))])
         #expect((0..<10).filter { view.contains(name($0)) } == [0, 1, 2, 3])
         #expect(view.read([name(3)])?.items[0]?.levels.map(\.level.onHand) == [7])
+    }
+
+    @Test func `a new item leaves the availability cache if it sells before anyone has read it`() {
+        let view = AvailabilityView(countMax: 4, bytesMax: .max)
+        let keys = [ItemKey(0), ItemKey(1)]
+        view.advance(to: Position(1), by: keys.map { .newItem(item("s\($0.rawValue)"), $0) })
+        for store in ["l", "m"] {
+            view.advance(to: Position(2), by: keys.map { .level($0, level(store, onHand: 7)) })
+        }
+        #expect(view.count == 2)
+        #expect(view.read([name(1)]) != nil)
+        view.advance(to: Position(3), by: keys.map { .level($0, level("l", onHand: 6)) })
+        #expect(view.read([name(0)]) == nil)
+        #expect(view.read([name(1)])?.items[0]?.levels.map(\.level.onHand) == [6, 7])
     }
 
     @Test func `inserting the same SKU repeatedly counts as one cache entry`() {
@@ -218,7 +234,8 @@ import Testing
         let view = AvailabilityView(countMax: 10, bytesMax: .max)
         view.insert(
             ItemView(item: item("a"), levels: [level("l2", onHand: 1)]),
-            for: "a"
+            for: "a",
+            key: ItemKey(1)
         )
         let offer = Offer(
             sku: "a",
@@ -230,8 +247,9 @@ import Testing
         view.advance(
             to: Position(9),
             by: [
-                .level("a", level("l1", onHand: 5)), .level("a", level("l2", onHand: 6)),
-                .level("b", level("l1", onHand: 1)), .offer("a", LocatedOffer(offer)),
+                .level(ItemKey(1), level("l1", onHand: 5)),
+                .level(ItemKey(1), level("l2", onHand: 6)),
+                .level(ItemKey(2), level("l1", onHand: 1)), .offer(ItemKey(1), LocatedOffer(offer)),
                 .location(LocationInfo(location("l2", name: "Renamed", online: false, version: 2))),
                 .location(LocationInfo(location("l9", name: "Elsewhere"))),
             ]
@@ -269,9 +287,9 @@ import Testing
             default: view.advance(to: Position(step), by: [.item(item, key)])
             }
             for number in 1...60 {
-                let sku = view.read([name(number)])?.items[0]?.item.sku
-                #expect(view.sku(of: ItemKey(UInt32(number))) == sku)
-                if sku != nil { found += 1 }
+                let isCached = view.read([name(number)])?.items[0] != nil
+                #expect(view.contains(key: ItemKey(UInt32(number))) == isCached)
+                if isCached { found += 1 }
             }
         }
         #expect(found > 10_000)

@@ -39,7 +39,8 @@ public struct BearerToken: Sendable {
     /// Returns the text after `Bearer`, without validating it, or nil for any other authorization scheme.
     fileprivate static func text(in authorization: String) -> String? {
         let parts = authorization.utf8.split(separator: UInt8(ascii: " "), maxSplits: 1)
-        guard parts.count == 2, String(parts[0])?.lowercased() == "bearer" else { return nil }
+        guard parts.count == 2, parts[0].elementsEqual("bearer".utf8, by: { $0 | 0x20 == $1 })
+        else { return nil }
         return String(parts[1])
     }
 }
@@ -53,7 +54,10 @@ extension TokenDigest {
     }
 
     fileprivate init(of text: String) {
-        guard let digest = Self(bytes: Array(SHA256.hash(data: Array(text.utf8)))) else {
+        // Each request hashes its token, and Crypto's generic functions take longer than the hash does.
+        var (text, hasher) = (text, SHA256())
+        text.withUTF8 { hasher.update(bufferPointer: UnsafeRawBufferPointer($0)) }
+        guard let digest = hasher.finalize().withUnsafeBytes({ Self(bytes: $0) }) else {
             preconditionFailure("a SHA-256 has 32 bytes")
         }
         self = digest

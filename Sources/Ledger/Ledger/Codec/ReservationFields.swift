@@ -25,10 +25,17 @@ struct ReservationFields: HasNumberedFields, Equatable {
 
     init() {}
 
+    /// Returns nil if every field has its default.
+    @inline(__always)
+    init?(ifAny reservation: Reservation) {
+        // Most reservations are plain holds, and building and comparing their fields costs as much as encoding them.
+        guard reservation.box != nil || reservation.hasWaitingUnits else { return nil }
+        self.init(reservation)
+        if self == Self() { return nil }
+    }
+
     init(_ reservation: Reservation) {
-        if reservation.lines.contains(where: { $0.waiting != 0 }) {
-            waiting = reservation.lines.map { $0.waiting }
-        }
+        if reservation.hasWaitingUnits { waiting = reservation.lines.map { $0.waiting } }
         guard reservation.box != nil else { return }
         let details = reservation.details
         routing = details.routing
@@ -71,6 +78,8 @@ struct ReservationFields: HasNumberedFields, Equatable {
 }
 
 extension Reservation {
+    fileprivate var hasWaitingUnits: Bool { lines.contains { $0.waiting != 0 } }
+
     /// The reservation without the details that only numbered fields can hold, which may leave it with none.
     var frozen: Reservation {
         var (frozen, details) = (self, details)

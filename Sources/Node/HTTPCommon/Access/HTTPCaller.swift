@@ -61,9 +61,9 @@ package enum HTTPCaller {
     private static func authorization(
         _ field: String?,
         or cookie: SessionCookie,
-        in cookies: [Substring]
+        in cookies: @autoclosure () -> [Substring]
     ) -> String? {
-        field ?? cookie.token(in: cookies).map { "Bearer \($0)" }
+        field ?? cookie.token(in: cookies()).map { "Bearer \($0)" }
     }
 }
 

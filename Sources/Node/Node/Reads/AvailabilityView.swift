@@ -9,11 +9,13 @@ import Synchronization
 final class AvailabilityView: Sendable {
     /// A change made by an applied batch, which is ignored if it concerns an older item that isn't cached.
     enum Change {
-        /// An item that didn't exist before, which is cached if there is free space; it must precede its levels and offers.
+        /// An item that didn't exist before, which must precede its levels and offers.
+        ///
+        /// It is cached if there is free space. Unless it is read first, it leaves when one of its levels changes again.
         case newItem(Item, ItemKey)
         case item(Item, ItemKey)
-        case level(SKU, LocatedLevel)
-        case offer(SKU, LocatedOffer)
+        case level(ItemKey, LocatedLevel)
+        case offer(ItemKey, LocatedOffer)
         /// An edited location, which may appear in any cached item.
         case location(LocationInfo)
     }
@@ -36,13 +38,20 @@ final class AvailabilityView: Sendable {
                 )
                 apply(.item(item, key))
             case .item(let item, let key):
-                edit(item.firstSKU) { entry in
+                edit(entries.slot(of: item.firstSKU)) { entry in
                     let (levels, offers) = (entry.view?.levels ?? [], entry.view?.offers ?? [])
                     entry.view = ItemView(item: item, levels: levels, offers: offers)
                     entry.key = key
                 }
-            case .level(let sku, let level): edit(sku) { $0.view?.set(level) }
-            case .offer(let sku, let offer): edit(sku) { $0.view?.set(offer) }
+            case .level(let key, let level):
+                guard let slot = entries.slot(of: key) else { return }
+                // Following the sales of items that nobody reads here would add a tenth to the cost of each write.
+                if entries.isUnrequested(slot, withLevelAt: level.place.location) {
+                    entries.remove(slot)
+                } else {
+                    edit(slot) { $0.view?.set(level) }
+                }
+            case .offer(let key, let offer): edit(entries.slot(of: key)) { $0.view?.set(offer) }
             case .location(let location):
                 locations[location.location] = location
                 locationChanges += 1
@@ -50,8 +59,9 @@ final class AvailabilityView: Sendable {
             }
         }
 
-        private mutating func edit(_ sku: SKU, _ change: (inout ViewEntries.Entry) -> Void) {
-            entries.edit(sku) { [position] entry in
+        private mutating func edit(_ slot: Int?, _ change: (inout ViewEntries.Entry) -> Void) {
+            guard let slot else { return }
+            entries.edit(slot) { [position] entry in
                 change(&entry)
                 entry.since = position
             }
@@ -136,8 +146,8 @@ final class AvailabilityView: Sendable {
     /// Returns whether the SKU is cached, and marks it as recently used so that the next fetch doesn't evict it.
     func keep(_ sku: SKU) -> Bool { content.withLock { $0.entries.read(sku) { _ in } != nil } }
 
-    /// Returns the SKU of a cached item.
-    func sku(of key: ItemKey) -> SKU? { content.withLock { $0.entries.sku(of: key) } }
+    /// Returns whether the item with this key is cached.
+    func contains(key: ItemKey) -> Bool { content.withLock { $0.entries.slot(of: key) != nil } }
 
     var count: Int { content.withLock { $0.entries.count } }
 

@@ -14,6 +14,8 @@ struct ViewEntries {
         var since: Position
         /// The view's count of location changes when this entry last refreshed its locations.
         var locationChanges: Int
+        /// False for a new item that was cached in advance, until its first read.
+        var isRequested = true
 
         static let bytesMin = 256
 
@@ -42,21 +44,22 @@ struct ViewEntries {
 
     func contains(_ sku: SKU) -> Bool { slot(of: sku) != nil }
 
-    func sku(of key: ItemKey) -> SKU? {
-        byKey.slot(key.slotHash) { entries[$0].key == key }.map { entries[$0].sku }
-    }
+    /// Returns the slot of a cached entry, which is valid until the next insertion or edit.
+    func slot(of sku: SKU) -> Int? { bySKU.slot(sku.slotHash) { entries[$0].sku == sku } }
+
+    func slot(of key: ItemKey) -> Int? { byKey.slot(key.slotHash) { entries[$0].key == key } }
 
     /// Passes the entry, if cached, to `body` and marks it as recently used; `body` must not change its size.
     mutating func read<Value>(_ sku: SKU, _ body: (inout Entry) -> Value) -> Value? {
         guard let slot = slot(of: sku) else { return nil }
         order.remove(slot)
         order.append(slot)
+        entries[slot].isRequested = true
         return body(&entries[slot])
     }
 
-    /// Changes the SKU's entry if it is cached, and evicts entries if the cache has outgrown its limits.
-    mutating func edit(_ sku: SKU, _ change: (inout Entry) -> Void) {
-        guard let slot = slot(of: sku) else { return }
+    /// Changes a slot's entry, and evicts entries if the cache has outgrown its limits.
+    mutating func edit(_ slot: Int, _ change: (inout Entry) -> Void) {
         let key = entries[slot].key
         bytes -= entries[slot].bytes
         change(&entries[slot])
@@ -69,7 +72,7 @@ struct ViewEntries {
     }
 
     mutating func insert(_ entry: Entry) {
-        guard !contains(entry.sku) else { return edit(entry.sku) { $0 = entry } }
+        if let slot = slot(of: entry.sku) { return edit(slot) { $0 = entry } }
         order.append(add(entry))
         shrink()
     }
@@ -77,8 +80,24 @@ struct ViewEntries {
     /// Inserts an entry that nobody has requested, as the first to be evicted, unless its SKU is cached.
     mutating func insertUnused(_ entry: Entry) {
         guard !contains(entry.sku) else { return }
-        order.prepend(add(entry))
+        let slot = add(entry)
+        entries[slot].isRequested = false
+        order.prepend(slot)
         shrink()
+    }
+
+    /// Returns whether nobody has requested a slot's item, although it has a level at the location already.
+    func isUnrequested(_ slot: Int, withLevelAt location: LocationID) -> Bool {
+        !entries[slot].isRequested && entries[slot].view?.level(at: location) != nil
+    }
+
+    mutating func remove(_ slot: Int) {
+        order.remove(slot)
+        bytes -= entries[slot].bytes
+        entries[slot].view = nil
+        bySKU.remove(slot, hash: entries[slot].sku.slotHash)
+        if let key = entries[slot].key { byKey.remove(slot, hash: key.slotHash) }
+        unused.append(slot)
     }
 
     /// Stores an entry, and returns its slot.
@@ -91,20 +110,8 @@ struct ViewEntries {
         return slot
     }
 
-    private func slot(of sku: SKU) -> Int? {
-        bySKU.slot(sku.slotHash) { entries[$0].sku == sku }
-    }
-
     private mutating func shrink() {
-        while count > countMax || bytes > bytesMax {
-            let slot = order.first
-            order.remove(slot)
-            bytes -= entries[slot].bytes
-            entries[slot].view = nil
-            bySKU.remove(slot, hash: entries[slot].sku.slotHash)
-            if let key = entries[slot].key { byKey.remove(slot, hash: key.slotHash) }
-            unused.append(slot)
-        }
+        while count > countMax || bytes > bytesMax { remove(order.first) }
     }
 }
 

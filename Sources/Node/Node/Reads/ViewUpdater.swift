@@ -116,19 +116,16 @@ final class ViewUpdater {
     /// Items come first, so that a new item exists before its levels are set. Caching it now costs no disk read.
     private func viewChanges() throws(SQLiteLedgerState.Failure) -> [AvailabilityView.Change] {
         var changes: [AvailabilityView.Change] = []
-        var newSKUs: [ItemKey: SKU] = [:]
         for key in Set(node.core.machine.changes.items) {
             guard let item = try node.core.machine.state.item(key) else { continue }
             if key.rawValue > lastItemKey {
                 changes.append(.newItem(item, key))
-                newSKUs[key] = item.firstSKU
             } else if node.shared.view.contains(item.firstSKU) {
                 changes.append(.item(item, key))
             }
         }
-        // Don't look the SKU up in the state: sales don't load the item row, and most of a large catalogue is on disk.
-        func skuInView(_ key: LevelKey) -> SKU? {
-            node.shared.view.sku(of: key.item) ?? newSKUs[key.item]
+        func isInView(_ item: ItemKey) -> Bool {
+            item.rawValue > lastItemKey || node.shared.view.contains(key: item)
         }
         for key in Set(node.core.machine.changes.locations + node.core.machine.changes.stores) {
             // Skip new locations: any level at one is new too, and is reported by the next loop.
@@ -137,15 +134,15 @@ final class ViewUpdater {
         var previous: LevelKey?
         for key in node.core.machine.changes.levels where key != previous {
             previous = key
-            guard let sku = skuInView(key),
+            guard isInView(key.item),
                 let level = try locate(node.core.machine.state.level(key), at: key)
             else { continue }
-            changes.append(.level(sku, level))
+            changes.append(.level(key.item, level))
         }
         for key in Set(node.core.machine.changes.offers) {
-            guard let sku = skuInView(key), let offer = try node.core.machine.state.offer(key)
+            guard isInView(key.item), let offer = try node.core.machine.state.offer(key)
             else { continue }
-            changes.append(.offer(sku, LocatedOffer(offer)))
+            changes.append(.offer(key.item, LocatedOffer(offer)))
         }
         return changes
     }

@@ -12,8 +12,9 @@ private let redactedAddress = "*"
 /// Encodes reservations, with times stored as offsets because offsets take fewer bytes than timestamps.
 extension [UInt8] {
     mutating func append(reservation: Reservation, at time: LogTime) {
-        let fields = ReservationFields(reservation)
-        guard fields != ReservationFields() else { return append(frozen: reservation, at: time) }
+        guard let fields = ReservationFields(ifAny: reservation) else {
+            return append(frozen: reservation, at: time)
+        }
         fields.numberedFields.writeAsPrefix(to: &self)
         append(frozen: reservation.frozen, at: time)
     }
