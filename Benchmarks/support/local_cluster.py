@@ -45,6 +45,9 @@ def free_ports(count):
 class Cluster:
     """Nodes on loopback, by name; `way_to` gives the address by which peers reach a node that listens on another."""
 
+    # The environment of the commands that call the nodes, or None for this script's own.
+    environment = None
+
     def __init__(self, directory, settings_of=lambda name: (), program=ESTOQUE, way_to=lambda address: address):
         # Commands run the nodes' program too, because an import and a backup do part of their work in the client.
         self.program = built(program)
@@ -118,7 +121,8 @@ class Cluster:
     def bench(self, *words):
         """Starts a load, whose report comes as JSON on its standard output."""
         self.processes["bench"] = subprocess.Popen(
-            [self.program, "bench", *words, "--node", self.rpc(self.members), "--output", "json"], stdout=subprocess.PIPE)
+            [self.program, "bench", *words, "--node", self.rpc(self.members), "--output", "json"],
+            stdout=subprocess.PIPE, env=self.environment)
         return self.processes["bench"]
 
     def run(self, *words, names=None, seconds=120):
@@ -126,7 +130,7 @@ class Cluster:
         done = subprocess.run(
             [self.program, *words, "--node", self.rpc(names or self.members),
              "--output", "json"],
-            capture_output=True, text=True, timeout=seconds)
+            capture_output=True, text=True, timeout=seconds, env=self.environment)
         if done.returncode != 0:
             sys.exit(f"estoque {' '.join(words)}: {done.stdout}{done.stderr}")
         return json.loads(done.stdout or "null")
@@ -192,7 +196,7 @@ class Cluster:
         """What `estoque cluster status` says; empty when nobody answers."""
         done = subprocess.run(
             [self.program, "cluster", "status", "--node", self.rpc(names or self.members),
-             "--output", "json"], capture_output=True, text=True, timeout=60)
+             "--output", "json"], capture_output=True, text=True, timeout=60, env=self.environment)
         try:
             return json.loads(done.stdout)
         except ValueError:

@@ -4,7 +4,6 @@ import os
 import pathlib
 import subprocess
 import tempfile
-import unittest.mock
 from collections.abc import Callable, Iterator, Sequence
 
 from local_cluster import Cluster, built
@@ -12,6 +11,10 @@ from local_cluster import Cluster, built
 
 class SecureCluster(Cluster):
     """Grants the admin role to the commands' certificate, before `Cluster` first asks for the status."""
+
+    @property
+    def environment(self) -> dict[str, str]:
+        return os.environ | {"ESTOQUE_CERTIFICATES": f"{self.directory}/admin-keys"}
 
     def start(self, name: str, joining: bool = False) -> None:
         super().start(name, joining)
@@ -23,7 +26,7 @@ class SecureCluster(Cluster):
 
 @contextlib.contextmanager
 def new_cluster(program: str, is_secure: bool, settings_of: Callable[[str], Sequence[str]] = lambda _: ()) -> Iterator[Cluster]:
-    """Yields three nodes. If they are secure, every command that starts meanwhile is their admin."""
+    """Yields three nodes. If they are secure, the cluster's commands run as their admin."""
     with tempfile.TemporaryDirectory() as directory, contextlib.ExitStack() as stack:
         if not is_secure:
             yield stack.enter_context(Cluster(directory, settings_of, program))
@@ -36,6 +39,5 @@ def new_cluster(program: str, is_secure: bool, settings_of: Callable[[str], Sequ
         certify("client", "admin", "--authority", "authority", "--to", "admin-keys")
         for name in ("n1", "n2", "n3"):
             certify("node", name, "--host", "127.0.0.1", "--authority", "authority", "--to", f"{name}-keys")
-        stack.enter_context(unittest.mock.patch.dict(os.environ, ESTOQUE_CERTIFICATES=f"{directory}/admin-keys"))
         yield stack.enter_context(SecureCluster(
             directory, lambda name: [*settings_of(name), "--certificates", f"{directory}/{name}-keys", "--access", "roles"], program))
