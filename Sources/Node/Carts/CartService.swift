@@ -59,6 +59,27 @@ package final class CartService: Sendable {
         var hold: Reservation?
         if let changed { hold = try await find(changed, ownedBy: cart.owner, deadline) }
         if validateOnly { return await node.validate(request, deadline) }
+        do {
+            return try await submitWithinLimits(request, of: cart, changing: hold, deadline)
+        } catch {
+            guard case .tooManyHolds = error else { throw error }
+            // Another node may have accepted this request, and its retry must get the same answer.
+            switch await node.validate(request, deadline) {
+            case .answered(var answer) where answer.replayed:
+                answer.validated = false
+                return .answered(answer)
+            case .unreadable(let failure): throw .unreadable(failure)
+            default: throw error
+            }
+        }
+    }
+
+    private func submitWithinLimits(
+        _ request: Request,
+        of cart: Cart,
+        changing hold: Reservation?,
+        _ deadline: NIODeadline
+    ) async throws(CartRefusal) -> SubmitResult {
         var client: String { cart.address?.client ?? "" }
         if case .confirm = request.command, cart.isVisitor, let hold, let visitors {
             return try await visitors.confirm(hold, of: client, by: deadline) {
@@ -66,7 +87,7 @@ package final class CartService: Sendable {
             }
         }
         // An authenticated caller's new hold isn't counted, but its other commands may end a visitor's hold.
-        let visitors = changed == nil && !cart.isVisitor ? nil : visitors
+        let visitors = hold == nil && !cart.isVisitor ? nil : visitors
         if case .reserve(let reserve) = request.command {
             try await visitors?.reserveCapacity(for: reserve, of: client, by: deadline)
         }

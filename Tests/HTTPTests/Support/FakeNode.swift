@@ -48,6 +48,14 @@ final class FakeNode: LedgerNode {
         /// The result of every submitted request.
         var submitResult = SubmitResult.noLeader
         var submitted: [Ledger.Request] = []
+        /// The result of every dry run.
+        var dryRun: Result<Answer, ReadFailure> = .success(
+            Answer(
+                position: Position(42),
+                logTime: LogTime(microseconds: 0),
+                outcome: .refused(.reasonRequired)
+            )
+        )
         var members: [MemberStatus] = []
         /// The statuses that the other nodes report; `statusAsked` records each query for one.
         var others: [NodeID: NodeStatus] = [:]
@@ -137,7 +145,7 @@ final class FakeNode: LedgerNode {
         deadline: NIODeadline,
         completion: @escaping @Sendable (Result<Answer, ReadFailure>) -> Void
     ) {
-        completion(.failure(.notReady))
+        completion(with { $0.dryRun })
     }
 
     private func answer<Value: Sendable>(

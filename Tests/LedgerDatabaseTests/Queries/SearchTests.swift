@@ -93,7 +93,7 @@ struct SearchTests {
         ("GREEN te", ["tea-2", "cup"]), ("te green", []), ("gruner", ["uml"]),
         ("fein - extra", ["uml"]), ("\"extra\"", ["uml"]), ("tea NOT black", []),
         ("tea*", ["tea-2", "tea-1", "cup"]), ("title:tea", []),
-        ("-", ["tea-2", "tea-1", "cup", "uml", "~"]),
+        ("-", []), ("☕", []), (" ", ["tea-2", "tea-1", "cup", "uml", "~"]),
         ("nothing", []), ("100 g", ["tea-2"]),
     ])
     func `a search matches whole words in titles, and the last word as a prefix`(

@@ -37,6 +37,11 @@ package struct ItemSearcher {
                 }
                 return (page, position)
             }
+            // Text of signs alone has no words to look up, and would otherwise match every item.
+            if words.isEmpty, query.text?.allSatisfy(\.isWhitespace) == false {
+                let facets: [Attribute]? = query.wantsFacets ? [] : nil
+                return (ItemPage(items: [], nextPageToken: nil, facets: facets), position)
+            }
             if query.isRefined {
                 return (try refinedPage(query, words, at: position), position)
             }

@@ -28,6 +28,7 @@ package struct ReadQuery: Sendable {
             if name == Parameter.measured { continue }
             guard target.route.parameterNames.contains(name) else {
                 if target.route.ignoresUnknownParameters { continue }
+                if name.isEmpty { throw .invalidQuery("a parameter has no name before its =") }
                 throw .invalid(name, "is not a parameter of this resource")
             }
             guard let value = pair.value else {

@@ -119,6 +119,7 @@ import Testing
         Malformed(body: taking(""), status: 404, contains: "NOT_FOUND", path: "/v1/holds/\(id)"),
         Malformed(body: taking(HoldTests.lines), contains: "lines is not known here", path: extend),
         Malformed(body: good, contains: "ttl is not a parameter", path: "/v1/holds?ttl=1"),
+        Malformed(body: good, contains: "a parameter has no name", path: "/v1/holds?=1"),
         Malformed(body: good, status: 415, contains: "UNSUPPORTED_MEDIA_TYPE", headers: []),
         Malformed(
             body: good,

@@ -78,6 +78,26 @@ import Testing
         }
     }
 
+    @Test func `a hold that another node has accepted can be retried beyond this node's limit`()
+        async throws
+    {
+        let node = Self.willing()
+        let limits = Self.limits(VisitorLimits(holdsPerClientMax: 1))
+        try await withServer(node, limits: limits) { server in
+            #expect(try await Self.take(1, server).status == 201)
+            #expect(try await Self.take(2, server).status == 429)
+            var earlier = HoldTests.answer(.reservation(HoldTests.held()))
+            earlier.replayed = true
+            node.with { [earlier] in $0.dryRun = .success(earlier) }
+            let retry = try await Self.take(2, server)
+            #expect(retry.status == 201 && retry.body.contains("\"replayed\":true"))
+            // Without a majority, the node can't know whether the hold exists.
+            node.with { $0.dryRun = .failure(.noQuorum) }
+            #expect(try await Self.take(2, server).status == 503)
+        }
+        #expect(node.with { $0.submitted.count } == 1)
+    }
+
     @Test func `concurrent hold requests can't exceed an address's limit`() async throws {
         let node = Self.willing()
         let limits = Self.limits(VisitorLimits(holdsPerClientMax: 5))
