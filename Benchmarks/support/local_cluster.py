@@ -45,9 +45,6 @@ def free_ports(count):
 class Cluster:
     """Nodes on loopback, by name; `way_to` gives the address by which peers reach a node that listens on another."""
 
-    # The environment of the commands that call the nodes, or None for this script's own.
-    environment = None
-
     def __init__(self, directory, settings_of=lambda name: (), program=ESTOQUE, way_to=lambda address: address):
         # Commands run the nodes' program too, because an import and a backup do part of their work in the client.
         self.program = built(program)
@@ -105,6 +102,10 @@ class Cluster:
         except subprocess.TimeoutExpired:
             process.kill()
 
+    def environment(self):
+        """Returns the environment of the commands that call the nodes."""
+        return dict(os.environ)
+
     def rpc(self, names):
         return ",".join(self.nodes[name]["rpc"] for name in names)
 
@@ -122,7 +123,7 @@ class Cluster:
         """Starts a load, whose report comes as JSON on its standard output."""
         self.processes["bench"] = subprocess.Popen(
             [self.program, "bench", *words, "--node", self.rpc(self.members), "--output", "json"],
-            stdout=subprocess.PIPE, env=self.environment)
+            stdout=subprocess.PIPE, env=self.environment())
         return self.processes["bench"]
 
     def run(self, *words, names=None, seconds=120):
@@ -130,7 +131,7 @@ class Cluster:
         done = subprocess.run(
             [self.program, *words, "--node", self.rpc(names or self.members),
              "--output", "json"],
-            capture_output=True, text=True, timeout=seconds, env=self.environment)
+            capture_output=True, text=True, timeout=seconds, env=self.environment())
         if done.returncode != 0:
             sys.exit(f"estoque {' '.join(words)}: {done.stdout}{done.stderr}")
         return json.loads(done.stdout or "null")
@@ -196,7 +197,7 @@ class Cluster:
         """What `estoque cluster status` says; empty when nobody answers."""
         done = subprocess.run(
             [self.program, "cluster", "status", "--node", self.rpc(names or self.members),
-             "--output", "json"], capture_output=True, text=True, timeout=60, env=self.environment)
+             "--output", "json"], capture_output=True, text=True, timeout=60, env=self.environment())
         try:
             return json.loads(done.stdout)
         except ValueError:

@@ -12,7 +12,6 @@ from local_cluster import Cluster, built
 class SecureCluster(Cluster):
     """Grants the admin role to the commands' certificate, before `Cluster` first asks for the status."""
 
-    @property
     def environment(self) -> dict[str, str]:
         return os.environ | {"ESTOQUE_CERTIFICATES": f"{self.directory}/admin-keys"}
 
