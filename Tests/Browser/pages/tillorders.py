@@ -2,6 +2,7 @@
 import pathlib
 import re
 import signal
+from urllib.parse import urlparse
 
 from playwright.sync_api import expect
 
@@ -115,7 +116,8 @@ def no_order_leaves_the_till_unpaid_without_a_question_or_is_paid_twice(shop):
         # The customer pays online while the till has the order open.
         card_of(page, late_number).get_by_role("button", name="Take payment").click()
         expect(page.locator("#due")).to_have_text("€7.00")
-        with page.expect_response(lambda reply: "/v1/pickups" in reply.url and all(one["paid"] for one in reply.json()["pickups"])):
+        with page.expect_response(lambda reply: urlparse(reply.url).path == "/v1/pickups"
+                                  and all(one["paid"] for one in reply.json()["pickups"])):
             mark_paid(shop, late)
         page.keyboard.press("F2")
         expect(page.locator(REFUSED)).to_contain_text("Don’t take payment again.")
