@@ -38,6 +38,13 @@ package struct PageFiles: Sendable {
         let catalogues = "shop/texts/"
         languages = files.keys.filter { $0.hasPrefix(catalogues) }
             .map { String($0.dropFirst(catalogues.count).prefix { $0 != "." }) }.sorted()
+        // The back office has a file of texts for each screen, and loads them all as one array.
+        for language in languages {
+            let name = "office/texts/\(language)"
+            let parts = embedded.filter { "\($0.name)".hasPrefix(name + "/") }.map { "\($0.text)" }
+            let array = ByteBuffer(string: "[\(parts.joined(separator: ","))]")
+            files[name + ".json"] = File(name + ".json", array)
+        }
         let words = languages.map {
             "\"\($0)\": {\n...\(texts("shared", $0)), ...\(texts("shop", $0))},\n"
         }

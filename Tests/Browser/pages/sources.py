@@ -20,7 +20,9 @@ def catalogue(folder, language):
         assert len(set(keys)) == len(keys), (folder, language, {key for key in keys if keys.count(key) > 1})
         return dict(pairs)
 
-    return json.loads((WEB / folder / "texts" / f"{language}.json").read_text(), object_pairs_hook=without_duplicates)
+    paths = [*WEB.glob(f"{folder}/texts/{language}.json"), *WEB.glob(f"{folder}/texts/{language}/*.json")]
+    return without_duplicates([pair for path in paths
+                               for pair in json.loads(path.read_text(), object_pairs_hook=without_duplicates).items()])
 
 
 def texts(folder, language="en"):

@@ -20,7 +20,8 @@ function preferred() {
 /** Returns the page's texts in a language. Its own catalogue takes precedence over the shared one. */
 async function load(tag) {
   const folders = ["shared", document.documentElement.dataset.page];
-  return Object.assign({}, ...await Promise.all(folders.map(async (folder) => (await fetch(`/assets/${folder}/texts/${tag}.json`)).json())));
+  const files = await Promise.all(folders.map(async (folder) => (await fetch(`/assets/${folder}/texts/${tag}.json`)).json()));
+  return Object.assign({}, ...files.flat());
 }
 
 let language = LANGUAGES.has(remembered()) ? remembered() : preferred();
