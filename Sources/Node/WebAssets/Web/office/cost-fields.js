@@ -1,5 +1,5 @@
 // How costs are shown and entered. A unit cost and its total stand side by side, so that neither is taken for the other.
-import { MINOR_UNIT, parseUnitCost, share, totalCost, ungrouped, unitCostInput, unitCostOf, unitCostText } from "../shared/costs.js";
+import { MINOR_UNIT, parseUnitCost, share, totalCost, unitCostInput, unitCostOf, unitCostText } from "../shared/costs.js";
 import { h } from "../shared/dom.js";
 import { isMeasured, parseQuantity, quantityText, unitSymbol, wholeUnit } from "../shared/measure.js";
 import { readReport, session } from "./data.js";
@@ -85,7 +85,7 @@ export function costFields(item, currency, quantity, start) {
   function follow() {
     const units = quantity();
     if (typed === "total") {
-      const amount = parseQuantity(ungrouped(total.value), minor());
+      const amount = parseQuantity(total.value, minor());
       unit.set(units > 0 && amount >= 0 ? unitCostOf(amount, units, item) : null);
     } else if (typed === "unit") {
       const cost = parseUnitCost(unit.control.value, currency());
@@ -99,7 +99,7 @@ export function costFields(item, currency, quantity, start) {
   function get() {
     follow();
     if (typed === "unit") unit.get();
-    const amount = total.value.trim() ? parseQuantity(ungrouped(total.value), minor()) : null;
+    const amount = total.value.trim() ? parseQuantity(total.value, minor()) : null;
     if (Number.isNaN(amount)) throw new Invalid(t("officeBadNumber", { example: quantityText(1250, minor()) }), total);
     return amount;
   }
