@@ -202,10 +202,12 @@ export class View {
    * @param {object} list
    * @param {string} list.path
    * @param {() => Parameters} [list.parameters] When they change, the list returns to its first page.
+   * @param {() => Parameters} [list.details] Further parameters, which change only what a row contains, and keep the page.
+   * @param {(page: any) => unknown} [list.draw] Replaces the table, and with it `label`, `columns` and `key`.
    * @param {string} list.member The key of the rows in the route's answer.
-   * @param {string} list.label
-   * @param {import("./parts.js").Column[] | ((page: any) => import("./parts.js").Column[])} list.columns
-   * @param {(row: any) => string} list.key
+   * @param {string} [list.label]
+   * @param {import("./parts.js").Column[] | ((page: any) => import("./parts.js").Column[])} [list.columns]
+   * @param {(row: any) => string} [list.key]
    * @param {import("./parts.js").Grouping} [list.group]
    * @param {() => unknown} list.empty
    * @param {(page: any) => unknown} [list.above] Draws what belongs above the table.
@@ -214,7 +216,7 @@ export class View {
    * @param {boolean} [list.isLive] A list with input fields must not be redrawn while the user types.
    * @param {() => string} [list.search] While this text isn't empty, the list shows its matches, whatever the parameters.
    */
-  list({ path, parameters = () => ({}), member, label, columns, key, group, empty, above, exports = true, pageSize = PAGE_SIZE, isLive = true, search = () => "" }) {
+  list({ path, parameters = () => ({}), details = () => ({}), draw, member, label, columns, key, group, empty, above, exports = true, pageSize = PAGE_SIZE, isLive = true, search = () => "" }) {
     /** @type {string[]} The tokens that led to the current page. */
     let tokens = [];
     let selection = "";
@@ -225,7 +227,7 @@ export class View {
       selection = asked;
       /** @param {string} [token] */
       const readPage = (token) => {
-        const paging = { page_size: pageSize, page_token: token };
+        const paging = { ...details(), page_size: pageSize, page_token: token };
         return text ? readMatches(path, text, paging) : read(address, paging);
       };
       let page = await readPage(tokens.at(-1));
@@ -243,7 +245,7 @@ export class View {
     };
     const region = this.live(load, ({ page, depth, address, text }) => {
       if (!page[member].length && !depth) return [above?.(page), empty()];
-      return [above?.(page), table({ label, columns: Array.isArray(columns) ? columns : columns(page), rows: page[member], key, group }),
+      return [above?.(page), draw?.(page) ?? table({ label, columns: Array.isArray(columns) ? columns : columns(page), rows: page[member], key, group }),
         h("div", { class: "pager" }, exports && !text && exportLink(address),
           (depth > 0 || Boolean(page.nextPageToken)) && h("div", { class: "actions" },
             button(t("officePrevious"), () => turnTo(tokens.slice(0, depth - 1)), { disabled: !depth }),
