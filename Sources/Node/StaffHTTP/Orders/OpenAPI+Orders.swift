@@ -5,9 +5,11 @@ import LedgerQueries
 import NodeRoutes
 import Shapes
 
-/// The schemas of payments, of the order policy, and of customers' data.
+/// The schemas of payments, of the order policy, of customers' data and of found documents.
 extension OpenAPI {
-    static let orders: JSONValue = [
+    static let orders = ListTable.documents.schemas + records
+
+    private static let records: JSONValue = [
         "Payment": closed(
             [
                 "receipt": ref("Identifier"), "currency": ["type": "string"],

@@ -69,5 +69,6 @@ extension StaffHandler {
             content: .json("CustomerExport"),
             problems: customerProblems
         ).served { call throws(HTTPProblem) in .json(try await call.exportCustomer()) },
+        documents,
     ]
 }
