@@ -59,7 +59,7 @@ extension LineMatch {
         Property("free", .flag) { $0.isFree }
         Property("skipped", .flag) { $0.isSkipped }
         Property("sku", .optional(.identifier)) { $0.item?.sku }
-        Property("title", .optional(.text)) { $0.item?.title }
+        Property("title", .optional(.text)) { $0.item?.displayName }
         Property("matchedBy", .optional(.text)) { $0.basis?.rawValue }
         Property("quantity", .optional(.quantity.described(as: ["type": "integer"]))) {
             $0.quantity
@@ -83,7 +83,7 @@ extension LineMatch.Evidence {
     package static let shape = Shape<Self>(measure: \.item.measure) {
         Property("source", .word(Source.allCases.map(\.rawValue))) { $0.source.rawValue }
         Property("sku", .identifier) { $0.item.sku }
-        Property("title", .text) { $0.item.title }
+        Property("title", .text) { $0.item.displayName }
         Property("packSize", .optional(.steps())) { $0.packSize }
         Property("quantity", .optional(.steps())) { $0.quantity }
         Property("unit", .ifAny(.text)) { $0.item.measure.isMeasured ? $0.item.measure.unit : nil }

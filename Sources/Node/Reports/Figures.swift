@@ -47,6 +47,11 @@ package struct Figures: Equatable, Sendable {
     package var returnedQuantity: Quantity { sum { $0.returnedQuantity } }
     package var unpricedUnits: Quantity { self[""].units }
 
+    /// Returns what rankings compare: the net sales in a currency, or without one, the units less returns.
+    func score(in currency: String?) -> Int64 {
+        currency.map { self[$0].net } ?? units - returnedUnits
+    }
+
     /// Whether any figure is too large to be shown.
     var isTooLarge: Bool {
         let amounts = takings.flatMap { [$0.gross, $0.discounts, $0.refunds, $0.net] }

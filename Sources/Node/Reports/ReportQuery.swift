@@ -15,6 +15,10 @@ package struct ReportQuery: Sendable {
     /// The last day, or nil for the latest of the stores' current days.
     package var to: Day?
     package var days: Int64 = 30
+    /// How the rows of a ranking by item are added up further.
+    package var itemGrouping: ItemGrouping?
+    /// The history that a comparison with the previous period needs, or nothing for a report without one.
+    package var comparing: [ComparedHistory] = []
     /// The time up to which the ledger has all sales, for each store that has an agent.
     package var knownThrough: [LocationID: LogTime] = [:]
 
@@ -47,9 +51,11 @@ package struct Report<Value: Sendable>: Sendable {
     package var period: ClosedRange<Day>
     package var waitingFor: [LateStore]
     package var progress: ReportProgress
+    package var groups: ItemGroups
+    package var previous: PreviousPeriod<Value>?
 }
 
-/// A row of a ranking, whose item and location are keys until ``ReportService/labels(of:)`` looks them up.
+/// A row of a ranking, whose item and location are keys until ``ReportService/labels(of:in:)`` looks them up.
 ///
 /// A ranking can have millions of rows, of which most callers want a few.
 package struct Ranked<Value: Sendable>: Sendable {
@@ -59,7 +65,7 @@ package struct Ranked<Value: Sendable>: Sendable {
 
 /// The catalogue's data for a row of a ranking.
 package struct RowLabel: Sendable {
-    package var item: Item
+    package var item: ItemSubject
     /// The location, or nil if the row is about several or none.
     package var location: Location?
     /// The current price at that location.

@@ -9,6 +9,37 @@ package struct StoreSales: Equatable, Sendable {
     package var figures: Figures
 }
 
+extension Report<[StoreSales]> {
+    /// The stores with their previous figures, including a closed store that sold only in the previous period.
+    package var compared: [(store: StoreSales, previous: Figures?)] {
+        guard let previous else { return value.map { ($0, nil) } }
+        let before = Dictionary(uniqueKeysWithValues: previous.value.map { ($0.location.id, $0.figures) })
+        let present = Set(value.map(\.location.id))
+        let closed = previous.value.filter { !present.contains($0.location.id) }.map {
+            StoreSales(location: $0.location, today: $0.today, figures: Figures())
+        }
+        return (value + closed).map { ($0, before[$0.location.id] ?? Figures()) }
+    }
+}
+
+extension [Ranked<Figures>] {
+    /// Returns the rows with their figures of a previous period, including the rows that sold only then.
+    package func compared(
+        with previous: Self?,
+        rankedBy currency: String?
+    ) -> [Ranked<(current: Figures, previous: Figures?)>] {
+        guard let previous else { return map { Ranked(key: $0.key, value: ($0.value, nil)) } }
+        let before = Dictionary(uniqueKeysWithValues: previous.map { ($0.key, $0.value) })
+        let rows = including(
+            previous,
+            key: \.key,
+            zeroed: { Ranked(key: $0.key, value: Figures()) },
+            isNegative: { $0.value.score(in: currency) < 0 }
+        )
+        return rows.map { Ranked(key: $0.key, value: ($0.value, before[$0.key] ?? Figures())) }
+    }
+}
+
 /// The reports about sales.
 extension ReportReader {
     /// Returns the figures of each day of the period, oldest first.
@@ -42,17 +73,16 @@ extension ReportReader {
         return storeSales(sums)
     }
 
-    /// Returns the period's figures for each item, ranked by net money in a currency, or else by units less returns.
+    /// Returns the period's figures for each item or group, ranked by ``Figures/score(in:)``.
     package func salesByProduct(
         rankedBy currency: String?
     ) throws(DatabaseError) -> [Ranked<Figures>] {
         var sums: [LevelKey: Figures] = [:]
         try forEachSale(in: period, ofEachItem: true) { _, key, takings in
-            sums[LevelKey(location: .unnamed, item: key.item), default: Figures()].add(takings)
+            let row = groups.key(of: LevelKey(location: .unnamed, item: key.item))
+            sums[row, default: Figures()].add(takings)
         }
-        return sums.ranked { figures in
-            currency.map { figures[$0].net } ?? figures.units - figures.returnedUnits
-        }
+        return sums.ranked { $0.score(in: currency) }
     }
 
     private func storeSales(_ sums: [LocationKey: Figures]) -> [StoreSales] {

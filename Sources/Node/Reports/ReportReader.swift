@@ -12,7 +12,8 @@ package struct ReportReader {
     /// The locations that the query selects, sorted by id.
     let stores: [StoreDirectory.Store]
     let item: ItemKey?
-    let period: ClosedRange<Day>
+    var period: ClosedRange<Day>
+    var groups = ItemGroups()
 
     init(
         _ query: ReportQuery,
@@ -35,6 +36,9 @@ package struct ReportReader {
                 reason:
                     "must be the period's last day, or at most \(ReportQuery.daysMax - 1) days before it"
             )
+        }
+        guard query.comparing.isEmpty || last - first < first else {
+            throw .malformed(field: "compare", reason: "needs a previous period that begins in 1970 or later")
         }
         period = first...last
     }
@@ -59,13 +63,12 @@ package struct ReportReader {
 
     /// Returns the SQL condition for the query's locations and item, given the expressions for those two keys.
     func selection(location: String = "location", item itemColumn: String = "item") -> String {
-        var conditions = ["TRUE"]
-        if query.locations != nil {
-            let keys = stores.map { "\($0.key.rawValue)" }.joined(separator: ", ")
-            conditions.append("\(location) IN (\(keys))")
-        }
-        if let item { conditions.append("\(itemColumn) = \(item.rawValue)") }
-        return conditions.joined(separator: " AND ")
+        locationSelection(location) + (item.map { " AND \(itemColumn) = \($0.rawValue)" } ?? "")
+    }
+
+    func locationSelection(_ column: String = "location") -> String {
+        guard query.locations != nil else { return "TRUE" }
+        return "\(column) IN (\(stores.map { "\($0.key.rawValue)" }.joined(separator: ", ")))"
     }
 
     /// The SQL condition for the query's locations and item, in a table whose key is a level's.

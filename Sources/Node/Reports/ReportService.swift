@@ -68,7 +68,7 @@ package final class ReportService: @unchecked Sendable {
                 let stores = try StoreDirectory(ledger)
                 var item: ItemKey?
                 if let sku = query.sku { item = try ledger.itemKey(sku) }
-                let reader: ReportReader
+                var reader: ReportReader
                 do throws(QueryFailure) {
                     reader = try ReportReader(query, item: item, stores, database, ledger)
                 } catch {
@@ -79,6 +79,9 @@ package final class ReportService: @unchecked Sendable {
                 guard progress.isCurrent else {
                     catchUp()
                     return .failure(.summing(percent: progress.percent))
+                }
+                reader.groups = try ledger.snapshot { (ledger) throws(DatabaseError) in
+                    try ItemGroups(query.itemGrouping, ledger)
                 }
                 let value: Value
                 do throws(DatabaseError) { value = try compute(reader) } catch {
@@ -91,7 +94,9 @@ package final class ReportService: @unchecked Sendable {
                         value: value,
                         period: reader.period,
                         waitingFor: reader.lateStores,
-                        progress: progress
+                        progress: progress,
+                        groups: reader.groups,
+                        previous: try reader.previous(compute)
                     )
                 )
             }
@@ -100,7 +105,7 @@ package final class ReportService: @unchecked Sendable {
     }
 
     /// Looks up the items, locations and prices of some rows of a ranking.
-    package func labels(of keys: [LevelKey]) async throws(QueryFailure) -> [RowLabel] {
+    package func labels(of keys: [LevelKey], in groups: ItemGroups = ItemGroups()) async throws(QueryFailure) -> [RowLabel] {
         try await run { (ledger) throws(DatabaseError) in
             try ledger.snapshot { (ledger) throws(DatabaseError) in
                 try keys.map { (key) throws(DatabaseError) in
@@ -109,7 +114,7 @@ package final class ReportService: @unchecked Sendable {
                     }
                     let price = Money(amount: item.price, currency: item.currency)
                     return RowLabel(
-                        item: item,
+                        item: groups.subject(key.item, item),
                         location: try ledger.location(key.location),
                         price: try ledger.offer(key)?.price ?? (item.currency.isEmpty ? nil : price)
                     )

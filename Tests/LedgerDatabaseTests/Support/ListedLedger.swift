@@ -103,7 +103,7 @@ struct ListedLedger {
             return LevelList.Row(
                 item: ItemLabel(
                     sku: item.sku,
-                    title: item.title,
+                    title: item.displayName,
                     isArchived: item.state == .archived
                 ),
                 site: Site(location: location, agent: contents.agents[location.id]),

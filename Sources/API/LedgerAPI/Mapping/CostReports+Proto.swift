@@ -5,7 +5,7 @@ extension ProtoCostSubject {
     fileprivate init(_ row: CostRow<some Any>) {
         self.init()
         day = row.day?.description ?? ""
-        (sku, title) = (row.sku?.text ?? "", row.title)
+        (group, sku, title) = (row.group, row.sku?.text ?? "", row.title)
         (locationID, locationName) = (row.location?.text ?? "", row.name)
         (unit, decimals) = (row.measure.unit, Int32(row.measure.decimals))
     }
@@ -13,7 +13,7 @@ extension ProtoCostSubject {
     fileprivate func row<Figures>(_ figures: Figures) -> CostRow<Figures> {
         var row = CostRow(figures)
         row.day = CalendarDate(day)
-        (row.sku, row.title) = (SKU(sku), title)
+        (row.group, row.sku, row.title) = (group, SKU(sku), title)
         (row.location, row.name) = (LocationID(locationID), locationName)
         row.measure = Measure(unit: unit, decimals: max(0, min(Int(decimals), Measure.decimalsMax)))
         return row

@@ -7,6 +7,8 @@ import Synchronization
 public struct CostSelection: Equatable, Sendable {
     /// What one row stands for.
     public var grouping: CostGrouping
+    /// How the rows of ``CostGrouping/product`` are added up further, or nil for a row for each item.
+    public var group: ItemGrouping?
     /// The only location to include, or nil for all.
     public var location: LocationID?
     /// The only item to include, or nil for all.
@@ -17,11 +19,13 @@ public struct CostSelection: Equatable, Sendable {
     /// Creates a selection, which by default has all rows.
     public init(
         by grouping: CostGrouping,
+        group: ItemGrouping? = nil,
         at location: LocationID? = nil,
         sku: SKU? = nil,
         limit: Int? = nil
     ) {
         self.grouping = grouping
+        self.group = group
         self.location = location
         self.sku = sku
         self.limit = limit
@@ -148,6 +152,7 @@ extension ProtoCostSelection {
         self.init()
         by = Grouping(rawValue: Int(selection.grouping.rawValue)) ?? .unspecified
         (locationID, sku) = (selection.location?.text ?? "", selection.sku?.text ?? "")
+        group = selection.group?.description ?? ""
         limit = UInt32(clamping: selection.limit ?? 0)
         self.consistency = ProtoConsistency(consistency)
     }

@@ -43,10 +43,12 @@ extension CostFigures: ShapedCosts {
 
 extension CostRow where Figures: ShapedCosts {
     /// Returns the shape of a report's rows, or without a grouping, of its total.
-    package static func shape(by grouping: CostGrouping?, in currency: String? = nil) -> Shape<Self>
-    {
+    ///
+    /// A row that `isGrouped` adds up several items, and so has no quantities.
+    package static func shape(by grouping: CostGrouping?, isGrouped: Bool = false, in currency: String? = nil) -> Shape<Self> {
         Shape(measure: \.measure, currency: constant(currency)) {
             if grouping == .day { Property("day", .text) { $0.day?.description ?? "" } }
+            if isGrouped { Property("group", .text) { $0.group } }
             if grouping?.hasItem == true {
                 Property("sku", .text) { $0.sku?.text ?? "" }
                 Property("title", .text) { $0.title }
@@ -55,15 +57,15 @@ extension CostRow where Figures: ShapedCosts {
                 Property("location", .text) { $0.location?.text ?? "" }
                 Property("name", .text) { $0.name }
             }
-            Figures.properties(ofOneItem: grouping?.hasItem == true)
+            Figures.properties(ofOneItem: grouping?.hasItem == true && !isGrouped)
             Property.measure
         }
     }
 
     /// Returns the shape of the rows in a CSV file, whose names are in snake case.
-    package static func fileShape(by grouping: CostGrouping, in currency: String?) -> Shape<Self> {
-        let figures = shape(by: grouping).without(
-            grouping.hasItem ? ["decimals"] : ["unit", "decimals"]
+    package static func fileShape(by grouping: CostGrouping, isGrouped: Bool = false, in currency: String?) -> Shape<Self> {
+        let figures = shape(by: grouping, isGrouped: isGrouped).without(
+            grouping.hasItem && !isGrouped ? ["decimals"] : ["unit", "decimals"]
         )
         let names = figures.properties.map { ($0.name, $0.words.joined(separator: "_")) }
         return Shape(measure: \.measure, currency: constant(currency)) {

@@ -74,7 +74,10 @@ public struct CostFigures: Equatable, Sendable {
 /// One row of a report about costs, whose ``CostGrouping`` decides which of the names are set.
 public struct CostRow<Figures: Equatable & Sendable>: Equatable, Sendable {
     public var day: CalendarDate?
+    /// With an ``ItemGrouping``, the product or the value that the row's items share, which is empty if they have none.
+    public var group = ""
     public var sku: SKU?
+    /// The item's ``Item/displayName``, or the name of the group.
     public var title = ""
     public var measure = Measure.piece
     public var location: LocationID?

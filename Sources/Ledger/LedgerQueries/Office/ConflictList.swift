@@ -8,7 +8,7 @@ package struct ConflictList: ListQuery {
         package var key: StoreRecordKey
         package var conflict: Conflict
         package var locationName: String
-        /// The item's title, or nil if the conflict has no item or names an unknown one.
+        /// The item's display name, or nil if the conflict has no item or names an unknown one.
         package var title: String?
         /// The item's current price at the location.
         package var price: Money?
@@ -79,7 +79,7 @@ package struct ConflictList: ListQuery {
             row.orders.append(NamedOrder(id: id, number: order.orderReference, isAtRisk: isAtRisk))
         }
         let offer = try context.reader.offer(LevelKey(location: key.location, item: itemKey))
-        (row.title, row.measure) = (item.title, item.measure)
+        (row.title, row.measure) = (item.displayName, item.measure)
         row.price =
             offer?.price
             ?? (item.currency.isEmpty ? nil : Money(amount: item.price, currency: item.currency))

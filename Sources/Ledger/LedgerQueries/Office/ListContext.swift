@@ -112,6 +112,9 @@ package final class ListContext {
             case "tolerance": label.tolerance = row.integer(1)
             case "product": label.product = row.text(1)
             case "product_title": label.productTitle = row.text(1)
+            case "options":
+                let options = [Attribute](optionsText: row.text(1)) ?? []
+                label.title = Item.displayName(sku: label.sku, title: label.title, options: options)
             case "unit_change" where label.unitChanges.isEmpty:
                 label.unitChanges = try reader.item(key)?.unitChanges ?? []
             default: break
@@ -122,8 +125,6 @@ package final class ListContext {
 
     /// Returns the label of an item in a document; items are never deleted.
     func label(of sku: SKU) throws -> ItemLabel { try label(try reader.knownItem(sku)) }
-
-    func title(_ sku: SKU) throws -> String { try label(of: sku).title }
 
     func site(_ key: LocationKey) throws(DatabaseError) -> Site {
         if let site = sites[key] { return site }

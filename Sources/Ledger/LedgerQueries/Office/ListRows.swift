@@ -6,6 +6,7 @@ import SQLiteSupport
 /// The properties of an item that a list shows beside its stock.
 package struct ItemLabel: Equatable, Sendable {
     package var sku: SKU
+    /// The item's ``Item/displayName``, which tells the variants of a product apart.
     package var title: String
     package var isArchived: Bool
     package var measure = Measure.piece

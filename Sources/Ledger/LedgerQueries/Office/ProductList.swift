@@ -9,12 +9,24 @@ package struct ProductList: ListQuery {
     package struct Row: Equatable, Sendable {
         package var item: Item
         package var total: StockTotal
+        /// The item's levels at those of ``ProductList/itemized`` that have one.
+        package var levels: [Level]
     }
+
+    package struct Level: Equatable, Sendable {
+        package var site: Site
+        package var level: StockLevel
+    }
+
+    /// The maximum number of locations whose levels a row has.
+    package static let itemizedMax = 24
 
     /// The only item to list, whatever its state.
     package var sku: SKU?
     /// The search, whose page size and token are replaced by those of the request.
     package var search: ItemSearch
+    /// The locations whose levels each row has beside its total; those that the list doesn't cover are left out.
+    package var itemized: [LocationID] = []
 
     package init(sku: SKU? = nil, search: ItemSearch = ItemSearch()) {
         self.sku = sku
@@ -24,11 +36,12 @@ package struct ProductList: ListQuery {
     package var needsSearchIndex: Bool { sku == nil && search.needsIndex }
 
     package func page(in context: ListContext) throws -> ListPage<Row> {
+        let shown = Set(try itemized.map(context.reader.knownLocation))
         if let sku {
             guard let found = try context.reader.item(sku) else {
                 throw LedgerQueryError.itemNotFound(sku)
             }
-            return context.page([try row(found.item, context)])
+            return context.page([try row(found.item, showing: shown, context)])
         }
         var search = search
         let affordable = context.scansLeft / max(1, context.locations.count)
@@ -40,16 +53,18 @@ package struct ProductList: ListQuery {
             let variants = found.variants[item.product] ?? []
             return variants.contains { $0.sku == item.sku } ? variants : variants + [item]
         }
-        let rows = try items.map { try row($0, context) }
+        let rows = try items.map { try row($0, showing: shown, context) }
         return ListPage(rows: rows, nextPageToken: found.nextPageToken, time: context.now)
     }
 
-    private func row(_ item: Item, _ context: ListContext) throws -> Row {
-        var total = StockTotal()
-        for (_, level) in try context.levels(of: try context.reader.knownItem(item.sku)) {
-            try total.add(level)
+    private func row(_ item: Item, showing shown: Set<LocationKey>, _ context: ListContext) throws -> Row {
+        var row = Row(item: item, total: StockTotal(), levels: [])
+        for (key, level) in try context.levels(of: try context.reader.knownItem(item.sku)) {
+            try row.total.add(level)
+            guard shown.contains(key.location) else { continue }
+            row.levels.append(Level(site: try context.site(key.location), level: level))
         }
-        return Row(item: item, total: total)
+        return row
     }
 }
 

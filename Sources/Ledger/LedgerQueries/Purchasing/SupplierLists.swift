@@ -51,7 +51,7 @@ package struct SupplierItemList: ListQuery {
                     supplier: supplier.id,
                     currency: supplier.currency,
                     item: $0,
-                    title: item.title,
+                    title: item.displayName,
                     measure: item.measure
                 )
             }
@@ -88,7 +88,7 @@ package struct ReorderPointList: ListQuery {
                     maximum: limits.maximum
                 )
                 rows.append(
-                    ListedReorderPoint(point: point, title: item.title, measure: item.measure)
+                    ListedReorderPoint(point: point, title: item.displayName, measure: item.measure)
                 )
             }
             if let next { return context.page(rows, next: [next]) }

@@ -36,7 +36,7 @@ extension LedgerServices {
                 response.summary = ProtoCostSummary(report.value, report.progress)
                 response.total = ProtoStockWorth(report.value.total)
                 for chunk in Self.chunks(of: report.value, limit: wanted.limit) {
-                    response.rows = try await reports.rows(chunk).map(ProtoStockWorth.init(row:))
+                    response.rows = try await reports.rows(chunk, in: report.groups).map(ProtoStockWorth.init(row:))
                     try await send(response.wireBytes)
                 }
             }
@@ -60,7 +60,7 @@ extension LedgerServices {
                     CalendarDate(days: UInt32(clamping: report.period.upperBound)).description
                 (response.valueBefore, response.valueAfter) = (costs.valueBefore, costs.valueAfter)
                 for chunk in Self.chunks(of: costs.ranking, limit: wanted.limit) {
-                    response.rows = try await reports.rows(chunk).map(ProtoCostFigures.init(row:))
+                    response.rows = try await reports.rows(chunk, in: report.groups).map(ProtoCostFigures.init(row:))
                     try await send(response.wireBytes)
                 }
             }
@@ -94,6 +94,15 @@ extension LedgerServices {
             deadline: deadline(of: call)
         )
         wanted.query.sku = try optional(selection.sku, "selection.sku")
+        if !selection.group.isEmpty {
+            wanted.query.itemGrouping = ItemGrouping(selection.group)
+            guard wanted.query.itemGrouping != nil else {
+                throw InvalidRequest(field: "selection.group", ItemGrouping.rule)
+            }
+            guard grouping == .product else {
+                throw InvalidRequest(field: "selection.group", "needs the grouping by product")
+            }
+        }
         let (grant, location) = (viewer(of: call), try optionalLocation(selection.locationID))
         if let grant, let location, !grant.reaches(location) {
             authorizer?.recordDenial(.storeScope, of: grant, call.path, from: origin(of: call))

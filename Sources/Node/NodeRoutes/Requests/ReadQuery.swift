@@ -13,6 +13,8 @@ package struct ReadQuery: Sendable {
     package private(set) var skus: [SKU] = []
     package private(set) var location: LocationID?
     package private(set) var attributes: [String] = []
+    /// The locations of the parameter `level_at`, which may be repeated.
+    package private(set) var levelLocations: [LocationID] = []
     /// The unparsed values of route-specific parameters, by name.
     package private(set) var others: [String: String] = [:]
     private var consistencyName: String?
@@ -41,6 +43,7 @@ package struct ReadQuery: Sendable {
                 try Self.once(location == nil, name)
                 location = try Parameter.identifier(value, name)
             case "attribute": attributes.append(value)
+            case "level_at": levelLocations.append(try Parameter.identifier(value, name))
             case "consistency":
                 try Self.once(consistencyName == nil, name)
                 consistencyName = value

@@ -4,12 +4,14 @@ import LedgerDatabase
 package import NodeInterface
 import SQLiteSupport
 
-/// A report about costs, whose rows have keys until ``ReportService/rows(_:)`` looks up their names.
+/// A report about costs, whose rows have keys until ``ReportService/rows(_:in:)`` looks up their names.
 package struct CostRanking<Figures: ReportedCosts>: Sendable {
     package struct Row: Sendable {
         var key: LevelKey
         var day: Day?
         var figures: Figures
+        /// The figures of the previous period, if the report compares with one.
+        package var previous: Figures?
     }
 
     /// The currency of all amounts, or nil if the ledger has no cost yet.
@@ -25,10 +27,10 @@ package struct CostRanking<Figures: ReportedCosts>: Sendable {
 
 extension CostGrouping {
     /// Returns the key of the row that includes a level.
-    func key(of level: LevelKey) -> LevelKey {
+    func key(of level: LevelKey, in groups: ItemGroups) -> LevelKey {
         LevelKey(
             location: hasLocation ? level.location : .unnamed,
-            item: hasItem ? level.item : .all
+            item: hasItem ? groups.key(of: level).item : .all
         )
     }
 }
@@ -36,7 +38,8 @@ extension CostGrouping {
 extension ReportService {
     /// Looks up the items and locations of some rows.
     package func rows<Figures>(
-        _ rows: ArraySlice<CostRanking<Figures>.Row>
+        _ rows: ArraySlice<CostRanking<Figures>.Row>,
+        in groups: ItemGroups = ItemGroups()
     ) async throws(QueryFailure) -> [CostRow<Figures>] {
         try await run { (ledger) throws(DatabaseError) in
             try ledger.snapshot { (ledger) throws(DatabaseError) in
@@ -44,9 +47,9 @@ extension ReportService {
                     var named = CostRow(row.figures)
                     named.day = row.day.map { CalendarDate(days: UInt32(clamping: $0)) }
                     if let item = try ledger.item(row.key.item) {
-                        (named.sku, named.title, named.measure) = (
-                            item.sku, item.title, item.measure
-                        )
+                        let subject = groups.subject(row.key.item, item)
+                        (named.group, named.sku) = (subject.group, subject.sku)
+                        (named.title, named.measure) = (subject.title, subject.measure)
                     }
                     if let location = try ledger.location(row.key.location) {
                         (named.location, named.name) = (location.id, location.name)

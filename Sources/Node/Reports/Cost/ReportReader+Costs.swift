@@ -9,6 +9,34 @@ package struct PeriodCosts: Sendable {
     package var valueAfter: Int64
 }
 
+extension Report<PeriodCosts> {
+    /// Returns the ranking with each row's figures of the previous period, if the report compares with one.
+    ///
+    /// A day is compared with the day that is one period earlier. Any other row is added if only that period has it.
+    package func compared(by grouping: CostGrouping, onlyShrinkage: Bool) -> CostRanking<CostFigures> {
+        var ranking = value.ranking
+        guard let earlier = previous?.value.ranking.rows else { return ranking }
+        if grouping != .day {
+            ranking.rows = ranking.rows.including(
+                earlier,
+                key: \.key,
+                zeroed: { .init(key: $0.key, figures: CostFigures()) },
+                isNegative: { $0.figures.score(byShrinkage: onlyShrinkage) < 0 }
+            )
+        }
+        func identity(_ row: CostRanking<CostFigures>.Row, later days: Int) -> UInt64 {
+            row.day.map { UInt64($0 + Day(days)) } ?? row.key.rawValue
+        }
+        let before = Dictionary(
+            uniqueKeysWithValues: earlier.map { (identity($0, later: period.count), $0.figures) }
+        )
+        for index in ranking.rows.indices {
+            ranking.rows[index].previous = before[identity(ranking.rows[index], later: 0)] ?? CostFigures()
+        }
+        return ranking
+    }
+}
+
 /// The report about the cost of sales, margin and shrinkage.
 extension ReportReader {
     /// Returns the period's figures: for each day in order, or else with the largest margin first.
@@ -27,7 +55,7 @@ extension ReportReader {
             guard period.contains(day) else { return }
             total.add(sums)
             days[Int(day - period.lowerBound)].add(sums)
-            groups[grouping.key(of: key), default: CostSums()].add(sums)
+            groups[grouping.key(of: key, in: self.groups), default: CostSums()].add(sums)
         }
         var ranking = CostRanking<CostFigures>(currency: try costCurrency())
         ranking.total = CostFigures(total)
@@ -42,7 +70,7 @@ extension ReportReader {
             ranking.rows.removeAll {
                 onlyShrinkage ? !$0.figures.hasShrinkage : $0.figures == CostFigures()
             }
-            ranking.rank { onlyShrinkage ? $0.figures.shrinkage : $0.figures.margin }
+            ranking.rank { $0.figures.score(byShrinkage: onlyShrinkage) }
         }
         let after = try valueAfterPeriod()
         let before = after.minus(total[.amount]).minus(total[.inTransit])
@@ -101,6 +129,8 @@ extension CostFigures {
         (revenue, uncostedRevenue) = (sums[.revenue], sums[.uncostedRevenue])
         unpricedCost = sums[.unpricedCost]
     }
+
+    fileprivate func score(byShrinkage: Bool) -> Int64 { byShrinkage ? shrinkage : margin }
 
     fileprivate var hasShrinkage: Bool { writeOffs | adjustments | lostInTransit != 0 }
 }

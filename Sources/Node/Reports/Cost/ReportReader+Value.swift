@@ -20,6 +20,7 @@ extension ReportReader {
             try moment.map { (moment) throws(DatabaseError) in try changes(after: moment) } ?? [:]
         var ranking = CostRanking<StockWorth>(currency: try costCurrency())
         var groups: [LevelKey: StockWorth] = [:]
+        let hasUnits = grouping.hasItem && query.itemGrouping == nil
         func add(_ key: LevelKey, now: CostSums, less later: CostSums) {
             var worth = StockWorth()
             worth.onHand = now[.onHand].minus(later[.onHand])
@@ -32,9 +33,9 @@ extension ReportReader {
             guard grouping != .level else {
                 return ranking.rows.append(.init(key: key, figures: worth))
             }
-            groups[grouping.key(of: key), default: StockWorth()].add(
+            groups[grouping.key(of: key, in: self.groups), default: StockWorth()].add(
                 worth,
-                withUnits: grouping.hasItem
+                withUnits: hasUnits
             )
         }
         try database.forEachRow(
@@ -59,7 +60,7 @@ extension ReportReader {
         let measures = try ledger.measuresByKey()
         ranking.rank { row in
             guard onlyUncosted else { return row.figures.value + row.figures.inTransit }
-            guard grouping.hasItem else { return row.figures.uncostedLevels }
+            guard hasUnits else { return row.figures.uncostedLevels }
             return (measures[row.key.item] ?? .piece).units(in: row.figures.uncostedUnits)
         }
         return ranking

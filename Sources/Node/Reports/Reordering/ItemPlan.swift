@@ -85,7 +85,7 @@ struct ItemPlan {
         let (level, shelf) = (levels[index], shelves[index])
         var row = ReorderSuggestion(
             sku: item.sku,
-            title: item.title,
+            title: item.displayName,
             measure: item.measure,
             location: location(of: index).id
         )

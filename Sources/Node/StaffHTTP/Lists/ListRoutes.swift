@@ -31,6 +31,11 @@ extension StaffHandler {
                     "Which items to list. The default is `active`.",
                     ["active", "archived", "all"]
                 ),
+                RouteParameter(
+                    "level_at",
+                    "A location whose stock each item lists in `levels`. Repeat it for several.",
+                    OpenAPI.list(of: "Identifier") + ["maxItems": .integer(Int64(ProductList.itemizedMax))]
+                ),
                 "location",
             ],
             as: .products

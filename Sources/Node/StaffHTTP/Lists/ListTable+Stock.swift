@@ -20,6 +20,14 @@ extension ListTable<ProductList.Row> {
         Property("sellable", .quantity) { $0.total.sellable }
             .about(aboutSellable)
         Property("incoming", .quantity) { $0.total.incoming }
+        Property("levels", .ifAny(.list(of: .object(level)))) { $0.levels.isEmpty ? nil : $0.levels }
+            .about("The stock at those locations of `level_at` that have a level of the item.").onlyInJSON
+    }
+
+    private static let level = Shape<ProductList.Level> {
+        Property("location", .identifier) { $0.site.location.id }
+        Property("sellable", .quantity) { $0.level.sellable }
+        Property("connected", .optional(.flag)) { $0.site.agent?.link.isConnected }
     }
 }
 

@@ -19,7 +19,12 @@ extension ReadQuery {
         search.sort = try choice("sort")
         search.product = others["product"]
         search.groupsProducts = try choice("group", of: ["product"]) != nil
-        return ProductList(sku: skus.first, search: search)
+        guard levelLocations.count <= ProductList.itemizedMax else {
+            throw .invalid("level_at", "is given too often; the limit is \(ProductList.itemizedMax)")
+        }
+        var list = ProductList(sku: skus.first, search: search)
+        list.itemized = levelLocations
+        return list
     }
 
     func levelList() throws(HTTPProblem) -> LevelList {

@@ -35,15 +35,17 @@ enum CostHandlers {
     static func costs(_ call: StaffCall) async throws(HTTPProblem) -> HTTPResponse {
         let grouping = try grouping(of: call, CostGrouping.allCases)
         let onlyShrinkage = try call.query.choice("filter", of: ["shrinkage"]) != nil
-        let report = try await call.report { (reader) throws(DatabaseError) in
+        let history: [ComparedHistory] = onlyShrinkage ? [.costs] : [.costs, .sales]
+        let report = try await call.report(comparing: history) { (reader) throws(DatabaseError) in
             try reader.costs(by: grouping, onlyShrinkage: onlyShrinkage)
         }
         let costs = report.value
         let values: JSONValue = [
             "valueBefore": .integer(costs.valueBefore), "valueAfter": .integer(costs.valueAfter),
         ]
-        let members = report.periodJSON + values
-        return try await respond(call, report, costs.ranking, members, by: grouping, named: "costs")
+        let members = report.periodJSON + values + report.previousJSON { json($0.ranking.total) }
+        let ranking = report.compared(by: grouping, onlyShrinkage: onlyShrinkage)
+        return try await respond(call, report, ranking, members, by: grouping, named: "costs")
     }
 
     private static func grouping(
@@ -78,30 +80,41 @@ enum CostHandlers {
         named name: String
     ) async throws(HTTPProblem) -> HTTPResponse {
         let (service, size) = (try call.reportService, try call.query.pageSize(call.limits))
+        let (groups, isGrouped) = (report.groups, report.groups.grouping != nil)
         guard try call.wantsCSV else {
+            let first = ranking.rows.prefix(grouping == .day ? .max : size)
             let rows: [CostRow<Figures>]
-            do {
-                rows = try await service.rows(ranking.rows.prefix(grouping == .day ? .max : size))
-            } catch {
-                throw HTTPProblem(error)
-            }
-            let total = CostRow<Figures>.shape(by: nil).json(CostRow(ranking.total), .http)
-            let shape = CostRow<Figures>.shape(by: grouping)
+            do { rows = try await service.rows(first, in: groups) } catch { throw HTTPProblem(error) }
+            let shape = CostRow<Figures>.shape(by: grouping, isGrouped: isGrouped)
             return report.response(
                 members + [
-                    "by": .text("\(grouping)"), "currency": .text(ranking.currency), "total": total,
+                    "by": .text("\(grouping)"), "currency": .text(ranking.currency),
+                    "total": json(ranking.total),
                 ],
-                rows: rows.map { shape.json($0, .http) },
+                rows: zip(rows, first).map { named, row in
+                    shape.json(named, .http) + (row.previous.map { ["previous": json($0)] } ?? [:])
+                },
                 of: ranking.rows.count
             )
         }
-        let shape = CostRow<Figures>.fileShape(by: grouping, in: ranking.currency)
+        let shape = CostRow<Figures>.fileShape(by: grouping, isGrouped: isGrouped, in: ranking.currency)
+        let earlier = CostRow<Figures>.shape(by: nil, in: ranking.currency).without(["unit", "decimals"])
+        let more = report.previous == nil ? [] : earlier.properties.map { (["previous"] + $0.words).joined(separator: "_") }
         let chunk = call.limits.pageSizeMax
-        return call.csv(named: "\(name)-by-\(grouping).csv", headings: shape.headings) { send in
+        return call.csv(named: "\(name)-by-\(grouping).csv", headings: shape.headings + more) { send in
             for start in stride(from: 0, to: ranking.rows.count, by: chunk) {
-                let rows = try await service.rows(ranking.rows[start...].prefix(chunk))
-                try await send(rows.map { shape.cells($0, .http) })
+                let part = ranking.rows[start...].prefix(chunk)
+                let rows = zip(try await service.rows(part, in: groups), part)
+                try await send(
+                    rows.map { named, row in
+                        shape.cells(named, .http) + (row.previous.map { earlier.cells(CostRow($0), .http) } ?? [])
+                    }
+                )
             }
         }
+    }
+
+    private static func json<Figures: ShapedCosts>(_ figures: Figures) -> JSONValue {
+        CostRow<Figures>.shape(by: nil).json(CostRow(figures), .http)
     }
 }

@@ -16,7 +16,7 @@ extension StaffHandler {
                 "Stock is valued at its moving average cost. The largest value comes first.",
             example: "/v1/reports/stock-value?by=product",
             parameters: [
-                grouping(CostHandlers.valueGroupings),
+                grouping(CostHandlers.valueGroupings), group,
                 .init(
                     "as_of",
                     "A past log position, a time (RFC 3339), or a day, which means its end at each location.",
@@ -39,7 +39,7 @@ extension StaffHandler {
                 "Each change of value counts on the day on which the ledger booked it. The largest margin comes first.",
             example: "/v1/reports/costs?by=product&days=7",
             parameters: [
-                grouping(CostGrouping.allCases),
+                grouping(CostGrouping.allCases), group, compare,
                 .init(
                     "filter",
                     "Only the rows that have shrinkage, with the largest first.",
@@ -113,14 +113,16 @@ extension OpenAPI {
                     "integer",
                     "The value on hand and in transit at the period's end."
                 ),
-            ]
+            ],
+            compares: true
         ),
     ]
 
     /// Returns a report's schema, in which a row's members are optional because they depend on `by`.
     private static func costReport<Figures: ShapedCosts>(
         _: Figures.Type,
-        _ members: JSONValue
+        _ members: JSONValue,
+        compares: Bool = false
     ) -> JSONValue {
         var row: JSONValue = [:]
         for grouping in CostGrouping.allCases {
@@ -128,15 +130,20 @@ extension OpenAPI {
                 CostRow<Figures>.shape(by: grouping).listSchema["properties"]?.members ?? []
             row = row.adding(properties.filter { row[$0.name] == nil })
         }
-        row += ["unit": string, "decimals": ["type": "integer"]]
-        let common: JSONValue = [
+        row += ["unit": string, "decimals": ["type": "integer"], "group": groupName]
+        let total = CostRow<Figures>.shape(by: nil).listSchema
+        var common: JSONValue = [
             "by": oneOf(CostGrouping.allCases.map { "\($0)" }),
             "currency": nullable(
                 "string",
                 "The currency of all amounts. Null until the ledger has a cost."
             ),
-            "total": CostRow<Figures>.shape(by: nil).listSchema,
+            "total": total, "group": string,
         ]
-        return report(members + common, of: closed(row, optional: row.members.map { $0.name }))
+        if compares {
+            row += ["previous": total]
+            common += ["previous": previousPeriod(total: total)]
+        }
+        return report(members + common, of: closed(row, optional: row.members.map { $0.name }), optional: ["group", "previous"])
     }
 }

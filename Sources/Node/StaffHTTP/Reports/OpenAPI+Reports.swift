@@ -13,8 +13,10 @@ extension OpenAPI {
             [
                 "from": day, "to": day, "by": oneOf(ReportHandlers.groupings),
                 "total": ref("SalesFigures"), "waitingFor": list(of: "LateStore"),
+                "group": string, "previous": previousPeriod(total: ref("SalesFigures")),
             ],
-            of: ref("SalesRow")
+            of: ref("SalesRow"),
+            optional: ["group", "previous"]
         ),
         "IdleStockReport": report(
             ["days": number, "units": units],
@@ -45,9 +47,10 @@ extension OpenAPI {
                 "incomplete": typed(
                     "boolean",
                     "Whether a store has yet to report sales that belong in this row."
-                )
+                ),
+                "previous": sales([:], optional: ["sales"]),
             ],
-            optional: salesNames.members.map { $0.name }
+            optional: salesNames.members.map { $0.name } + ["sales", "previous"]
         ),
         "Takings": closed([
             "currency": string,
@@ -78,8 +81,9 @@ extension OpenAPI {
     ]
     private static let salesNames: JSONValue = [
         "day": day, "month": string, "location": string, "name": string, "sku": string,
-        "title": string,
+        "title": string, "group": groupName,
     ]
+    static let groupName = typed("string", "The product or the value that the row's items share. Empty if they have none.")
     private static let figures: JSONValue = [
         "sales": count("The number of receipts and of orders that were shipped or handed over."),
         "units": units, "returnedUnits": units, "quantity": quantity, "returnedQuantity": quantity,
@@ -102,7 +106,17 @@ extension OpenAPI {
         return measured(closed(names + sums, optional: ["missingQuantity"]))
     }
 
-    static func report(_ members: JSONValue, of row: JSONValue) -> JSONValue {
+    static func previousPeriod(total: JSONValue) -> JSONValue {
+        closed([
+            "from": day, "to": day, "total": total,
+            "recordedFrom": nullable("string", "The first day for which the selected locations have such figures."),
+            "partial": typed("boolean", "Whether the period begins before `recordedFrom`, so that a change would mislead."),
+            "incomplete": typed("boolean", "Whether a store has yet to report sales of this period."),
+            "currentIsOpen": typed("boolean", "Whether the report's own period hasn't ended yet."),
+        ])
+    }
+
+    static func report(_ members: JSONValue, of row: JSONValue, optional: [String] = []) -> JSONValue {
         let common: JSONValue = [
             "rowCount": count(
                 "The number of rows in the whole report, all of which the CSV file has."
@@ -115,6 +129,6 @@ extension OpenAPI {
                 "description": "The start of the history, if the node has dropped older rows."
             ],
         ]
-        return closed(members + common)
+        return closed(members + common, optional: optional)
     }
 }

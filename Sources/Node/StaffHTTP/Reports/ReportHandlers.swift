@@ -45,46 +45,43 @@ enum ReportHandlers {
         _ call: StaffCall,
         by grouping: String
     ) async throws(HTTPProblem) -> HTTPResponse {
-        let report = try await call.report { (reader) throws(DatabaseError) in
+        let report = try await call.report(comparing: [.sales]) { (reader) throws(DatabaseError) in
             try reader.salesByDay()
         }
-        var groups: [(name: String, days: ClosedRange<Day>, figures: Figures)] = []
-        for (day, figures) in zip(report.period, report.value) {
+        // Each group has the offsets of its days, which are also those of the days that it is compared with.
+        var groups: [(name: String, offsets: ClosedRange<Int>)] = []
+        for (offset, day) in report.period.enumerated() {
             let name = grouping == "day" ? day.dayText : String(day.dayText.dropLast("-01".count))
-            if groups.last?.name != name { groups.append((name, day...day, Figures())) }
-            let last = groups.count - 1
-            groups[last].days = groups[last].days.lowerBound...day
-            groups[last].figures.add(figures)
+            let first = groups.last?.name == name ? groups.removeLast().offsets.lowerBound : offset
+            groups.append((name, first...offset))
         }
+        let start = report.period.lowerBound
         return try call.respond(
             report,
-            report.salesJSON(by: grouping, summing: report.value, in: call.reportMeasure),
+            report.salesJSON(by: grouping, in: call.reportMeasure) { $0 },
             named: "sales-by-\(grouping)",
-            columns: [grouping] + ReportRow.salesColumns,
-            rows: groups.map {
+            columns: [grouping] + report.salesColumns,
+            rows: groups.map { name, offsets in
                 ReportRow(
-                    [(grouping, $0.name)],
-                    $0.figures,
+                    [(grouping, name)],
+                    Figures(summing: report.value[offsets]),
+                    previous: report.previous.map { Figures(summing: $0.value[offsets]) },
                     in: call.reportMeasure,
-                    isIncomplete: report.isIncomplete($0.days)
+                    isIncomplete: report.isIncomplete(start + Day(offsets.lowerBound)...start + Day(offsets.upperBound))
                 )
             }
         )
     }
 
     private static func salesByStore(_ call: StaffCall) async throws(HTTPProblem) -> HTTPResponse {
-        let report = try await call.report { (reader) throws(DatabaseError) in
+        let report = try await call.report(comparing: [.sales]) { (reader) throws(DatabaseError) in
             try reader.salesByStore()
         }
         return try call.respond(
             report,
-            report.salesJSON(
-                by: "store",
-                summing: report.value.map(\.figures),
-                in: call.reportMeasure
-            ),
+            report.salesJSON(by: "store", in: call.reportMeasure) { $0.map(\.figures) },
             named: "sales-by-store",
-            columns: ["location", "name"] + ReportRow.salesColumns,
+            columns: ["location", "name"] + report.salesColumns,
             rows: report.rows(in: call.reportMeasure) { $0.names }
         )
     }
@@ -94,17 +91,27 @@ enum ReportHandlers {
         rankedBy currency: String?
     ) async throws(HTTPProblem) -> HTTPResponse {
         // The total comes from the days, because the products would count a receipt once for each of its lines.
-        let report = try await call.report { (reader) throws(DatabaseError) in
+        let report = try await call.report(comparing: [.sales]) { (reader) throws(DatabaseError) in
             (ranking: try reader.salesByProduct(rankedBy: currency), days: try reader.salesByDay())
         }
         let isIncomplete = report.isIncomplete(report.period)
+        let isGrouped = report.groups.grouping != nil
         return try await call.respond(
             report,
-            report.salesJSON(by: "product", summing: report.value.days, in: call.reportMeasure),
+            report.salesJSON(by: "product", in: call.reportMeasure) { $0.days },
             named: "sales-by-product",
-            columns: ["sku", "title"] + ReportRow.salesColumns,
-            ranking: report.value.ranking
-        ) { ReportRow($0.itemNames, $1, in: $0.item.measure, isIncomplete: isIncomplete) }
+            columns: (isGrouped ? ["group"] : []) + ["sku", "title"] + report.salesColumns,
+            ranking: report.value.ranking.compared(with: report.previous?.value.ranking, rankedBy: currency)
+        ) { label, figures in
+            ReportRow(
+                (isGrouped ? [("group", label.item.group)] : []) + label.itemNames,
+                figures.current,
+                previous: figures.previous,
+                in: label.item.measure,
+                isIncomplete: isIncomplete,
+                countsSales: label.item.sku != nil
+            )
+        }
     }
 
     static func idleStock(_ call: StaffCall) async throws(HTTPProblem) -> HTTPResponse {
@@ -162,12 +169,16 @@ enum ReportHandlers {
 extension Report {
     fileprivate func salesJSON(
         by grouping: String,
-        summing parts: [Figures],
-        in measure: Measure
+        in measure: Measure,
+        summing parts: (Value) -> [Figures]
     ) -> JSONValue {
-        let total = Figures(summing: parts).json(in: measure)
-        let own: JSONValue = ["by": .text(grouping), "total": total]
-        return periodJSON + own + waitingFor.json
+        func total(of value: Value) -> JSONValue { Figures(summing: parts(value)).json(in: measure) }
+        let own: JSONValue = ["by": .text(grouping), "total": total(of: value)]
+        return periodJSON + own + previousJSON(total: total) + waitingFor.json
+    }
+
+    fileprivate var salesColumns: [String] {
+        ReportRow.salesColumns + (previous == nil ? [] : ReportRow.previousSalesColumns)
     }
 }
 
@@ -177,12 +188,13 @@ extension Report<[StoreSales]> {
         names: (StoreSales) -> ReportRow.Names
     ) -> [ReportRow] {
         let late = Set(waitingFor.map(\.location.id))
-        return value.map {
+        return compared.map { store, previous in
             ReportRow(
-                names($0),
-                $0.figures,
+                names(store),
+                store.figures,
+                previous: previous,
                 in: measure,
-                isIncomplete: late.contains($0.location.id)
+                isIncomplete: late.contains(store.location.id)
             )
         }
     }

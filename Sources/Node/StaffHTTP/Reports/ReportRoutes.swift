@@ -34,6 +34,7 @@ extension StaffHandler {
                     "Ranks products by their net sales in this currency, instead of by units.",
                     ["type": "string", "pattern": "^[A-Z]{3}$"]
                 ),
+                group, compare,
             ] + period + ranking,
             content: .jsonOrCSV("SalesReport"),
             problems: [.itemNotFound, .locationNotFound]
@@ -73,6 +74,16 @@ extension StaffHandler {
     private static let common: [RouteParameter] =
         ["location", .format] + RouteParameter.consistency
     static let ranking: [RouteParameter] = ["sku", "page_size"] + common
+    static let group = RouteParameter(
+        "group",
+        "Adds up the items of `by=product`: `product` for the variants of each product, or `attribute:NAME` for each value of an option or attribute.",
+        ["type": "string", "pattern": "^(product|attribute:.+)$"]
+    )
+    static let compare = RouteParameter(
+        "compare",
+        "Adds the figures of the equally long period before this one, as `previous`.",
+        OpenAPI.oneOf(["previous"])
+    )
     private static let days = RouteParameter(
         "days",
         "The length of the period in days. The default is 30.",

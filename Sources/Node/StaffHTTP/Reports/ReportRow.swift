@@ -15,10 +15,9 @@ extension ReportRow {
     typealias Names = [(key: String, text: String?)]
 
     static let levelColumns = ["sku", "title", "location", "name"]
-    static let salesColumns = [
-        "currency", "sales", "units", "returned_units", "gross", "discounts", "refunds", "net",
-        "incomplete", "quantity", "returned_quantity", "unit",
-    ]
+    private static let sumColumns = ["sales", "units", "returned_units", "gross", "discounts", "refunds", "net"]
+    static let salesColumns = ["currency"] + sumColumns + ["incomplete", "quantity", "returned_quantity", "unit"]
+    static let previousSalesColumns = sumColumns.map { "previous_" + $0 }
     static let idleColumns =
         levelColumns + ["on_hand", "last_sale", "idle_days", "value", "currency", "unit"]
     static let stockoutColumns = levelColumns + ["days_out", "times", "still_out"]
@@ -34,18 +33,31 @@ extension ReportRow {
     /// Creates a row of sales, which has one record for each currency, because amounts in two can't share a column.
     ///
     /// If the row is about one measured item, it also has that item's quantities.
-    init(_ names: Names, _ figures: Figures, in measure: Measure, isIncomplete: Bool) {
-        let takings = figures.takings.isEmpty ? [Takings(currency: "")] : figures.takings
-        let records = takings.map { part in
+    /// The sums of several items don't tell how many receipts had any of them, so their row doesn't count sales.
+    init(
+        _ names: Names,
+        _ figures: Figures,
+        previous: Figures?,
+        in measure: Measure,
+        isIncomplete: Bool,
+        countsSales: Bool = true
+    ) {
+        func sums(_ part: Takings) -> [String] {
             let amounts = [part.gross, part.discounts, part.refunds, part.net].map {
                 part.currency.isEmpty ? "" : MinorUnits.number($0, currency: part.currency)
             }
-            let counts = [part.sales, part.units, part.returnedUnits].map { "\($0)" }
-            let measured = measure.cells([part.quantity, part.returnedQuantity])
-            let cells = [part.currency] + counts + amounts
-            return cells + ["\(isIncomplete)"] + measured
+            return [countsSales ? "\(part.sales)" : "", "\(part.units)", "\(part.returnedUnits)"] + amounts
         }
-        self.init(names, ["incomplete": .bool(isIncomplete)] + figures.json(in: measure), records)
+        let currencies = Set((figures.takings + (previous?.takings ?? [])).map(\.currency)).sorted()
+        let records = (currencies.isEmpty ? [""] : currencies).map { currency in
+            let part = figures[currency]
+            var cells = [currency] + sums(part) + ["\(isIncomplete)"]
+            cells += measure.cells([part.quantity, part.returnedQuantity])
+            return cells + (previous.map { sums($0[currency]) } ?? [])
+        }
+        var values = ["incomplete": .bool(isIncomplete)] + figures.json(in: measure, countsSales: countsSales)
+        if let previous { values += ["previous": previous.json(in: measure, countsSales: countsSales)] }
+        self.init(names, values, records)
     }
 
     init(_ label: RowLabel, _ idle: IdleStock) {
@@ -97,7 +109,7 @@ extension ReportRow {
 }
 
 extension RowLabel {
-    var itemNames: ReportRow.Names { [("sku", item.sku.text), ("title", item.title)] }
+    var itemNames: ReportRow.Names { [("sku", item.sku?.text ?? ""), ("title", item.title)] }
 
     fileprivate var names: ReportRow.Names {
         itemNames + [("location", location?.id.text), ("name", location?.name)]
@@ -110,7 +122,7 @@ extension Figures {
         for part in parts { add(part) }
     }
 
-    func json(in measure: Measure) -> JSONValue {
+    func json(in measure: Measure, countsSales: Bool = true) -> JSONValue {
         let money: [JSONValue] = takings.filter { !$0.currency.isEmpty }.map { part in
             [
                 "currency": .text(part.currency), "gross": .integer(part.gross),
@@ -118,12 +130,13 @@ extension Figures {
                 "net": .integer(part.net),
             ]
         }
+        let count: JSONValue = countsSales ? ["sales": .integer(sales)] : [:]
         let sums: JSONValue = [
-            "sales": .integer(sales), "units": .integer(units),
+            "units": .integer(units),
             "returnedUnits": .integer(returnedUnits), "unpricedUnits": .integer(unpricedUnits),
             "money": .array(money),
         ]
-        return sums
+        return count + sums
             + measure.members([
                 "quantity": .integer(quantity), "returnedQuantity": .integer(returnedQuantity),
             ])

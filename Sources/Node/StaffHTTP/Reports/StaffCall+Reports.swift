@@ -14,13 +14,18 @@ import SQLiteSupport
 /// The steps that all report routes share.
 extension StaffCall {
     /// Computes a report for the locations, the item and the period that the request names.
+    ///
+    /// If the request asks for a comparison, `history` is what the previous period's figures come from.
     func report<Value: Sendable>(
         including position: Position? = nil,
+        comparing history: [ComparedHistory] = [],
         _ compute: @escaping @Sendable (ReportReader) throws(DatabaseError) -> Value
     ) async throws(HTTPProblem) -> Report<Value> {
         var selection = ReportQuery(now: LogTime(microseconds: 0))
         selection.locations = try locations()
         selection.sku = query.skus.first
+        selection.itemGrouping = try itemGrouping
+        if try query.choice("compare", of: ["previous"]) != nil { selection.comparing = history }
         selection.from = try day("from")
         selection.to = try day("to")
         if let text = query.others["days"] {
@@ -67,7 +72,7 @@ extension StaffCall {
             _ part: ArraySlice<Ranked<Value>>
         ) async throws(HTTPProblem) -> [ReportRow] {
             do {
-                let labels = try await service.labels(of: part.map { $0.key })
+                let labels = try await service.labels(of: part.map { $0.key }, in: report.groups)
                 return zip(labels, part).map { row($0, $1.value) }
             } catch {
                 throw HTTPProblem(error)
@@ -89,6 +94,18 @@ extension StaffCall {
 
     /// The measure of the one item to which the report is narrowed; a report about all items counts only units.
     var reportMeasure: Measure { query.skus.first.map { measures[$0] } ?? .piece }
+
+    /// The parameter `group`, which adds up the rows of `by=product`.
+    var itemGrouping: ItemGrouping? {
+        get throws(HTTPProblem) {
+            guard let text = query.others["group"] else { return nil }
+            guard let grouping = ItemGrouping(text) else { throw .invalid("group", ItemGrouping.rule) }
+            guard query.others["by"] == "product" else {
+                throw .invalid("group", "can only be used with by=product")
+            }
+            return grouping
+        }
+    }
 
     var reportService: ReportService {
         get throws(HTTPProblem) {
@@ -144,11 +161,24 @@ extension Report {
             "progress": .integer(Int64(progress.percent)),
             "historyStart": .text(progress.historyStart?.rfc3339),
         ]
-        return .json(ByteBuffer(string: (members + common).rendered))
+        let group: JSONValue = groups.grouping.map { ["group": .string($0.description)] } ?? [:]
+        return .json(ByteBuffer(string: (members + group + common).rendered))
     }
 
     var periodJSON: JSONValue {
         ["from": .text(period.lowerBound.dayText), "to": .text(period.upperBound.dayText)]
+    }
+
+    /// Returns the member `previous`, or no members for a report without a comparison.
+    func previousJSON(total: (Value) -> JSONValue) -> JSONValue {
+        guard let previous else { return [:] }
+        let members: JSONValue = [
+            "from": .text(previous.period.lowerBound.dayText),
+            "to": .text(previous.period.upperBound.dayText), "total": total(previous.value),
+            "recordedFrom": .text(previous.recordedFrom?.dayText), "partial": .bool(previous.isPartial),
+            "incomplete": .bool(previous.isIncomplete), "currentIsOpen": .bool(previous.isCurrentOpen),
+        ]
+        return ["previous": members]
     }
 
     /// Whether any store may lack sales on one of these days.

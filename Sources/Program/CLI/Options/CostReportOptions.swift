@@ -41,10 +41,14 @@ struct CostReportOptions: ParsableArguments {
 
     func read<Value>(
         by grouping: CostGrouping,
+        group: ItemGrouping? = nil,
         _ body: (EstoqueClient, CostSelection, ReadConsistency) async throws -> Value
     ) async throws -> Value {
+        guard group == nil || grouping == .product else {
+            throw ValidationError("--group adds up items, so it needs --by product")
+        }
         let limit = limit ?? (csv || grouping == .day ? nil : Self.defaultLimit)
-        let selection = CostSelection(by: grouping, at: location, sku: item, limit: limit)
+        let selection = CostSelection(by: grouping, group: group, at: location, sku: item, limit: limit)
         let consistency = try reading.readConsistency()
         return try await reading.connection.withClient {
             try await body($0, selection, consistency)
@@ -55,14 +59,16 @@ struct CostReportOptions: ParsableArguments {
     func print<Figures: ShapedCosts>(
         _ report: CostReport<Figures>,
         by grouping: CostGrouping,
+        group: ItemGrouping? = nil,
         showing shown: Set<String>? = nil,
         members: JSONValue = [:],
         notes: [String] = []
     ) {
+        let isGrouped = group != nil
         guard !csv else {
-            return Self.printCSV(report.rows, CostRow.fileShape(by: grouping, in: report.currency))
+            return Self.printCSV(report.rows, CostRow.fileShape(by: grouping, isGrouped: isGrouped, in: report.currency))
         }
-        let shape = CostRow<Figures>.shape(by: grouping, in: report.currency)
+        let shape = CostRow<Figures>.shape(by: grouping, isGrouped: isGrouped, in: report.currency)
         let (total, totalShape) = (
             CostRow(report.total), CostRow<Figures>.shape(by: nil, in: report.currency)
         )
@@ -100,7 +106,8 @@ struct CostReportOptions: ParsableArguments {
             "position": .number(report.position.rawValue),
             "historyStart": .text(report.historyStart?.text),
         ]
-        Report(json: members + json, tables: [table], notes: notes).print(
+        let named: JSONValue = group.map { ["group": .string($0.description)] } ?? [:]
+        Report(json: members + named + json, tables: [table], notes: notes).print(
             as: reading.connection.output
         )
     }
@@ -114,6 +121,20 @@ struct CostReportOptions: ParsableArguments {
     }
 }
 
+/// The option that adds up the rows of several items.
+struct ItemGroupOption: ParsableArguments {
+    @Option(
+        help: "With --by product, add up the variants of each product (product), or the items with each value of an option or attribute (attribute:Size).",
+        transform: Self.parsed
+    )
+    var group: ItemGrouping?
+
+    private static func parsed(_ text: String) throws -> ItemGrouping {
+        guard let grouping = ItemGrouping(text) else { throw ValidationError(ItemGrouping.rule) }
+        return grouping
+    }
+}
+
 /// The options of the reports about a period.
 struct CostPeriodOptions: ParsableArguments {
     @Option(
@@ -121,6 +142,8 @@ struct CostPeriodOptions: ParsableArguments {
         transform: CostGrouping.parsed
     )
     var by = CostGrouping.store
+
+    @OptionGroup var items: ItemGroupOption
 
     @Option(
         help: ArgumentHelp("The first day. Default: 29 days before the last.", valueName: "day"),
@@ -137,7 +160,7 @@ struct CostPeriodOptions: ParsableArguments {
     @OptionGroup var options: CostReportOptions
 
     func run(onlyShrinkage: Bool, showing shown: Set<String>) async throws {
-        let costs = try await options.read(by: by) {
+        let costs = try await options.read(by: by, group: items.group) {
             try await $0.costs($1, from: from, to: to, onlyShrinkage: onlyShrinkage, $2)
         }
         let (before, after) = (costs.valueBefore, costs.valueAfter)
@@ -147,6 +170,7 @@ struct CostPeriodOptions: ParsableArguments {
         options.print(
             costs.report,
             by: by,
+            group: items.group,
             showing: shown,
             members: [
                 "from": .string("\(costs.from)"), "to": .string("\(costs.to)"),

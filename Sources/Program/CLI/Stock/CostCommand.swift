@@ -163,6 +163,8 @@ struct CostValue: AsyncParsableCommand {
     @Option(help: "What each row sums up: store, product or level.", transform: CostGrouping.parsed)
     var by = CostGrouping.store
 
+    @OptionGroup var items: ItemGroupOption
+
     @Option(
         help: ArgumentHelp(
             "A log position, a time, or a day, which means its end at each location.",
@@ -177,8 +179,8 @@ struct CostValue: AsyncParsableCommand {
     func run() async throws {
         guard by != .day else { throw ValidationError("--by must be store, product or level") }
         let asOf = try await asOf?.resolved(options)
-        let report = try await options.read(by: by) { try await $0.stockValue($1, asOf: asOf, $2) }
-        options.print(report, by: by)
+        let report = try await options.read(by: by, group: items.group) { try await $0.stockValue($1, asOf: asOf, $2) }
+        options.print(report, by: by, group: items.group)
     }
 }
 
