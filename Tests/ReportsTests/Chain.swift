@@ -231,7 +231,10 @@ final class Chain {
     /// Returns a ranking's rows under names such as `tea@lisbon`, or `tea` if they have no location.
     func named<Value>(_ rows: [Ranked<Value>]) async throws -> [(name: String, value: Value)] {
         zip(try await service.labels(of: rows.map(\.key)), rows).map { label, row in
-            ((label.item.sku?.text ?? label.item.group) + (label.location.map { "@\($0.id)" } ?? ""), row.value)
+            (
+                (label.item.sku?.text ?? label.item.group)
+                    + (label.location.map { "@\($0.id)" } ?? ""), row.value
+            )
         }
     }
 }

@@ -31,7 +31,9 @@ package struct ItemGroups: Sendable {
         switch grouping {
         case nil: return
         case .product?:
-            let row = try ledger.prepare("SELECT item, value FROM item_field WHERE name = 'product'")
+            let row = try ledger.prepare(
+                "SELECT item, value FROM item_field WHERE name = 'product'"
+            )
             while try row.step() { values[row.item] = row.text(1) }
         case .attribute(let name)?:
             try readValues(named: name, ledger)
@@ -41,17 +43,26 @@ package struct ItemGroups: Sendable {
         for (key, value) in values { oldest[value] = min(key, oldest[value] ?? key) }
     }
 
-    private mutating func readValues(named name: String, _ ledger: DatabaseReader) throws(DatabaseError) {
-        let attribute = try ledger.prepare("SELECT item, value FROM item_attribute WHERE name = ?1 AND value <> ''")
+    private mutating func readValues(
+        named name: String,
+        _ ledger: DatabaseReader
+    ) throws(DatabaseError) {
+        let attribute = try ledger.prepare(
+            "SELECT item, value FROM item_attribute WHERE name = ?1 AND value <> ''"
+        )
         attribute.bind(1, name)
         while try attribute.step() { values[attribute.item] = attribute.text(1) }
-        let options = try ledger.prepare("SELECT item, value FROM item_field WHERE name = 'options' AND instr(value, ?1)")
+        let options = try ledger.prepare(
+            "SELECT item, value FROM item_field WHERE name = 'options' AND instr(value, ?1)"
+        )
         options.bind(1, name + "=")
         // Many items have the same options, which are parsed only once.
         var parsed: [String: String] = [:]
         while try options.step() {
             let text = options.text(1)
-            let value = parsed[text] ?? [Attribute](optionsText: text)?.first { $0.name == name }?.value ?? ""
+            let value =
+                parsed[text] ?? [Attribute](optionsText: text)?.first { $0.name == name }?.value
+                ?? ""
             parsed[text] = value
             if !value.isEmpty { values[options.item] = value }
         }

@@ -13,7 +13,9 @@ extension Report<[StoreSales]> {
     /// The stores with their previous figures, including a closed store that sold only in the previous period.
     package var compared: [(store: StoreSales, previous: Figures?)] {
         guard let previous else { return value.map { ($0, nil) } }
-        let before = Dictionary(uniqueKeysWithValues: previous.value.map { ($0.location.id, $0.figures) })
+        let before = Dictionary(
+            uniqueKeysWithValues: previous.value.map { ($0.location.id, $0.figures) }
+        )
         let present = Set(value.map(\.location.id))
         let closed = previous.value.filter { !present.contains($0.location.id) }.map {
             StoreSales(location: $0.location, today: $0.today, figures: Figures())

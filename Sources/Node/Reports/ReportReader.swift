@@ -38,7 +38,10 @@ package struct ReportReader {
             )
         }
         guard query.comparing.isEmpty || last - first < first else {
-            throw .malformed(field: "compare", reason: "needs a previous period that begins in 1970 or later")
+            throw .malformed(
+                field: "compare",
+                reason: "needs a previous period that begins in 1970 or later"
+            )
         }
         period = first...last
     }

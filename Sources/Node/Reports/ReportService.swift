@@ -105,7 +105,10 @@ package final class ReportService: @unchecked Sendable {
     }
 
     /// Looks up the items, locations and prices of some rows of a ranking.
-    package func labels(of keys: [LevelKey], in groups: ItemGroups = ItemGroups()) async throws(QueryFailure) -> [RowLabel] {
+    package func labels(
+        of keys: [LevelKey],
+        in groups: ItemGroups = ItemGroups()
+    ) async throws(QueryFailure) -> [RowLabel] {
         try await run { (ledger) throws(DatabaseError) in
             try ledger.snapshot { (ledger) throws(DatabaseError) in
                 try keys.map { (key) throws(DatabaseError) in

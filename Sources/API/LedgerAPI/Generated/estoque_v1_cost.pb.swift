@@ -46,6 +46,10 @@ package nonisolated struct ProtoCostSelection: Sendable {
   /// Clears the value of `consistency`. Subsequent reads from it will return its default value.
   package mutating func clearConsistency() {self._consistency = nil}
 
+  /// With GROUPING_PRODUCT, adds up items: `product` for the variants of each product, or `attribute:NAME` for each
+  /// value of an option or attribute.
+  package var group: String = String()
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package nonisolated enum Grouping: SwiftProtobuf.Enum, Swift.CaseIterable {
@@ -121,6 +125,9 @@ package nonisolated struct ProtoCostSubject: Sendable {
   package var locationID: String = String()
 
   package var locationName: String = String()
+
+  /// The product or the value that the row's items share, if the selection has a `group`.
+  package var group: String = String()
 
   /// The unit and the number of decimal places of an item that is sold by measure.
   package var unit: String = String()
@@ -449,7 +456,7 @@ fileprivate nonisolated let _protobuf_package = "estoque.v1"
 
 nonisolated extension ProtoCostSelection: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".CostSelection"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}by\0\u{3}location_id\0\u{1}sku\0\u{1}limit\0\u{1}consistency\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}by\0\u{3}location_id\0\u{1}sku\0\u{1}limit\0\u{1}consistency\0\u{1}group\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -462,6 +469,7 @@ nonisolated extension ProtoCostSelection: SwiftProtobuf.Message, SwiftProtobuf._
       case 3: try { try decoder.decodeSingularStringField(value: &self.sku) }()
       case 4: try { try decoder.decodeSingularUInt32Field(value: &self.limit) }()
       case 5: try { try decoder.decodeSingularMessageField(value: &self._consistency) }()
+      case 6: try { try decoder.decodeSingularStringField(value: &self.group) }()
       default: break
       }
     }
@@ -487,6 +495,9 @@ nonisolated extension ProtoCostSelection: SwiftProtobuf.Message, SwiftProtobuf._
     try { if let v = self._consistency {
       try visitor.visitSingularMessageField(value: v, fieldNumber: 5)
     } }()
+    if !self.group.isEmpty {
+      try visitor.visitSingularStringField(value: self.group, fieldNumber: 6)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -496,6 +507,7 @@ nonisolated extension ProtoCostSelection: SwiftProtobuf.Message, SwiftProtobuf._
     if lhs.sku != rhs.sku {return false}
     if lhs.limit != rhs.limit {return false}
     if lhs._consistency != rhs._consistency {return false}
+    if lhs.group != rhs.group {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -507,7 +519,7 @@ nonisolated extension ProtoCostSelection.Grouping: SwiftProtobuf._ProtoNameProvi
 
 nonisolated extension ProtoCostSubject: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".CostSubject"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}day\0\u{1}sku\0\u{1}title\0\u{3}location_id\0\u{3}location_name\0\u{2}\u{f}unit\0\u{1}decimals\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}day\0\u{1}sku\0\u{1}title\0\u{3}location_id\0\u{3}location_name\0\u{1}group\0\u{2}\u{e}unit\0\u{1}decimals\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -520,6 +532,7 @@ nonisolated extension ProtoCostSubject: SwiftProtobuf.Message, SwiftProtobuf._Me
       case 3: try { try decoder.decodeSingularStringField(value: &self.title) }()
       case 4: try { try decoder.decodeSingularStringField(value: &self.locationID) }()
       case 5: try { try decoder.decodeSingularStringField(value: &self.locationName) }()
+      case 6: try { try decoder.decodeSingularStringField(value: &self.group) }()
       case 20: try { try decoder.decodeSingularStringField(value: &self.unit) }()
       case 21: try { try decoder.decodeSingularInt32Field(value: &self.decimals) }()
       default: break
@@ -543,6 +556,9 @@ nonisolated extension ProtoCostSubject: SwiftProtobuf.Message, SwiftProtobuf._Me
     if !self.locationName.isEmpty {
       try visitor.visitSingularStringField(value: self.locationName, fieldNumber: 5)
     }
+    if !self.group.isEmpty {
+      try visitor.visitSingularStringField(value: self.group, fieldNumber: 6)
+    }
     if !self.unit.isEmpty {
       try visitor.visitSingularStringField(value: self.unit, fieldNumber: 20)
     }
@@ -558,6 +574,7 @@ nonisolated extension ProtoCostSubject: SwiftProtobuf.Message, SwiftProtobuf._Me
     if lhs.title != rhs.title {return false}
     if lhs.locationID != rhs.locationID {return false}
     if lhs.locationName != rhs.locationName {return false}
+    if lhs.group != rhs.group {return false}
     if lhs.unit != rhs.unit {return false}
     if lhs.decimals != rhs.decimals {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}

@@ -45,7 +45,11 @@ extension CostRow where Figures: ShapedCosts {
     /// Returns the shape of a report's rows, or without a grouping, of its total.
     ///
     /// A row that `isGrouped` adds up several items, and so has no quantities.
-    package static func shape(by grouping: CostGrouping?, isGrouped: Bool = false, in currency: String? = nil) -> Shape<Self> {
+    package static func shape(
+        by grouping: CostGrouping?,
+        isGrouped: Bool = false,
+        in currency: String? = nil
+    ) -> Shape<Self> {
         Shape(measure: \.measure, currency: constant(currency)) {
             if grouping == .day { Property("day", .text) { $0.day?.description ?? "" } }
             if isGrouped { Property("group", .text) { $0.group } }
@@ -63,7 +67,11 @@ extension CostRow where Figures: ShapedCosts {
     }
 
     /// Returns the shape of the rows in a CSV file, whose names are in snake case.
-    package static func fileShape(by grouping: CostGrouping, isGrouped: Bool = false, in currency: String?) -> Shape<Self> {
+    package static func fileShape(
+        by grouping: CostGrouping,
+        isGrouped: Bool = false,
+        in currency: String?
+    ) -> Shape<Self> {
         let figures = shape(by: grouping, isGrouped: isGrouped).without(
             grouping.hasItem && !isGrouped ? ["decimals"] : ["unit", "decimals"]
         )

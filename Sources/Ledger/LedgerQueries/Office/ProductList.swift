@@ -57,7 +57,11 @@ package struct ProductList: ListQuery {
         return ListPage(rows: rows, nextPageToken: found.nextPageToken, time: context.now)
     }
 
-    private func row(_ item: Item, showing shown: Set<LocationKey>, _ context: ListContext) throws -> Row {
+    private func row(
+        _ item: Item,
+        showing shown: Set<LocationKey>,
+        _ context: ListContext
+    ) throws -> Row {
         var row = Row(item: item, total: StockTotal(), levels: [])
         for (key, level) in try context.levels(of: try context.reader.knownItem(item.sku)) {
             try row.total.add(level)

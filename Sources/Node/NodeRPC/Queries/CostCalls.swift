@@ -36,7 +36,9 @@ extension LedgerServices {
                 response.summary = ProtoCostSummary(report.value, report.progress)
                 response.total = ProtoStockWorth(report.value.total)
                 for chunk in Self.chunks(of: report.value, limit: wanted.limit) {
-                    response.rows = try await reports.rows(chunk, in: report.groups).map(ProtoStockWorth.init(row:))
+                    response.rows = try await reports.rows(chunk, in: report.groups).map(
+                        ProtoStockWorth.init(row:)
+                    )
                     try await send(response.wireBytes)
                 }
             }
@@ -60,7 +62,9 @@ extension LedgerServices {
                     CalendarDate(days: UInt32(clamping: report.period.upperBound)).description
                 (response.valueBefore, response.valueAfter) = (costs.valueBefore, costs.valueAfter)
                 for chunk in Self.chunks(of: costs.ranking, limit: wanted.limit) {
-                    response.rows = try await reports.rows(chunk, in: report.groups).map(ProtoCostFigures.init(row:))
+                    response.rows = try await reports.rows(chunk, in: report.groups).map(
+                        ProtoCostFigures.init(row:)
+                    )
                     try await send(response.wireBytes)
                 }
             }

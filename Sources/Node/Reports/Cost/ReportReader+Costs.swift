@@ -13,7 +13,10 @@ extension Report<PeriodCosts> {
     /// Returns the ranking with each row's figures of the previous period, if the report compares with one.
     ///
     /// A day is compared with the day that is one period earlier. Any other row is added if only that period has it.
-    package func compared(by grouping: CostGrouping, onlyShrinkage: Bool) -> CostRanking<CostFigures> {
+    package func compared(
+        by grouping: CostGrouping,
+        onlyShrinkage: Bool
+    ) -> CostRanking<CostFigures> {
         var ranking = value.ranking
         guard let earlier = previous?.value.ranking.rows else { return ranking }
         if grouping != .day {
@@ -31,7 +34,8 @@ extension Report<PeriodCosts> {
             uniqueKeysWithValues: earlier.map { (identity($0, later: period.count), $0.figures) }
         )
         for index in ranking.rows.indices {
-            ranking.rows[index].previous = before[identity(ranking.rows[index], later: 0)] ?? CostFigures()
+            ranking.rows[index].previous =
+                before[identity(ranking.rows[index], later: 0)] ?? CostFigures()
         }
         return ranking
     }

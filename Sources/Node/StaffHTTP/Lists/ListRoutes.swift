@@ -34,7 +34,9 @@ extension StaffHandler {
                 RouteParameter(
                     "level_at",
                     "A location whose stock each item lists in `levels`. Repeat it for several.",
-                    OpenAPI.list(of: "Identifier") + ["maxItems": .integer(Int64(ProductList.itemizedMax))]
+                    OpenAPI.list(of: "Identifier") + [
+                        "maxItems": .integer(Int64(ProductList.itemizedMax))
+                    ]
                 ),
                 "location",
             ],

@@ -20,8 +20,11 @@ extension ListTable<ProductList.Row> {
         Property("sellable", .quantity) { $0.total.sellable }
             .about(aboutSellable)
         Property("incoming", .quantity) { $0.total.incoming }
-        Property("levels", .ifAny(.list(of: .object(level)))) { $0.levels.isEmpty ? nil : $0.levels }
-            .about("The stock at those locations of `level_at` that have a level of the item.").onlyInJSON
+        Property("levels", .ifAny(.list(of: .object(level)))) {
+            $0.levels.isEmpty ? nil : $0.levels
+        }
+        .about("The stock at those locations of `level_at` that have a level of the item.")
+        .onlyInJSON
     }
 
     private static let level = Shape<ProductList.Level> {
@@ -129,5 +132,7 @@ extension ListTable<MovementList.Row> {
         Property.measureColumns
         Property("sequence", .integer) { $0.cause.sequence }
             .about("The number of the journal entry, by which a correction names a delivery.")
+        Property("order", .optional(.text)) { $0.cause.reservation?.orderReference?.text }
+        Property("receipt", .optional(.text)) { $0.cause.trace?.payment?.receipt.text }
     }
 }

@@ -20,7 +20,10 @@ extension ReadQuery {
         search.product = others["product"]
         search.groupsProducts = try choice("group", of: ["product"]) != nil
         guard levelLocations.count <= ProductList.itemizedMax else {
-            throw .invalid("level_at", "is given too often; the limit is \(ProductList.itemizedMax)")
+            throw .invalid(
+                "level_at",
+                "is given too often; the limit is \(ProductList.itemizedMax)"
+            )
         }
         var list = ProductList(sku: skus.first, search: search)
         list.itemized = levelLocations

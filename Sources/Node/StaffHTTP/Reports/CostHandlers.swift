@@ -84,7 +84,9 @@ enum CostHandlers {
         guard try call.wantsCSV else {
             let first = ranking.rows.prefix(grouping == .day ? .max : size)
             let rows: [CostRow<Figures>]
-            do { rows = try await service.rows(first, in: groups) } catch { throw HTTPProblem(error) }
+            do { rows = try await service.rows(first, in: groups) } catch {
+                throw HTTPProblem(error)
+            }
             let shape = CostRow<Figures>.shape(by: grouping, isGrouped: isGrouped)
             return report.response(
                 members + [
@@ -97,17 +99,27 @@ enum CostHandlers {
                 of: ranking.rows.count
             )
         }
-        let shape = CostRow<Figures>.fileShape(by: grouping, isGrouped: isGrouped, in: ranking.currency)
-        let earlier = CostRow<Figures>.shape(by: nil, in: ranking.currency).without(["unit", "decimals"])
-        let more = report.previous == nil ? [] : earlier.properties.map { (["previous"] + $0.words).joined(separator: "_") }
+        let shape = CostRow<Figures>.fileShape(
+            by: grouping,
+            isGrouped: isGrouped,
+            in: ranking.currency
+        )
+        let earlier = CostRow<Figures>.shape(by: nil, in: ranking.currency).without([
+            "unit", "decimals",
+        ])
+        let more =
+            report.previous == nil
+            ? [] : earlier.properties.map { (["previous"] + $0.words).joined(separator: "_") }
         let chunk = call.limits.pageSizeMax
-        return call.csv(named: "\(name)-by-\(grouping).csv", headings: shape.headings + more) { send in
+        return call.csv(named: "\(name)-by-\(grouping).csv", headings: shape.headings + more) {
+            send in
             for start in stride(from: 0, to: ranking.rows.count, by: chunk) {
                 let part = ranking.rows[start...].prefix(chunk)
                 let rows = zip(try await service.rows(part, in: groups), part)
                 try await send(
                     rows.map { named, row in
-                        shape.cells(named, .http) + (row.previous.map { earlier.cells(CostRow($0), .http) } ?? [])
+                        shape.cells(named, .http)
+                            + (row.previous.map { earlier.cells(CostRow($0), .http) } ?? [])
                     }
                 )
             }

@@ -144,6 +144,10 @@ extension OpenAPI {
             row += ["previous": total]
             common += ["previous": previousPeriod(total: total)]
         }
-        return report(members + common, of: closed(row, optional: row.members.map { $0.name }), optional: ["group", "previous"])
+        return report(
+            members + common,
+            of: closed(row, optional: row.members.map { $0.name }),
+            optional: ["group", "previous"]
+        )
     }
 }

@@ -83,7 +83,10 @@ extension OpenAPI {
         "day": day, "month": string, "location": string, "name": string, "sku": string,
         "title": string, "group": groupName,
     ]
-    static let groupName = typed("string", "The product or the value that the row's items share. Empty if they have none.")
+    static let groupName = typed(
+        "string",
+        "The product or the value that the row's items share. Empty if they have none."
+    )
     private static let figures: JSONValue = [
         "sales": count("The number of receipts and of orders that were shipped or handed over."),
         "units": units, "returnedUnits": units, "quantity": quantity, "returnedQuantity": quantity,
@@ -109,14 +112,27 @@ extension OpenAPI {
     static func previousPeriod(total: JSONValue) -> JSONValue {
         closed([
             "from": day, "to": day, "total": total,
-            "recordedFrom": nullable("string", "The first day for which the selected locations have such figures."),
-            "partial": typed("boolean", "Whether the period begins before `recordedFrom`, so that a change would mislead."),
-            "incomplete": typed("boolean", "Whether a store has yet to report sales of this period."),
+            "recordedFrom": nullable(
+                "string",
+                "The first day for which the selected locations have such figures."
+            ),
+            "partial": typed(
+                "boolean",
+                "Whether the period begins before `recordedFrom`, so that a change would mislead."
+            ),
+            "incomplete": typed(
+                "boolean",
+                "Whether a store has yet to report sales of this period."
+            ),
             "currentIsOpen": typed("boolean", "Whether the report's own period hasn't ended yet."),
         ])
     }
 
-    static func report(_ members: JSONValue, of row: JSONValue, optional: [String] = []) -> JSONValue {
+    static func report(
+        _ members: JSONValue,
+        of row: JSONValue,
+        optional: [String] = []
+    ) -> JSONValue {
         let common: JSONValue = [
             "rowCount": count(
                 "The number of rows in the whole report, all of which the CSV file has."

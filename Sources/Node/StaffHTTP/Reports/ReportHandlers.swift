@@ -67,7 +67,9 @@ enum ReportHandlers {
                     Figures(summing: report.value[offsets]),
                     previous: report.previous.map { Figures(summing: $0.value[offsets]) },
                     in: call.reportMeasure,
-                    isIncomplete: report.isIncomplete(start + Day(offsets.lowerBound)...start + Day(offsets.upperBound))
+                    isIncomplete: report.isIncomplete(
+                        start + Day(offsets.lowerBound)...start + Day(offsets.upperBound)
+                    )
                 )
             }
         )
@@ -101,7 +103,10 @@ enum ReportHandlers {
             report.salesJSON(by: "product", in: call.reportMeasure) { $0.days },
             named: "sales-by-product",
             columns: (isGrouped ? ["group"] : []) + ["sku", "title"] + report.salesColumns,
-            ranking: report.value.ranking.compared(with: report.previous?.value.ranking, rankedBy: currency)
+            ranking: report.value.ranking.compared(
+                with: report.previous?.value.ranking,
+                rankedBy: currency
+            )
         ) { label, figures in
             ReportRow(
                 (isGrouped ? [("group", label.item.group)] : []) + label.itemNames,
@@ -172,7 +177,9 @@ extension Report {
         in measure: Measure,
         summing parts: (Value) -> [Figures]
     ) -> JSONValue {
-        func total(of value: Value) -> JSONValue { Figures(summing: parts(value)).json(in: measure) }
+        func total(of value: Value) -> JSONValue {
+            Figures(summing: parts(value)).json(in: measure)
+        }
         let own: JSONValue = ["by": .text(grouping), "total": total(of: value)]
         return periodJSON + own + previousJSON(total: total) + waitingFor.json
     }

@@ -15,8 +15,11 @@ extension ReportRow {
     typealias Names = [(key: String, text: String?)]
 
     static let levelColumns = ["sku", "title", "location", "name"]
-    private static let sumColumns = ["sales", "units", "returned_units", "gross", "discounts", "refunds", "net"]
-    static let salesColumns = ["currency"] + sumColumns + ["incomplete", "quantity", "returned_quantity", "unit"]
+    private static let sumColumns = [
+        "sales", "units", "returned_units", "gross", "discounts", "refunds", "net",
+    ]
+    static let salesColumns =
+        ["currency"] + sumColumns + ["incomplete", "quantity", "returned_quantity", "unit"]
     static let previousSalesColumns = sumColumns.map { "previous_" + $0 }
     static let idleColumns =
         levelColumns + ["on_hand", "last_sale", "idle_days", "value", "currency", "unit"]
@@ -46,7 +49,8 @@ extension ReportRow {
             let amounts = [part.gross, part.discounts, part.refunds, part.net].map {
                 part.currency.isEmpty ? "" : MinorUnits.number($0, currency: part.currency)
             }
-            return [countsSales ? "\(part.sales)" : "", "\(part.units)", "\(part.returnedUnits)"] + amounts
+            return [countsSales ? "\(part.sales)" : "", "\(part.units)", "\(part.returnedUnits)"]
+                + amounts
         }
         let currencies = Set((figures.takings + (previous?.takings ?? [])).map(\.currency)).sorted()
         let records = (currencies.isEmpty ? [""] : currencies).map { currency in
@@ -55,8 +59,12 @@ extension ReportRow {
             cells += measure.cells([part.quantity, part.returnedQuantity])
             return cells + (previous.map { sums($0[currency]) } ?? [])
         }
-        var values = ["incomplete": .bool(isIncomplete)] + figures.json(in: measure, countsSales: countsSales)
-        if let previous { values += ["previous": previous.json(in: measure, countsSales: countsSales)] }
+        var values =
+            ["incomplete": .bool(isIncomplete)]
+            + figures.json(in: measure, countsSales: countsSales)
+        if let previous {
+            values += ["previous": previous.json(in: measure, countsSales: countsSales)]
+        }
         self.init(names, values, records)
     }
 

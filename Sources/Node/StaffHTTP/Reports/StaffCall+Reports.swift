@@ -99,7 +99,9 @@ extension StaffCall {
     var itemGrouping: ItemGrouping? {
         get throws(HTTPProblem) {
             guard let text = query.others["group"] else { return nil }
-            guard let grouping = ItemGrouping(text) else { throw .invalid("group", ItemGrouping.rule) }
+            guard let grouping = ItemGrouping(text) else {
+                throw .invalid("group", ItemGrouping.rule)
+            }
             guard query.others["by"] == "product" else {
                 throw .invalid("group", "can only be used with by=product")
             }
@@ -175,8 +177,10 @@ extension Report {
         let members: JSONValue = [
             "from": .text(previous.period.lowerBound.dayText),
             "to": .text(previous.period.upperBound.dayText), "total": total(previous.value),
-            "recordedFrom": .text(previous.recordedFrom?.dayText), "partial": .bool(previous.isPartial),
-            "incomplete": .bool(previous.isIncomplete), "currentIsOpen": .bool(previous.isCurrentOpen),
+            "recordedFrom": .text(previous.recordedFrom?.dayText),
+            "partial": .bool(previous.isPartial),
+            "incomplete": .bool(previous.isIncomplete),
+            "currentIsOpen": .bool(previous.isCurrentOpen),
         ]
         return ["previous": members]
     }

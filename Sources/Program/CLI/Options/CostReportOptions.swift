@@ -48,7 +48,13 @@ struct CostReportOptions: ParsableArguments {
             throw ValidationError("--group adds up items, so it needs --by product")
         }
         let limit = limit ?? (csv || grouping == .day ? nil : Self.defaultLimit)
-        let selection = CostSelection(by: grouping, group: group, at: location, sku: item, limit: limit)
+        let selection = CostSelection(
+            by: grouping,
+            group: group,
+            at: location,
+            sku: item,
+            limit: limit
+        )
         let consistency = try reading.readConsistency()
         return try await reading.connection.withClient {
             try await body($0, selection, consistency)
@@ -66,7 +72,10 @@ struct CostReportOptions: ParsableArguments {
     ) {
         let isGrouped = group != nil
         guard !csv else {
-            return Self.printCSV(report.rows, CostRow.fileShape(by: grouping, isGrouped: isGrouped, in: report.currency))
+            return Self.printCSV(
+                report.rows,
+                CostRow.fileShape(by: grouping, isGrouped: isGrouped, in: report.currency)
+            )
         }
         let shape = CostRow<Figures>.shape(by: grouping, isGrouped: isGrouped, in: report.currency)
         let (total, totalShape) = (
@@ -124,7 +133,8 @@ struct CostReportOptions: ParsableArguments {
 /// The option that adds up the rows of several items.
 struct ItemGroupOption: ParsableArguments {
     @Option(
-        help: "With --by product, add up the variants of each product (product), or the items with each value of an option or attribute (attribute:Size).",
+        help:
+            "With --by product, add up the variants of each product (product), or the items with each value of an option or attribute (attribute:Size).",
         transform: Self.parsed
     )
     var group: ItemGrouping?

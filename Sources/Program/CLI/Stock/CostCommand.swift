@@ -179,7 +179,9 @@ struct CostValue: AsyncParsableCommand {
     func run() async throws {
         guard by != .day else { throw ValidationError("--by must be store, product or level") }
         let asOf = try await asOf?.resolved(options)
-        let report = try await options.read(by: by, group: items.group) { try await $0.stockValue($1, asOf: asOf, $2) }
+        let report = try await options.read(by: by, group: items.group) {
+            try await $0.stockValue($1, asOf: asOf, $2)
+        }
         options.print(report, by: by, group: items.group)
     }
 }
