@@ -122,8 +122,19 @@ def cell(page, key, column):
     return row(page, key).locator(f'td[data-name="{column}"]')
 
 
+def editor(page):
+    """Returns the open dialog, or the form of the document that is being written."""
+    return page.locator("dialog[open], form.document")
+
+
 def submit(page, label):
-    """Presses a button of the open dialog, and waits until the dialog has closed."""
-    dialog = page.get_by_role("dialog")
-    dialog.get_by_role("button", name=label, exact=True).click()
-    expect(dialog).to_have_count(0)
+    """Presses a button of the editor, and waits until the editor has closed. Cancel discards what was typed."""
+    def agree(question):
+        question.accept()
+
+    if label == "Cancel":
+        page.on("dialog", agree)
+    editor(page).get_by_role("button", name=label, exact=True).click()
+    expect(editor(page)).to_have_count(0)
+    if label == "Cancel":
+        page.remove_listener("dialog", agree)

@@ -2,7 +2,7 @@
 from playwright.sync_api import expect
 
 from checks.harness import check
-from pages.office import PHONE, cell, loaded, office, row, submit
+from pages.office import PHONE, cell, editor, loaded, office, row, submit
 from pages.office_desk import download, figure, go_to, records, reservation_of, sell
 
 PRICE = {"amount": 2490, "currency": "EUR"}
@@ -23,13 +23,13 @@ def add_and_receive_ham(page):
     page.get_by_role("button", name="Add product").click()
     page.get_by_role("link", name="See stock").click()
     page.get_by_role("button", name="Receive goods").click()
-    dialog = page.get_by_role("dialog")
+    dialog = editor(page)
     dialog.get_by_label("Location").select_option("lisbon")
     weight = dialog.get_by_label("Quantity: Smoked ham (kg)")
     weight.fill("4,2505")
     assert "0.001\u00a0kg" in weight.evaluate("input => input.validationMessage")
     weight.fill("4,25")
-    pick(dialog, "Find a product", "tea")
+    pick(dialog, "Add a product", "tea")
     expect(dialog.get_by_label("Quantity: Green tea")).to_have_value("1")
     submit(page, "Receive")
     expect(page.locator(".toast")).to_have_text("Received at Lisboa: 1 + 4.250 kg.")
@@ -60,7 +60,7 @@ def hand_over_more_and_take_some_back(o, page):
 
 def transfer_and_count(page):
     go_to(page, "/transfers?new=1&sku=ham&to=porto")
-    dialog = page.get_by_role("dialog")
+    dialog = editor(page)
     dialog.get_by_label("From").select_option("lisbon")
     dialog.get_by_label("Units: Smoked ham (kg)").fill("1,25")
     expect(cell(page, "ham", "Stock at source")).to_have_text("3.850 kg")

@@ -59,7 +59,7 @@ class Week:
     def receive(self, titles, values):
         dialog = press(self.go("/stock?location=centro"), "Receive goods")
         for title in titles:
-            pick(dialog, "Find a product", title)
+            pick(dialog, "Add a product", title)
         enter(dialog, values)
         return dialog
 
@@ -92,7 +92,7 @@ def a_hundred_caps_for_ten_and_labels_booked_twice(week):
     page, tally = week.page, week.tally
     dialog = week.receive(["Cap", "Label", "Ham"], {
         "Quantity: Cap": 100, "Unit cost: Cap": "15", "Unit cost: Label": "0,0149", "Quantity: Label": 900,
-        "Quantity: Ham (kg)": 5, "Total cost: Ham": "8.00", "Reference (optional)": "NF-8812"})
+        "Quantity: Ham (kg)": 5, "Total cost: Ham": "8.00", "Reference (optional)": "NF 8812"})
     expect(dialog.get_by_label("Total cost: Label")).to_have_value("13.41")
     expect(dialog.get_by_label("Cost per kg: Ham")).to_have_value("1.60")
     week.look("receive")

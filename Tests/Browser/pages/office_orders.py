@@ -33,6 +33,10 @@ def open_picking_list(page):
     open_screen(page, "Orders").get_by_role("button", name="Picking list").click()
 
 
+def timeline(page):
+    return page.locator(".timeline li")
+
+
 def take_return(page, values):
     book_units(page, "Take a return", values, "Record the return")
 
@@ -56,6 +60,14 @@ def office_picks_ships_takes_back_and_erases_a_warehouses_order(shop):
             book_units(page, "Ship", {"Units: Stoneware mug": 1})
             expect(cell(page, "depot/mug", "Open")).to_have_text("1")
             chain.assert_well_made(page, "order")
+            page.get_by_role("link", name="Packing slip").click()
+            page.emulate_media(media="print")
+            expect(page.locator(".facts")).to_contain_text(ANA["address"])
+            expect(page.locator("tbody td")).to_have_text(["4", "0", "1", "1"])
+            expect(page.locator("body")).not_to_contain_text("€")
+            chain.assert_readable(page, "slip")
+            page.emulate_media(media="screen")
+            page.go_back()
             expect(press(page, "Cancel order")).to_contain_text("cancelling doesn’t refund it")
             submit(page, "Cancel order")
             expect(page.locator(".badge")).to_have_text(["Shipped", "€12.00 to refund"])
@@ -73,6 +85,11 @@ def office_picks_ships_takes_back_and_erases_a_warehouses_order(shop):
             expect(page.locator(".figures dd")).to_have_text(["€19.00", "€38.00", "€4.35", "€14.65"])
             assert levels(chain, "tea", "depot", "lisbon") + levels(chain, "mug", "depot") == [196, 42, 59]
             assert [refund["amount"] for refund in chain.get("/v1/orders/M-1")["refunds"]] == [{"amount": 435, "currency": "EUR"}]
+
+            expect(timeline(page)).to_contain_text([
+                "Refund given€4.35", "Goods returned2 × Green tea", "Cancelled1 × Stoneware mug",
+                "Shipped from Central depot4 × Green tea, 1 × Stoneware mug", "Payment received€38.00", "Order placed"])
+            expect(timeline(page)).to_have_count(6)
 
             book_units(page, "Erase customer")
             expect(page.locator("#toast")).to_have_text("The customer was erased from 2 orders.")
@@ -123,3 +140,22 @@ def office_suggests_refunds_that_follow_a_lines_total_and_the_discount(shop):
                 take_return(page, {"Units: Green tea": 1})
                 expect(page.locator(".figures dd")).to_have_text([f"€{total}", "€13.90", f"€{refunded}", "€0.00"])
             expect(page.locator(".facts").last.locator("div")).to_have_text(["Shipping€4.90", "Discount-€1.00"])
+
+
+@check
+def office_timeline_says_who_moved_paid_and_handed_over_and_what_was_undone(shop):
+    with office(shop, has_roles=True) as chain:
+        unpaid_order(chain, "A-17", "tea@porto=2")
+        rita = chain.node.grant("rita", "manager")
+        for path, body in (("reservations/cart-A-17/move", {"destination": "lisbon"}),
+                           ("reservations/cart-A-17/mark-paid", {"payment": "p"}), ("reservations/cart-A-17/take-back", {"payment": "p"}),
+                           ("pickups/cart-A-17/fulfill", {}), ("reservations/cart-A-17/waive", {}),
+                           ("returns", {"reservation": "cart-A-17", "location": "lisbon", "voids": True,
+                                        "lines": [{"sku": "tea", "quantity": 1}]})):
+            assert chain.request(f"/v1/{path}", body, rita)[0] == 200, path
+        assert chain.request("/v1/reservations/cart-A-17/move", {"destination": "nowhere"})[0] != 200
+        with chain.visit("/orders/A-17") as page:
+            expect(timeline(page).locator("strong")).to_have_text([
+                "Hand-over undone", "Balance waived", "Handed over at Lisboa", "Payment taken back", "Payment received", "Moved to Lisboa",
+                "Order placed"])
+            expect(timeline(page).filter(has_text="· rita")).to_have_count(6)

@@ -55,13 +55,17 @@ def office_sets_and_accepts_minimums_and_drafts_their_refills(shop):
             expect(task.get_by_role("listitem")).to_have_text([
                 "Stoneware mugLisboa · 12 left, minimum 12", "Green teaPorto · 3 left, minimum 4", "Moka potFaro · 3 left, minimum 10"])
             task.get_by_role("link", name="Reorder").click()
+            enter(page, {"Quantity: Green tea for Porto, from Central depot": "2,5", "Quantity: Moka pot for Faro, from Acme": 42})
+            row(page, "porto tea").get_by_role("button", name="Create draft").click()
+            expect(page.locator("input:invalid")).to_be_focused()
+            page.locator("input:invalid").fill("25")
             row(page, "porto tea").get_by_role("button", name="Create draft").click()
             expect(page.locator("tbody tr")).to_have_count(2)
             page.get_by_role("button", name="Create all drafts").click()
             expect(page.get_by_text("Nothing needs refilling")).to_be_visible()
             expect(page.get_by_role("link", name="PO1 → Faro")).to_have_attribute("href", "/office/purchases/PO1")
         order, = chain.get("/v1/purchase-orders")["purchaseOrders"]
-        assert (order["state"], order["lines"][0]["ordered"]) == ("DRAFT", 36), order
+        assert (order["state"], order["lines"][0]["ordered"]) == ("DRAFT", 42), order
         transfers = chain.get("/v1/transfers")["transfers"]
         assert [(one["from"], one["to"], one["lines"][0]["requested"]) for one in transfers] == [
-            ("depot", "lisbon", 8), ("depot", "porto", 27)]
+            ("depot", "lisbon", 8), ("depot", "porto", 25)]

@@ -108,7 +108,8 @@ def office_screens_fit_three_widths_without_axe_violations_or_jumps(shop):
         with o.visit() as page:
             upload(page, "stock", "delivery.csv", "sku,location,receive,document,Remark\ntea,lisbon,5,N1,fragile\nnone,porto,1,N1,\n")
             imported = page.url.partition("/office")[2]
-        screens = [*LISTS, *details(o, "lisbon"), "/products?new=1", "/people", "/people/audit", imported]
+        screens = [*LISTS, *details(o, "lisbon"), "/products?new=1", "/transfers?new=1&sku=bowl", "/receiving?sku=bowl",
+                   f"/orders/{reservation_of(o, 'open-lisbon')}/slip/lisbon", "/people", "/people/audit", imported]
         # Portuguese has the longer words, so it gets the narrowest screen.
         for viewport, options in ((PHONE, {"locale": "pt-BR", "has_touch": True}), (TABLET, {"color_scheme": "dark"}), (LAPTOP, {})):
             with o.visit(viewport=viewport, reduced_motion="reduce", **options) as page:

@@ -5,7 +5,7 @@ import pathlib
 from playwright.sync_api import expect
 
 from checks.harness import check, eventually
-from pages.office import PHONE, cell, office, row, submit
+from pages.office import PHONE, cell, editor, office, row, submit
 
 
 def fill_update(page, key, action, quantity=None, reason=None):
@@ -70,7 +70,7 @@ def office_stock_is_received_adjusted_and_written_off(shop):
         dialog = fill_update(page, "porto", "Write off units for sale", 4, "Broken")
         dialog.get_by_role("button", name="Save").click()
         expect(dialog.get_by_role("alert")).to_contain_text("Not enough stock")
-        page.keyboard.press("Escape")
+        submit(page, "Cancel")
         assert one.level("porto", "tea")["unavailable"] == 0
 
         # A store's staff undo their own deliveries, but correct no cost, and see no other store's.
@@ -110,7 +110,7 @@ def office_stock_takes_a_scanned_delivery_and_asks_about_an_unusual_one(shop):
         one.assert_well_made(page, "stock")
         one.post("/v1/locations:upsert", {"location": "porto", "quantityBound": 100, "only": ["quantityBound"]})
         page.get_by_role("button", name="Receive goods").click()
-        dialog = page.get_by_role("dialog")
+        dialog = editor(page)
         dialog.get_by_role("searchbox").press_sequentially("mug\nmug\n")
         expect(dialog.get_by_label("Quantity: Stoneware mug")).to_have_value("2")
         dialog.get_by_role("searchbox").fill("green")

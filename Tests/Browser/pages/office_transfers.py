@@ -4,7 +4,7 @@ import json
 from playwright.sync_api import expect
 
 from checks.harness import check
-from pages.office import PHONE, cell, loaded, office, row, submit
+from pages.office import PHONE, cell, editor, loaded, office, row, submit
 from pages.shop import intercept
 
 
@@ -15,9 +15,9 @@ def open_screen(page, name):
 
 
 def press(page, label):
-    """Presses the screen's first button with this label, and returns the dialog that it opens."""
+    """Presses the screen's first button with this label, and returns the editor that it opens."""
     page.get_by_role("main").get_by_role("button", name=label, exact=True).first.click()
-    return page.get_by_role("dialog")
+    return editor(page)
 
 
 def enter(place, values):
@@ -99,7 +99,7 @@ def office_ships_a_transfer_receives_a_part_and_cancels_the_rest(shop):
 def office_prefills_a_transfer_and_offers_a_store_only_its_own_side(shop):
     with office(shop, has_roles=True) as chain:
         with chain.visit("/transfers?new=1&sku=tea&to=porto", viewport=PHONE) as page:
-            dialog = page.get_by_role("dialog")
+            dialog = editor(page)
             dialog.get_by_label("From").select_option(label="Porto")
             expect(cell(page, "tea", "Stock at source")).to_have_text("3")
             dialog.get_by_role("button", name="Create transfer").click()

@@ -104,9 +104,19 @@ export function costFields(item, currency, quantity, start) {
     return amount;
   }
 
+  /**
+   * Takes over the cost that the user has typed into other fields, if any.
+   * @param {{ typed: () => typeof typed, unit: HTMLInputElement, total: HTMLInputElement }} other
+   */
+  function adopt(other) {
+    typed = other.typed();
+    if (typed) [unit.control.value, total.value] = [other.unit.value, other.total.value];
+    follow();
+  }
+
   follow();
   const unitNode = isMeasured(item) ? h("span", { class: "with-unit" }, unit.control, `/${unitSymbol(item)}`) : unit.control;
-  return { unit: unit.control, unitNode, total, get, follow };
+  return { unit: unit.control, unitNode, total, get, follow, adopt, typed: () => typed };
 }
 
 /**

@@ -1,6 +1,7 @@
 // The counts that are in progress. The browser stores them, one for each location, until they are booked.
 import { uuid } from "../shared/api.js";
 import { measureOf } from "../shared/measure.js";
+import { itemName } from "../shared/names.js";
 import { read } from "./data.js";
 import { LINES_MAX } from "./lines.js";
 import { UnknownOutcome, write } from "./write.js";
@@ -67,7 +68,7 @@ export const recorded = () => recording;
  * @param {number | null} counted
  */
 export function record(location, product, counted) {
-  const { sku, title } = product;
+  const [sku, title] = [product.sku, itemName(product)];
   const done = recording.then(async () => {
     const levels = counted === null ? null : (await read("/v1/levels", { location, sku })).levels;
     const { lines, attempt } = draftAt(location);

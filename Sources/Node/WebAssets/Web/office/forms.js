@@ -2,8 +2,10 @@
 import { Failure, segment } from "../shared/api.js";
 import { openDialog } from "../shared/dialog.js";
 import { h } from "../shared/dom.js";
+import { itemName } from "../shared/names.js";
 import { t } from "../shared/text.js";
-import { myLocations, read } from "./data.js";
+import { myLocations, read, readRows } from "./data.js";
+import { hasEdits, markEdited, watchEdits } from "./edits.js";
 import { button, failureText, notice, toast } from "./parts.js";
 import { UnknownOutcome } from "./write.js";
 
@@ -19,6 +21,7 @@ import { UnknownOutcome } from "./write.js";
  */
 
 const TYPING_PAUSE = 200;
+const MATCHES_MAX = 12;
 let lastID = 0;
 
 /** An action throws this to reject what the user entered; `control` gets the focus. */
@@ -117,24 +120,45 @@ export function searchFilter(view, label, placeholder, onEnter) {
  * Returns a field that finds products by title, SKU or barcode. Enter picks the best match, so a scanner works too.
  * @param {(item: API.Item) => void} onPick Receives an item of `/v1/items`.
  * @param {string} [label]
+ * @param {(variants: API.Item[]) => void} [onPickAll] With this, a product among the matches can be picked with all its variants.
  */
-export function productPicker(onPick, label = t("officeFindProduct")) {
+export function productPicker(onPick, label = t("officeFindProduct"), onPickAll = undefined) {
   const results = h("div", { class: "matches", "aria-live": "polite" });
   /** @type {ReturnType<typeof setTimeout>} */
   let timer;
   /** @param {string} text */
   const find = async (text) => {
     const [exact, { items }] = await Promise.all([
-      read(`/v1/items/${segment(text)}`).catch(() => null), read("/v1/items", { q: text, match: "forgiving", page_size: 6 })]);
+      read(`/v1/items/${segment(text)}`).catch(() => null), read("/v1/items", { q: text, match: "forgiving", page_size: MATCHES_MAX })]);
     return exact?.sku ? [exact, ...items.filter((/** @type {any} */ item) => item.sku !== exact.sku)] : items;
   };
-  /** @param {API.Item} item */
-  const pick = (item) => {
+  const reset = () => {
+    clearTimeout(timer);
     control.value = "";
     results.replaceChildren();
     control.focus();
+  };
+  /** @param {API.Item} item */
+  const pick = (item) => {
+    reset();
+    markEdited(control);
     onPick(item);
   };
+  /** @param {string} product */
+  const pickAll = (product) => readRows("/v1/items", "items", { product }, Infinity).then(({ rows }) => {
+    reset();
+    markEdited(control);
+    onPickAll(rows);
+  }, (failure) => results.replaceChildren(h("p", { class: "muted" }, failureText(failure))));
+  /**
+   * Returns a button for each match, and one for all variants before the first match of each product.
+   * @param {API.Item[]} items
+   */
+  const choices = (items) => items.flatMap((item) => [
+    onPickAll && item.product && items.find(({ product }) => product === item.product) === item
+      && h("button", { type: "button", class: "all", onclick: () => pickAll(item.product) }, t("officeAllVariants", { title: item.productTitle || item.title || item.product })),
+    h("button", { type: "button", onclick: () => pick(item) }, itemName(item), " ", h("span", { class: "muted small" }, item.sku)),
+  ]).filter(Boolean);
   /** @param {boolean} picksFirst */
   const search = async (picksFirst) => {
     clearTimeout(timer);
@@ -146,10 +170,10 @@ export function productPicker(onPick, label = t("officeFindProduct")) {
       const items = await find(text);
       if (picksFirst && items.length) {
         results.replaceChildren();
+        markEdited(control);
         onPick(items[0]);
       } else if (picksFirst || text === control.value.trim()) {
-        results.replaceChildren(...items.map((/** @type {any} */ item) => h("button", { type: "button", onclick: () => pick(item) },
-          item.title || item.sku, " ", h("span", { class: "muted small" }, item.sku))));
+        results.replaceChildren(...choices(items));
         if (!items.length) results.append(h("p", { class: "muted" }, t("officeNoMatch", { text })));
       }
     } catch (failure) {
@@ -168,7 +192,32 @@ export function productPicker(onPick, label = t("officeFindProduct")) {
       search(true);
     },
   });
-  return h("div", { class: "picker" }, field(label, control), results);
+  /** @param {KeyboardEvent} event */
+  const onkeydown = (event) => {
+    const stops = [control, ...results.querySelectorAll("button")];
+    const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+    if (step) stops[stops.findIndex((stop) => stop === event.target) + step]?.focus();
+    // This Escape ends the search, and leaves a dialog open.
+    else if (event.key === "Escape" && (control.value || results.firstChild)) reset();
+    else return;
+    event.preventDefault();
+  };
+  return h("div", { class: "picker", onkeydown }, field(label, control), results);
+}
+
+/**
+ * Spells the documents' numbers in a form as the ledger stores them: "NF 8812" becomes "NF-8812", and accents are dropped.
+ * Throws `Invalid` for a character that the ledger can't store.
+ * @param {HTMLFormElement} node
+ * @param {Record<string, string>} values
+ */
+function respellReferences(node, values) {
+  for (const control of node.querySelectorAll("input")) {
+    if (!control.matches(".reference") || !values[control.name]) continue;
+    const text = values[control.name].normalize("NFKD").replace(/\p{M}/gu, "").replaceAll("°", "o").replace(/[\s\p{Pd}]*\s[\s\p{Pd}]*|\p{Pd}/gu, "-");
+    if (!/^[!-~]{1,64}$/.test(text)) throw new Invalid(t("linesReferenceRule"), control);
+    values[control.name] = text;
+  }
 }
 
 /**
@@ -201,8 +250,10 @@ export function form({ body, submit, action, isDangerous, actions }, onDone) {
     fields.disabled = true;
     if (fields.contains(focus)) main.focus({ preventScroll: true });
     try {
+      respellReferences(node, values);
       const confirmation = await action(values, node);
       isLocked = false;
+      markSaved();
       onDone?.();
       if (confirmation) toast(confirmation);
     } catch (failure) {
@@ -222,11 +273,13 @@ export function form({ body, submit, action, isDangerous, actions }, onDone) {
     main.ariaDisabled = null;
   };
   const node = h("form", { class: "form", onsubmit }, fields, complaint, h("div", { class: "actions" }, main, actions));
+  const markSaved = watchEdits(node, () => isLocked);
   return node;
 }
 
 /**
  * Opens a modal dialog. With an `action` it is a form that closes on success; without one it only shows its body.
+ * Closing it asks first if that would discard what the user has typed.
  * @param {Partial<Form> & { title: string, lead?: string, isWide?: boolean, dismiss?: string }} content
  *   `dismiss` replaces the label "Cancel", for an action that itself cancels something.
  * @returns {HTMLDialogElement}
@@ -235,13 +288,29 @@ export function dialog({ title, lead, isWide, body, submit, action, isDangerous,
   const opener = document.activeElement;
   const region = opener?.closest(".region");
   const close = () => node.close();
+  const leave = () => {
+    if (!hasEdits(node) || confirm(t("officeLeave"))) close();
+  };
+  /** @param {Event} event */
+  const oncancel = (event) => {
+    if (!event.cancelable || !hasEdits(node)) return;
+    event.preventDefault();
+    leave();
+  };
+  // Browsers don't let a page refuse two `cancel` events in a row, so Escape is caught before it causes one.
+  /** @param {KeyboardEvent} event */
+  const onEscape = (event) => {
+    if (event.key === "Escape" && !event.defaultPrevented && [...document.querySelectorAll("dialog[open]")].at(-1) === node) oncancel(event);
+  };
+  addEventListener("keydown", onEscape);
   const onclose = () => {
+    removeEventListener("keydown", onEscape);
     // A live region may have replaced the button that opened the dialog.
     if (!opener?.isConnected && region instanceof HTMLElement) region.focus({ preventScroll: true });
   };
-  const node = openDialog({ title, lead, kind: isWide ? "wide" : "", onclose },
+  const node = openDialog({ title, lead, kind: isWide ? "wide" : "", oncancel, onclose },
     action
-      ? form({ body, submit, action, isDangerous, actions: [actions, button(dismiss, close, { kind: "quiet" })] }, close)
-      : [body, h("div", { class: "actions" }, actions, button(t("officeClose"), close))]);
+      ? form({ body, submit, action, isDangerous, actions: [actions, button(dismiss, leave, { kind: "quiet" })] }, close)
+      : [body, h("div", { class: "actions" }, actions, button(t("officeClose"), leave))]);
   return node;
 }

@@ -1,6 +1,7 @@
 // The parts of the forms that move goods: a table of units for each product, and the confirmation of unusual quantities.
 import { h } from "../shared/dom.js";
 import { formatQuantity } from "../shared/measure.js";
+import { itemName } from "../shared/names.js";
 import { checkbox, input, Invalid } from "./forms.js";
 import { table } from "./parts.js";
 import { labelIn, quantityField } from "./quantities.js";
@@ -9,8 +10,7 @@ import { t } from "../shared/text.js";
 /** One request to the HTTP API books at most this many lines. */
 export const LINES_MAX = 200;
 
-/** @param {{ sku: string, title?: string | null }} product */
-export const titleOf = ({ sku, title }) => title || sku;
+export const titleOf = itemName;
 
 /**
  * Returns a product's title and SKU without a link, which would lead away from a form.
@@ -31,11 +31,11 @@ export const signed = (change, measure) => formatQuantity(change, measure, { sig
 export const sum = (lines, units) => lines.reduce((all, line) => all + units(line), 0);
 
 /**
- * Returns a field for a document's number, which the ledger takes as printable ASCII without spaces.
+ * Returns a field for a document's number, which `form` passes on as the ledger stores it.
  * @param {string} name
  * @param {Record<string, unknown>} [attributes]
  */
-export const referenceInput = (name, attributes) => input(name, { maxlength: 64, pattern: "\\s*[!-~]+\\s*", title: t("linesReferenceRule"), ...attributes });
+export const referenceInput = (name, attributes) => input(name, { maxlength: 64, class: "reference", ...attributes });
 
 /**
  * Returns a table in which the user enters units for the lines whose limit is above zero.

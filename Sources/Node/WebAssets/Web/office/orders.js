@@ -11,8 +11,11 @@ import { entriesCard } from "./orders-entries.js";
 import { moneyCards, paymentBadge, totalOf } from "./orders-money.js";
 import { mayMove, move, reportMissing } from "./orders-move.js";
 import { isOpen, readyLines, routingBadge, routingNotices } from "./orders-routing.js";
+import { showSlip, slipLines } from "./orders-slip.js";
+import { orderTimeline } from "./orders-timeline.js";
 import { badge, button, card, emptyState, exportLink, facts, link, notice, productCell, table, when } from "./parts.js";
 import { quantityColumn } from "./quantities.js";
+import { historyReader } from "./timeline.js";
 import { go } from "./view.js";
 import { money, named, t } from "../shared/text.js";
 
@@ -67,6 +70,7 @@ function goods(order, location) {
   const kind = (order.routing?.pickUp ?? location) === location ? "primary" : "";
   const actions = [
     mayChange(order) && ready.length > 0 && button(t(isDelivery(order) ? "orderShip" : "orderHandOver"), () => fulfil(order, location, ready), { kind }),
+    slipLines(order, location).length > 0 && link(`/office/orders/${segment(order.reservation)}/slip/${segment(location)}`, t("slipName"), "button"),
     may("stock") && ready.length > 0 && button(t("orderNotFound"), () => reportMissing(order, location, ready)),
     may("stock") && sum(lines, returnable) > 0 && button(t("orderReturn"), () => takeReturn(order, location, lines)),
     mayChange(order) && sum(lines, returnable) > 0
@@ -106,7 +110,7 @@ function details(order) {
         routing && !routing.wait && [t("orderLastStep"), named(`orderStep_${routing.lastStep}`)],
         routing?.notFoundAt && [t("orderNotFoundAt"), routing.notFoundAt.map(locationName).join(", ")],
       ])),
-      card({ title: t("orderCustomer"), actions: may("erase") && order.recipientName && button(t("orderErase"), () => erase(order)) }, facts([
+      card({ title: t("orderCustomer"), actions: may("erase") && order.recipientName && button(t("orderErase"), () => erase(order), { kind: "quiet" }) }, facts([
         [t("orderName"), customer(order)],
         order.recipientContact && [t("orderContact"), order.recipientContact],
         order.handover && [t("orderHandover"), t(`order_${order.handover}`)],
@@ -127,20 +131,22 @@ function showOrder(view, id) {
   /** @param {string} name */
   const title = (name) => view.title(t("orderHeading", { number: name }), { back: ["/office/orders", t("officeScreen_orders")] });
   title(id);
+  const readHistory = historyReader("reservation");
   const load = async () => {
     /** @type {API.ListedOrder[]} */
     const orders = (await read("/v1/orders", { number: id })).orders;
     // Only the whole order says why its total has changed, and the page is useful without that.
-    const whole = orders.length === 1 ? await read(`/v1/orders/${segment(orders[0].reservation)}`).catch(() => null) : null;
+    const [whole, history] = orders.length === 1
+      ? await Promise.all([read(`/v1/orders/${segment(orders[0].reservation)}`).catch(() => null), readHistory(orders[0].reservation, orders[0].version)]) : [];
     const { agreedTotal, adjustments, payments, tillPayments, refunds, waiver, takenBack } = whole ?? {};
-    return orders.map((order) => ({ ...order, agreedTotal, adjustments, payments, tillPayments, refunds, waiver, takenBack }));
+    return orders.map((order) => ({ ...order, agreedTotal, adjustments, payments, tillPayments, refunds, waiver, takenBack, history }));
   };
   view.add(view.live(load, (orders) => {
     const [order] = orders;
     if (!order) return card(null, emptyState(t("orderUnknown"), t("orderMissingHint")));
     if (orders.length > 1) return card(t("orderSeveral"), table({ label: t("orderSeveral"), rows: orders, key: (one) => one.reservation, columns: listColumns() }));
     if (!view.heading.textContent.endsWith(` ${numberOf(order)}`)) title(numberOf(order));
-    return details(order);
+    return [details(order), orderTimeline(order, order.history)];
   }));
 }
 
@@ -182,10 +188,8 @@ function showPicking(view) {
 
 /** @param {View} view */
 function showList(view) {
-  view.title(t("officeScreen_orders"), { actions: [
-    button(t("pickingList"), () => go(url("/office/orders", { list: "picking", location: view.query.location })), { kind: "primary" }),
-    may("erase") && button(t("orderErase"), () => erase()),
-  ] });
+  view.title(t("officeScreen_orders"), {
+    actions: button(t("pickingList"), () => go(url("/office/orders", { list: "picking", location: view.query.location })), { kind: "primary" }) });
   // The text may be a customer's name, so it stays out of the page's address, which browsers and servers record.
   const search = { query: { q: "" }, setQuery: (/** @type {Record<string, string>} */ { q }) => {
     search.query.q = q;
@@ -204,11 +208,14 @@ function showList(view) {
         return emptyState(t("ordersNone"), t("ordersNoneHint"), !view.query.state && link("/office/orders?state=closed", t("ordersNoneNext"), "button"));
       },
     })));
+  view.add(may("erase") && h("div", { class: "actions aside" }, h("span", { class: "muted small" }, t("ordersEraseHint")), button(t("orderErase"), () => erase(), { kind: "quiet" })));
 }
 
 /** @param {View} view */
 export function show(view) {
-  if (view.path.length) showOrder(view, view.path[0]);
+  const [id, part, location] = view.path;
+  if (part === "slip" && location) showSlip(view, id, location);
+  else if (id) showOrder(view, id);
   else if (view.query.list === "picking") showPicking(view);
   else showList(view);
 }

@@ -2,6 +2,7 @@
 import { segment } from "../shared/api.js";
 import { h } from "../shared/dom.js";
 import { formatQuantity } from "../shared/measure.js";
+import { itemName } from "../shared/names.js";
 import { isMine, locationName, url } from "./data.js";
 import { presentable, reasonLabel } from "../shared/reasons.js";
 import { currentLanguage, dateFormat, hasText, number, t } from "../shared/text.js";
@@ -155,8 +156,8 @@ addEventListener("resize", fitTables);
  * @param {{ sku?: string, title?: string | null }} product
  * @param {string} [href]
  */
-export const productCell = ({ sku, title }, href = `/office/stock/product/${segment(sku)}`) => h("div", { class: "named" },
-  link(href, title || sku), title ? h("span", { class: "muted small" }, sku) : null);
+export const productCell = (product, href = `/office/stock/product/${segment(product.sku)}`) => h("div", { class: "named" },
+  link(href, itemName(product)), product.title ? h("span", { class: "muted small" }, product.sku) : null);
 
 /**
  * Returns a location's name, as a link to its stock if the caller may see that.

@@ -6,8 +6,8 @@ import { correctCost, deliveryOf, returnDelivery, undoDelivery } from "./deliver
 import { checkbox, dialog, field, input, Invalid } from "./forms.js";
 import { productName, titleOf } from "./lines.js";
 import { button, card, link, table } from "./parts.js";
-import { editOrder } from "./purchases-draft.js";
 import { decimalField, quantityColumn } from "./quantities.js";
+import { go } from "./view.js";
 import { write } from "./write.js";
 import { t } from "../shared/text.js";
 
@@ -77,7 +77,7 @@ export function orderActions(order) {
     buys && (isExpected || order.state === "CLOSED") && order.currency === "BRL"
       && link(url("/office/invoices", { order: order.order }), t("invoiceImport"), "button"),
     buys && (isDraft || isExpected) && [
-      button(t("buyEdit"), () => editOrder(order)), button(t(`purchaseDo_${ending}`), () => confirmAction(order, ending))],
+      button(t("buyEdit"), () => go(`/office/purchases/${order.order}/edit`)), button(t(`purchaseDo_${ending}`), () => confirmAction(order, ending))],
     button(t("purchasePrint"), () => print()),
   ];
 }

@@ -2,12 +2,13 @@
 import { h } from "../shared/dom.js";
 import { dayText, orderLink, readSuppliers, supplierLink } from "./buying.js";
 import { rateOf, totalCell, unitCostCell } from "./cost-fields.js";
-import { locationName, may, read, session, today } from "./data.js";
+import { locationName, may, read, session, today, url } from "./data.js";
 import { filter, locationFilter, toolbar } from "./forms.js";
-import { badge, button, card, emptyState, facts, failureText, locationCell, productCell, table, toast, when } from "./parts.js";
+import { badge, button, card, emptyState, facts, locationCell, productCell, table, when } from "./parts.js";
 import { corrections, orderActions } from "./purchases-actions.js";
-import { newOrder } from "./purchases-draft.js";
+import { showEditOrder, showNewOrder } from "./purchases-draft.js";
 import { quantityColumn } from "./quantities.js";
+import { go } from "./view.js";
 import { money, t } from "../shared/text.js";
 
 /** @typedef {import("./view.js").View} View */
@@ -96,7 +97,7 @@ function showOrder(view, order) {
 
 /** @param {View} view */
 async function showList(view) {
-  const create = () => newOrder(view.query).catch((failure) => toast(failureText(failure)));
+  const create = () => go(url("/office/purchases", { new: 1, supplier: view.query.supplier, location: view.query.location }));
   view.title(t("officeScreen_purchases"), { actions: may("purchasing") && button(t("purchaseNew"), create, { kind: "primary" }) });
   const sellers = await readSuppliers();
   view.add(card(null,
@@ -119,5 +120,7 @@ async function showList(view) {
 
 /** @param {View} view */
 export function show(view) {
-  return view.path.length ? showOrder(view, view.path[0]) : showList(view);
+  const [order, part] = view.path;
+  if (order) return part === "edit" && may("purchasing") ? showEditOrder(view, order) : showOrder(view, order);
+  return view.query.new && may("purchasing") ? showNewOrder(view) : showList(view);
 }

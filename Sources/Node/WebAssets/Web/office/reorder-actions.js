@@ -2,15 +2,17 @@
 import { segment, uuid } from "../shared/api.js";
 import { h } from "../shared/dom.js";
 import { isMeasured, parseQuantity, quantityText, unitSymbol } from "../shared/measure.js";
-import { isMine, locationName, may } from "./data.js";
+import { locationName } from "./data.js";
 import { dialog, field, Invalid } from "./forms.js";
 import { failureText, toast } from "./parts.js";
 import { draftsOf } from "./refills.js";
+import { isAllowed } from "./reorder-quantities.js";
 import { write } from "./write.js";
 import { quantityField } from "../shared/quantity.js";
 import { t } from "../shared/text.js";
 
 /** @typedef {import("./view.js").View} View */
+/** @typedef {{ quantities: import("./reorder-quantities.js").RefillQuantities, onDrafted: (drafts: string[][]) => void }} Drafting */
 
 /** @type {Map<string, string>} The ids of transfers that may have been created, so that a second click repeats the same request. */
 const transferIDs = new Map();
@@ -19,12 +21,6 @@ let isWriting = false;
 /** @param {API.ReorderSuggestion} row */
 export const isChanged = ({ stored, suggested }) => Boolean(suggested)
   && (suggested.minimum !== (stored?.minimum ?? 0) || suggested.maximum !== (stored?.maximum ?? 0));
-
-/**
- * Returns whether the caller may draft from a source; a store's staff can't buy, or take another store's goods.
- * @param {import("./refills.js").Source} source
- */
-const isAllowed = ({ from }) => (from ? isMine(from) : may("purchasing"));
 
 /** @param {API.ReorderSuggestion} row */
 export const canDraft = (row) => draftsOf([row], isAllowed).length > 0;
@@ -50,12 +46,17 @@ async function act(view, { currentTarget }, work) {
  * @param {View} view
  * @param {API.ReorderSuggestion[]} rows
  * @param {MouseEvent} event
- * @param {(drafts: string[][]) => void} onDrafted
+ * @param {Drafting} drafting
  */
-export function draft(view, rows, event, onDrafted) {
+export function draft(view, rows, event, { quantities, onDrafted }) {
+  const invalid = (rows.length === 1 && /** @type {Element} */ (event.currentTarget).closest("tr") || view.node).querySelector(".refills input:invalid");
+  if (invalid instanceof HTMLInputElement) return invalid.reportValidity();
+  const wanted = draftsOf(rows.map((row) => quantities.applied(row)), isAllowed);
+  if (!wanted.length) return toast(t("linesNothing"));
   return act(view, event, async () => {
     const drafts = [];
-    for (const { from, supplier, location, lines } of draftsOf(rows, isAllowed)) {
+    for (const one of wanted) {
+      const { from, supplier, location, lines } = one;
       if (supplier) {
         const { purchaseOrder: { order } } = await write("/v1/purchase-orders", { supplier, location, lines });
         drafts.push([`/office/purchases/${segment(order)}`, `${order} → ${locationName(location)}`]);
@@ -67,6 +68,7 @@ export function draft(view, rows, event, onDrafted) {
         transferIDs.delete(key);
         drafts.push([`/office/transfers/${transfer}`, `${locationName(from)} → ${locationName(location)}`]);
       }
+      quantities.forget(one);
       onDrafted(drafts);
     }
   });

@@ -5,6 +5,7 @@ import { locationName, may, read, readReport, url } from "./data.js";
 import { filter, locationFilter, productPicker, toolbar } from "./forms.js";
 import { badge, button, card, emptyState, link, locationCell, notice, productCell, tabs } from "./parts.js";
 import { accept, canDraft, draft, editBounds, isChanged } from "./reorder-actions.js";
+import { RefillQuantities } from "./reorder-quantities.js";
 import { currentLanguage, t } from "../shared/text.js";
 
 /** @typedef {import("./view.js").View} View */
@@ -49,21 +50,22 @@ const range = (row, bounds) => (bounds ? `${formatQuantity(bounds.minimum, row)}
 /**
  * @param {View} view
  * @param {Map<string, string>} suppliers
- * @param {(drafts: string[][]) => void} onDrafted
+ * @param {import("./reorder-actions.js").Drafting} drafting
  * @returns {import("./parts.js").Column[]}
  */
-function columns(view, suppliers, onDrafted) {
+function columns(view, suppliers, drafting) {
   const isRefills = !view.query.filter;
   return [
     { label: t("officeProduct"), cell: (row) => productCell(row) },
     { label: t("officeLocation"), cell: (row) => locationCell(row.location) },
     !isRefills && { label: t("reorderSellable"), kind: "number", cell: (row) => h("span", { class: "sellable" },
       row.stored && row.sellable <= row.stored.minimum && badge("warn", t("reorderLow")), formatQuantity(row.sellable, row)) },
+    isRefills && { label: t("officeQuantity"), cell: (row) => drafting.quantities.cell(row) },
     { label: t("reorderBounds"), kind: "number", cell: (row) => range(row, isRefills ? row.stored ?? row.suggested : row.stored) },
-    { label: t(isRefills ? "reorderSuggestion" : "reorderSuggested"), cell: (row) => (isRefills ? reason(row, suppliers)
+    { label: t(isRefills ? "reorderSuggestion" : "reorderSuggested"), cell: (row) => (isRefills ? note(reason(row, suppliers))
       : h("div", { class: "named" }, row.suggested && h("strong", {}, range(row, row.suggested)), note(row.suggested ? basis(row) : t("reorderTooFewSales")))) },
     may("stock") && { label: t("officeActions"), kind: "actions", cell: (row) => h("div", { class: "actions" },
-      isRefills && canDraft(row) && button(t("reorderDraft"), (event) => draft(view, [row], event, onDrafted)),
+      isRefills && canDraft(row) && button(t("reorderDraft"), (event) => draft(view, [row], event, drafting)),
       !isRefills && isChanged(row) && button(t("reorderAccept"), (event) => accept(view, [row], event)),
       button(t("reorderEdit"), () => editBounds(view, row), { kind: "quiet" })) },
   ];
@@ -73,15 +75,15 @@ function columns(view, suppliers, onDrafted) {
  * Returns the buttons that act on all rows of the page.
  * @param {View} view
  * @param {API.ReorderSuggestionPage} page
- * @param {(drafts: string[][]) => void} onDrafted
+ * @param {import("./reorder-actions.js").Drafting} drafting
  */
-function pageActions(view, { suggestions, waitingFor }, onDrafted) {
+function pageActions(view, { suggestions, waitingFor }, drafting) {
   const rows = may("stock") ? suggestions.filter(view.query.filter ? isChanged : canDraft) : [];
   return [
     waitingFor.length > 0 && notice("warn", t("reorderWaiting", { count: waitingFor.length })),
     rows.length > 1 && h("div", { class: "actions" }, view.query.filter
       ? button(t("reorderAcceptAll"), (event) => accept(view, rows, event), { kind: "primary" })
-      : button(t("reorderDraftAll"), (event) => draft(view, rows, event, onDrafted), { kind: "primary" }), note(t("reorderOnThisPage", { count: rows.length }))),
+      : button(t("reorderDraftAll"), (event) => draft(view, rows, event, drafting), { kind: "primary" }), note(t("reorderOnThisPage", { count: rows.length }))),
   ];
 }
 
@@ -111,6 +113,8 @@ export async function show(view) {
   const created = h("div", { role: "status" });
   /** @param {string[][]} drafts Each has a path and a label. */
   const onDrafted = (drafts) => created.replaceChildren(notice("good", t("reorderDrafted", { count: drafts.length }), ...drafts.map(([path, label]) => link(path, label, "button"))));
+  const drafting = { quantities: new RefillQuantities(names), onDrafted };
+  view.hasUnsavedChanges = () => drafting.quantities.isEdited;
   const parts = view.live(async () => view.query, (query) => [
     tabs(t("officeScreen_reorder"), ["", "changed", "all"].map((name) => ({
       href: url("/office/reorder", { ...query, filter: name }), label: t(`reorderTab_${name}`), isCurrent: name === (shown ?? "") }))),
@@ -128,8 +132,8 @@ export async function show(view) {
       parameters: () => Object.fromEntries(["filter", "location", "sku", "service_level", "cover_days"].map((name) => [name, view.query[name]])),
       // A buyer's click must order what the row showed, so sales don't redraw the list.
       isLive: false,
-      columns: () => columns(view, names, onDrafted),
-      above: (page) => pageActions(view, page, onDrafted),
+      columns: () => columns(view, names, drafting),
+      above: (page) => pageActions(view, page, drafting),
       empty: () => emptyState(t(`reorderNone_${shown ?? ""}`), t(`reorderNoneHint_${shown ?? ""}`)),
     })));
 }

@@ -1,17 +1,16 @@
-// The form that creates a transfer.
-import { uuid } from "../shared/api.js";
+// The page that creates a transfer.
+import { segment, uuid } from "../shared/api.js";
 import { h, say } from "../shared/dom.js";
-import { formatQuantity, isMeasured, measureOf } from "../shared/measure.js";
+import { formatQuantity, isMeasured } from "../shared/measure.js";
 import { allLocations, myLocations, read, today } from "./data.js";
-import { dialog, field, Invalid, locationOptions, productPicker, select } from "./forms.js";
-import { LINES_MAX, productName, referenceInput, titleOf } from "./lines.js";
-import { button, table } from "./parts.js";
+import { documentPage, linesEditor } from "./document-form.js";
+import { field, Invalid, locationOptions, select } from "./forms.js";
+import { LINES_MAX, referenceInput, titleOf } from "./lines.js";
 import { labelIn, pickAgain, quantityField } from "./quantities.js";
-import { go } from "./view.js";
 import { write } from "./write.js";
 import { t } from "../shared/text.js";
 
-/** @typedef {{ sku: string, title: string, unit?: string, decimals?: number, units: ReturnType<typeof quantityField>, stock: HTMLElement }} Line */
+/** @typedef {{ item: API.Item, quantity: ReturnType<typeof quantityField>, stock: HTMLElement }} Line */
 
 /** Returns an id that people can read aloud, such as T-270104-3FA9C1. */
 const newID = () => `T-${today().slice(2).replaceAll("-", "")}-${uuid().slice(0, 6).toUpperCase()}`;
@@ -26,78 +25,52 @@ function placeSelect(name, places, value) {
   return select(name, options.length === 1 ? options : [["", t("transferChoose")], ...options], { required: true, value });
 }
 
-/** @param {{ from?: string, to?: string, item?: { sku: string, title: string } }} given The values with which the form starts. */
-export function newTransfer(given) {
+/** @param {import("./view.js").View} view The form starts with its parameters `from`, `to` and `sku`. */
+export async function showNewTransfer(view) {
   const transfer = newID();
-  const from = placeSelect("from", myLocations(), given.from);
-  const to = placeSelect("to", allLocations(), given.to);
-  /** @type {Map<string, Line>} */
-  const lines = new Map();
-  const listed = h("div");
+  const from = placeSelect("from", myLocations(), view.query.from);
+  const to = placeSelect("to", allLocations(), view.query.to);
 
   /** @param {Line} line */
-  async function showStock(line) {
-    const { sku, stock } = line;
+  async function showStock({ item, stock }) {
     const location = from.value;
     say(stock, "–");
     // The number is only advice, because the ledger checks the stock when the goods are shipped.
-    const page = location && await read("/v1/levels", { location, sku }).catch(() => null);
-    if (page && location === from.value) say(stock, formatQuantity(page.levels[0]?.sellable ?? 0, line));
+    const page = location && await read("/v1/levels", { location, sku: item.sku }).catch(() => null);
+    if (page && location === from.value) say(stock, formatQuantity(page.levels[0]?.sellable ?? 0, item));
   }
 
-  /** @param {Line} line */
-  function remove(line) {
-    lines.delete(line.sku);
-    draw();
-    picker.querySelector("input").focus();
-  }
-
-  function draw() {
-    listed.replaceChildren(lines.size ? table({
-      label: t("transferProducts"), rows: [...lines.values()], key: (line) => line.sku,
-      columns: [
-        { label: t("officeProduct"), cell: productName },
-        { label: t("transferAtSource"), kind: "number", cell: (line) => line.stock },
-        { label: t("transferUnits"), kind: "number", cell: (line) => line.units.node },
-        { label: t("officeActions"), kind: "actions",
-          cell: (line) => button(t("officeRemove"), () => remove(line), { kind: "quiet", "aria-label": t("transferRemoveProduct", { title: titleOf(line) }) }) },
-      ],
-    }) : h("p", { class: "muted" }, t("transferNoLines")));
-  }
-
-  /**
-   * Adds a product, or one more unit of it, as a second scan should.
-   * @param {Partial<API.Item>} item
-   */
-  function add(item) {
-    const { sku, title } = item;
-    if (lines.has(sku)) return pickAgain(lines.get(sku).units, item);
-    const label = labelIn(t("linesField", { column: t("transferUnits"), title: title || sku }), item);
-    const line = { ...measureOf(item), sku, title, units: quantityField(item, { value: isMeasured(item) ? null : 1, "aria-label": label }), stock: h("span") };
-    lines.set(sku, line);
-    showStock(line);
-    draw();
-    if (isMeasured(item)) line.units.control.focus();
-  }
-
-  const picker = productPicker(add, t("transferAddProduct"));
-  from.addEventListener("change", () => lines.forEach(showStock));
-  draw();
-  if (given.item) add(given.item);
-  dialog({
-    title: t("transferNew"), lead: t("transferCreateHint"), isWide: true, submit: t("transferCreate"),
-    body: [h("div", { class: "row" }, field(t("transferFrom"), from), field(t("transferTo"), to)), picker, listed,
-      field(t("transferDocumentOptional"), referenceInput("document"), t("transferDocumentHint"))],
+  const lines = linesEditor({
+    create(item, isBlank) {
+      const label = labelIn(t("linesField", { column: t("transferUnits"), title: titleOf(item) }), item);
+      const start = isBlank ? { min: 0, required: false } : { value: isMeasured(item) ? null : 1 };
+      const line = { item, quantity: quantityField(item, { ...start, "aria-label": label }), stock: h("span") };
+      showStock(line);
+      return line;
+    },
+    pickAgain: ({ quantity, item }) => pickAgain(quantity, item),
+    columns: [
+      { label: t("transferAtSource"), kind: "number", cell: (line) => line.stock },
+      { label: t("transferUnits"), kind: "number", cell: (line) => line.quantity.node },
+    ],
+  });
+  from.addEventListener("change", () => lines.all().forEach(showStock));
+  if (view.query.sku) await read(`/v1/items/${segment(view.query.sku)}`).then(lines.add);
+  documentPage(view, {
+    title: t("transferNew"), lead: t("transferCreateHint"), back: ["/office/transfers", t("officeScreen_transfers")], submit: t("transferCreate"),
+    details: h("div", { class: "row" }, field(t("transferFrom"), from), field(t("transferTo"), to),
+      field(t("transferDocumentOptional"), referenceInput("document"), t("transferDocumentHint"))),
+    lines: lines.nodes,
     action: async (values) => {
       if (values.from === values.to) throw new Invalid(t("transferSamePlace"), to);
-      if (!lines.size) throw new Invalid(t("transferNeedsLines"), picker.querySelector("input"));
-      if (lines.size > LINES_MAX) throw new Invalid(t("linesTooMany", { count: LINES_MAX }));
+      const entered = lines.entered();
+      if (entered.length > LINES_MAX) throw new Invalid(t("linesTooMany", { count: LINES_MAX }));
       await write("/v1/transfers", {
         transfer, from: values.from, to: values.to, document: values.document || undefined,
-        lines: [...lines.values()].map(({ sku, units }) => ({ sku, quantity: units.get() })),
+        lines: entered.map(({ item, quantity }) => ({ sku: item.sku, quantity: quantity.get() })),
       });
-      go(`/office/transfers/${transfer}`);
+      view.finish(`/office/transfers/${transfer}`);
       return t("transferCreated");
     },
-  }).classList.add("growing");
+  });
 }

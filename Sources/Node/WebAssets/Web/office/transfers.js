@@ -1,12 +1,13 @@
 // The back office's screen "Transfers": the list, and one transfer with its shipment, arrival and cancellation.
 import { segment } from "../shared/api.js";
 import { h } from "../shared/dom.js";
-import { isMine, locationName, may, read } from "./data.js";
+import { isMine, locationName, may, read, url } from "./data.js";
 import { dialog, filter, locationFilter, toolbar } from "./forms.js";
 import { sum, unitsTable } from "./lines.js";
 import { badge, button, card, emptyState, facts, link, locationCell, productCell, table, when } from "./parts.js";
 import { quantityColumn, quantityTotal, totalText } from "./quantities.js";
-import { newTransfer } from "./transfers-new.js";
+import { showNewTransfer } from "./transfers-new.js";
+import { go } from "./view.js";
 import { write } from "./write.js";
 import { t } from "../shared/text.js";
 
@@ -113,9 +114,9 @@ function showTransfer(view, id) {
 }
 
 /** @param {View} view */
-async function showList(view) {
+function showList(view) {
   /** @param {string} kind */
-  const create = (kind) => may("stock") && button(t("transferNew"), () => newTransfer({ from: view.query.location }), { kind });
+  const create = (kind) => may("stock") && button(t("transferNew"), () => go(url("/office/transfers", { new: 1, from: view.query.location })), { kind });
   view.title(t("officeScreen_transfers"), { actions: create("primary") });
   view.add(card(null,
     toolbar(filter(view, "filter", t("transfersShow"), [["", t("transfers_open")], ...FILTERS.map((name) => [name, t(`transfers_${name}`)])]), locationFilter(view)),
@@ -133,15 +134,10 @@ async function showList(view) {
       ],
       empty: () => emptyState(t("transfersNone"), t("transfersNoneHint"), create("")),
     })));
-  const { new: opensForm, sku, to } = view.query;
-  if (!opensForm || !may("stock")) return;
-  // Going back to this address must not open the form again.
-  view.setQuery({ new: "", sku: "", to: "" });
-  const item = sku && await read(`/v1/items/${segment(sku)}`).catch(() => null);
-  if (!view.isClosed) newTransfer({ item, to });
 }
 
 /** @param {View} view */
 export function show(view) {
-  return view.path.length ? showTransfer(view, view.path[0]) : showList(view);
+  if (view.path.length) return showTransfer(view, view.path[0]);
+  return view.query.new && may("stock") ? showNewTransfer(view) : showList(view);
 }

@@ -2,7 +2,9 @@
 import { Failure } from "../shared/api.js";
 import { h } from "../shared/dom.js";
 import { read, readMatches, reloaders, url } from "./data.js";
-import { button, exportLink, failureText, link, notice, table } from "./parts.js";
+import { hasEdits } from "./edits.js";
+import { button, emptyState, exportLink, failureText, link, notice, table } from "./parts.js";
+import { entitle } from "../shared/settings.js";
 import { t } from "../shared/text.js";
 
 /** @typedef {import("./data.js").Parameters} Parameters */
@@ -77,8 +79,8 @@ export class View {
     /** @type {Record<string, string>} */
     this.query = Object.fromEntries(new URLSearchParams(location.search));
     this.isClosed = false;
-    /** A screen with a form replaces this, so that leaving asks first. */
-    this.hasUnsavedChanges = () => false;
+    /** A screen replaces this if it knows better than its forms do. */
+    this.hasUnsavedChanges = () => hasEdits(this.node);
     this.heading = h("h1", { tabindex: -1 });
     this.node = h("div", { class: "screen", "data-screen": name, "aria-busy": "true" }, this.#header);
   }
@@ -116,7 +118,25 @@ export class View {
 
   get address() { return url(this.#pathname, this.query); }
 
-  mayLeave() { return !this.hasUnsavedChanges() || confirm(t("officeLeave")); }
+  wouldLoseWork() { return this.hasUnsavedChanges() || [...document.querySelectorAll("dialog[open]")].some(hasEdits); }
+
+  mayLeave() { return !this.wouldLoseWork() || confirm(t("officeLeave")); }
+
+  /**
+   * Leaves a form that has been saved, so that Back doesn't return to it. A user who has gone elsewhere stays there.
+   * @param {string} path
+   */
+  finish(path) {
+    if (this.isClosed) return;
+    history.replaceState(null, "", path);
+    dispatchEvent(new PopStateEvent("popstate"));
+  }
+
+  /** Says that the address names no page, or none that the caller's role includes. */
+  notFound() {
+    this.title(t("officeNoScreen"));
+    this.add(emptyState(t("officeNoScreenHint"), "", link("/office", t("officeScreen_today"), "button")));
+  }
 
   /**
    * Sets the heading, with a line below it, a link to the parent screen, and buttons beside it.
@@ -125,7 +145,7 @@ export class View {
    */
   title(text, { lead, back, actions } = {}) {
     if (this.isClosed) return;
-    document.title = `${text} · Estoque`;
+    entitle(text);
     this.heading.textContent = text;
     this.#header.replaceChildren(
       h("div", { class: "heading-text" }, back && link(back[0], back[1], "back"), this.heading, lead ? h("p", { class: "muted" }, lead) : null),
