@@ -71,6 +71,14 @@ import Testing
             .unknown(isChecked: false)
         }
         func locations() async throws(AgentStopped) -> [Location]? { nil }
+        func levels(of sku: SKU) async throws(AgentStopped) -> [LevelView]? { nil }
+        func receipts(
+            of day: String,
+            before: Int64?,
+            limit: Int
+        ) async throws(AgentStopped) -> ReceiptPage {
+            throw AgentStopped()
+        }
         func takings(of day: String) async throws(AgentStopped) -> Takings { Takings() }
         func openCount(
             after name: String?,

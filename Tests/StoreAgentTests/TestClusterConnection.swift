@@ -51,6 +51,7 @@ actor TestClusterConnection: ClusterConnection {
     }
 
     func locations() -> [Location]? { nil }
+    func levels(of sku: SKU) -> [LevelView]? { nil }
 
     func follow(
         after position: Position,

@@ -133,7 +133,8 @@ extension Table {
         if let payment = sale.receipt?.payment {
             paid = payment.discounts.map {
                 let amount = Money(amount: $0.amount, currency: payment.currency)
-                return ("DISCOUNT \($0.label)", payment.receipt, amount)
+                let item = $0.sku.map { " on \($0)" } ?? ""
+                return ("DISCOUNT \($0.label)\(item)", payment.receipt, amount)
             }
             paid.append(("PAID", payment.receipt, payment.amount))
         }

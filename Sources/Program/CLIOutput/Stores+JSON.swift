@@ -80,7 +80,11 @@ extension FactTrace {
 extension Payment {
     var json: JSONValue {
         func part(_ part: Part) -> JSONValue {
-            ["label": .string(part.label.text), "amount": .integer(part.amount)]
+            let json: JSONValue = [
+                "label": .string(part.label.text), "amount": .integer(part.amount),
+            ]
+            guard let sku = part.sku else { return json }
+            return json + ["sku": .string(sku.text)]
         }
         return [
             "receipt": .string(receipt.text),

@@ -55,6 +55,14 @@ package protocol TillService: Sendable {
     func basket(numbered number: Reference) async throws(AgentStopped) -> BasketLookup
     /// Returns all locations, or nil if the ledger can't be reached.
     func locations() async throws(AgentStopped) -> [Location]?
+    /// Returns an item's stock at all locations, or nil if the ledger can't be reached.
+    func levels(of sku: SKU) async throws(AgentStopped) -> [LevelView]?
+    /// Returns a page of the receipts of a day (YYMMDD), whose counters are below `before`.
+    func receipts(
+        of day: String,
+        before: Int64?,
+        limit: Int
+    ) async throws(AgentStopped) -> ReceiptPage
     /// Returns the totals of the receipts of a day (YYMMDD).
     func takings(of day: String) async throws(AgentStopped) -> Takings
     /// Returns a page of the lines that are counted but not yet booked, in SKU order after `name`.

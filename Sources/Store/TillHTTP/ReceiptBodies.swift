@@ -72,10 +72,11 @@ extension ByteBuffer {
         writeStaticString("}")
     }
 
-    /// Writes an order as a node does, with one more member that says whether it is paid.
+    /// Writes an order as a node does, with two more members: when it was made, and whether it is paid.
     mutating func writePickUp(_ order: Reservation, _ measures: MeasureDirectory) {
         writeReservation(order, namesRecipient: true, measures: measures)
         moveWriterIndex(to: writerIndex - 1)
+        writeText(",\"created\":", order.takenAt.rfc3339)
         writeStaticString(order.payment == nil ? ",\"paid\":false}" : ",\"paid\":true}")
     }
 

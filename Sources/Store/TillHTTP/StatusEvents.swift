@@ -24,16 +24,16 @@ struct StatusEvents: Sendable {
         var lastSent: ByteBuffer?
         var quiet = Duration.zero
         while true {
-            try await caller.check()
+            let role = try await caller.check()?.namedRole
             let status = try await agent.status()
             // Encodes with a fixed time, so that the passing of time alone doesn't count as a change.
             var state = ByteBuffer()
-            state.writeTillStatus(status, policy: policy, now: LogTime(microseconds: 0))
+            state.writeTillStatus(status, policy: policy, role: role, now: LogTime(microseconds: 0))
             if state != lastSent || quiet >= limits.heartbeatEvery {
                 lastSent = state
                 quiet = .zero
                 var event = ByteBuffer(staticString: "event: status\ndata: ")
-                event.writeTillStatus(status, policy: policy, now: TillResponder.now())
+                event.writeTillStatus(status, policy: policy, role: role, now: TillResponder.now())
                 event.writeStaticString("\n\n")
                 try await send(event)
             }

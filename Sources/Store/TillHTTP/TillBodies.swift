@@ -34,6 +34,9 @@ extension ByteBuffer {
         let line = open.total
         writeSKU("{\"sku\":", line.sku, measures)
         writeText(",\"title\":", stock?.item.title)
+        if let item = stock?.item {
+            for field in item.presentFields where field.name == "options" { write(field, of: item) }
+        }
         writeNumber("counted", line.counted)
         writeNumber("book", line.book)
         writeNumber("onHand", stock?.onHand ?? 0)
@@ -69,10 +72,11 @@ extension ByteBuffer {
         writeStaticString("}")
     }
 
-    /// Writes the agent's status; `now` is the time by the agent's own clock.
+    /// Writes the agent's status; `role` is the caller's, and `now` is the time by the agent's own clock.
     mutating func writeTillStatus(
         _ status: AgentStatus,
         policy: AgentSettings.CutOffPolicy,
+        role: NamedRole?,
         now: LogTime,
         units: Quantity? = nil
     ) {
@@ -87,6 +91,7 @@ extension ByteBuffer {
         writeText(",\"reason\":", status.trouble?.reason)
         writeText(",\"detail\":", status.detail)
         writeText(",\"policy\":", policy == .block ? "BLOCK" : "OVERDRAW")
+        if let role { writeText(",\"role\":", "\(role)") }
         writeText(",\"instance\":", head.instance.text)
         writeNumber("epoch", Int64(head.epoch))
         writeText(",\"time\":", now.rfc3339)

@@ -29,12 +29,14 @@ struct TillCaller: Sendable {
     }
 
     /// Throws unless the caller currently has the permission; long-lived streams call this repeatedly.
-    func check() async throws {
-        guard let authorizer = authorizer?.ifEnforced, need != .nothing else { return }
+    ///
+    /// Returns the caller's grant, or nil if it needs none.
+    func check() async throws -> AccessGrant? {
+        guard let authorizer = authorizer?.ifEnforced, need != .nothing else { return nil }
         // The connection's certificate can only be read on its event loop.
-        try await channel.eventLoop.submit { [self, authorizer] in
+        return try await channel.eventLoop.submit { [self, authorizer] in
             do throws(Authorizer.AuthorizationError) {
-                _ = try authorizer.authorize(
+                return try authorizer.authorize(
                     on: channel,
                     token: token,
                     to: need,

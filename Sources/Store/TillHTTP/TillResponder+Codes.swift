@@ -22,26 +22,7 @@ extension TillResponder {
         }
         edit.addsCodes = true
         if units == 1 { edit.barcodes = [code] } else { edit.cases = ["\(code)=\(units)"] }
-        let request = Request(
-            id: id,
-            actor: Actor(unchecked: agent.location.text),
-            command: edit.command
-        )
-        try request.check()
-        guard try await !agent.status().isCutOff else {
-            throw HTTPProblem(
-                .notReady,
-                detail: "the store is offline; add the barcode once it has reconnected"
-            )
-        }
-        guard case .answered(let answer) = await forward(request, .seconds(5)) else {
-            throw HTTPProblem(
-                .outcomeUnknown,
-                detail:
-                    "the cluster didn't answer, or denied this agent access; retry with the same Idempotency-Key"
-            )
-        }
-        if case .refused(let refusal) = answer.outcome { throw HTTPProblem(refusal) }
+        let answer = try await sendToCluster(edit.command, id: id, ifOffline: "add the barcode")
         return .json(["position": .number(answer.position.rawValue)])
     }
 }

@@ -12,7 +12,11 @@ import Synchronization
 
 /// The read routes of the till's API.
 extension TillResponder {
-    func read(_ route: TillRoute, _ query: ArraySlice<UInt8>) async throws -> Reply {
+    func read(
+        _ route: TillRoute,
+        _ query: ArraySlice<UInt8>,
+        as role: NamedRole?
+    ) async throws -> Reply {
         let listQuery = try ListQuery(query, route, limits)
         let measures = measures
         var body = ByteBuffer()
@@ -40,6 +44,13 @@ extension TillResponder {
                 )
             }
             body.writeTillStock(stock, units: units)
+        case .stockElsewhere(let sku):
+            body.writeList("{\"locations\":", try await stockElsewhere(of: sku)) { body, stock in
+                body.writeText("{\"location\":", stock.location.text)
+                body.writeNumber("available", stock.units)
+                body.writeStaticString("}")
+            }
+            body.writeStaticString("}")
         case .scan:
             guard !listQuery.text.isEmpty else { throw HTTPProblem.invalid("code", "is required") }
             let year = Int(Self.now().rfc3339.prefix(4)) ?? 2000
@@ -53,6 +64,15 @@ extension TillResponder {
             body.writeStaticString("}")
         case .day(let text):
             body.writeTakings(try await agent.takings(of: TillBody.day(text, "day")))
+        case .receipts(let day):
+            let page = try await agent.receipts(
+                of: TillBody.day(day, "day"),
+                before: listQuery.after.flatMap { Int64($0) },
+                limit: listQuery.limit
+            )
+            body.writeList("{\"receipts\":", page.receipts) { $0.writeTillReceipt($1, measures) }
+            body.writeText(",\"nextAfter\":", page.next.map { "\($0)" })
+            body.writeStaticString("}")
         case .openCount:
             let lines = try await agent.openCount(after: listQuery.after, limit: listQuery.limit)
             var stocks: [SKU: AgentStock] = [:]
@@ -80,6 +100,7 @@ extension TillResponder {
             body.writeTillStatus(
                 try await agent.status(),
                 policy: agent.settings.policy,
+                role: role,
                 now: Self.now(),
                 units: try await agent.openUnits()
             )
@@ -95,7 +116,8 @@ extension TillResponder {
                 )
             )
         case .live: body.writeStaticString("{\"live\":true}")
-        case .write, .codes, .exchange, .refundQuote, .pickUpQuote, .session, .file, .changes,
+        case .write, .codes, .transferRequest, .exchange, .refundQuote, .pickUpQuote, .session,
+            .file, .changes,
             .other:
             throw HTTPProblem.notFound
         }
@@ -184,6 +206,7 @@ struct ListQuery {
         switch route {
         case .openCount: SKU(text) != nil
         case .purchaseOrders: PurchaseOrderID(text) != nil
+        case .receipts: Int64(text).map { $0 > 0 } ?? false
         default: Ledger.RequestID(text) != nil
         }
     }
@@ -193,7 +216,7 @@ struct ListQuery {
         case .items: ["q", "limit", "group"]
         case .scan: ["code"]
         case .pickUps: ["q", "after", "limit"]
-        case .transfers, .purchaseOrders, .openCount: ["after", "limit"]
+        case .transfers, .purchaseOrders, .openCount, .receipts: ["after", "limit"]
         default: []
         }
     }

@@ -50,14 +50,4 @@ extension TillResponder {
             return Reply(status: 200, contentType: Self.json, body: body)
         }
     }
-
-    func locations() async throws -> [Location] {
-        guard let found = try await agent.locations() else {
-            throw HTTPProblem(
-                .notReady,
-                detail: "the store is offline; ask for the locations once it has reconnected"
-            )
-        }
-        return found
-    }
 }

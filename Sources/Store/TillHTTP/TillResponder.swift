@@ -64,12 +64,12 @@ final class TillResponder: HTTPResponder {
         let (route, query) = Self.target(request)
         if case .other = route { throw HTTPProblem.notFound }
         let caller = TillCaller(request, to: route, authorizer)
-        try await caller.check()
+        let grant = try await caller.check()
         guard route.allow.contains(request.method.rawValue) else {
             throw HTTPProblem.methodNotAllowed(allow: route.allow)
         }
         switch route {
-        case .write, .codes, .exchange, .refundQuote, .pickUpQuote:
+        case .write, .codes, .transferRequest, .exchange, .refundQuote, .pickUpQuote:
             guard QueryParameters(query).allSatisfy({ $0.name == Parameter.measured }) else {
                 throw HTTPProblem.invalidQuery("this route accepts no query parameters")
             }
@@ -79,7 +79,7 @@ final class TillResponder: HTTPResponder {
             return await session.respond(to: request).response(isShared: false)
         case .changes: return try follow(as: caller)
         default:
-            return try await read(route, query).response(isShared: false)
+            return try await read(route, query, as: grant?.namedRole).response(isShared: false)
         }
     }
 
@@ -128,6 +128,7 @@ final class TillResponder: HTTPResponder {
                 at: agent.location
             )
         case .exchange: tillRequest = try TillBody.exchange(value, id: id, at: agent.location)
+        case .transferRequest: return try await requestTransfer(value, id: id)
         default: return try await attachCode(value, id: id)
         }
         switch try await answer(tillRequest) {

@@ -8,6 +8,8 @@ enum TillRoute {
     case write(RequestBody<Command>, subject: String = "")
     /// Adds a barcode to an item.
     case codes
+    /// Asks another location to send goods to this store.
+    case transferRequest
     /// A return and a sale on one receipt.
     case exchange
     /// Works out a refund, without changing anything.
@@ -18,9 +20,13 @@ enum TillRoute {
     case locations
     /// The takings of a day.
     case day(String)
+    /// The receipts of a day.
+    case receipts(day: String)
     case openCount
     case items
     case item(SKU)
+    /// An item's stock at the other locations.
+    case stockElsewhere(SKU)
     /// Says what a scanned code stands for.
     case scan
     case pickUps
@@ -82,6 +88,7 @@ enum TillRoute {
         case "scans": .scan
         case "pickups": .pickUps
         case "transfers": .transfers
+        case "transfer-requests": .transferRequest
         case "purchase-orders": .purchaseOrders
         case "status": .status
         case "changes": .changes
@@ -92,6 +99,8 @@ enum TillRoute {
 
     private static func action(_ collection: String, _ id: String, _ verb: String) -> TillRoute {
         switch (collection, verb) {
+        case ("days", "receipts"): .receipts(day: id)
+        case ("items", "locations"): SKU(id).map(TillRoute.stockElsewhere) ?? .other
         case ("pickups", "fulfill") where ReservationID(id) != nil: .write(.pickUp, subject: id)
         case ("pickups", "quote") where ReservationID(id) != nil: .pickUpQuote(subject: id)
         case ("pickups", "report-missing") where ReservationID(id) != nil:
@@ -107,7 +116,8 @@ enum TillRoute {
     /// The methods that the route supports, as the `Allow` header lists them.
     var allow: String {
         switch self {
-        case .write, .codes, .exchange, .refundQuote, .pickUpQuote, .session: "POST"
+        case .write, .codes, .transferRequest, .exchange, .refundQuote, .pickUpQuote, .session:
+            "POST"
         default: "GET, HEAD"
         }
     }
@@ -115,10 +125,10 @@ enum TillRoute {
     /// The permission that a caller needs for this route.
     var need: AccessNeed {
         switch self {
-        case .write, .codes, .exchange: .shop
-        case .items, .item, .scan, .locations: .goods
+        case .write, .codes, .transferRequest, .exchange: .shop
+        case .items, .item, .stockElsewhere, .scan, .locations: .goods
         case .pickUps, .transfers, .purchaseOrders, .status, .changes, .sale, .refundQuote, .day,
-            .openCount, .pickUpQuote:
+            .receipts, .openCount, .pickUpQuote:
             .books
         case .metrics: .operations
         // The page is static and fetches its data separately, and health probes have no credentials.

@@ -186,6 +186,15 @@ final class FakeTillService: TillService {
     }
 
     func locations() async throws(AgentStopped) -> [Location]? { nil }
+    func levels(of sku: SKU) async throws(AgentStopped) -> [LevelView]? { nil }
+
+    func receipts(
+        of day: String,
+        before: Int64?,
+        limit: Int
+    ) async throws(AgentStopped) -> ReceiptPage {
+        try look { $0.core.receipts(of: day, before: before, limit: limit) }
+    }
 
     func takings(of day: String) async throws(AgentStopped) -> Takings {
         try walk(from: Takings()) { $0.core.addTakings(of: day, &$1) }

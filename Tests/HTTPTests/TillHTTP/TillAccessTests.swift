@@ -20,12 +20,13 @@ import TillHTTP
         [
             "sales", "receipts", "returns", "counts", "damage", "write-offs", "adjustments",
             "prices", "pickups/r-1/fulfill", "transfers/t-1/ship", "transfers/t-1/arrive",
-            "purchase-orders/PO1/receive", "pickups/r-1/report-missing",
+            "purchase-orders/PO1/receive", "pickups/r-1/report-missing", "transfer-requests",
         ].map { ("POST", "/v1/\($0)", shops) } + [
             ("GET", "/v1/items", Set(AccessRole.allCases)),
             ("GET", "/v1/items/TEA-250", Set(AccessRole.allCases)),
             ("GET", "/v1/pickups", books), ("GET", "/v1/transfers", books),
-            ("GET", "/v1/purchase-orders", books),
+            ("GET", "/v1/purchase-orders", books), ("GET", "/v1/days/2026-12-25/receipts", books),
+            ("GET", "/v1/items/TEA-250/locations", Set(AccessRole.allCases)),
             ("GET", "/v1/status", books), ("HEAD", "/v1/changes", books),
             ("GET", "/metrics", [.admin, .operator]),
         ]

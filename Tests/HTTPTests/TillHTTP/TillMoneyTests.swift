@@ -83,6 +83,28 @@ import TillHTTP
         }
     }
 
+    @Test func `a day's receipts are listed newest first, page by page`() async throws {
+        try await withTill { server in
+            try await sell(server)
+            let back = #""sale":"s-1",\#(Self.tea),\#(Self.payment(["CASH": 1]))"#
+            for key in ["a", "b"] { _ = try await post(server, "/v1/returns", back, key: key) }
+            func page(_ query: String) async throws -> (counters: [String], end: Substring) {
+                let body = try await server.get("/v1/days/\(query)").body
+                let counters = body.matches(of: /"receipt":"store-7-261225-(\d+)"/).map {
+                    String($0.1)
+                }
+                return (counters, body.split(separator: ":").last ?? "")
+            }
+            #expect(try await page("2026-12-25/receipts?limit=2") == (["3", "2"], "\"2\"}\n"))
+            #expect(try await page("2026-12-25/receipts?limit=2&after=2") == (["1"], "null}\n"))
+            #expect(try await page("2026-12-24/receipts") == ([], "null}\n"))
+            for query in ["today/receipts", "2026-12-25/receipts?after=-9223372036854775808"] {
+                #expect(try await server.get("/v1/days/\(query)").status == 400)
+            }
+            #expect(try await server.get("/v1/items/TEA-250/locations").status == 503)
+        }
+    }
+
     @Test func `an exchange needs two payments that agree, and answers with both halves`()
         async throws
     {
@@ -152,7 +174,8 @@ import TillHTTP
             let list = try await server.get("/v1/pickups").body
             #expect(
                 list.contains(#""fulfilled":1,"released":2"#)
-                    && list.contains(#""version":2,"paid":false}"#)
+                    && list.contains(#""version":2,"created":""#)
+                    && list.contains(#""paid":false}"#)
             )
             let day = try await server.get("/v1/days/2026-12-25").body
             #expect(

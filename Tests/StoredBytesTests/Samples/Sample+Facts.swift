@@ -18,6 +18,10 @@ extension Sample {
             ("sale with totals", with(measuredFact) { $0.payment = nil }),
             ("sale with a payment and totals", measuredFact),
             ("sale with decimals", with(measuredFact) { $0.decimals = [3, 0] }),
+            (
+                "sale with a discount on one line",
+                with(paidFact) { $0.payment?.discounts[0].sku = SKU(unchecked: "tea") }
+            ),
         ]
         + commands.filter { $0.value.isPhysical }.map { ($0.name, Fact(command: $0.value)) }
 

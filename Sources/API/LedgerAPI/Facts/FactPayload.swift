@@ -21,6 +21,8 @@ public enum FactPayload {
     static let decimalsVersion: UInt32 = 6
     /// The payload format's version for a return that voids a hand-over.
     static let voidVersion: UInt32 = 7
+    /// The payload format's version for a sale with a discount on one line.
+    static let lineDiscountVersion: UInt32 = 8
 
     /// Encodes a fact.
     /// - Parameters:
@@ -93,6 +95,7 @@ extension ProtoFactPayload {
     /// The oldest version that has all of the payload's fields, which the fact's hash covers.
     fileprivate var version: UInt32 {
         switch what {
+        case _ where payment.discounts.contains { !$0.sku.isEmpty }: FactPayload.lineDiscountVersion
         case .return(let message)? where message.voids: FactPayload.voidVersion
         case _ where !decimals.isEmpty: FactPayload.decimalsVersion
         case .reportMissing?: FactPayload.missingVersion

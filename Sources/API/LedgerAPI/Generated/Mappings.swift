@@ -1772,6 +1772,7 @@ extension Payment.Part {
             label: reader.identifier(proto.label, path() + "label"),
             amount: proto.amount
         )
+        self.sku = !proto.sku.isEmpty ? reader.identifier(proto.sku, path() + "sku") : nil
     }
 }
 
@@ -1780,6 +1781,7 @@ extension ProtoPayment.Part {
         self.init()
         self.label = value.label.text
         self.amount = value.amount
+        if let some = value.sku { self.sku = some.text }
     }
 }
 
@@ -1818,6 +1820,7 @@ extension Payment.Part {
             label: reader.identifier(proto.label, path() + "label"),
             amount: proto.amount
         )
+        self.sku = !proto.sku.isEmpty ? reader.identifier(proto.sku, path() + "sku") : nil
     }
 }
 
@@ -1826,6 +1829,7 @@ extension ProtoReceipt.Part {
         self.init()
         self.label = value.label.text
         self.amount = value.amount
+        if let some = value.sku { self.sku = some.text }
     }
 }
 

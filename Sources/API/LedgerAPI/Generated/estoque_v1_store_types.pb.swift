@@ -677,7 +677,7 @@ package nonisolated struct ProtoPayment: Sendable {
   /// The change given from the CASH tender.
   package var change: Int64 = 0
 
-  /// The amount for each reason for a discount; at most 8.
+  /// The amount for each reason for a discount; at most 8 without a SKU, and 200 with one.
   package var discounts: [ProtoPayment.Part] = []
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -690,6 +690,9 @@ package nonisolated struct ProtoPayment: Sendable {
     package var label: String = String()
 
     package var amount: Int64 = 0
+
+    /// For a discount on one line of a sale, that line's item. All lines share a discount without one.
+    package var sku: String = String()
 
     package var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -1539,7 +1542,7 @@ nonisolated extension ProtoPayment: SwiftProtobuf.Message, SwiftProtobuf._Messag
 
 nonisolated extension ProtoPayment.Part: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = ProtoPayment.protoMessageName + ".Part"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}label\0\u{1}amount\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}label\0\u{1}amount\0\u{1}sku\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1549,6 +1552,7 @@ nonisolated extension ProtoPayment.Part: SwiftProtobuf.Message, SwiftProtobuf._M
       switch fieldNumber {
       case 1: try { try decoder.decodeSingularStringField(value: &self.label) }()
       case 2: try { try decoder.decodeSingularInt64Field(value: &self.amount) }()
+      case 3: try { try decoder.decodeSingularStringField(value: &self.sku) }()
       default: break
       }
     }
@@ -1561,12 +1565,16 @@ nonisolated extension ProtoPayment.Part: SwiftProtobuf.Message, SwiftProtobuf._M
     if self.amount != 0 {
       try visitor.visitSingularInt64Field(value: self.amount, fieldNumber: 2)
     }
+    if !self.sku.isEmpty {
+      try visitor.visitSingularStringField(value: self.sku, fieldNumber: 3)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
   package static func ==(lhs: ProtoPayment.Part, rhs: ProtoPayment.Part) -> Bool {
     if lhs.label != rhs.label {return false}
     if lhs.amount != rhs.amount {return false}
+    if lhs.sku != rhs.sku {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

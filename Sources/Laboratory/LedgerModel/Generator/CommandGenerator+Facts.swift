@@ -131,5 +131,11 @@ extension CommandGenerator {
         guard kind == .fulfill || !rarely(4) else { return }
         let due = Money(amount: totals.reduce(0, +), currency: "EUR")
         fact.payment = payment(of: due, discount: chance.pick([0, 0, due.amount / 3, due.amount]))
+        // A discount that the first line can bear is that line's own, unless it is for the whole sale.
+        if kind == .sell, let discount = fact.payment?.discounts.first?.amount,
+            discount <= totals[0], discount < due.amount
+        {
+            fact.payment?.discounts[0].sku = lines[0].sku
+        }
     }
 }

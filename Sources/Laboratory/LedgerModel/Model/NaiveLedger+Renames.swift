@@ -35,6 +35,9 @@ extension NaiveLedger {
     func restated(_ reported: Fact) -> Fact? {
         var fact = reported
         fact.command = fact.command.replacingSKUs(firstSKU)
+        for (index, discount) in (reported.payment?.discounts ?? []).enumerated() {
+            fact.payment?.discounts[index].sku = discount.sku.map(firstSKU)
+        }
         let lines = fact.command.factLines
         let isChanged = lines.map { items[$0.sku]?.unitChanges.isEmpty == false }
         var totals = fact.totals

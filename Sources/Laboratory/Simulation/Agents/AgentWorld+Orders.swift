@@ -139,6 +139,13 @@ extension AgentWorld {
         case .sell(let sale):
             request.prices = sale.lines.map { ItemPrice(sku: $0.sku, price: Self.price) }
             amount = sale.lines.reduce(0) { $0 + total(of: $1.quantity, $1.sku, at: Self.price) }
+            if amount > 1, sale.lines.count == 1, lastRequest.isMultiple(of: 3) {
+                var discount = Payment.Part(label: Reference(unchecked: "STAINED"), amount: 1)
+                discount.sku = sale.lines[0].sku
+                request.payment = cash(amount - 1)
+                request.payment?.discounts = [discount]
+                return request
+            }
         case .returnGoods(let goods):
             amount = total(of: chance.pick([1, 1, 3]), goods.lines[0].sku, at: Self.price)
         case .fulfill(var pickUp):

@@ -6,6 +6,7 @@ extension Fact {
     func restated(_ renames: Renames, measure: (SKU) -> Measure) -> Fact? {
         var fact = self
         fact.command.replaceSKUs(renames.first)
+        fact.payment.replaceSKUs(renames.first)
         return fact.inPresentSteps(renames, measure)?.withOneLinePerItem()
     }
 

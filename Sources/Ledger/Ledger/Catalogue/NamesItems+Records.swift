@@ -8,9 +8,15 @@ extension TransferLine: NamesOneItem {}
 extension PurchaseOrderLine: NamesOneItem {}
 extension Basket.Line: NamesOneItem {}
 extension Basket: NamesItemsInLines {}
-extension Sale: NamesItemsInLines {}
 extension Transfer: NamesItemsInLines {}
 extension PurchaseOrder: NamesItemsInLines {}
+
+extension Sale: NamesItems {
+    package mutating func replaceSKUs(_ name: (SKU) -> SKU) {
+        lines.replaceSKUs(name)
+        receipt?.payment.replaceSKUs(name)
+    }
+}
 
 extension Reservation: NamesItems {
     package mutating func replaceSKUs(_ name: (SKU) -> SKU) {
@@ -124,7 +130,10 @@ extension JournalRow: NamesItems {
         switch cause {
         case .expiry(let hold): cause = .expiry(hold.replacingSKUs(name))
         case .cure(let hold, let mark): cause = .cure(hold.replacingSKUs(name), mark)
-        case .request, .part, .fact: replaceOutcome { $0.replacingSKUs(name) }
+        case .fact(var trace, let actor, let outcome):
+            trace.payment.replaceSKUs(name)
+            cause = .fact(trace, actor: actor, outcome: outcome.replacingSKUs(name))
+        case .request, .part: replaceOutcome { $0.replacingSKUs(name) }
         }
     }
 

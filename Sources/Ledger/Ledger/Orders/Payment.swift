@@ -4,6 +4,8 @@ public struct Payment: Equatable, Sendable {
     public struct Part: Equatable, Sendable {
         public var label: Reference
         public var amount: Int64
+        /// The item of the one line that a discount is for, or nil if all lines share it.
+        public var sku: SKU?
 
         public init(label: Reference, amount: Int64) {
             self.label = label
@@ -15,7 +17,7 @@ public struct Payment: Equatable, Sendable {
     public static let cash = Reference(unchecked: "CASH")
     /// The label of the tender for money that another system paid.
     public static let external = Reference(unchecked: "EXTERNAL")
-    /// The maximum number of tenders in one payment, and also the maximum number of discounts.
+    /// The maximum number of tenders in one payment, and also of the discounts that all lines share.
     public static let partsMax = 8
 
     /// The short receipt number that people see, made of the shop, the day and a counter.
@@ -52,4 +54,40 @@ extension Payment {
 
     /// The sum of the discounts.
     package var discount: Int128 { discounts.reduce(0) { $0 + Int128($1.amount) } }
+
+    /// The sum of the discounts that all lines share.
+    package var sharedDiscount: Int128 { discount(on: nil) }
+
+    /// Returns the sum of the discounts on one item's line.
+    package func discount(on sku: SKU?) -> Int128 {
+        discounts.reduce(0) { $0 + ($1.sku == sku ? Int128($1.amount) : 0) }
+    }
+
+    package var hasLineDiscounts: Bool { discounts.contains { $0.sku != nil } }
+}
+
+extension Payment: NamesItems {
+    package mutating func replaceSKUs(_ name: (SKU) -> SKU) {
+        for index in discounts.indices { discounts[index].sku.replaceSKUs(name) }
+    }
+}
+
+extension Payment: HasNumberedFields {
+    static let numbered: [NumberedField<Self>] = [.init(1, \.discountedItems, default: [])]
+
+    /// The item of each discount, or an empty list if all lines share every discount.
+    private var discountedItems: [DiscountedItem] {
+        get { hasLineDiscounts ? discounts.map { DiscountedItem(sku: $0.sku) } : [] }
+        set {
+            for (index, item) in zip(discounts.indices, newValue) {
+                discounts[index].sku = item.sku
+            }
+        }
+    }
+}
+
+private struct DiscountedItem: NumberedRecord {
+    var sku: SKU?
+
+    static let numbered: [NumberedField<Self>] = [.init(1, \.sku)]
 }

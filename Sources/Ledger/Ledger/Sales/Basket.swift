@@ -31,6 +31,8 @@ public struct Basket: Equatable, Sendable {
         public var price: Money?
         /// The value of all `units` in the price's currency, or nil if that is the price times their number.
         public var total: Int64?
+        /// The discount on this line alone, for all `units`.
+        public var discount: Int64 = 0
 
         public init(
             sku: SKU,
@@ -52,6 +54,13 @@ public struct Basket: Equatable, Sendable {
         package func value(of part: Quantity, at price: Money) -> Int128 {
             guard let total, units > 0 else { return Int128(price.amount) * Int128(part) }
             return Int128(total).share(Int128(part), of: Int128(units), rounding: .nearest)
+        }
+
+        /// Returns the value of some of the line's units after their share of the line's own discount.
+        package func netValue(of part: Quantity, at price: Money) -> Int128 {
+            guard discount > 0 else { return value(of: part, at: price) }
+            let net = max(0, value(of: units, at: price) - Int128(discount))
+            return net.share(Int128(part), of: Int128(units), rounding: .nearest)
         }
     }
 
@@ -79,9 +88,9 @@ public struct Basket: Equatable, Sendable {
 
     /// Returns the refund for these units, with one amount for each currency in which they have a price.
     ///
-    /// The refund is the units' share of what was paid. It is the difference between two cumulative shares, so
-    /// rounding loses nothing: all units together give exactly what was paid, in any order. Units that were not
-    /// bought, or are already returned, count for nothing.
+    /// The refund is the units' share of what was paid, by their value after their line's own discount. It is the
+    /// difference between two cumulative shares, so rounding loses nothing: all units together give exactly what was
+    /// paid, in any order. Units that were not bought, or are already returned, count for nothing.
     public func refund(for returning: [ReturnLine]) -> [Money] {
         let requested = LineSums(returning.map(\.asSold), known: names).quantities
         if var order {
@@ -103,12 +112,12 @@ public struct Basket: Equatable, Sendable {
         var (whole, before, now) = (MoneySums(), MoneySums(), MoneySums())
         for (line, units) in zip(lines, requested) {
             guard let weight = line.price ?? equalWeight else { continue }
-            let returned = line.value(of: line.returned, at: weight)
-            whole.add(line.value(of: line.units, at: weight), in: weight.currency)
+            let returned = line.netValue(of: line.returned, at: weight)
+            whole.add(line.netValue(of: line.units, at: weight), in: weight.currency)
             before.add(returned, in: weight.currency)
             guard units > 0 else { continue }
             let after = line.returned + min(units, line.units - line.returned)
-            now.add(line.value(of: after, at: weight) - returned, in: weight.currency)
+            now.add(line.netValue(of: after, at: weight) - returned, in: weight.currency)
         }
         return now.currencies.map { currency in
             let all = whole[currency]
@@ -133,7 +142,7 @@ extension Sale {
         let totals = receipt?.totals ?? []
         return Basket(
             lines: lines.enumerated().map { index, line in
-                Basket.Line(
+                var sold = Basket.Line(
                     sku: line.sku,
                     location: line.location,
                     units: line.sold,
@@ -141,6 +150,8 @@ extension Sale {
                     price: index < prices.count ? prices[index] : nil,
                     total: index < totals.count ? totals[index] : nil
                 )
+                sold.discount = Int64(clamping: receipt?.payment?.discount(on: line.sku) ?? 0)
+                return sold
             },
             paid: receipt?.payment.map { [$0.amount] },
             refunds: refunds

@@ -168,7 +168,8 @@ extension Fact: HasNumberedFields {
 
     /// The feature version that the cluster must have before the fact may enter its log.
     var featureVersion: FeatureVersion {
-        decimals.isEmpty ? command.featureVersion : .fourthRelease
+        decimals.isEmpty && payment?.hasLineDiscounts != true
+            ? command.featureVersion : .fourthRelease
     }
 }
 

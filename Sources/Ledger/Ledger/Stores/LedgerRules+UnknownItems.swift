@@ -191,9 +191,11 @@ extension Fact {
         let total = totals.isEmpty ? nil : totals[index]
         guard let payment, !prices.isEmpty else { return total }
         let paid = Int128(payment.amount.amount)
-        let listed = payment.discounts.reduce(paid) { $0 + Int128($1.amount) }
-        guard listed > paid else { return total }
+        guard payment.discount > 0 else { return total }
         let value = total.map { Int128($0) } ?? Int128(units) * Int128(prices[index].amount)
-        return Int64(clamping: value.share(paid, of: listed, rounding: .nearest))
+        let net = max(0, value - payment.discount(on: command.physicalLines[index].sku))
+        return Int64(
+            clamping: net.share(paid, of: paid + payment.sharedDiscount, rounding: .nearest)
+        )
     }
 }

@@ -49,6 +49,7 @@ extension ByteBuffer {
     private mutating func writePart(_ part: Payment.Part) {
         writeText("{\"label\":", part.label.text)
         writeNumber("amount", part.amount)
+        if let sku = part.sku { writeText(",\"sku\":", sku.text) }
         writeStaticString("}")
     }
 }

@@ -74,7 +74,9 @@ extension BodyMembers {
     package func payment(receipt: Reference) -> Payment {
         func parts(_ name: String) -> [Payment.Part] {
             objects(name).map {
-                Payment.Part(label: $0.identifier("label"), amount: $0.integer("amount"))
+                var part = Payment.Part(label: $0.identifier("label"), amount: $0.integer("amount"))
+                part.sku = $0.identifier(ifAny: "sku")
+                return part
             }
         }
         return Payment(

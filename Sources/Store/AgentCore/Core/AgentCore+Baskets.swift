@@ -51,6 +51,7 @@ extension AgentCore {
                 price: prices[sku] ?? nil
             )
             line.total = totals[sku] ?? nil
+            line.discount = Int64(clamping: last.payment?.discount(on: sku) ?? 0)
             lines.append(line)
         }
         var found = FoundBasket(

@@ -8,7 +8,30 @@ extension AgentCore {
     mutating func plan(_ request: TillRequest) throws(Rows.Failure) -> Planned {
         if let fault = fault(of: request.command, request.id) { return .refuse(.malformed(fault)) }
         if let refusal = try countOrBoundRefusal(to: request) { return .refuse(refusal) }
+        if let sku = try forbiddenPrice(in: request) {
+            return .refuse(
+                .malformed(
+                    "lines.price",
+                    "must be the store's price of \(renames.present(sku)), because a cashier sets no prices"
+                )
+            )
+        }
         return try planCommand(of: request)
+    }
+
+    /// Returns an item whose price a cashier's request would set; an order's agreed price is charged in any case.
+    private mutating func forbiddenPrice(in request: TillRequest) throws(Rows.Failure) -> SKU? {
+        guard !request.maySetPrices else { return nil }
+        var agreed: [SKU] = []
+        if case .fulfill(let handOver) = request.command {
+            guard let order = try reservation(handOver.reservation) else { return nil }
+            agreed = order.basket.lines.filter { $0.price != nil && $0.location == head.location }
+                .map(\.sku)
+        }
+        for given in request.prices where !agreed.contains(given.sku) {
+            if try item(given.sku) != nil, try price(given.sku) != given.price { return given.sku }
+        }
+        return nil
     }
 
     private mutating func planCommand(of request: TillRequest) throws(Rows.Failure) -> Planned {

@@ -6,19 +6,33 @@ extension AgentCore {
 
     func receiptPrefix(of day: String) -> String { "\(shopPrefix)\(day)-" }
 
-    /// Returns the day's next receipt number.
-    ///
     /// A replacement database counts from 1 again, so its numbers end in its first epoch to stay unique.
-    private mutating func nextReceiptNumber(of day: String) throws(Rows.Failure) -> String {
-        let counter = try number(AgentKey(.receipt, day)) + 1
-        return "\(receiptPrefix(of: day))\(counter)"
-            + (head.firstEpoch > 1 ? ".\(head.firstEpoch)" : "")
+    private func receiptNumber(_ counter: Int64, of day: String) -> String {
+        "\(receiptPrefix(of: day))\(counter)" + (head.firstEpoch > 1 ? ".\(head.firstEpoch)" : "")
+    }
+
+    /// Returns the receipts with the next `limit` counters of a day (YYMMDD) below `before`, newest first.
+    package mutating func receipts(
+        of day: String,
+        before: Int64?,
+        limit: Int
+    ) throws(Rows.Failure) -> ReceiptPage {
+        let newest = min(try number(AgentKey(.receipt, day)), (before ?? .max) - 1)
+        let oldest = max(1, newest - Int64(limit) + 1)
+        var page = ReceiptPage(receipts: [], next: oldest > 1 ? oldest : nil)
+        for counter in stride(from: newest, through: oldest, by: -1) {
+            let sequence = try number(AgentKey(.receipt, receiptNumber(counter, of: day)))
+            if let receipt = try receipt(at: sequence) { page.receipts.append(receipt) }
+        }
+        return page
     }
 
     /// Returns the till's payment with the day's next receipt number filled in.
     mutating func numbered(_ payment: Payment?) throws(Rows.Failure) -> Payment? {
         guard var payment else { return nil }
-        payment.receipt = Reference(unchecked: try nextReceiptNumber(of: payment.receipt.text))
+        let day = payment.receipt.text
+        let counter = try number(AgentKey(.receipt, day)) + 1
+        payment.receipt = Reference(unchecked: receiptNumber(counter, of: day))
         return payment
     }
 

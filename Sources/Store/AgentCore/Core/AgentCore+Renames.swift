@@ -60,6 +60,7 @@ extension TillRequest: NamesItems {
     package mutating func replaceSKUs(_ name: (SKU) -> SKU) {
         command.replaceSKUs(name)
         prices.replaceSKUs(name)
+        payment.replaceSKUs(name)
         exchanged?.goods.lines.replaceSKUs(name)
         damaged.replaceSKUs(name)
     }
@@ -71,9 +72,14 @@ extension TillReceipt.Line: NamesOneItem {}
 extension TillReceipt: NamesItems {
     package mutating func replaceSKUs(_ name: (SKU) -> SKU) {
         lines.replaceSKUs(name)
+        payment.replaceSKUs(name)
         guard case .exchange(for: let returned)? = detail else { return }
         detail = .exchange(for: returned.replacingSKUs(name))
     }
+}
+
+extension ReceiptPage: NamesItems {
+    package mutating func replaceSKUs(_ name: (SKU) -> SKU) { receipts.replaceSKUs(name) }
 }
 
 extension TillAnswer: NamesItems {
@@ -95,6 +101,7 @@ extension BasketLookup: NamesItems {
         guard case .found(var found) = self else { return }
         found.basket.replaceSKUs(name)
         found.receipt.replaceSKUs(name)
+        found.payment.replaceSKUs(name)
         self = .found(found)
     }
 }

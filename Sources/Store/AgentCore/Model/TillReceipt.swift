@@ -46,6 +46,14 @@ package struct TillReceipt: Equatable, Sendable {
     }
 }
 
+/// Some of a day's receipts, newest first.
+package struct ReceiptPage: Equatable, Sendable {
+    /// The receipts, which lack the numbers of refused returns and of those that the ledger is still deciding.
+    package var receipts: [TillReceipt]
+    /// The counter below which the next page starts, or nil if this is the last page.
+    package var next: Int64?
+}
+
 /// Whether the ledger checked a return before the till got its answer.
 package enum ReturnCheck: UInt8, Sendable {
     /// The ledger has booked the return against its sale or order.

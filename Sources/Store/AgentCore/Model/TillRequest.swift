@@ -22,6 +22,10 @@ package struct TillRequest: Equatable, Sendable {
     package var damaged: [ItemLine] = []
     /// For a sale, the amounts that a scale printed, in minor units, by the index of the command's line.
     package var totals: [Int: Int64] = [:]
+    /// Whether `prices` may differ from the store's, which they may not for a cashier.
+    ///
+    /// It isn't part of the digest, so a retry gets its answer whoever sends it, and whatever the prices are by then.
+    package var maySetPrices = true
 
     package init(
         id: RequestID,

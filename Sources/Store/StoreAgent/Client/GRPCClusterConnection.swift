@@ -72,6 +72,10 @@ package final class GRPCClusterConnection: ClusterConnection {
         try? await PageRequest(timeout: timeout).allRows { try await client.locations($0) }
     }
 
+    package func levels(of sku: SKU) async -> [LevelView]? {
+        try? await client.item(sku, timeout: timeout).value.levels
+    }
+
     /// Returns the cluster's id, from the cache or else from the leader.
     package func find() async throws -> Reference? {
         let (id, doubts) = known.withLock { ($0.id, $0.doubts) }

@@ -3,7 +3,7 @@ package import Ledger
 import SQLiteSupport
 import Synchronization
 
-/// The agent's read-only queries, of which only those for baskets and locations contact the cluster.
+/// The agent's read-only queries, of which only those for baskets and other locations contact the cluster.
 extension AgentService {
     /// The maximum number of rows in one answer.
     package static var rowsMax: Int { 500 }
@@ -38,6 +38,17 @@ extension AgentService {
     package func takings(of day: String) async throws(AgentStopped) -> Takings {
         try await scan(from: Takings()) { core, scan throws(DatabaseError) in
             try core.addTakings(of: day, &scan)
+        }
+    }
+
+    package func receipts(
+        of day: String,
+        before: Int64?,
+        limit: Int
+    ) async throws(AgentStopped) -> ReceiptPage {
+        let limit = max(1, min(limit, Self.rowsMax))
+        return try await query { core throws(DatabaseError) in
+            try core.receipts(of: day, before: before, limit: limit)
         }
     }
 
@@ -104,6 +115,11 @@ extension AgentService {
 
     package func locations() async throws(AgentStopped) -> [Location]? {
         try await ask { await $0.locations() }
+    }
+
+    package func levels(of sku: SKU) async throws(AgentStopped) -> [LevelView]? {
+        let first = renames.first(sku)
+        return try await ask { await $0.levels(of: first) }
     }
 
     /// Reads from the cluster for a till, and returns nil if the store is offline or the answer takes too long.

@@ -18,6 +18,9 @@ package protocol ClusterConnection: Sendable {
     /// Returns all locations, or nil if the cluster doesn't answer.
     func locations() async -> [Location]?
 
+    /// Returns an item's stock at all locations, or nil if the cluster doesn't answer.
+    func levels(of sku: SKU) async -> [LevelView]?
+
     /// Follows the location's changes after `position`, and returns the reason why the feed ended.
     ///
     /// `onChanges` receives the rows of whole log entries and the position that they cover, and returns whether to

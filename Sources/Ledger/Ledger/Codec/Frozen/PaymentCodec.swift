@@ -2,6 +2,7 @@ import Bytes
 
 extension [UInt8] {
     mutating func append(payment: Payment) {
+        payment.numberedFields.writeAsPrefix(to: &self)
         append(identifier: payment.receipt)
         append(text: payment.currency)
         append(parts: payment.tenders)
@@ -20,13 +21,16 @@ extension [UInt8] {
 
 extension ByteCursor {
     mutating func payment(_ bytes: RawSpan) throws(LedgerCodecError) -> Payment {
-        Payment(
+        let fields = try NumberedFields(prefixAt: &self, bytes)
+        var payment = Payment(
             receipt: try identifier(bytes),
             currency: try text(bytes),
             tenders: try parts(bytes),
             change: try signed(bytes),
             discounts: try parts(bytes)
         )
+        try payment.load(fields)
+        return payment
     }
 
     private mutating func parts(_ bytes: RawSpan) throws(LedgerCodecError) -> [Payment.Part] {
