@@ -4,7 +4,7 @@ import { knownZone, todayIn } from "../shared/text.js";
 
 /**
  * @typedef {API.Location & { id: string }} Place
- * @typedef {Record<string, string | number | boolean | null | undefined>} Parameters
+ * @typedef {Record<string, string | string[] | number | boolean | null | undefined>} Parameters
  */
 
 const POLL_INTERVAL = 1000;
@@ -55,14 +55,14 @@ export function today(id) {
 }
 
 /**
- * Returns a path with a query, leaving out the parameters that are empty.
+ * Returns a path with a query, leaving out the parameters that are empty, and repeating those that are lists.
  * @param {string} path
  * @param {Parameters} [parameters]
  */
 export function url(path, parameters = {}) {
   const query = Object.entries(parameters)
     .filter(([, value]) => value !== null && value !== undefined && value !== "" && value !== false)
-    .map(([name, value]) => `${name}=${encodeURIComponent(value)}`).join("&");
+    .flatMap(([name, value]) => [value].flat().map((one) => `${name}=${encodeURIComponent(one)}`)).join("&");
   return query ? `${path}${path.includes("?") ? "&" : "?"}${query}` : path;
 }
 
