@@ -81,7 +81,10 @@ import Testing
                     timeZone: "America/Sao_Paulo",
                     currency: "",
                     requestMinutes: 0,
-                    backingDays: 2
+                    backingDays: 2,
+                    shopName: "Loja",
+                    logo: Logo(bytes: [0xFF, 0xD8, 0xFF]),
+                    imageHosts: ""
                 )
             ),
             .decideOrder(DecideOrder(reservation: Samples.reservation, ifOverdue: true)),

@@ -53,6 +53,43 @@ import Testing
         #expect(removed == LedgerSettings(currency: "EUR"))
     }
 
+    @Test mutating func `the name, logo and picture hosts are kept until they are removed`() throws
+    {
+        let logo = Logo(bytes: [0xFF, 0xD8, 0xFF] + Array(repeating: 7, count: Logo.bytesMax - 3))
+        let hosts = "https://img-1.example.com http://127.0.0.1:8080"
+        try run(.setSettings(SetSettings(shopName: "Casa do Chá", logo: logo, imageHosts: hosts)))
+        try run(.setSettings(SetSettings(shopName: "")))
+        let kept = state.settings()
+        #expect(kept == LedgerSettings(logo: logo, imageHosts: hosts))
+        try run(.setSettings(SetSettings(logo: Logo(), imageHosts: "")))
+        let removed = state.settings()
+        #expect(removed == LedgerSettings())
+    }
+
+    @Test(
+        arguments: [
+            SetSettings(shopName: String(repeating: "a", count: 61)), SetSettings(shopName: "a\nb"),
+            SetSettings(logo: Logo(bytes: Array("<svg/>".utf8))),
+            SetSettings(logo: Logo(bytes: Array("RIFF1234WAVE".utf8))),
+            SetSettings(
+                logo: Logo(bytes: [0xFF, 0xD8] + Array(repeating: 0xFF, count: Logo.bytesMax - 1))
+            ),
+        ]
+            + [
+                "a.example", "https://", "https://*.example", "https://a.example/", "https://a..b",
+                "https://a.example; script-src *", "https://a\r\nx:1", "https://a:",
+                "https://a:1:2",
+                "https://a:123456", "https://a https:", String(repeating: "https://a ", count: 103),
+            ].map { SetSettings(imageHosts: $0) }
+    )
+    mutating func `a name, logo or host that is unsafe or too large is refused`(
+        edit: SetSettings
+    ) throws {
+        let answer = try run(.setSettings(edit))
+        let settings = state.settings()
+        #expect(answer.outcome.isRefusal && settings == LedgerSettings())
+    }
+
     @Test mutating func `a new location gets its own zone, else the ledger's, else its creator's`()
         throws
     {

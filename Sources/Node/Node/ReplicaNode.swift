@@ -42,6 +42,7 @@ package final class ReplicaNode: LedgerNode {
     package var connectionCapacities: ConnectionCapacities { shared.connectionCapacities }
     package var metrics: NodeMetrics { shared.metrics() }
     package var measures: MeasureDirectory { shared.measures }
+    package var publishedSettings: LedgerSettings { shared.settings }
 
     package func submit(
         _ requests: [Request],

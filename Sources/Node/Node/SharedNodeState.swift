@@ -57,6 +57,7 @@ final class SharedNodeState: Sendable {
     /// The committed feature version, which limits what new entries may contain.
     let featureVersion = Atomic<UInt8>(FeatureVersion.oldestWritten.rawValue)
     private let published: Mutex<Published>
+    private let publishedSettings = Mutex(LedgerSettings())
     private let locations = Mutex<Set<LocationID>>([])
     private let locationsMax: Int
 
@@ -121,6 +122,10 @@ final class SharedNodeState: Sendable {
     func publish(watermark: SalesWatermark?) { published.withLock { $0.watermark = watermark } }
 
     var watermark: SalesWatermark? { published.withLock { $0.watermark } }
+
+    func publish(settings: LedgerSettings) { publishedSettings.withLock { $0 = settings } }
+
+    var settings: LedgerSettings { publishedSettings.withLock { $0 } }
 
     func publish(metrics: NodeMetrics) {
         published.withLock { $0.metrics = metrics }

@@ -106,6 +106,8 @@ package protocol LedgerNode: AnyObject, Sendable {
     var metrics: NodeMetrics { get }
     /// The measures of the items that are not sold by the piece.
     var measures: MeasureDirectory { get }
+    /// The ledger's settings as last published by the node's loop, for callers that must not wait.
+    var publishedSettings: LedgerSettings { get }
 
     /// Commits each request independently, forwarding to the leader if this node is a follower.
     ///
@@ -235,6 +237,8 @@ extension LedgerNode {
     package var isStoreAgent: Bool { false }
 
     package var measures: MeasureDirectory { .empty }
+
+    package var publishedSettings: LedgerSettings { LedgerSettings() }
 
     /// The default makes the caller submit every heartbeat to the log.
     package func answerHeartbeat(

@@ -1,17 +1,40 @@
 import HTTPCommon
 package import HTTPSupport
+package import Ledger
 import NIOHTTP1
+import Synchronization
 
 /// Serves the web pages and their assets.
 ///
 /// Browsers must revalidate each file, and usually get a 304, so an upgrade never mixes old files with new ones.
-package struct PageResponder {
+package final class PageResponder: Sendable {
     private let files = PageFiles.shared
     private let storefront: Storefront
+    private let settings: @Sendable () -> LedgerSettings
+    private let cache: Mutex<(settings: LedgerSettings, brand: Brand)>
 
-    package init(_ storefront: Storefront = Storefront()) { self.storefront = storefront }
+    /// Creates a responder that calls `settings` for each request, so that a change shows at once.
+    package init(
+        _ storefront: Storefront = Storefront(),
+        settings: @escaping @Sendable () -> LedgerSettings = { LedgerSettings() }
+    ) {
+        self.storefront = storefront
+        self.settings = settings
+        cache = Mutex((LedgerSettings(), Brand(LedgerSettings(), storefront)))
+    }
 
-    /// Serves the file with this name, preferring the storefront's customized version.
+    /// The brand for the current settings, which is built only when they have changed.
+    private var brand: Brand {
+        cache.withLock { cached in
+            let current = settings()
+            // Unchanged settings share their storage, so this doesn't compare the logo's bytes.
+            if current != cached.settings { cached.brand = Brand(current, storefront) }
+            cached.settings = current
+            return cached.brand
+        }
+    }
+
+    /// Serves the file with this name, preferring the shop's own version.
     ///
     /// With `isShared`, pages of other origins may load the file.
     package func respond(
@@ -19,7 +42,8 @@ package struct PageResponder {
         file name: String,
         isShared: Bool = false
     ) -> HTTPResponse {
-        guard let file = storefront.files[name] ?? files.files[name] else {
+        let brand = brand
+        guard let file = brand.files[name] ?? files.files[name] else {
             return HTTPProblem.notFound.reply.response(isShared: false)
         }
         let encodings = request[header: "accept-encoding"] ?? ""
@@ -32,7 +56,7 @@ package struct PageResponder {
         let isStorefront = name == PageFiles.storefront
         let policy =
             isStorefront || name == PageFiles.office
-            ? Self.policy(imageHosts: storefront.imageHosts) : Self.contentSecurityPolicy
+            ? Self.policy(imageHosts: brand.imageHosts) : Self.contentSecurityPolicy
         headers.add(name: "content-security-policy", value: policy)
         // Only the storefront may ask for the reader's position, to sort stores by distance.
         headers.add(

@@ -1,18 +1,32 @@
 import HTTPCommon
 import HTTPSupport
 import JSON
+import Ledger
 import NIOCore
 
-/// A retailer's own name, logo, colours and texts, as files that replace the built-in ones.
+/// The contents of the file of `--storefront`: a retailer's colours and texts, and defaults for its ``Brand``.
 package struct Storefront: Sendable {
     /// The reason why the storefront file cannot be used.
     package struct InvalidFile: Error, CustomStringConvertible {
         package let description: String
     }
 
-    package private(set) var name = "Estoque"
+    struct LogoFile: Sendable {
+        let name: String
+        let file: PageFiles.File
+
+        init(ending: String, _ bytes: [UInt8]) {
+            name = "logo." + ending
+            file = PageFiles.File(name, ByteBuffer(bytes: bytes))
+        }
+    }
+
+    package private(set) var name: String?
+    private(set) var logo: LogoFile?
     /// The other origins from which the storefront may load images.
     private(set) var imageHosts: [String] = []
+    /// The members of `brand.js` that don't depend on the ledger.
+    private(set) var script: [JSONValue.Member] = []
     private(set) var files: [String: PageFiles.File] = [:]
 
     private static let colours: Set = [
@@ -38,45 +52,34 @@ package struct Storefront: Sendable {
         }
     }
 
+    /// Returns the storefront for the staff address, whose pages link to the node's address for shoppers.
+    package func linked(toHost host: String, port: Int) -> Storefront {
+        var linked = self
+        let address: JSONValue = ["host": .string(host), "port": .integer(Int64(port))]
+        linked.script.append(.init(name: "storefront", value: address))
+        return linked
+    }
+
     private mutating func apply(_ settings: BodyMembers, _ read: (String) -> [UInt8]?) {
-        name = settings.text(ifAny: "name") ?? name
-        settings.check((1...60).contains(name.count), "name", "must have 1 to 60 characters")
+        name = settings.text(ifAny: "name")
+        settings.check((1...60).contains(name?.count ?? 1), "name", "must have 1 to 60 characters")
         imageHosts = settings.texts(ifAny: "imageHosts") ?? []
-        // These go into the Content-Security-Policy, where anything but a plain origin could disable it.
-        let origin = #/https?://[a-z0-9-]+(\.[a-z0-9-]+)*(:[0-9]{1,5})?/#
         settings.check(
-            imageHosts.allSatisfy({ $0.wholeMatch(of: origin) != nil }),
+            imageHosts.allSatisfy(\.isPlainOrigin),
             "imageHosts",
             "must each be like https://images.example.com, without a path"
         )
-        serve("brand.js", script(settings))
-        serve("brand.css", ByteBuffer(string: Self.sheet(settings)))
-        let logo = serveLogo(settings, read) ?? "icon.svg"
-        let escaped = name.unicodeScalars.map { "&#\($0.value);" }.joined()
-        let page = Self.text(of: PageFiles.storefront).replacing("icon.svg", with: logo)
-        serve(
-            PageFiles.storefront,
-            ByteBuffer(string: page.replacing("Estoque", with: escaped))
-        )
+        script = Self.script(settings)
+        files["brand.css"] = PageFiles.File("brand.css", ByteBuffer(string: Self.sheet(settings)))
+        logo = Self.logo(settings, read)
     }
 
-    private mutating func serve(_ name: String, _ body: ByteBuffer) {
-        files[name] = PageFiles.File(name, body)
-    }
-
-    private static func text(of name: String) -> String {
-        PageFiles.shared.files[name].map { String(buffer: $0.body) } ?? ""
-    }
-
-    private mutating func serveLogo(
-        _ settings: BodyMembers,
-        _ read: (String) -> [UInt8]?
-    ) -> String? {
+    private static func logo(_ settings: BodyMembers, _ read: (String) -> [UInt8]?) -> LogoFile? {
         guard let path = settings.text(ifAny: "logo") else { return nil }
         guard
-            let ending = [".svg", ".png", ".jpg", ".webp"].first(
-                where: path.lowercased().hasSuffix
-            ),
+            let ending = ["svg", "png", "jpg", "webp"].first(where: {
+                path.lowercased().hasSuffix("." + $0)
+            }),
             let bytes = read(path), bytes.count <= 1 << 20
         else {
             return settings.fail(
@@ -84,17 +87,14 @@ package struct Storefront: Sendable {
                 "must name a readable .svg, .png, .jpg or .webp file of at most 1 MiB"
             )
         }
-        serve("logo" + ending, ByteBuffer(bytes: bytes))
-        return "logo" + ending
+        return LogoFile(ending: ending, bytes)
     }
 
-    private func script(_ settings: BodyMembers) -> ByteBuffer {
+    private static func script(_ settings: BodyMembers) -> [JSONValue.Member] {
         var members: [JSONValue.Member] = []
         func add(_ name: String, _ value: JSONValue?) {
             if let value { members.append(.init(name: name, value: value)) }
         }
-        add("name", .text(name))
-        add("imageHosts", .array(imageHosts.map(JSONValue.string)))
         add("category", settings.text(ifAny: "category").map(JSONValue.string))
         add(
             "filters",
@@ -112,13 +112,12 @@ package struct Storefront: Sendable {
             "must begin with https://"
         )
         add("paymentUrl", payment.map(JSONValue.string))
-        let keys = Self.text(of: "words.js").matches(of: #/\n  "(\w+)": /#).map { String($0.1) }
+        let keys = PageFiles.shared.text(of: "words.js").matches(of: #/\n  "(\w+)": /#).map {
+            String($0.1)
+        }
         let languages = Set(PageFiles.shared.languages)
         add("texts", Self.table(settings, "texts", of: languages, Set(keys)))
-        var body = ByteBuffer(string: "export const brand = ")
-        body.writeJSON(.object(members))
-        body.writeStaticString(";\n")
-        return body
+        return members
     }
 
     private static func sheet(_ settings: BodyMembers) -> String {

@@ -111,6 +111,29 @@ struct PurchasingTests {
         }
     }
 
+    @Test mutating func `a placed order is late from the next day at its own location`() throws {
+        let yesterday = CalendarDate(shop.now)
+        shop.day += 1
+        for (place, isPlaced) in [(0, true), (0, false), (1, true)] {
+            var order = CreatePurchaseOrder(
+                supplier: Self.suppliers[0],
+                location: Self.places[place],
+                lines: [PurchaseLine(sku: Self.skus[0], quantity: 6)],
+                isPlaced: isPlaced
+            )
+            order.expected = yesterday
+            try shop.send(order.command)
+        }
+        try shop.twin.settle()
+        // The south's clock is so far behind that yesterday has not ended there.
+        let list = LatePurchaseOrderList { place, _ in place.name == "South" ? -86_399 : 0 }
+        #expect(try shop.reader.all(list).map(\.order.id.number) == [1])
+        let inUTC = LatePurchaseOrderList { _, _ in 0 }
+        #expect(try shop.reader.all(inUTC).map(\.order.id.number) == [1, 3])
+        let south = PageRequest(scope: [Self.places[1]], size: 3)
+        #expect(try shop.reader.all(inUTC, south).map(\.order.id.number) == [3])
+    }
+
     @Test
     mutating func
         `random purchasing keeps every invariant, and each list pages through what is stored`()

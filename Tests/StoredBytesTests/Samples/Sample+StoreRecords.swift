@@ -68,6 +68,16 @@ extension Sample {
                 .settings(LedgerSettings(requestMinutes: 288, backingDays: 4))
             ),
             (
+                "settings with a brand",
+                .settings(
+                    LedgerSettings(
+                        shopName: "Loja",
+                        logo: Logo(bytes: [0xFF, 0xD8, 0xFF, 1]),
+                        imageHosts: "https://a.example"
+                    )
+                )
+            ),
+            (
                 "orders of a level",
                 .levelOrders(LevelOrders(requested: 289, missing: 290, movedIn: [holdID]))
             ),

@@ -1414,7 +1414,10 @@ extension SetSettings {
             timeZone: proto.hasTimeZone ? proto.timeZone : nil,
             currency: proto.hasCurrency ? proto.currency : nil,
             requestMinutes: proto.hasRequestMinutes ? proto.requestMinutes : nil,
-            backingDays: proto.hasBackingDays ? proto.backingDays : nil
+            backingDays: proto.hasBackingDays ? proto.backingDays : nil,
+            shopName: proto.hasShopName ? proto.shopName : nil,
+            logo: proto.hasLogo ? Logo(bytes: Array(proto.logo)) : nil,
+            imageHosts: proto.hasImageHosts ? proto.imageHosts : nil
         )
     }
 }
@@ -1426,6 +1429,9 @@ extension ProtoSetSettingsRequest: CommandMessage {
         if let some = value.currency { self.currency = some }
         if let some = value.requestMinutes { self.requestMinutes = some }
         if let some = value.backingDays { self.backingDays = some }
+        if let some = value.shopName { self.shopName = some }
+        if let some = value.logo { self.logo = Data(some.bytes) }
+        if let some = value.imageHosts { self.imageHosts = some }
     }
 
     func payload(_ reader: inout FieldReader) -> SetSettings {

@@ -460,8 +460,8 @@ package nonisolated struct ProtoSearchItemsRequest: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Words that the title must contain; the last one may be a prefix. If empty, any title matches. A scanned
-  /// barcode finds its item.
+  /// Words that the title, product title and option values must contain; the last one may be a prefix. If empty, any
+  /// item matches. A scanned barcode finds its item.
   package var text: String = String()
 
   package var skuPrefix: String = String()
@@ -1025,6 +1025,36 @@ package nonisolated struct ProtoSetSettingsRequest: Sendable {
   /// Clears the value of `backingDays`. Subsequent reads from it will return its default value.
   package mutating func clearBackingDays() {self._backingDays = nil}
 
+  /// The name that the storefront and the back office show, of at most 60 characters.
+  package var shopName: String {
+    get {_shopName ?? String()}
+    set {_shopName = newValue}
+  }
+  /// Returns true if `shopName` has been explicitly set.
+  package var hasShopName: Bool {self._shopName != nil}
+  /// Clears the value of `shopName`. Subsequent reads from it will return its default value.
+  package mutating func clearShopName() {self._shopName = nil}
+
+  /// A PNG, JPEG or WebP file of at most 64 KiB.
+  package var logo: Data {
+    get {_logo ?? Data()}
+    set {_logo = newValue}
+  }
+  /// Returns true if `logo` has been explicitly set.
+  package var hasLogo: Bool {self._logo != nil}
+  /// Clears the value of `logo`. Subsequent reads from it will return its default value.
+  package mutating func clearLogo() {self._logo = nil}
+
+  /// The origins from which the pages may load items' pictures, separated by spaces, such as "https://images.example.com".
+  package var imageHosts: String {
+    get {_imageHosts ?? String()}
+    set {_imageHosts = newValue}
+  }
+  /// Returns true if `imageHosts` has been explicitly set.
+  package var hasImageHosts: Bool {self._imageHosts != nil}
+  /// Clears the value of `imageHosts`. Subsequent reads from it will return its default value.
+  package mutating func clearImageHosts() {self._imageHosts = nil}
+
   package var validateOnly: Bool = false
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -1035,6 +1065,9 @@ package nonisolated struct ProtoSetSettingsRequest: Sendable {
   fileprivate var _currency: String? = nil
   fileprivate var _requestMinutes: Int32? = nil
   fileprivate var _backingDays: Int32? = nil
+  fileprivate var _shopName: String? = nil
+  fileprivate var _logo: Data? = nil
+  fileprivate var _imageHosts: String? = nil
 }
 
 package nonisolated struct ProtoGetSettingsRequest: Sendable {
@@ -1081,6 +1114,12 @@ package nonisolated struct ProtoGetSettingsResponse: Sendable {
   package var requestMinutes: Int32 = 0
 
   package var backingDays: Int32 = 0
+
+  package var shopName: String = String()
+
+  package var logo: Data = Data()
+
+  package var imageHosts: String = String()
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -2737,7 +2776,7 @@ nonisolated extension ProtoGetRetentionResponse: SwiftProtobuf.Message, SwiftPro
 
 nonisolated extension ProtoSetSettingsRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".SetSettingsRequest"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{3}time_zone\0\u{1}currency\0\u{3}request_minutes\0\u{3}backing_days\0\u{4}\u{9}validate_only\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{3}time_zone\0\u{1}currency\0\u{3}request_minutes\0\u{3}backing_days\0\u{3}shop_name\0\u{1}logo\0\u{3}image_hosts\0\u{4}\u{6}validate_only\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -2751,6 +2790,9 @@ nonisolated extension ProtoSetSettingsRequest: SwiftProtobuf.Message, SwiftProto
       case 4: try { try decoder.decodeSingularStringField(value: &self._currency) }()
       case 5: try { try decoder.decodeSingularInt32Field(value: &self._requestMinutes) }()
       case 6: try { try decoder.decodeSingularInt32Field(value: &self._backingDays) }()
+      case 7: try { try decoder.decodeSingularStringField(value: &self._shopName) }()
+      case 8: try { try decoder.decodeSingularBytesField(value: &self._logo) }()
+      case 9: try { try decoder.decodeSingularStringField(value: &self._imageHosts) }()
       case 15: try { try decoder.decodeSingularBoolField(value: &self.validateOnly) }()
       default: break
       }
@@ -2780,6 +2822,15 @@ nonisolated extension ProtoSetSettingsRequest: SwiftProtobuf.Message, SwiftProto
     try { if let v = self._backingDays {
       try visitor.visitSingularInt32Field(value: v, fieldNumber: 6)
     } }()
+    try { if let v = self._shopName {
+      try visitor.visitSingularStringField(value: v, fieldNumber: 7)
+    } }()
+    try { if let v = self._logo {
+      try visitor.visitSingularBytesField(value: v, fieldNumber: 8)
+    } }()
+    try { if let v = self._imageHosts {
+      try visitor.visitSingularStringField(value: v, fieldNumber: 9)
+    } }()
     if self.validateOnly != false {
       try visitor.visitSingularBoolField(value: self.validateOnly, fieldNumber: 15)
     }
@@ -2793,6 +2844,9 @@ nonisolated extension ProtoSetSettingsRequest: SwiftProtobuf.Message, SwiftProto
     if lhs._currency != rhs._currency {return false}
     if lhs._requestMinutes != rhs._requestMinutes {return false}
     if lhs._backingDays != rhs._backingDays {return false}
+    if lhs._shopName != rhs._shopName {return false}
+    if lhs._logo != rhs._logo {return false}
+    if lhs._imageHosts != rhs._imageHosts {return false}
     if lhs.validateOnly != rhs.validateOnly {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
@@ -2835,7 +2889,7 @@ nonisolated extension ProtoGetSettingsRequest: SwiftProtobuf.Message, SwiftProto
 
 nonisolated extension ProtoGetSettingsResponse: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".GetSettingsResponse"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}time_zone\0\u{1}currency\0\u{1}stamp\0\u{3}request_minutes\0\u{3}backing_days\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}time_zone\0\u{1}currency\0\u{1}stamp\0\u{3}request_minutes\0\u{3}backing_days\0\u{3}shop_name\0\u{1}logo\0\u{3}image_hosts\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -2848,6 +2902,9 @@ nonisolated extension ProtoGetSettingsResponse: SwiftProtobuf.Message, SwiftProt
       case 3: try { try decoder.decodeSingularMessageField(value: &self._stamp) }()
       case 4: try { try decoder.decodeSingularInt32Field(value: &self.requestMinutes) }()
       case 5: try { try decoder.decodeSingularInt32Field(value: &self.backingDays) }()
+      case 6: try { try decoder.decodeSingularStringField(value: &self.shopName) }()
+      case 7: try { try decoder.decodeSingularBytesField(value: &self.logo) }()
+      case 8: try { try decoder.decodeSingularStringField(value: &self.imageHosts) }()
       default: break
       }
     }
@@ -2873,6 +2930,15 @@ nonisolated extension ProtoGetSettingsResponse: SwiftProtobuf.Message, SwiftProt
     if self.backingDays != 0 {
       try visitor.visitSingularInt32Field(value: self.backingDays, fieldNumber: 5)
     }
+    if !self.shopName.isEmpty {
+      try visitor.visitSingularStringField(value: self.shopName, fieldNumber: 6)
+    }
+    if !self.logo.isEmpty {
+      try visitor.visitSingularBytesField(value: self.logo, fieldNumber: 7)
+    }
+    if !self.imageHosts.isEmpty {
+      try visitor.visitSingularStringField(value: self.imageHosts, fieldNumber: 8)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -2882,6 +2948,9 @@ nonisolated extension ProtoGetSettingsResponse: SwiftProtobuf.Message, SwiftProt
     if lhs._stamp != rhs._stamp {return false}
     if lhs.requestMinutes != rhs.requestMinutes {return false}
     if lhs.backingDays != rhs.backingDays {return false}
+    if lhs.shopName != rhs.shopName {return false}
+    if lhs.logo != rhs.logo {return false}
+    if lhs.imageHosts != rhs.imageHosts {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -1,3 +1,4 @@
+import Foundation
 public import Ledger
 import LedgerAPI
 import SwiftProtobuf
@@ -8,10 +9,19 @@ extension EstoqueClient {
     public func setSettings(
         timeZone: String? = nil,
         currency: String? = nil,
+        shopName: String? = nil,
+        logo: Logo? = nil,
+        imageHosts: String? = nil,
         id: RequestID = .mint(),
         timeout: Duration? = nil
     ) async throws(EstoqueError) -> Answer {
-        let command = SetSettings(timeZone: timeZone, currency: currency)
+        let command = SetSettings(
+            timeZone: timeZone,
+            currency: currency,
+            shopName: shopName,
+            logo: logo,
+            imageHosts: imageHosts
+        )
         return try await send(.setSettings(command), id: id, timeout: timeout)
     }
 
@@ -25,7 +35,10 @@ extension EstoqueClient {
                 timeZone: $0.timeZone,
                 currency: $0.currency,
                 requestMinutes: $0.requestMinutes,
-                backingDays: $0.backingDays
+                backingDays: $0.backingDays,
+                shopName: $0.shopName,
+                logo: Logo(bytes: Array($0.logo)),
+                imageHosts: $0.imageHosts
             )
         }
     }

@@ -284,7 +284,7 @@ extension LedgerRules {
         case .replayFact(let command): try replay(command, origin, &state, &changes)
         case .setAccess(let command): try setAccess(command, origin, &state, &changes)
         case .setRetention(let command): try setRetention(command, &state)
-        case .setSettings(let command): try setSettings(command, &state)
+        case .setSettings(let command): try setSettings(command, &state, &changes)
         case .setOrderPolicy(let command): try setOrderPolicy(command, &state)
         case .eraseRecipients(let command): try erase(command, &state, &changes)
         case .bookPaidOrder(let command): try book(command, origin, &state, &pending, &changes)

@@ -15,6 +15,8 @@ public struct LedgerChanges: Equatable, Sendable {
     public var stores: [LocationKey] = []
     /// Rows of access grants that changed.
     public var access: [StoreRecordKey] = []
+    /// Whether the ledger's settings were set.
+    public var hasSettings = false
     /// Recipients that were stored or erased, which the journal rows don't contain.
     package var recipients: [RecipientChange] = []
     /// Counts of the entries' outcomes, including refusals.
@@ -25,7 +27,7 @@ public struct LedgerChanges: Equatable, Sendable {
     /// Whether no row changed; the tally is ignored.
     public var isEmpty: Bool {
         levels.isEmpty && items.isEmpty && locations.isEmpty && offers.isEmpty && access.isEmpty
-            && stores.isEmpty && recipients.isEmpty
+            && stores.isEmpty && recipients.isEmpty && !hasSettings
     }
 
     /// Clears the keys and the tally, but keeps the arrays' capacity.
@@ -36,6 +38,7 @@ public struct LedgerChanges: Equatable, Sendable {
         offers.removeAll(keepingCapacity: true)
         access.removeAll(keepingCapacity: true)
         stores.removeAll(keepingCapacity: true)
+        hasSettings = false
         if !recipients.isEmpty { recipients.removeAll() }
         tally.clear()
     }
@@ -47,6 +50,7 @@ public struct LedgerChanges: Equatable, Sendable {
         offers += later.offers
         access += later.access
         stores += later.stores
+        hasSettings = hasSettings || later.hasSettings
         recipients += later.recipients
         tally.add(later.tally)
     }

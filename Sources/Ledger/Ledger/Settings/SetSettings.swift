@@ -8,6 +8,11 @@ public struct LedgerSettings: Equatable, Sendable {
     public var requestMinutes: Int32
     /// The days that goods from a backing take to reach the customer, or 0 for ``defaultBackingDays``.
     public var backingDays: Int32
+    /// The name that the storefront and the back office show.
+    public var shopName: String
+    public var logo: Logo
+    /// The origins from which the pages may load items' pictures, separated by spaces.
+    public var imageHosts: String
 
     public static let defaultRequestMinutes: Int32 = 1_440
     public static let defaultBackingDays: Int32 = 3
@@ -18,12 +23,18 @@ public struct LedgerSettings: Equatable, Sendable {
         timeZone: String = "",
         currency: String = "",
         requestMinutes: Int32 = 0,
-        backingDays: Int32 = 0
+        backingDays: Int32 = 0,
+        shopName: String = "",
+        logo: Logo = Logo(),
+        imageHosts: String = ""
     ) {
         self.timeZone = timeZone
         self.currency = currency
         self.requestMinutes = requestMinutes
         self.backingDays = backingDays
+        self.shopName = shopName
+        self.logo = logo
+        self.imageHosts = imageHosts
     }
 
     var requestTime: Milliseconds {
@@ -43,17 +54,26 @@ public struct SetSettings: Equatable, Sendable {
     public var currency: String?
     public var requestMinutes: Int32?
     public var backingDays: Int32?
+    public var shopName: String?
+    public var logo: Logo?
+    public var imageHosts: String?
 
     public init(
         timeZone: String? = nil,
         currency: String? = nil,
         requestMinutes: Int32? = nil,
-        backingDays: Int32? = nil
+        backingDays: Int32? = nil,
+        shopName: String? = nil,
+        logo: Logo? = nil,
+        imageHosts: String? = nil
     ) {
         self.timeZone = timeZone
         self.currency = currency
         self.requestMinutes = requestMinutes
         self.backingDays = backingDays
+        self.shopName = shopName
+        self.logo = logo
+        self.imageHosts = imageHosts
     }
 }
 
@@ -61,6 +81,8 @@ extension LedgerSettings: HasNumberedFields {
     static let numbered: [NumberedField<Self>] = [
         .init(1, \.timeZone, default: ""), .init(2, \.currency, default: ""),
         .init(3, \.requestMinutes, default: 0), .init(4, \.backingDays, default: 0),
+        .init(5, \.shopName, default: ""), .init(6, \.logo, default: Logo()),
+        .init(7, \.imageHosts, default: ""),
     ]
 }
 
@@ -93,11 +115,14 @@ extension SetSettings: LedgerCommand {
             "backing_days",
             "must be 1 to \(days), or 0 for the default"
         )
+        validation.check(shopName: shopName ?? "")
+        validation.check(logo: logo ?? Logo())
+        validation.check(imageHosts: imageHosts ?? "")
     }
 
     static let numbered: [NumberedField<Self>] = [
         .init(1, \.timeZone), .init(2, \.currency), .init(3, \.requestMinutes),
-        .init(4, \.backingDays),
+        .init(4, \.backingDays), .init(5, \.shopName), .init(6, \.logo), .init(7, \.imageHosts),
     ]
 
     func write(to bytes: inout [UInt8]) {}
@@ -121,7 +146,8 @@ extension LedgerRows {
 extension LedgerRules {
     static func setSettings<State: LedgerRows>(
         _ command: SetSettings,
-        _ state: inout State
+        _ state: inout State,
+        _ changes: inout LedgerChanges
     ) throws(State.Failure) -> Outcome {
         var settings = try state.settings()
         if let currency = command.currency, !currency.isEmpty, let totals = try state.costTotals(),
@@ -140,7 +166,11 @@ extension LedgerRules {
         settings.currency = command.currency ?? settings.currency
         settings.requestMinutes = command.requestMinutes ?? settings.requestMinutes
         settings.backingDays = command.backingDays ?? settings.backingDays
+        settings.shopName = command.shopName ?? settings.shopName
+        settings.logo = command.logo ?? settings.logo
+        settings.imageHosts = command.imageHosts ?? settings.imageHosts
         state.setStoreRecord(.settings(settings), key: .settings)
+        changes.hasSettings = true
         return .done
     }
 

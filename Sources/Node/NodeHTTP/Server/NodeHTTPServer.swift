@@ -64,7 +64,7 @@ package struct NodeHTTPServer: Service {
                 cookie: .node,
                 isSecure: configuration.prepareChannel != nil
             ),
-            pages: PageResponder(configuration.storefront),
+            pages: PageResponder(configuration.storefront) { node.publishedSettings },
             holds: HoldResponder(carts: carts, directory: node.measures, limits: limits),
             staff: StaffResponder(
                 node: node,

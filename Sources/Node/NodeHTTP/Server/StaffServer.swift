@@ -42,7 +42,7 @@ package struct StaffServer: Service {
                 ),
                 reads: ReadService(node: node, configuration: NodeHTTPConfiguration()),
                 monitor: monitor,
-                pages: PageResponder(storefront),
+                pages: PageResponder(storefront) { node.publishedSettings },
                 session: SessionResponder(
                     authorizer: authorizer,
                     cookie: .node,

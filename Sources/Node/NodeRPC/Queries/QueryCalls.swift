@@ -1,3 +1,4 @@
+import Foundation
 import GRPCWire
 import Ledger
 import LedgerAPI
@@ -102,6 +103,9 @@ extension LedgerServices {
                 response.currency = read.value?.currency ?? ""
                 response.requestMinutes = read.value?.requestMinutes ?? 0
                 response.backingDays = read.value?.backingDays ?? 0
+                response.shopName = read.value?.shopName ?? ""
+                response.logo = Data(read.value?.logo.bytes ?? [])
+                response.imageHosts = read.value?.imageHosts ?? ""
             }
         }
         router.method { (_: ProtoGetRetentionRequest, call) throws(InvalidRequest) in

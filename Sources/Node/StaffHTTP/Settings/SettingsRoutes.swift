@@ -1,3 +1,4 @@
+import Base64Text
 import HTTPCommon
 import HTTPSupport
 import JSON
@@ -22,6 +23,7 @@ extension StaffHandler {
             "timeZone": .string(settings.timeZone), "currency": .string(settings.currency),
             "requestMinutes": .integer(Int64(settings.requestMinutes)),
             "backingDays": .integer(Int64(settings.backingDays)),
+            "shopName": .string(settings.shopName), "imageHosts": .string(settings.imageHosts),
         ]
         return .json(ByteBuffer(string: body.rendered))
     }
@@ -40,6 +42,10 @@ extension RequestBody<Command> {
     static let settings = Self("Settings") { body in
         let zone = "The IANA time zone of new locations, and of those that have none."
         let currency = "The currency of prices and costs that are imported or typed without one."
+        let name = "The name that the storefront and the back office show."
+        let logo = "A PNG, JPEG or WebP file of at most 64 KiB, in base64. Reads leave it out."
+        let hosts =
+            "The origins from which the pages may load items' pictures, separated by spaces."
         func period(_ name: String, _ about: String, default usual: Int32) -> Int32? {
             let schema = OpenAPI.count("\(about) 0 means \(usual).")
             // The command's own validation states the range.
@@ -57,7 +63,12 @@ extension RequestBody<Command> {
                 "backingDays",
                 "The days that goods from a request's backing take to reach the customer.",
                 default: LedgerSettings.defaultBackingDays
-            )
+            ),
+            shopName: body.text(ifAny: "shopName", OpenAPI.typed("string", name)),
+            logo: body.parsed(ifAny: "logo", OpenAPI.typed("string", logo), "must be base64") {
+                Base64.decode($0).map(Logo.init(bytes:))
+            },
+            imageHosts: body.text(ifAny: "imageHosts", OpenAPI.typed("string", hosts))
         ).command
     }
 }

@@ -1,2 +1,2 @@
-// A node with --storefront serves the shop's own settings in place of this file.
+// A node serves the shop's own name, logo and settings in place of this file, once there are any.
 export const brand = {};

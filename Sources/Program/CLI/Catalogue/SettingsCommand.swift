@@ -1,6 +1,7 @@
 import ArgumentParser
 import CLIArguments
 import CLIOutput
+import Foundation
 import JSON
 import Ledger
 import LedgerClient
@@ -8,8 +9,7 @@ import LedgerClient
 struct SettingsCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "settings",
-        abstract:
-            "Show or set the time zone, the currency and the times for requests of the whole chain.",
+        abstract: "Show or set the whole chain's name, logo, time zone, currency and more.",
         subcommands: [SettingsGet.self, SettingsSet.self]
     )
 }
@@ -37,12 +37,17 @@ struct SettingsGet: AsyncParsableCommand {
                 .left("TIME ZONE") { Table.Cell($0.timeZone.isEmpty ? "-" : $0.timeZone) },
                 .left("CURRENCY") { Table.Cell($0.currency.isEmpty ? "-" : $0.currency) },
                 .right("REQUEST MINUTES") { _ in "\(minutes)" },
-                .right("BACKING DAYS") { _ in "\(days)" }
+                .right("BACKING DAYS") { _ in "\(days)" },
+                .left("NAME") { Table.Cell($0.shopName.isEmpty ? "-" : $0.shopName) },
+                .left("LOGO") { Table.Cell($0.logo.fileEnding ?? "-") },
+                .left("IMAGE HOSTS") { Table.Cell($0.imageHosts.isEmpty ? "-" : $0.imageHosts) }
             )
             let json: JSONValue = [
                 "timeZone": .string(settings.timeZone), "currency": .string(settings.currency),
                 "requestMinutes": .integer(Int64(settings.requestMinutes)),
                 "backingDays": .integer(Int64(settings.backingDays)),
+                "shopName": .string(settings.shopName), "imageHosts": .string(settings.imageHosts),
+                "hasLogo": .bool(!settings.logo.bytes.isEmpty),
             ]
             return (["settings": json], [table])
         }
@@ -54,7 +59,7 @@ struct SettingsSet: AsyncParsableCommand {
         commandName: "set",
         abstract: "Change the given settings, and keep the others.",
         discussion: """
-            An empty value ('') removes the time zone or the currency, and 0 restores a number's default.
+            An empty value ('') removes a setting, and 0 restores a number's default.
 
             Example: estoque settings set --time-zone America/Sao_Paulo --currency BRL
             """
@@ -92,6 +97,31 @@ struct SettingsSet: AsyncParsableCommand {
     )
     var backingDays: Int32?
 
+    @Option(
+        help: ArgumentHelp(
+            "The name that the storefront and the back office show.",
+            valueName: "name"
+        )
+    )
+    var shopName: String?
+
+    @Option(
+        help: ArgumentHelp(
+            "A PNG, JPEG or WebP picture of at most \(Logo.bytesMax / 1_024) KiB.",
+            valueName: "file"
+        ),
+        transform: Self.readLogo
+    )
+    var logo: Logo?
+
+    @Option(
+        help: ArgumentHelp(
+            "The origins from which the pages may load items' pictures, separated by spaces.",
+            valueName: "origins"
+        )
+    )
+    var imageHosts: String?
+
     @OptionGroup var write: WriteOptions
 
     private var change: SetSettings {
@@ -99,15 +129,26 @@ struct SettingsSet: AsyncParsableCommand {
             timeZone: timeZone,
             currency: currency?.uppercased(),
             requestMinutes: requestMinutes,
-            backingDays: backingDays
+            backingDays: backingDays,
+            shopName: shopName,
+            logo: logo,
+            imageHosts: imageHosts
         )
+    }
+
+    private static func readLogo(_ path: String) throws -> Logo {
+        guard !path.isEmpty else { return Logo() }
+        // One byte too many is enough for the command's validation to refuse a large file.
+        guard
+            let data = try? FileHandle(forReadingAtPath: path)?.read(upToCount: Logo.bytesMax + 1),
+            !data.isEmpty
+        else { throw ValidationError("the file doesn't exist, can't be read or is empty") }
+        return Logo(bytes: Array(data))
     }
 
     func validate() throws {
         guard change != SetSettings() else {
-            throw ValidationError(
-                "nothing to change: give --time-zone, --currency, --request-minutes or --backing-days"
-            )
+            throw ValidationError("nothing to change: give a setting, such as --currency")
         }
     }
 

@@ -210,7 +210,7 @@ package struct NodeConfiguration {
         access        \(access?.rawValue ?? "roles, once the ledger has a grant")
         visitors      \(Self.text(httpLimits.visitors))
         proxies       \(trustedProxies)
-        storefront    \(storefront.name)
+        storefront    \(storefront.name ?? "Estoque")
         archive       \(archive?.description ?? "none")
         volumes       in \(node.volumeArchive.directory), \(node.volumeArchive.days.map { "dropped after \($0) days" } ?? "never dropped")
         certificates  \(certificateSummary)

@@ -24,6 +24,7 @@ import SecureWire
 import ServiceLifecycle
 import StaffHTTP
 import UnixSignals
+import WebAssets
 
 /// The process of one node.
 ///
@@ -201,7 +202,7 @@ package struct NodeProcess {
                     hosts: configuration.acceptedHosts,
                     trustedProxies: configuration.trustedProxies,
                     requestLog: requestLog,
-                    storefront: configuration.storefront,
+                    storefront: configuration.storefront.linked(toHost: http.host, port: http.port),
                     host: staff.host,
                     port: staff.port,
                     limits: budget.staffOrTills,

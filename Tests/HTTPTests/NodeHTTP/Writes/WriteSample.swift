@@ -83,9 +83,17 @@ struct WriteSample: Sendable {
             ),
             WriteSample(
                 path: "/v1/settings:set",
-                body: #"{"timeZone":"America/Sao_Paulo","requestMinutes":90,"backingDays":2}"#,
+                body:
+                    #"{"timeZone":"America/Sao_Paulo","requestMinutes":90,"backingDays":2,"shopName":"Loja","logo":"/9j/","imageHosts":""}"#,
                 command: .setSettings(
-                    SetSettings(timeZone: "America/Sao_Paulo", requestMinutes: 90, backingDays: 2)
+                    SetSettings(
+                        timeZone: "America/Sao_Paulo",
+                        requestMinutes: 90,
+                        backingDays: 2,
+                        shopName: "Loja",
+                        logo: Logo(bytes: [0xFF, 0xD8, 0xFF]),
+                        imageHosts: ""
+                    )
                 ),
                 outcome: .done
             ),
