@@ -36,6 +36,24 @@ import Testing
         )
     }
 
+    @Test(
+        arguments: [
+            ("https://shop.example/tea.png", .oldestWritten),
+            ("/assets/sample/tea.svg", .fourthRelease),
+            ("/assets/", nil), ("/t/e/tea.png", nil), ("//shop.example/assets/tea.png", nil),
+        ] as [(String, FeatureVersion?)]
+    )
+    func `an image may be a file of the nodes, once all of them accept that`(
+        image: String,
+        needed: FeatureVersion?
+    ) {
+        var edit = UpsertItem(sku: .apple, title: "Apple")
+        edit.image = image
+        var scene = Scene()
+        let isAccepted = scene.send(edit.command).outcome == .version(1)
+        #expect((isAccepted ? edit.command.featureVersion : nil) == needed)
+    }
+
     @Test func `a location is created with the next key and version 1, then edited`() throws {
         var scene = Scene()
         #expect(scene.send(.location(.north, expected: 0)).outcome == .version(1))

@@ -73,6 +73,9 @@ public struct UpsertItem: Equatable, Sendable {
 }
 
 extension UpsertItem: LedgerCommand {
+    /// The path of the files that every node serves, such as the sample's pictures, which need no host.
+    private static let ownFiles = "/assets/"
+
     static var journalKind: JournalRow.Kind { .upsertItem }
     static var scope: CommandScope { .batchable }
     package var command: Command { .upsertItem(self) }
@@ -81,6 +84,9 @@ extension UpsertItem: LedgerCommand {
         onlyAddsCodes ? [] : nil
     }
     var namedDocuments: [Document.Name] { [] }
+    var featureVersion: FeatureVersion {
+        values.image.utf8.starts(with: Self.ownFiles.utf8) ? .fourthRelease : .oldestWritten
+    }
     var journalNote: JournalNote { JournalNote(document: Reference(to: values.sku)) }
 
     func validate(_ validation: inout Validation) {
@@ -93,13 +99,13 @@ extension UpsertItem: LedgerCommand {
             "must be three capital letters (ISO 4217), or empty when there is no price"
         )
         let image = values.image.utf8
-        let isAddress = ["https://", "http://"].contains {
+        let isAddress = ["https://", "http://", Self.ownFiles].contains {
             image.starts(with: $0.utf8) && image.count > $0.utf8.count
         }
         validation.require(
             image.isEmpty || isAddress && image.count <= 2_048 && !image.contains(where: isControl),
             "image",
-            "must be an address that begins with https:// or http://, of at most 2048 bytes"
+            "must be an address that begins with https://, http:// or /assets/, of at most 2048 bytes"
         )
         validation.check(measureOf: values)
         validation.check(variant: values)

@@ -190,6 +190,7 @@ package struct DatabaseFile: Sendable {
         try connection.transaction { () throws(DatabaseError) in
             try connection.execute(Schema.tables)
             try connection.execute(Schema.additions)
+            try connection.execute(SearchIndex.schema)
             try connection.execute(Schema.views)
             let statement = try connection.prepare(DatabaseHeader.insertion)
             DatabaseHeader().bind(to: statement, cluster: cluster)

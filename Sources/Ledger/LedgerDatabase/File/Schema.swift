@@ -24,7 +24,7 @@ import Ledger
 /// unpaid_order      the orders that have a deadline: for their payment, or for the decision of a request
 /// unsettled_order   the orders with money owed, or due for goods that have left
 /// old_rows, …       the rows from before feature version 9: see ``OldRows``
-/// item_search       the FTS5 index of item titles, maintained by triggers
+/// item_search       the words by which items are found: see ``SearchIndex``
 /// trace             the journal index: the rows that concern each level, location or identifier. It is
 ///                   sorted within each segment, with one leaf per row
 /// trace_segment     the range of journal rows that each segment covers
@@ -71,20 +71,6 @@ package enum Schema {
             value TEXT NOT NULL,
             PRIMARY KEY (item, name)
         ) STRICT, WITHOUT ROWID;
-        CREATE VIRTUAL TABLE item_search USING fts5(
-            title, content = 'item', content_rowid = 'key',
-            tokenize = 'unicode61 remove_diacritics 2', prefix = '1 2 3'
-        );
-        CREATE TRIGGER item_search_insert AFTER INSERT ON item BEGIN
-            INSERT INTO item_search (rowid, title) VALUES (new.key, new.title);
-        END;
-        CREATE TRIGGER item_search_update AFTER UPDATE OF title ON item
-            WHEN old.title IS NOT new.title
-        BEGIN
-            INSERT INTO item_search (item_search, rowid, title)
-                VALUES ('delete', old.key, old.title);
-            INSERT INTO item_search (rowid, title) VALUES (new.key, new.title);
-        END;
         CREATE TABLE location (
             key INTEGER PRIMARY KEY,
             id TEXT NOT NULL UNIQUE,

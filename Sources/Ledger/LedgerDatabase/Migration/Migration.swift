@@ -29,6 +29,7 @@ struct Migration {
         let header = try DatabaseHeader.read(connection).ledger
         let indexed = try IndexedRequests(connection)
         let hasBegun = try indexed.isCurrent(at: header.position)
+        try SearchIndex.migrate(on: connection, afterOlderRelease: !hasBegun)
         if hasBegun, try indexed.forgottenRows() == 0 { return }
         let reader = try DatabaseReader(connection, to: file)
         let migration = Migration(

@@ -147,6 +147,8 @@ final class RowWriter {
     }
 
     func write(_ items: [WriteBatch.ItemRow]) throws(DatabaseError) {
+        // The fields come first, because the triggers of `SearchIndex` read them when the item is written.
+        for row in items { try laterFields.write(row.item, row.key) }
         try itemUpsert.run(items.count) { index, statement, first in
             statement.bind(first, items[index].key.rawValue)
             ItemColumns.bind(items[index].item, statement, from: first + 1)
@@ -154,13 +156,12 @@ final class RowWriter {
         for row in items { try writeParts(of: row) }
     }
 
-    /// Writes an item's attributes and later fields, which have their own tables.
+    /// Writes an item's attributes, which have their own table, and its SKU if it was renamed.
     private func writeParts(of row: WriteBatch.ItemRow) throws(DatabaseError) {
         // A statement of its own spares the edits of all other items an update of the index of SKUs.
         if !row.item.aliases.isEmpty {
             try skuUpdate.bind(values: row.key.rawValue, row.item.sku.text).run()
         }
-        try laterFields.write(row.item, row.key)
         try attributesDelete.bind(values: row.key.rawValue).run()
         for attribute in row.item.attributes {
             attributeInsert.bind(values: row.key.rawValue, attribute.name, attribute.value)

@@ -18,7 +18,7 @@ package struct ItemSearch: Equatable, Sendable {
         case priceDescending = "price_descending"
     }
 
-    /// The words that a title must all contain, or nil to match any title.
+    /// The words that an item's title, product title and option values must contain together, or nil to match any item.
     ///
     /// The last word may be a prefix, and case and accents are ignored.
     package var text: String?
@@ -30,7 +30,7 @@ package struct ItemSearch: Equatable, Sendable {
     package var pageSize: Int
     /// The token from the previous page, or nil for the first page.
     package var pageToken: String?
-    /// Whether the text also matches singular and plural forms and SKU prefixes, and as a last resort one-letter typos.
+    /// Whether the text also matches plurals, options' other gender and SKU prefixes, and as a last resort typos.
     package var isForgiving = false
     /// The attributes or options that an item must all have, each written as `name:value`.
     package var attributes: [String] = []

@@ -106,10 +106,10 @@ extension ItemSearcher {
         }
         guard !words.isEmpty else { return bySKU.map(Self.ordered) }
         let match = try TextMatch(words, isForgiving: query.isForgiving, in: reader)
-        let titles = try reader.prepare(
+        let matches = try reader.prepare(
             "SELECT rowid FROM item_search WHERE item_search MATCH ?1 ORDER BY rowid"
         )
-        var found = try titles.bind(values: match.expression).integers()
+        var found = try matches.bind(values: match.expression).integers()
         if !match.prefixes.isEmpty {
             for prefix in match.prefixes { found += try keys(fromSKU: prefix) }
             found = Self.ordered(found)

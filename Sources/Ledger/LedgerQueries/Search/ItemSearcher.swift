@@ -3,7 +3,7 @@ package import Ledger
 package import LedgerDatabase
 import SQLiteSupport
 
-/// Finds items by words of their titles, by SKU prefix or by barcode.
+/// Finds items by words of their titles and options, by SKU prefix or by barcode.
 ///
 /// A search by prefix alone is ordered by SKU, and any other by creation. Both orders are the same on every node, and a
 /// page continues after a key, so its cost does not depend on earlier pages. Other orders, filters and facets examine

@@ -52,6 +52,13 @@ enum Spelling {
             .filter { $0.count >= 3 }
     }
 
+    /// Returns the other gender of a Portuguese adjective, such as "preto" for "preta", or nil if it has no such ending.
+    static func otherGender(of word: String) -> String? {
+        let word = folded(word)
+        guard word.count >= 4, word.last == "a" || word.last == "o" else { return nil }
+        return word.dropLast() + (word.last == "a" ? "o" : "a")
+    }
+
     /// Returns the word's variants with one letter added, removed, replaced or swapped.
     ///
     /// Short words and words with digits get none, because their variants would mean something else.

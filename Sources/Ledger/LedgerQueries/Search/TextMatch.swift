@@ -3,9 +3,9 @@ import SQLiteSupport
 
 /// The full-text query and the SKU prefixes into which a search's words expand.
 struct TextMatch {
-    /// The FTS5 `MATCH` expression for the index of titles.
+    /// The FTS5 `MATCH` expression for the index of titles and options.
     let expression: String
-    /// The SKU prefixes whose items match in addition to those found by title.
+    /// The SKU prefixes whose items match in addition to those found by words.
     private(set) var prefixes: [String] = []
 
     /// The maximum number of misspelt words to correct; each costs a few hundred index lookups.
@@ -16,7 +16,12 @@ struct TextMatch {
         var terms = words.map(Self.quoted)
         terms[terms.count - 1] += " *"
         if isForgiving {
-            terms = zip(terms, words).map { Self.either($0, Spelling.numbers(of: $1)) }
+            terms = zip(terms, words).map { term, word in
+                let numbers = Spelling.numbers(of: word)
+                // Only options match in the other gender, because in a title "bolo" and "bola" are different things.
+                let genders = ([word] + numbers).compactMap(Spelling.otherGender)
+                return Self.either(term, numbers, orOptions: genders)
+            }
             let text = words.joined(separator: " ")
             for prefix in Set([text, text.lowercased(), text.uppercased()])
             where try reader.hasSKU(from: prefix) {
@@ -27,14 +32,14 @@ struct TextMatch {
         expression = terms.joined(separator: " AND ")
     }
 
-    /// Adds one-letter variants to each term that matches no title; other terms are assumed to be spelt correctly.
+    /// Adds one-letter variants to each term that matches no item; other terms are assumed to be spelt correctly.
     private static func correct(
         _ terms: inout [String],
         _ words: [String],
         _ reader: DatabaseReader
     ) throws(DatabaseError) {
         var unknown: [Int] = []
-        for index in terms.indices where try !reader.hasTitle(terms[index]) {
+        for index in terms.indices where try !reader.hasMatch(terms[index]) {
             unknown.append(index)
         }
         guard unknown.count <= misspeltMax else { return }
@@ -43,8 +48,13 @@ struct TextMatch {
         }
     }
 
-    private static func either(_ term: String, _ others: [String]) -> String {
-        "(\(([term] + others.map(quoted)).joined(separator: " OR ")))"
+    private static func either(
+        _ term: String,
+        _ others: [String],
+        orOptions options: [String] = []
+    ) -> String {
+        let terms = [term] + others.map(quoted) + options.map { "options : " + quoted($0) }
+        return "(\(terms.joined(separator: " OR ")))"
     }
 
     /// Quotes a word, so that FTS5 doesn't interpret any of it as query syntax.
@@ -54,7 +64,7 @@ struct TextMatch {
 }
 
 extension DatabaseReader {
-    fileprivate func hasTitle(_ term: String) throws(DatabaseError) -> Bool {
+    fileprivate func hasMatch(_ term: String) throws(DatabaseError) -> Bool {
         let statement = try prepare("SELECT 1 FROM item_search WHERE item_search MATCH ?1 LIMIT 1")
         return try statement.bind(values: term).step()
     }

@@ -6,7 +6,8 @@ import LedgerClient
 struct SearchCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "search",
-        abstract: "Find items by words in their title, by a barcode, or by the start of their SKU.",
+        abstract:
+            "Find items by words in their title and options, by a barcode, or by the start of their SKU.",
         discussion: """
             The title must contain all of the words. The last word may be incomplete. Without any words, all items \
             are listed, page by page. A barcode can be in any form that a scanner sends, such as UPC-E, ISBN or GS1.
@@ -15,7 +16,7 @@ struct SearchCommand: AsyncParsableCommand {
             """
     )
 
-    @Argument(help: "The words to look for in titles.")
+    @Argument(help: "The words to look for in titles and options.")
     var words: [String] = []
 
     @Option(
