@@ -48,6 +48,10 @@ extension OpenAPI {
         "type": "integer", "format": "int64", "description": "In minor units, such as cents.",
     ]
     private static let paymentParts: JSONValue = [
-        "type": "array", "items": closed(["label": ref("Identifier"), "amount": amount]),
+        "type": "array",
+        "items": closed(
+            ["label": ref("Identifier"), "amount": amount, "sku": ref("Identifier")],
+            optional: ["sku"]
+        ),
     ]
 }
