@@ -19,6 +19,8 @@ def sell_at_the_till(o: Office, location: str, receipt: str) -> None:
     payment = {"receipt": receipt, "currency": "EUR", "tenders": [{"label": "CASH", "amount": 1000}], "change": 300}
     sale = fact("sell", commands_pb2.SellRequest(lines=[line("tea", location, 2)], sale_id=f"sale-{location}"),
                 prices=[types_pb2.Money(amount=350, currency="EUR")], payment=payment)
+    # A fact with a payment has a later format.
+    sale.version = 2
     with grpc.insecure_channel(o.node.rpc) as channel:
         node = types.SimpleNamespace(stores=stores_pb2_grpc.StoreServiceStub(channel))
         tell(node, "RegisterStore", location_id=location, instance="till")

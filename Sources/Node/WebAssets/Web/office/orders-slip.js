@@ -25,13 +25,14 @@ const block = (...lines) => h("div", { class: "named" }, lines.filter(Boolean).m
  * @param {string} location
  */
 function slip(order, location) {
-  const lines = slipLines(order, location);
-  const isPacking = lines.some((line) => line.open > 0);
+  const all = slipLines(order, location);
+  const isPacking = all.some((line) => line.open > 0);
+  const lines = all.filter((line) => !isPacking || line.open > 0);
   const ready = readyLines(order);
   const hasMore = order.otherLines > 0
     || order.lines.some((line, index) => outstanding(line) > (line.location === location ? ready[index].open : 0));
   const pickUp = order.handover === "PICKUP" && t("slipPickUp", { store: locationName(order.routing?.pickUp ?? location) });
-  return card(null,
+  const node = card(null,
     facts([
       [t("slipFrom"), block(session.settings.name, locationName(location), session.locations.get(location)?.address)],
       [t(isDelivery(order) ? "slipShipTo" : "orderCustomer"), block(order.recipientName || t("orderNoCustomer"), order.recipientAddress, order.recipientContact, pickUp)],
@@ -43,6 +44,8 @@ function slip(order, location) {
       { label: t("officeQuantity"), kind: "number", cell: (line) => h("strong", {}, formatQuantity(isPacking ? line.open : line.fulfilled, line)) },
     ] }),
     hasMore && h("p", {}, t("slipMore")));
+  node.classList.add("slip");
+  return node;
 }
 
 /**

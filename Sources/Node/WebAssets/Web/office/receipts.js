@@ -65,7 +65,7 @@ function details(sale, names, history) {
   const lines = sale.lines.map((line) => ({ ...line, title: names[line.sku], off: sum(discounts, (part) => (part.sku === line.sku ? part.amount : 0)) }));
   return [
     card(null, facts([[t("officeLocation"), locationCell(lines[0].location)], [t("officeWhen"), when(sold && timeOf(sold))]])),
-    card(t("buyProducts"), table({
+    card({ title: t("buyProducts"), actions: button(t("pickingPrint"), () => print()) }, table({
       label: t("buyProducts"), rows: lines, key: (line) => line.sku,
       columns: [
         { label: t("officeProduct"), cell: (line) => productCell(line) },
@@ -85,8 +85,7 @@ export function show(view) {
   const [id] = view.path;
   if (!id) return view.notFound();
   /** @param {string} number */
-  const title = (number) => view.title(t("searchKind_SALE", { number }), {
-    back: ["/office/stock/movements", t("stockMovements")], actions: button(t("pickingPrint"), () => print()) });
+  const title = (number) => view.title(t("searchKind_SALE", { number }), { back: ["/office/stock/movements", t("stockMovements")] });
   title(id);
   const readHistory = historyReader("sale");
   /** @type {Record<string, string>} */
