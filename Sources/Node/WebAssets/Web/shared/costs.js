@@ -34,15 +34,6 @@ export const totalCost = (unitCost, quantity, measure) => share(unitCost, quanti
 export const unitCostOf = (total, quantity, measure) => share(total, wholeUnit(measure) * MINOR_UNIT, quantity);
 
 /**
- * Returns an amount without its grouping. With both separators, as in "1.500,00", the first one groups thousands in any language.
- * @param {string} text
- */
-export function ungrouped(text) {
-  const grouping = /^[1-9]\d{0,2}([.,])\d{3}(?:\1\d{3})*(?!\1)[.,]\d+$/.exec(text.trim())?.[1];
-  return grouping ? text.replaceAll(grouping, "") : text;
-}
-
-/**
  * Parses a typed unit cost. The result is NaN for text such as "1.250" in a language that groups thousands with a point.
  * @param {string} text
  * @param {string} currency
@@ -50,7 +41,7 @@ export function ungrouped(text) {
 export function parseUnitCost(text, currency) {
   const separator = /^[1-9]\d{0,2}([.,])\d{3}$/.exec(text.trim())?.[1];
   if (separator && !number(0.5).includes(separator)) return Number.NaN;
-  return parseQuantity(ungrouped(text), { decimals: decimalsOf(currency) + EXTRA_DECIMALS });
+  return parseQuantity(text, { decimals: decimalsOf(currency) + EXTRA_DECIMALS });
 }
 
 /**

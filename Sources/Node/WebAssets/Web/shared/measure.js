@@ -41,15 +41,24 @@ export function unitSymbol(measure) {
 }
 
 /**
- * Parses typed text with a point or a comma, such as "0,350", into a quantity.
+ * Returns a number without its grouping. With both separators, as in "1.500,00", the first one groups thousands in any language.
+ * @param {string} text
+ */
+export function ungrouped(text) {
+  const grouping = /^[1-9]\d{0,2}([.,])\d{3}(?:\1\d{3})*(?!\1)[.,]\d+$/.exec(text.trim())?.[1];
+  return grouping ? text.replaceAll(grouping, "") : text;
+}
+
+/**
+ * Parses typed text with a point or a comma, such as "0,350" or "1.299,90", into a quantity.
  *
- * The result is NaN for a sign, a thousands separator, or more decimal places than the item has. So it is for "0350",
- * which may be a weight from a keypad without a comma.
+ * A lone separator never groups thousands. The result is NaN for a sign, or more decimal places than the item has. So it is
+ * for "0350", which may be a weight from a keypad without a comma.
  * @param {string} text
  * @param {Measured} measure
  */
 export function parseQuantity(text, measure) {
-  const [, whole = "", fraction = ""] = /^(0?|[1-9]\d*)(?:[.,](\d+))?$/.exec(text.trim()) ?? [];
+  const [, whole = "", fraction = ""] = /^(0?|[1-9]\d*)(?:[.,](\d+))?$/.exec(ungrouped(text).trim()) ?? [];
   if (!(whole || fraction) || fraction.length > placesOf(measure)) return Number.NaN;
   const quantity = Number(whole + fraction.padEnd(placesOf(measure), "0"));
   return Number.isSafeInteger(quantity) ? quantity : Number.NaN;
