@@ -192,6 +192,54 @@ import Testing
         #expect(grant(scene) == nil)
     }
 
+    @Test func `a cashier only reads at a node, and sets no price or cost at a till`() {
+        let atNode = AccessGrant(name: Self.till, as: .cashier, locations: [.north], tokens: [])
+        #expect(AccessNeed.allCases.filter(atNode.allows) == [.nothing, .goods, .named])
+        #expect(atNode.reaches(.north) && !atNode.reaches(.south))
+        let atTill = AccessGrant(name: Self.till, as: .cashier, atTillOf: .north, tokens: [])
+        let sale = Command.sell(Sell(lines: [.line(1)]))
+        let costed = Receive(lines: [.line(1)], costs: [Money(amount: 100, currency: "EUR")]).command
+        let price = SetOffer(sku: .apple, location: .north, price: Money(amount: 1, currency: "EUR")).command
+        #expect(atNode.reachToCheck(of: sale) == nil)
+        #expect(atTill.reachToCheck(of: sale) == [] && atTill.reachToCheck(of: .receive(.line(1))) == [])
+        for command in [costed, price, .batch(Batch(commands: [sale])), .item(.apple)] {
+            #expect(atTill.reachToCheck(of: command) == nil)
+        }
+    }
+
+    @Test func `a store may request a transfer to itself, but makes none between others`() {
+        let store = AccessGrant(name: Self.till, role: .store, locations: [.north], tokens: [])
+        func reach(to: LocationID) -> Set<CommandReach>? {
+            let lines = [ItemLine(sku: .apple, quantity: 1)]
+            let transfer = CreateTransfer(transfer: TransferID(unchecked: "t"), from: .south, to: to, lines: lines)
+            return store.reachToCheck(of: transfer.command)
+        }
+        #expect(reach(to: .north) == [])
+        #expect(reach(to: LocationID(unchecked: "east")) == [.location(.south)])
+    }
+
+    @Test func `a till's grant leaves the ledger open, and a name has one grant`() {
+        var scene = Scene.stocked()
+        scene.featureVersion = .fourthRelease
+        func row(isForTill: Bool) -> [[TokenDigest]]? {
+            let record = scene.state.storeRecord(.access(of: Self.till, isForTill: isForTill))
+            guard case .access(let grants)? = record else { return nil }
+            return grants.map(\.tokens)
+        }
+        var forTill = SetAccess(name: Self.till, role: .store, locations: [.north], token: token(1))
+        forTill.isForTill = true
+        scene.run(forTill.command)
+        #expect(row(isForTill: false) == nil && row(isForTill: true) == [[token(1)]])
+        scene.run(.setAccess(SetAccess(name: Self.till, role: nil)))
+        #expect(row(isForTill: false) == nil && row(isForTill: true) == [])
+        scene.run(forTill.command)
+        scene.run(.setAccess(SetAccess(name: Self.till, role: .admin)))
+        #expect(row(isForTill: false) == [[token(1)]] && row(isForTill: true) == [])
+        // The empty row keeps roles on.
+        scene.run(forTill.command)
+        #expect(row(isForTill: false) == [] && row(isForTill: true) == [[token(1)]])
+    }
+
     @Test func `a store grant for an unknown location is refused`() {
         var scene = Scene.stocked()
         let nowhere = LocationID(unchecked: "nowhere")

@@ -523,6 +523,7 @@ def roles(s):
     s.cli("access list")
     s.http("staff", "/v1/access:revoke", {"name": "rui"})
     s.cli_write("access revoke eva")
+    s.http("staff", "/v1/till-codes", {"location": "porto"})
     s.http("staff", "/v1/session", {"token": token})
     s.token = None
     s.http("staff", "/v1/levels", status=401)

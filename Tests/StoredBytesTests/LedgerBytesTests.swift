@@ -93,6 +93,7 @@ struct LedgerBytesTests {
             ("invoice", key(of: .invoice(Sample.invoiceKey))),
             ("supplier's code", key(of: .code("EG-100", supplier: 353))),
             ("grant", .access(of: Sample.clerk)),
+            ("grant of a till", .access(of: Sample.clerk, isForTill: true)),
             ("supplier's items", .supplierItems(351, ItemKey(352))),
             ("value in transit", .transitValue(Sample.transferID, to: Sample.levelKey)),
         ]

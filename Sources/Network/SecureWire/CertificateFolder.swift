@@ -1,4 +1,5 @@
 import Foundation
+import SwiftASN1
 
 /// A folder with the PEM files that a process needs for TLS.
 ///
@@ -16,6 +17,13 @@ package struct CertificateFolder: Hashable, Sendable {
     package let path: String
 
     package init(path: String) { self.path = path }
+
+    /// Writes `authority.pem` from certificates in DER, and creates the folder if it is missing.
+    package func trust(_ authorities: [[UInt8]]) throws {
+        let documents = authorities.map { PEMDocument(type: "CERTIFICATE", derBytes: $0).pemString + "\n" }
+        try FileManager.default.createDirectory(atPath: path, withIntermediateDirectories: true)
+        try documents.joined().write(toFile: "\(path)/\(Self.authority)", atomically: true, encoding: .utf8)
+    }
 
     /// Reads the current contents of the files.
     func read() throws(CertificateProblem) -> CertificateFiles {

@@ -51,6 +51,11 @@ package final class SecureWire: Sendable {
     /// Describes why the certificates are outside their validity period at `now`, or returns nil if they are valid.
     package func lapse(at now: Date) -> String? { credentials.withLock { $0.lapse(at: now) } }
 
+    /// The certificates of the trusted authorities, in DER.
+    package var authorities: [[UInt8]] {
+        credentials.withLock { $0.authorities }.compactMap { try? $0.toDERBytes() }
+    }
+
     /// Whether the process has a certificate of its own, which it needs in order to accept connections.
     package var canServe: Bool { credentials.withLock { $0.servers != nil } }
 

@@ -5,26 +5,34 @@ import Synchronization
 package final class GrantTable: Sendable {
     private struct Grants {
         /// The grants, grouped into the same rows as in the ledger, so that a changed row can be replaced whole.
-        var rows = [[AccessGrant]](repeating: [], count: StoreRecordKey.accessRows)
+        var rows = [[AccessGrant]](repeating: [], count: StoreRecordKey.accessRowsWithTills)
         var byName: [Ledger.Actor: AccessGrant] = [:]
+        /// The row that has each name now. A name's old row may be replaced after its new one.
+        var rowByName: [Ledger.Actor: Int] = [:]
         var byToken: [TokenDigest: Ledger.Actor] = [:]
         /// The local admin token of this machine, which isn't stored in the ledger.
         var local: (token: TokenDigest, grant: AccessGrant)?
         var onFirstGrant: (@Sendable () -> Void)?
 
+        /// The number of grants that turn roles on, which those of tills don't.
+        var count: Int { rows.prefix(StoreRecordKey.accessRows).reduce(0) { $0 + $1.count } }
+
         mutating func put(_ next: [AccessGrant], in row: Int) {
-            for grant in rows[row] {
-                byName[grant.name] = nil
-                // Skip a token that has since been given to another name.
-                for token in grant.tokens where byToken[token] == grant.name {
-                    byToken[token] = nil
-                }
-            }
+            for grant in rows[row] where rowByName[grant.name] == row { remove(grant.name) }
             for grant in next {
-                byName[grant.name] = grant
+                remove(grant.name)
+                (byName[grant.name], rowByName[grant.name]) = (grant, row)
                 for token in grant.tokens { byToken[token] = grant.name }
             }
             rows[row] = next
+        }
+
+        private mutating func remove(_ name: Ledger.Actor) {
+            rowByName[name] = nil
+            // Skip a token that has since been given to another name.
+            for token in byName.removeValue(forKey: name)?.tokens ?? [] where byToken[token] == name {
+                byToken[token] = nil
+            }
         }
     }
 
@@ -58,12 +66,12 @@ package final class GrantTable: Sendable {
         if case .access(let stored)? = record {
             next = stored
             // A row remains after its last grant is revoked, so even an empty one counts.
-            hasHadGrants.store(true, ordering: .releasing)
+            if row < StoreRecordKey.accessRows { hasHadGrants.store(true, ordering: .releasing) }
         }
         let onFirstGrant = grants.withLock { grants in
-            let wasEmpty = grants.byName.isEmpty
+            let wasEmpty = grants.count == 0
             grants.put(next, in: row)
-            return wasEmpty && !next.isEmpty ? grants.onFirstGrant : nil
+            return wasEmpty && grants.count > 0 ? grants.onFirstGrant : nil
         }
         onFirstGrant?()
     }
@@ -72,13 +80,13 @@ package final class GrantTable: Sendable {
     package func whenGranted(_ observer: @escaping @Sendable () -> Void) {
         let hasGrants = grants.withLock { grants in
             grants.onFirstGrant = observer
-            return !grants.byName.isEmpty
+            return grants.count > 0
         }
         if hasGrants { observer() }
     }
 
-    /// The number of names that have access.
-    package var count: Int { grants.withLock { $0.byName.count } }
+    /// The number of names that have access, apart from tills that have connected by a code.
+    package var count: Int { grants.withLock { $0.count } }
 
     /// Replaces all grants at once, for a store's agent, which receives them as a list rather than as ledger rows.
     package func take(all: [AccessGrant]) {

@@ -18,6 +18,8 @@ package struct LedgerServices: Sendable {
     let limits: LedgerServiceLimits
     /// The access grants that the node knows; nil for a store's agent.
     let access: GrantTable?
+    /// The one-time codes that this node has made, shared with HTTP; nil for a store's agent.
+    let tillCodes: TillCodes?
     /// The process's authorizer, whether or not it enforces roles now; nil with `--access open`.
     let installedAuthorizer: Authorizer?
     /// The node's cart service, shared with HTTP; if it is nil, as on a store's agent, cart commands are refused.
@@ -32,6 +34,7 @@ package struct LedgerServices: Sendable {
         node: any LedgerNode,
         queries: (any LedgerQueryService)?,
         access: GrantTable? = nil,
+        tillCodes: TillCodes? = nil,
         authorizer: Authorizer? = nil,
         carts: CartService? = nil,
         trustedProxies: TrustedProxies = TrustedProxies(),
@@ -43,6 +46,7 @@ package struct LedgerServices: Sendable {
         self.queries = queries
         self.limits = limits
         self.access = access
+        self.tillCodes = tillCodes
         installedAuthorizer = authorizer
         self.carts = carts
         self.trustedProxies = trustedProxies
@@ -67,6 +71,7 @@ package struct LedgerServices: Sendable {
         registerReordering(in: &router)
         registerCluster(in: &router)
         registerAccess(in: &router)
+        registerTillCodes(in: &router)
         router.observer = { trace($0) }
         router.admission = { admit($0) }
         router.authenticatesCallers = { authorizer != nil }

@@ -19,7 +19,8 @@ package struct TokenOptions: ParsableArguments {
 
     @Option(help: Self.help) var tokenFile: String?
 
-    package func read() throws -> BearerToken? { try Self.read(tokenFile) }
+    /// Reads the token; the file `saved` comes before the environment, but after the option.
+    package func read(saved: String? = nil) throws -> BearerToken? { try Self.read(tokenFile ?? saved) }
 
     /// Reads the token from the file or the environment.
     ///

@@ -255,6 +255,8 @@ def office_admins_stay_signed_in_through_the_first_grant_and_their_own_new_token
             first = take_token(page)
         assert (status(), status(first)) == (401, 200)
 
+        row(page, "anonymous").get_by_role("button", name="Revoke").click()
+        submit(page, "Revoke access")
         page.get_by_role("button", name="Let shoppers in").click()
         submit(page, "Save")
         expect(row(page, "anonymous")).to_be_visible()

@@ -20,7 +20,7 @@ from checks.asking import ask, line, make, make_store, new_id, new_item, new_loc
 from checks.harness import check, eventually
 
 #: In the order of their numbers in the API.
-ROLES = ("admin", "operator", "store", "channel", "reader", "manager")
+ROLES = ("admin", "operator", "store", "channel", "reader", "manager", "cashier")
 ADMIN = {"admin"}
 MANAGERS = {"admin", "manager"}
 OPERATIONS = {"admin", "operator"}
@@ -189,6 +189,7 @@ METHODS = {
     "GetRetention": (OPERATIONS, lambda p: books_pb2.GetRetentionRequest()),
     "ListAccess": (OPERATIONS, lambda p: access_pb2.ListAccessRequest()),
     "ListStoreAccess": (AGENTS, lambda p: access_pb2.ListStoreAccessRequest(location_id=p.location)),
+    "ConnectTill": (set(), lambda p: access_pb2.ConnectTillRequest(location_id=p.location, code="no-such-code-exists", token_digest=bytes(32))),
     "FindSale": (BOOKS, lambda p: orders_pb2.FindSaleRequest(number="none")),
     "SearchOrders": (BOOKS, lambda p: orders_pb2.SearchOrdersRequest(text="nobody")),
     "DecideOrder": (MANAGERS, lambda p: tried("DecideOrder", reservation_id=p.hold)),
@@ -274,6 +275,7 @@ WRITES = {
     "/v1/batches": (SHOP, lambda p: {"writes": [{"path": "/v1/receipts", "body": shelf(p)}]}),
     "/v1/conflicts/5-100000001-0-0/resolve": (MANAGERS, lambda p: {"decision": "DISMISS", "reason": "seen"}),
     "/v1/access:grant": (ADMIN, lambda p: {"name": "x", "role": "reader"}),
+    "/v1/till-codes": (ADMIN, lambda p: {"location": p.location}),
     "/v1/access:revoke": (ADMIN, lambda p: {"name": "x"}),
     "/v1/orders:search": (BOOKS, lambda p: {"text": "nobody"}),
     "/v1/customers:export": (OPERATIONS, lambda p: {"contact": "nobody@example.com"}),
@@ -355,7 +357,7 @@ def every_method_and_route_is_for_those_roles_alone(cluster):
         mine, theirs = places(node)
         tokens = {role: secrets.token_hex(16) for role in ROLES}
         for number, role in enumerate(ROLES, 1):
-            grant(node, f"the-{role}", number, [mine.location] if role == "store" else (), tokens[role])
+            grant(node, f"the-{role}", number, [mine.location] if role in ("store", "cashier") else (), tokens[role])
         named = {method for service in SERVICES for method in service.methods_by_name}
         assert named == set(METHODS), f"without a row, or without a method: {named ^ set(METHODS)}"
 
@@ -372,9 +374,9 @@ def every_method_and_route_is_for_those_roles_alone(cluster):
                             failure = called(channel, service, method, request(place), tokens.get(role))
                             reason = failure and failure.reason
                             expected = None if role in allowed else "ROLE"
-                            if role is None:
+                            if role is None or method == "ConnectTill":
                                 expected = "UNAUTHENTICATED"
-                            elif role == "store" and place is theirs and allowed in (SHOP, AGENTS, CARTS):
+                            elif role == "store" and method != "CreateTransfer" and place is theirs and allowed in (SHOP, AGENTS, CARTS):
                                 expected = "STORE_SCOPE"
                             if reason != expected:
                                 wrong.append((method, role, "own" if place is mine else "other", reason, expected))
@@ -412,7 +414,9 @@ def every_method_and_route_is_for_those_roles_alone(cluster):
                     if role is None:
                         expected = "UNAUTHENTICATED"
                     elif role in allowed:
-                        expected = "STORE_SCOPE" if role == "store" and place is theirs and allowed is SHOP else None
+                        # The other store's transfer goes to this one, which may request it.
+                        is_foreign = place is theirs and allowed is SHOP and route != "/v1/transfers"
+                        expected = "STORE_SCOPE" if role == "store" and is_foreign else None
                     if (reason if reason in ("UNAUTHENTICATED", "ROLE", "STORE_SCOPE") else None) != expected:
                         wrong.append((route, role, "own" if place is mine else "other", answer, expected))
         wrong += [(path, code) for path in PUBLIC if (code := send(path)[0]) != 200]

@@ -283,6 +283,8 @@ extension Sample {
                 "a grant": { ($0.role, $0.locations, $0.token) = (.store, [north], hash) },
                 "a rotation": { ($0.role, $0.token, $0.rotates) = (.reader, hash, true) },
                 "a manager": { ($0.role, $0.isManager) = (NamedRole.manager.base, true) },
+                "a cashier": { ($0.role, $0.isCashier, $0.locations) = (.reader, true, [north]) },
+                "a till": { ($0.role, $0.isForTill, $0.locations) = (.store, true, [north]) },
             ]
         )
         all += forms(

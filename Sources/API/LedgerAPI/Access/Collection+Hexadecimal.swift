@@ -1,6 +1,6 @@
 extension Collection<UInt8> {
     /// The bytes as two lower-case hexadecimal digits each.
-    var hexadecimal: String {
+    package var hexadecimal: String {
         func digit(_ value: UInt8) -> UInt8 {
             value + (value < 10 ? UInt8(ascii: "0") : UInt8(ascii: "a") - 10)
         }

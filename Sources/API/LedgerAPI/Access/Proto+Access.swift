@@ -57,10 +57,11 @@ extension ProtoStoreAccessGrant {
     /// Converts a grant for a store's agent, which needs the token digests to authenticate callers.
     ///
     /// A manager is sent as the role `store`, which is all that it may be at a till, and which released agents know.
+    /// They don't know cashiers, and so refuse them.
     package init(_ grant: AccessGrant) {
         self.init()
         name = grant.name.text
-        role = .init(matching: grant.role)
+        role = .init(matching: grant.isManager ? NamedRole.store : grant.namedRole)
         tokenDigests = grant.tokens.map { Data($0.bytes) }
     }
 }
@@ -70,13 +71,13 @@ extension AccessGrant {
     ///
     /// Returns nil for an unknown role.
     package init?(_ proto: ProtoStoreAccessGrant, at location: LocationID) {
-        guard let name = Ledger.Actor(proto.name), let role = NamedRole(proto.role)?.base else {
+        guard let name = Ledger.Actor(proto.name), let role = NamedRole(proto.role) else {
             return nil
         }
         self.init(
             name: name,
-            role: role,
-            locations: role == .store ? [location] : [],
+            as: role,
+            atTillOf: location,
             tokens: proto.tokenDigests.compactMap { TokenDigest(bytes: $0) }
         )
     }

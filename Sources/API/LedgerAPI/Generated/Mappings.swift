@@ -3164,6 +3164,15 @@ extension ProtoListStoreAccessRequest: MethodRequest {
 }
 
 extension ServicePath {
+    package static let connectTill = "/estoque.v1.AccessService/ConnectTill"
+}
+
+extension ProtoConnectTillRequest: MethodRequest {
+    package typealias Response = ProtoConnectTillResponse
+    package static let path = ServicePath.connectTill
+}
+
+extension ServicePath {
     package static let listHistory = "/estoque.v1.BookService/ListHistory"
 }
 

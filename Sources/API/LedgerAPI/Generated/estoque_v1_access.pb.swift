@@ -48,6 +48,9 @@ package nonisolated enum ProtoAccessRole: SwiftProtobuf.Enum, Swift.CaseIterable
 
   /// May run the catalogue, stock and orders at every location, but not the cluster or access.
   case manager // = 6
+
+  /// May use the tills of the grant's locations, but sees no costs and sets no prices. At a node, it is a reader.
+  case cashier // = 7
   case UNRECOGNIZED(Int)
 
   package init() {
@@ -63,6 +66,7 @@ package nonisolated enum ProtoAccessRole: SwiftProtobuf.Enum, Swift.CaseIterable
     case 4: self = .channel
     case 5: self = .reader
     case 6: self = .manager
+    case 7: self = .cashier
     default: self = .UNRECOGNIZED(rawValue)
     }
   }
@@ -76,6 +80,7 @@ package nonisolated enum ProtoAccessRole: SwiftProtobuf.Enum, Swift.CaseIterable
     case .channel: return 4
     case .reader: return 5
     case .manager: return 6
+    case .cashier: return 7
     case .UNRECOGNIZED(let i): return i
     }
   }
@@ -89,6 +94,7 @@ package nonisolated enum ProtoAccessRole: SwiftProtobuf.Enum, Swift.CaseIterable
     .channel,
     .reader,
     .manager,
+    .cashier,
   ]
 
 }
@@ -108,7 +114,7 @@ package nonisolated struct ProtoSetAccessRequest: Sendable {
 
   package var role: ProtoAccessRole = .unspecified
 
-  /// For the store role: the locations at which the holder may act.
+  /// For the roles store and cashier: the locations at which the holder may act.
   package var locationIds: [String] = []
 
   /// The SHA-256 (32 bytes) of a new token for this name. It ends the name's other tokens.
@@ -225,12 +231,40 @@ package nonisolated struct ProtoStoreAccessGrant: Sendable {
   package init() {}
 }
 
+package nonisolated struct ProtoConnectTillRequest: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  package var locationID: String = String()
+
+  /// The code from `POST /v1/till-codes`, up to its first full stop.
+  package var code: String = String()
+
+  /// The SHA-256 (32 bytes) of the token that the agent has made for itself.
+  package var tokenDigest: Data = Data()
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+}
+
+package nonisolated struct ProtoConnectTillResponse: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+}
+
 // MARK: - Code below here is support for the SwiftProtobuf runtime.
 
 fileprivate nonisolated let _protobuf_package = "estoque.v1"
 
 nonisolated extension ProtoAccessRole: SwiftProtobuf._ProtoNameProviding {
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0ACCESS_ROLE_UNSPECIFIED\0\u{1}ACCESS_ROLE_ADMIN\0\u{1}ACCESS_ROLE_OPERATOR\0\u{1}ACCESS_ROLE_STORE\0\u{1}ACCESS_ROLE_CHANNEL\0\u{1}ACCESS_ROLE_READER\0\u{1}ACCESS_ROLE_MANAGER\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0ACCESS_ROLE_UNSPECIFIED\0\u{1}ACCESS_ROLE_ADMIN\0\u{1}ACCESS_ROLE_OPERATOR\0\u{1}ACCESS_ROLE_STORE\0\u{1}ACCESS_ROLE_CHANNEL\0\u{1}ACCESS_ROLE_READER\0\u{1}ACCESS_ROLE_MANAGER\0\u{1}ACCESS_ROLE_CASHIER\0")
 }
 
 nonisolated extension ProtoSetAccessRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
@@ -501,6 +535,65 @@ nonisolated extension ProtoStoreAccessGrant: SwiftProtobuf.Message, SwiftProtobu
     if lhs.name != rhs.name {return false}
     if lhs.role != rhs.role {return false}
     if lhs.tokenDigests != rhs.tokenDigests {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoConnectTillRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".ConnectTillRequest"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}location_id\0\u{1}code\0\u{3}token_digest\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.locationID) }()
+      case 2: try { try decoder.decodeSingularStringField(value: &self.code) }()
+      case 3: try { try decoder.decodeSingularBytesField(value: &self.tokenDigest) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.locationID.isEmpty {
+      try visitor.visitSingularStringField(value: self.locationID, fieldNumber: 1)
+    }
+    if !self.code.isEmpty {
+      try visitor.visitSingularStringField(value: self.code, fieldNumber: 2)
+    }
+    if !self.tokenDigest.isEmpty {
+      try visitor.visitSingularBytesField(value: self.tokenDigest, fieldNumber: 3)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoConnectTillRequest, rhs: ProtoConnectTillRequest) -> Bool {
+    if lhs.locationID != rhs.locationID {return false}
+    if lhs.code != rhs.code {return false}
+    if lhs.tokenDigest != rhs.tokenDigest {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoConnectTillResponse: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".ConnectTillResponse"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap()
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    // Load everything into unknown fields
+    while try decoder.nextFieldNumber() != nil {}
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoConnectTillResponse, rhs: ProtoConnectTillResponse) -> Bool {
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -1,5 +1,6 @@
+import Foundation
 public import Ledger
-import LedgerAPI
+package import LedgerAPI
 
 /// Manages access grants, which apply on clusters that enforce roles.
 extension EstoqueClient {
@@ -34,6 +35,19 @@ extension EstoqueClient {
             areEnforced: answer.hasEnforced ? answer.enforced : !answer.grants.isEmpty
         )
     }
+
+    /// Exchanges a one-time code for the role `store`, which `token` then proves. Only the node that made the code knows it.
+    package func connectTill(
+        at location: LocationID,
+        code: BearerToken,
+        token: TokenDigest,
+        timeout: Duration? = nil
+    ) async throws(EstoqueError) {
+        var request = ProtoConnectTillRequest()
+        (request.locationID, request.code) = (location.text, code.text)
+        request.tokenDigest = Data(token.bytes)
+        _ = try await ask(request, timeout: timeout)
+    }
 }
 
 /// The grants that apply at a store, and whether the cluster enforces roles.
@@ -55,7 +69,9 @@ public struct AccessEntry: Equatable, Sendable {
     public var role: AccessRole?
     /// Whether a holder with the role `store` is a manager, who has no list of locations.
     public var isManager: Bool
-    /// The locations to which a store role is limited.
+    /// Whether a holder with the role `reader` is a cashier, who works at the tills of its locations.
+    public var isCashier: Bool
+    /// The locations to which a store or a cashier is limited.
     public var locations: [String]
     /// The number of tokens that identify the holder.
     public var tokens: Int
@@ -64,6 +80,7 @@ public struct AccessEntry: Equatable, Sendable {
         name = proto.name
         role = NamedRole(proto.role)?.base
         isManager = NamedRole(proto.role) == .manager
+        isCashier = NamedRole(proto.role) == .cashier
         locations = proto.locationIds
         tokens = Int(proto.tokens)
     }

@@ -95,16 +95,18 @@ extension CommandGenerator {
     }
 
     mutating func access() -> SetAccess {
-        let role = rarely(5) ? nil : chance.pick(AccessRole.allCases)
-        let hasLocations = (role == .store) != rarely(10)
+        let role = rarely(5) ? nil : chance.pick(NamedRole.allCases)
+        let hasLocations = (role?.hasLocations == true) != rarely(10)
         let token = role == nil ? nil : sometimes(2) { $0.hash() }
-        return SetAccess(
+        var change = SetAccess(
             name: Actor(unchecked: chance.pick(["till", "web-shop"])),
-            role: role,
+            as: role,
             locations: hasLocations ? [place()] : [],
             token: token,
             rotates: token != nil && rarely(2)
         )
+        change.isForTill = role == .store && rarely(2)
+        return change
     }
 
     mutating func settings() -> SetSettings {

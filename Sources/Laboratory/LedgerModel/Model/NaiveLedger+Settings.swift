@@ -35,6 +35,7 @@ extension NaiveLedger {
             AccessGrant(name: edit.name, role: $0, locations: edit.locations, tokens: tokens)
         }
         grants[edit.name]?.isManager = edit.isManager
+        grants[edit.name]?.isCashier = edit.isCashier
         return .done
     }
 

@@ -12,20 +12,23 @@ public enum AccessRole: UInt8, CaseIterable, Sendable {
     case reader = 5
 }
 
-/// A role as people name it: an ``AccessRole``, or `manager`.
+/// A role as people name it: an ``AccessRole``, `manager` or `cashier`.
 ///
-/// A manager is the role `store` at every location, and also runs the catalogue. It isn't a case of ``AccessRole``
+/// A manager is the role `store` at every location, and also runs the catalogue. A cashier is the role `reader` at a
+/// node, which keeps costs out of sight, and works at the tills of its locations. Neither is a case of ``AccessRole``
 /// because clients may switch over that enum exhaustively. The raw values are stored, and are those of the API.
 package enum NamedRole: UInt8, CaseIterable, Sendable {
     case admin = 1
     case manager = 6
     case `operator` = 2
     case store = 3
+    case cashier = 7
     case channel = 4
     case reader = 5
 
-    package init(_ role: AccessRole, isManager: Bool) {
+    package init(_ role: AccessRole, isManager: Bool, isCashier: Bool) {
         switch role {
+        case _ where isCashier: self = .cashier
         case .admin: self = .admin
         case .operator: self = .operator
         case .store: self = isManager ? .manager : .store
@@ -39,7 +42,12 @@ package enum NamedRole: UInt8, CaseIterable, Sendable {
         self = role
     }
 
-    package var base: AccessRole { AccessRole(rawValue: rawValue) ?? .store }
+    package var base: AccessRole {
+        AccessRole(rawValue: rawValue) ?? (self == .manager ? .store : .reader)
+    }
+
+    /// Whether a grant of this role names the locations at which it applies.
+    package var hasLocations: Bool { self == .store || self == .cashier }
 }
 
 /// The SHA-256 hash of an access token, which the ledger stores instead of the token itself.
@@ -52,7 +60,9 @@ public struct AccessGrant: Equatable, Sendable {
     public var role: AccessRole
     /// Whether a caller with the `store` role is a manager, who acts at every location and runs the catalogue.
     public var isManager = false
-    /// The locations at which a caller with the `store` role may act.
+    /// Whether a caller with the `reader` role is a cashier, who works at the tills of its locations.
+    public var isCashier = false
+    /// The locations at which a cashier, or a caller with the `store` role, may act.
     public var locations: [LocationID]
     /// The hashes of the caller's valid tokens, newest first.
     public var tokens: [TokenDigest]
@@ -65,13 +75,22 @@ public struct AccessGrant: Equatable, Sendable {
 
     package init(name: Actor, as role: NamedRole, locations: [LocationID], tokens: [TokenDigest]) {
         self.init(name: name, role: role.base, locations: locations, tokens: tokens)
-        isManager = role == .manager
+        (isManager, isCashier) = (role == .manager, role == .cashier)
     }
 
-    package var namedRole: NamedRole { NamedRole(role, isManager: isManager) }
+    /// Creates the grant as the agent of `location` applies it, where managers and cashiers have the role `store`.
+    package init(name: Actor, as role: NamedRole, atTillOf location: LocationID, tokens: [TokenDigest]) {
+        let base = role == .cashier ? .store : role.base
+        self.init(name: name, role: base, locations: base == .store ? [location] : [], tokens: tokens)
+        isCashier = role == .cashier
+    }
 
-    /// The locations to which a store is limited, or nil for every other role.
-    package var scope: [LocationID]? { namedRole == .store ? locations : nil }
+    package var namedRole: NamedRole {
+        NamedRole(role, isManager: isManager, isCashier: isCashier)
+    }
+
+    /// The locations to which a store or a cashier is limited, or nil for every other role.
+    package var scope: [LocationID]? { namedRole.hasLocations ? locations : nil }
 
     /// Whether the grant covers the location.
     public func reaches(_ location: LocationID) -> Bool { scope?.contains(location) ?? true }
@@ -80,6 +99,9 @@ public struct AccessGrant: Equatable, Sendable {
 extension Actor {
     /// The name of any caller that presents neither a certificate nor a token.
     public static let anonymous = Actor(unchecked: "anonymous")
+
+    /// The beginning of the name that a store's agent gets for a one-time code.
+    package static let tillPrefix = "till:"
 
     /// Whether this is a visitor: ``anonymous``, alone or followed by the name that it claimed.
     var isVisitor: Bool { self == .anonymous || text.utf8.starts(with: "anonymous/".utf8) }
@@ -105,10 +127,12 @@ extension Request {
 }
 
 extension StoreRecordKey {
-    /// The number of rows that grants are hashed into.
+    /// The number of rows that grants are hashed into, except those that a till has got by a code.
     ///
-    /// Each row stays small, and a scan of this fixed range finds every grant.
+    /// Each row stays small, and a scan of this fixed range finds every grant. Any one of these rows turns roles on.
     public static let accessRows = 256
+    /// The number of all rows of grants. Those from ``accessRows`` on hold the grants of tills.
+    package static let accessRowsWithTills = 2 * accessRows
 
     /// Returns the key of one of the rows that store access grants.
     public static func access(_ row: Int) -> Self {
@@ -116,9 +140,9 @@ extension StoreRecordKey {
     }
 
     /// Returns the key of the row that stores the grant for `name`.
-    static func access(of name: Actor) -> Self {
+    static func access(of name: Actor, isForTill: Bool = false) -> Self {
         var hash = MixHash()
         hash.add(Array(name.text.utf8).span.bytes)
-        return .access(Int(hash.value % UInt64(accessRows)))
+        return .access(Int(hash.value % UInt64(accessRows)) + (isForTill ? accessRows : 0))
     }
 }

@@ -42,6 +42,19 @@ extension Command {
         default: false
         }
     }
+
+    /// Whether a cashier may send the command to a store's agent: the work at a till, without prices or costs.
+    ///
+    /// A batch is not allowed, because the agent forwards it, and the cluster's answer may have costs.
+    fileprivate var isAllowedForCashiers: Bool {
+        switch self {
+        case .sell, .returnGoods, .fulfill, .reportMissing, .count, .adjust, .markUnavailable,
+            .writeOff, .receivePurchase, .createTransfer, .shipTransfer, .receiveTransfer, .upsertItem:
+            true
+        case .receive(let delivery): delivery.costs.isEmpty
+        default: false
+        }
+    }
 }
 
 extension AccessGrant {
@@ -54,9 +67,15 @@ extension AccessGrant {
         case .manager: return command.isAllowedForManagers ? [] : nil
         case .channel: return command.isAllowedForCarts ? [] : nil
         case .operator, .reader: return nil
-        case .store:
-            let own = Set(locations.map(CommandReach.location))
-            return command.reach?.subtracting(own)
+        case .cashier:
+            return role == .store && command.isAllowedForCashiers ? foreignReach(of: command) : nil
+        case .store: return foreignReach(of: command)
         }
+    }
+
+    private func foreignReach(of command: Command) -> Set<CommandReach>? {
+        // A store may request goods, because a new transfer moves nothing until its source ships it.
+        if case .createTransfer(let transfer) = command, locations.contains(transfer.to) { return [] }
+        return command.reach?.subtracting(locations.map(CommandReach.location))
     }
 }

@@ -11,12 +11,19 @@ extension LedgerRules {
                 return .refused(.locationNotFound(location))
             }
         }
-        let key = StoreRecordKey.access(of: command.name)
-        var grants: [AccessGrant] = []
-        let record = try state.storeRecord(key)
-        if case .access(let stored)? = record { grants = stored }
-        let old = grants.first { $0.name == command.name }
-        grants.removeAll { $0.name == command.name }
+        let ordinary = StoreRecordKey.access(of: command.name)
+        let ofTill = StoreRecordKey.access(of: command.name, isForTill: true)
+        let (key, other) = command.isForTill ? (ofTill, ordinary) : (ordinary, ofTill)
+        // A name has one grant, so it leaves the other row.
+        var otherGrants = try Self.grants(in: other, &state) ?? []
+        let moved = otherGrants.firstIndex { $0.name == command.name }.map { otherGrants.remove(at: $0) }
+        if moved != nil {
+            changes.access.append(other)
+            state.setStoreRecord(.access(otherGrants), key: other)
+        }
+        let stored = try Self.grants(in: key, &state)
+        let old = moved ?? stored?.first { $0.name == command.name }
+        var grants = stored?.filter { $0.name != command.name } ?? []
         if let role = command.namedRole {
             grants.append(
                 AccessGrant(
@@ -30,9 +37,17 @@ extension LedgerRules {
         }
         changes.access.append(key)
         // The empty row records that the ledger has had a grant, so revoking the last one doesn't open the ledger.
-        let keepsRow = !grants.isEmpty || record != nil && origin.featureVersion >= .fourthRelease
+        let keepsRow = !grants.isEmpty || stored != nil && origin.featureVersion >= .fourthRelease
         state.setStoreRecord(keepsRow ? .access(grants) : nil, key: key)
         return .done
+    }
+
+    private static func grants<State: LedgerRows>(
+        in row: StoreRecordKey,
+        _ state: inout State
+    ) throws(State.Failure) -> [AccessGrant]? {
+        guard case .access(let grants)? = try state.storeRecord(row) else { return nil }
+        return grants
     }
 
     /// Returns the tokens that are valid after the command, newest first.

@@ -186,7 +186,7 @@ final class ViewUpdater {
         lastItemKey = node.core.machine.state.header.lastItemKey
         node.shared.measures.replace(with: node.core.machine.state.measures)
         node.shared.measures.replace(with: node.core.machine.state.renames)
-        for row in 0..<StoreRecordKey.accessRows { publishAccess(.access(row)) }
+        for row in 0..<StoreRecordKey.accessRowsWithTills { publishAccess(.access(row)) }
     }
 
     /// Marks the grant table as incomplete at startup, if the log has an unapplied grant or the database is damaged.

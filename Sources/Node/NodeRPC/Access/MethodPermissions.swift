@@ -57,6 +57,8 @@ enum MethodPermissions {
             ServicePath.getDigest: .operations,
             ServicePath.listAccess: .operations,
             ServicePath.listStoreAccess: .shop,
+            // The code in the request is the credential.
+            ServicePath.connectTill: .nothing,
             "/grpc.health.v1.Health/Check": .nothing,
             "/grpc.health.v1.Health/Watch": .nothing,
             "/grpc.reflection.v1.ServerReflection/ServerReflectionInfo": .nothing,

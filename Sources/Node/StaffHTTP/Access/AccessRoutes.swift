@@ -79,6 +79,7 @@ extension StaffHandler {
             ] + RouteParameter.consistency,
             content: .jsonOrCSV("AuditList")
         ).served { call throws(HTTPProblem) in try await AuditTrail(call).response() },
+        tillCode,
     ]
 }
 

@@ -44,5 +44,5 @@ extension OpenAPI {
 
     /// The schemas of the back office's own routes.
     static let office =
-        caller + access + imports + lists + purchasing + reports + costs + reordering + invoiceFiles
+        caller + access + tillCodes + imports + lists + purchasing + reports + costs + reordering + invoiceFiles
 }

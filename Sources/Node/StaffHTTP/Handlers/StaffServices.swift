@@ -7,6 +7,8 @@ package struct StaffServices: Sendable {
     package var imports: (any ImportService)?
     /// The ledger's grants, which exist even if this node doesn't enforce them.
     package var grants = GrantTable()
+    /// The one-time codes that this node has made, shared with gRPC.
+    package var tillCodes: TillCodes?
     package var reports: ReportService?
 
     package init() {}

@@ -45,8 +45,9 @@ extension StaffCall {
         else { return nil }
         return """
             Roles are now enforced, except by nodes and agents that run with --access open. Send your token as \
-            Authorization: Bearer. Shoppers need a grant of the role channel to the name anonymous. Each store's \
-            agent needs the role store and a restart with --token-file, and refuses its tills until then.
+            Authorization: Bearer. Shoppers need a grant of the role channel to the name anonymous. A store's \
+            agent that was started without --code needs the role store and a restart with --token-file, and \
+            refuses its tills until then.
             """
     }
 

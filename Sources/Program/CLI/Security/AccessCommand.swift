@@ -31,6 +31,7 @@ struct AccessGrantCommand: AsyncParsableCommand {
             manager   can run the catalogue, stock and orders at all locations, but not the cluster or access
             operator  can read everything, and change nothing
             store     can sell, count, receive and ship at its own locations (--location)
+            cashier   can use the tills of its own locations (--location), but sees no costs and sets no prices
             channel   can read what customers may see, and create holds for carts
             reader    can read what customers may see
 
@@ -62,7 +63,7 @@ struct AccessGrantCommand: AsyncParsableCommand {
     @Option(
         name: .customLong("location"),
         help: ArgumentHelp(
-            "A location at which the role store may act; repeat the option for several.",
+            "A location at which a store or a cashier may act; repeat the option for several.",
             valueName: "id"
         )
     )
@@ -94,7 +95,8 @@ struct AccessGrantCommand: AsyncParsableCommand {
         let (isFirst, answer) = try await write.connection.withClient(actor: request.actor) {
             client in
             let grants = role == .admin ? try? await client.accessGrants() : nil
-            let isFirst = grants?.isEmpty == true
+            // Tills may have grants in an open ledger.
+            let isFirst = grants?.allSatisfy { $0.name.hasPrefix(Ledger.Actor.tillPrefix) } == true
             do {
                 return (isFirst, try await write.send(request, to: client))
             } catch let error as EstoqueError where isFirst && error.mayHideAGrant {
@@ -117,8 +119,10 @@ struct AccessGrantCommand: AsyncParsableCommand {
         Roles are now enforced, except by nodes and agents that run with --access open.
           You:       put your token into $ESTOQUE_TOKEN or --token-file, or use your certificate
           Shoppers:  estoque access grant anonymous --role channel
-          Stores:    estoque access grant NAME --role store --location ID --token
-                     Then restart each store's agent with --token-file. Until then it refuses its tills.
+          Cashiers:  estoque access grant NAME --role cashier --location ID --token
+          Agents:    one that was started without --code refuses its tills until you run:
+                     estoque access grant NAME --role store --location ID --token
+                     and restart it with --token-file
         """
 }
 
@@ -196,7 +200,7 @@ struct AccessList: AsyncParsableCommand {
 }
 
 extension AccessEntry {
-    fileprivate var roleName: String? { role.map { "\(NamedRole($0, isManager: isManager))" } }
+    fileprivate var roleName: String? { role.map { "\(NamedRole($0, isManager: isManager, isCashier: isCashier))" } }
 
     fileprivate var json: JSONValue {
         [

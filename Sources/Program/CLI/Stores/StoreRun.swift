@@ -18,7 +18,8 @@ struct StoreRun: AsyncParsableCommand {
             With --certificates, the ports that other machines can reach use TLS too. Loopback ports stay plaintext.
 
             Once the cluster enforces roles, a till must present a token or a certificate, and may do what 'estoque \
-            access' has granted it for this location. The agent itself needs the role store for this location.
+            access' has granted it for this location. The agent itself needs the role store for this location, \
+            which --code gives it.
             """
     )
 
@@ -30,8 +31,7 @@ struct StoreRun: AsyncParsableCommand {
     func validate() throws { _ = try options.resolve() }
 
     func run() async throws {
-        let configuration = try options.resolve()
         if exitWithParent { ParentWatch.begin() }
-        try await StoreProcess(configuration).run()
+        try await StoreProcess(options.resolveWithCode()).run()
     }
 }

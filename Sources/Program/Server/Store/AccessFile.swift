@@ -79,12 +79,12 @@ struct AccessFile {
     private func grant(_ saved: Contents.Grant) throws(Unusable) -> AccessGrant {
         let tokens = saved.tokens.compactMap { TokenDigest(bytes: $0) }
         guard let name = Ledger.Actor(saved.name), tokens.count == saved.tokens.count,
-            let role = AccessRole.allCases.first(where: { "\($0)" == saved.role })
+            let role = NamedRole(name: saved.role)
         else { throw Unusable(description: "\(path) is damaged") }
         return AccessGrant(
             name: name,
-            role: role,
-            locations: role == .store ? [location] : [],
+            as: role,
+            atTillOf: location,
             tokens: tokens
         )
     }
@@ -97,7 +97,7 @@ struct AccessFile {
             grants: answer.grants.map { grant in
                 Contents.Grant(
                     name: grant.name.text,
-                    role: "\(grant.role)",
+                    role: "\(grant.namedRole)",
                     tokens: grant.tokens.map { Data($0.bytes) }
                 )
             },

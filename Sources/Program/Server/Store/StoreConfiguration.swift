@@ -113,6 +113,18 @@ package struct StoreOptions: ParsableArguments {
     )
     var hostNames: String?
 
+    @Option(
+        help: """
+            The one-time code from the back office's "Connect a till". The agent exchanges it for its role, and keeps \
+            its credentials in --data, so later starts work with or without the code.
+            """,
+        transform: { text in
+            guard let code = TillCode(text) else { throw ValidationError("it is incomplete; copy the whole command again") }
+            return code
+        }
+    )
+    var code: TillCode?
+
     @OptionGroup var certificates: CertificateOptions
 
     @OptionGroup var token: TokenOptions
@@ -154,7 +166,8 @@ package struct StoreOptions: ParsableArguments {
         settings.policy = policy == .block ? .block : .overdraw
         settings.callTimeout = Milliseconds(UInt64(callTimeout.duration / Duration.milliseconds(1)))
         settings.watermarks = try onShortage.map(Self.watermarks)
-        let wire = try certificates.read()?.wire
+        let saved = TillCredentials(directory: data)
+        let wire = try certificates.read(saved: saved.certificates)?.wire
         try AccessMode.check(
             access,
             hasTLS: wire != nil,
@@ -171,9 +184,23 @@ package struct StoreOptions: ParsableArguments {
             access: access,
             acceptedHosts: try AcceptedHosts(flag: hostNames, own: [http.host]),
             wire: wire,
-            token: try token.read(),
+            token: try token.read(saved: saved.tokenFile),
             log: log
         )
+    }
+
+    /// Exchanges the one-time code, if there is one, and returns the configuration with the credentials that it gave.
+    package func resolveWithCode() async throws -> StoreConfiguration {
+        if let code {
+            do {
+                try await TillCredentials(directory: data).redeem(code, for: resolve())
+            } catch let failure as CommandFailure {
+                throw failure
+            } catch {
+                throw CommandFailure("the till can't connect: \(error)")
+            }
+        }
+        return try resolve()
     }
 
     private static let nodesMax = 16

@@ -1,6 +1,7 @@
 // The back office's screen "People": who has which role, and the audit trail.
 import { post, uuid } from "../shared/api.js";
 import { h } from "../shared/dom.js";
+import { copyableText } from "./copy.js";
 import { allLocations, locationName, may, read, session } from "./data.js";
 import { checkbox, dialog, field, input, Invalid, select } from "./forms.js";
 import { button, card, emptyState, notice, table, tabs } from "./parts.js";
@@ -11,48 +12,48 @@ import { named, t } from "../shared/text.js";
 
 /** @typedef {{ name: string, role: string, locations: string[], tokens: number }} Grant */
 
-const ROLES = ["store", "manager", "admin", "operator", "channel", "reader"];
+const ROLES = ["cashier", "store", "manager", "admin", "operator", "channel", "reader"];
 /** The name whose role applies to callers who haven't signed in. It can have no token, and only these roles. */
 const VISITORS = "anonymous";
+const SHOPPERS = { name: VISITORS, role: "channel" };
 const VISITOR_ROLES = ["channel", "reader"];
+/** The beginning of the name of a store's agent that has connected by a code. Its grant doesn't turn roles on. */
+const TILL_PREFIX = "till:";
 const LOCATIONS_NAMED = 4;
 const TIMEOUT = 12_000;
 
 /** The page makes the token, so that repeating a request of unknown outcome grants the same one. */
 const newToken = () => `estoque-${Array.from(crypto.getRandomValues(new Uint8Array(32)), (byte) => byte.toString(16).padStart(2, "0")).join("")}`;
 
+/** @param {string} role */
+const hasLocations = (role) => role === "store" || role === "cashier";
+
+/** @param {Grant} grant */
+const isTill = ({ name, role }) => role === "store" && name.startsWith(TILL_PREFIX);
+
 /** @param {string} name */
-const displayName = (name) => (name === VISITORS ? t("peopleVisitors") : name);
+function displayName(name) {
+  if (name === VISITORS) return t("peopleVisitors");
+  return name.startsWith(TILL_PREFIX) ? t("peopleTill", { store: locationName(name.slice(TILL_PREFIX.length)) }) : name;
+}
 
 /** @param {string} name */
 const ownAccessWarning = (name) => name === session.caller.name && notice("warn", t("peopleOwnAccess"));
 
-/**
- * @param {string} name
- * @param {string} token
- */
-function showToken(name, token) {
-  const control = h("textarea", { class: "token", readonly: true, rows: 3, spellcheck: "false", onfocus: () => control.select() }, token);
-  const status = h("p", { class: "small token-status", role: "status" });
-  const copy = async () => {
-    control.select();
-    // Over plain HTTP a browser offers no clipboard, but the token is now selected.
-    status.textContent = t(await navigator.clipboard?.writeText(token).then(() => "peopleCopied", () => null) ?? "peopleCopyByHand");
-  };
-  return dialog({
-    title: t("peopleTokenTitle", { name }), lead: t("peopleTokenLead"),
-    body: [field(t("token"), control, t("peopleTokenHint", { address: `${location.origin}/office` })), status],
-    actions: button(t("peopleCopy"), copy, { kind: "primary" }),
-  });
-}
+/** @param {{ name: string, role: string, token: string }} grant */
+const showToken = ({ name, role, token }) => dialog({
+  title: t("peopleTokenTitle", { name }), lead: t("peopleTokenLead"),
+  body: copyableText(t("token"), token, t(role === "cashier" ? "peopleTokenHintTill" : "peopleTokenHint", { address: `${location.origin}/office` })),
+});
 
 /**
  * Grants access with a new token, closes the form and shows the token.
  * @param {HTMLDialogElement} form
  * @param {{ name: string, token: string, role: string, locations?: string[], rotate?: boolean }} request
  * @param {boolean} isOwn Whether the grant ends the page's present access, so that it must sign in with the token.
+ * @param {boolean} [admitsShoppers]
  */
-async function grantToken(form, request, isOwn) {
+async function grantToken(form, request, isOwn, admitsShoppers = false) {
   if (isOwn) {
     const failure = await post("/v1/access:grant", request, TIMEOUT, { "idempotency-key": uuid() }).then(() => null, (error) => error);
     // If the answer was lost, a retry is refused. Only the new token can show that the grant was applied.
@@ -60,8 +61,10 @@ async function grantToken(form, request, isOwn) {
   } else {
     await write("/v1/access:grant", request);
   }
+  // The token must be shown in any case. If this fails, the screen offers to let shoppers in.
+  if (admitsShoppers) await post("/v1/access:grant", SHOPPERS, TIMEOUT, { "idempotency-key": uuid() }).catch(() => {});
   form.close();
-  const shown = showToken(request.name, request.token);
+  const shown = showToken(request);
   if (isOwn) shown.addEventListener("close", () => location.reload());
 }
 
@@ -78,13 +81,13 @@ function roleFields(grant, roles = grant?.name === VISITORS ? VISITOR_ROLES : RO
   const stores = h("fieldset", { class: "choices" }, h("legend", {}, t("peopleStores")),
     ids.size ? [...ids].map((id) => checkbox(locationName(id), { value: id, checked: grant?.locations.includes(id) })) : h("p", {}, t("peopleNoStores")));
   const update = () => {
-    stores.hidden = role.value !== "store";
+    stores.hidden = !hasLocations(role.value);
     roleField.lastElementChild.textContent = t(`peopleRole_${role.value}`);
   };
   role.addEventListener("change", update);
   update();
   const values = () => {
-    if (role.value !== "store") return { role: role.value };
+    if (!hasLocations(role.value)) return { role: role.value };
     const locations = [...stores.querySelectorAll(":checked")].map((box) => box.value);
     if (!locations.length) throw new Invalid(t("peopleChooseStore"), stores.querySelector("input") ?? role);
     return { role: role.value, locations };
@@ -94,22 +97,22 @@ function roleFields(grant, roles = grant?.name === VISITORS ? VISITOR_ROLES : RO
 
 /** @param {() => { enforced: boolean, grants: Grant[] }} access */
 function add(access) {
-  const isFirst = !access().enforced && !access().grants.length;
+  const isFirst = !access().enforced && access().grants.every(isTill);
   const token = newToken();
   const name = input("name", { required: true, maxlength: 64, autocapitalize: "none", spellcheck: "false" });
   const role = roleFields(undefined, isFirst ? ["admin"] : ROLES);
   let sent = "";
   const node = dialog({
     title: t("peopleAdd"), lead: isFirst ? t("peopleFirstLead") : "", submit: t("peopleAdd"),
-    body: [field(t("peopleName"), name, t("peopleNameHint")), role.nodes],
+    body: [field(t("peopleName"), name, t("peopleNameHint")), role.nodes, isFirst && checkbox(t("peopleKeepShoppers"), { name: "shoppers", checked: true })],
     action: async (values) => {
       if (!/^[!-~]+$/.test(values.name)) throw new Invalid(t("peopleNameInvalid"), name);
       // Granting a name again would change that person's role. After an unknown outcome, the name may be our own grant.
-      const isTaken = values.name === VISITORS || access().grants.some((grant) => grant.name === values.name);
+      const isTaken = values.name === VISITORS || values.name.startsWith(TILL_PREFIX) || access().grants.some((grant) => grant.name === values.name);
       if (isTaken && values.name !== sent) throw new Invalid(t("peopleNameTaken", values), name);
       const request = { name: values.name, ...role.values(), token };
       sent = values.name;
-      await grantToken(node, request, isFirst);
+      await grantToken(node, request, isFirst, "shoppers" in values);
     },
   });
 }
@@ -134,7 +137,7 @@ function renewToken({ name, role, locations }) {
     title: t("peopleRenewTitle", { name }), lead: t("peopleRenewLead"), submit: t("peopleRenewSubmit"),
     body: checkbox(t("peopleRotate"), { name: "rotate" }),
     action: (values) => grantToken(
-      node, { name, role, ...(role === "store" && { locations }), token, rotate: "rotate" in values }, name === session.caller.name),
+      node, { name, role, ...(hasLocations(role) && { locations }), token, rotate: "rotate" in values }, name === session.caller.name),
   });
 }
 
@@ -151,14 +154,14 @@ const revoke = ({ name }) => dialog({
 const admitShoppers = () => dialog({
   title: t("peopleShoppersAdmit"), lead: t("peopleShoppersLead"), submit: t("officeSave"),
   action: async () => {
-    await write("/v1/access:grant", { name: VISITORS, role: "channel" });
+    await write("/v1/access:grant", SHOPPERS);
     return t("officeSaved");
   },
 });
 
 /** @param {Grant} grant */
 function storesCell({ role, locations }) {
-  if (role !== "store") return t("officeAllLocations");
+  if (!hasLocations(role)) return t("officeAllLocations");
   const names = locations.slice(0, LOCATIONS_NAMED).map(locationName).join(", ");
   return locations.length > LOCATIONS_NAMED ? t("peopleMoreStores", { names, count: locations.length - LOCATIONS_NAMED }) : names;
 }
@@ -174,8 +177,8 @@ const grantsTable = (grants) => table({
     may("changeAccess") && {
       label: t("officeActions"), kind: "actions",
       cell: (grant) => h("div", { class: "actions" },
-        button(t("peopleChange"), () => change(grant)),
-        grant.name !== VISITORS && button(t("peopleRenew"), () => renewToken(grant)),
+        !isTill(grant) && button(t("peopleChange"), () => change(grant)),
+        grant.name !== VISITORS && !isTill(grant) && button(t("peopleRenew"), () => renewToken(grant)),
         button(t("peopleRevoke"), () => revoke(grant))),
     },
   ],
@@ -196,7 +199,7 @@ export function show(view) {
   view.add(isAudit ? auditTrail(view) : view.live(() => read("/v1/access"), ({ enforced, grants }) => {
     latest = { enforced, grants };
     return [
-      !enforced && notice("warn", t(grants.length ? "peopleNotEnforced" : "peopleNotEnforcedYet")),
+      !enforced && notice("warn", t(grants.every(isTill) ? "peopleNotEnforcedYet" : "peopleNotEnforced")),
       enforced && !latest.grants.some(({ name }) => name === VISITORS)
         && notice("info", t("peopleShoppersRefused"), may("changeAccess") && button(t("peopleShoppersAdmit"), admitShoppers)),
       card(null, grants.length ? grantsTable(grants) : emptyState(t("peopleEmpty"), t("peopleEmptyHint"))),

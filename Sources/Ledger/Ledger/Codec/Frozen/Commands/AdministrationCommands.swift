@@ -14,7 +14,7 @@ extension SetAccess {
         let number = try cursor.byte(bytes)
         let named = NamedRole(rawValue: number)
         role = named?.base
-        isManager = named == .manager
+        (isManager, isCashier) = (named == .manager, named == .cashier)
         guard number == 0 || role != nil else { throw .unknownKind(number) }
         locations = try cursor.identifiers(bytes)
         token = try cursor.bool(bytes) ? try cursor.hash(bytes) : nil
