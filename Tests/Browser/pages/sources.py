@@ -11,7 +11,7 @@ WEB = SOURCES / "Node/WebAssets/Web"
 FOLDERS = sorted(path.name for path in WEB.iterdir() if path.is_dir())
 LANGUAGES = sorted(path.stem for path in WEB.glob("shared/texts/*.json"))
 #: No page shows these texts, but a shop's settings may name their keys.
-ONLY_IN_SETTINGS = {"operations", "problemTitle", "totalToday"}
+ONLY_IN_SETTINGS = {"operations", "problemTitle", "totalToday", "warehouse"}
 
 
 def catalogue(folder, language):

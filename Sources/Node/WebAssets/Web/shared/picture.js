@@ -1,9 +1,9 @@
-// A product's picture, or its initial where it has none. The title stands beside it, so nothing is read out.
+// A product's picture, or a placeholder where it has none. The title stands beside it, so nothing is read out.
 import { h } from "./dom.js";
 import { settings } from "./settings.js";
 
 function origin(address) {
-  try { return new URL(address).origin; } catch { return null; }
+  try { return new URL(address, address.startsWith("/") ? location.origin : undefined).origin; } catch { return null; }
 }
 
 /** What the page's policy lets in; others aren't even tried. */
@@ -11,9 +11,10 @@ const allowed = new Set([location.origin, ...settings.imageHosts.map(origin).fil
 
 export const hasPicture = (item) => allowed.has(origin(item.image));
 
-export function picture(item) {
-  const initial = h("span", { class: "initial" }, (item.title || item.sku).match(/[\p{L}\p{N}]/u)?.[0]);
+const initial = (item) => h("span", { class: "initial" }, (item.title || item.sku).match(/[\p{L}\p{N}]/u)?.[0]);
+
+export function picture(item, placeholder = initial(item)) {
   return h("div", { class: "picture", "aria-hidden": "true" }, hasPicture(item)
-    ? h("img", { alt: "", loading: "lazy", src: item.image, onerror: (event) => event.target.replaceWith(initial) })
-    : initial);
+    ? h("img", { alt: "", loading: "lazy", src: item.image, onerror: (event) => event.target.replaceWith(placeholder) })
+    : placeholder);
 }
