@@ -198,10 +198,17 @@ import Testing
         #expect(atNode.reaches(.north) && !atNode.reaches(.south))
         let atTill = AccessGrant(name: Self.till, as: .cashier, atTillOf: .north, tokens: [])
         let sale = Command.sell(Sell(lines: [.line(1)]))
-        let costed = Receive(lines: [.line(1)], costs: [Money(amount: 100, currency: "EUR")]).command
-        let price = SetOffer(sku: .apple, location: .north, price: Money(amount: 1, currency: "EUR")).command
+        let costed = Receive(lines: [.line(1)], costs: [Money(amount: 100, currency: "EUR")])
+            .command
+        let price = SetOffer(
+            sku: .apple,
+            location: .north,
+            price: Money(amount: 1, currency: "EUR")
+        ).command
         #expect(atNode.reachToCheck(of: sale) == nil)
-        #expect(atTill.reachToCheck(of: sale) == [] && atTill.reachToCheck(of: .receive(.line(1))) == [])
+        #expect(
+            atTill.reachToCheck(of: sale) == [] && atTill.reachToCheck(of: .receive(.line(1))) == []
+        )
         for command in [costed, price, .batch(Batch(commands: [sale])), .item(.apple)] {
             #expect(atTill.reachToCheck(of: command) == nil)
         }
@@ -211,7 +218,12 @@ import Testing
         let store = AccessGrant(name: Self.till, role: .store, locations: [.north], tokens: [])
         func reach(to: LocationID) -> Set<CommandReach>? {
             let lines = [ItemLine(sku: .apple, quantity: 1)]
-            let transfer = CreateTransfer(transfer: TransferID(unchecked: "t"), from: .south, to: to, lines: lines)
+            let transfer = CreateTransfer(
+                transfer: TransferID(unchecked: "t"),
+                from: .south,
+                to: to,
+                lines: lines
+            )
             return store.reachToCheck(of: transfer.command)
         }
         #expect(reach(to: .north) == [])

@@ -20,9 +20,15 @@ package struct CertificateFolder: Hashable, Sendable {
 
     /// Writes `authority.pem` from certificates in DER, and creates the folder if it is missing.
     package func trust(_ authorities: [[UInt8]]) throws {
-        let documents = authorities.map { PEMDocument(type: "CERTIFICATE", derBytes: $0).pemString + "\n" }
+        let documents = authorities.map {
+            PEMDocument(type: "CERTIFICATE", derBytes: $0).pemString + "\n"
+        }
         try FileManager.default.createDirectory(atPath: path, withIntermediateDirectories: true)
-        try documents.joined().write(toFile: "\(path)/\(Self.authority)", atomically: true, encoding: .utf8)
+        try documents.joined().write(
+            toFile: "\(path)/\(Self.authority)",
+            atomically: true,
+            encoding: .utf8
+        )
     }
 
     /// Reads the current contents of the files.

@@ -7,7 +7,9 @@ package final class GrantTable: Sendable {
         /// The grants, grouped into the same rows as in the ledger, so that a changed row can be replaced whole.
         var rows = [[AccessGrant]](repeating: [], count: StoreRecordKey.accessRowsWithTills)
         var byName: [Ledger.Actor: AccessGrant] = [:]
-        /// The row that has each name now. A name's old row may be replaced after its new one.
+        /// The row that has each name now.
+        ///
+        /// A name's old row may be replaced after its new one.
         var rowByName: [Ledger.Actor: Int] = [:]
         var byToken: [TokenDigest: Ledger.Actor] = [:]
         /// The local admin token of this machine, which isn't stored in the ledger.
@@ -30,7 +32,8 @@ package final class GrantTable: Sendable {
         private mutating func remove(_ name: Ledger.Actor) {
             rowByName[name] = nil
             // Skip a token that has since been given to another name.
-            for token in byName.removeValue(forKey: name)?.tokens ?? [] where byToken[token] == name {
+            for token in byName.removeValue(forKey: name)?.tokens ?? [] where byToken[token] == name
+            {
                 byToken[token] = nil
             }
         }

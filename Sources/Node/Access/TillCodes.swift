@@ -34,7 +34,9 @@ package final class TillCodes: Sendable {
 
     package init(directions: @escaping @Sendable () -> Directions) { self.directions = directions }
 
-    /// Makes the code with this digest valid for a location. Its grant will have the id `request`.
+    /// Makes the code with this digest valid for a location.
+    ///
+    /// Its grant will have the id `request`.
     package func add(
         _ code: TokenDigest,
         for location: LocationID,
@@ -45,7 +47,12 @@ package final class TillCodes: Sendable {
         let expiry = now + .minutes(Self.minutesValid)
         invitations.withLock { invitations in
             invitations = invitations.filter { $0.value.expiry > now }
-            invitations[code] = Invitation(location: location, issuer: issuer, request: request, expiry: expiry)
+            invitations[code] = Invitation(
+                location: location,
+                issuer: issuer,
+                request: request,
+                expiry: expiry
+            )
         }
     }
 
@@ -63,7 +70,9 @@ package final class TillCodes: Sendable {
             invitations[code]?.token = token
             // A location's id may be too long for a name.
             let prefix = Ledger.Actor.tillPrefix
-            let name = Ledger.Actor(prefix + location.text) ?? Ledger.Actor(unchecked: prefix + invitation.request.text)
+            let name =
+                Ledger.Actor(prefix + location.text)
+                ?? Ledger.Actor(unchecked: prefix + invitation.request.text)
             // The store's former agent keeps its token, because it may still have sales to send.
             var grant = SetAccess(
                 name: name,
@@ -73,7 +82,11 @@ package final class TillCodes: Sendable {
                 rotates: true
             )
             grant.isForTill = true
-            return Request(id: invitation.request, actor: invitation.issuer, command: .setAccess(grant))
+            return Request(
+                id: invitation.request,
+                actor: invitation.issuer,
+                command: .setAccess(grant)
+            )
         }
     }
 }

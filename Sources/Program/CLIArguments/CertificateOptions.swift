@@ -18,7 +18,9 @@ package struct CertificateOptions: ParsableArguments {
     @Option(help: Self.help) var certificates: String?
 
     /// Loads the certificates; the folder `saved` comes before the environment, but after the option.
-    package func read(saved: String? = nil) throws -> ClientCertificates? { try Self.read(certificates ?? saved) }
+    package func read(saved: String? = nil) throws -> ClientCertificates? {
+        try Self.read(certificates ?? saved)
+    }
 
     /// Loads the certificates.
     ///

@@ -20,7 +20,9 @@ package struct TokenOptions: ParsableArguments {
     @Option(help: Self.help) var tokenFile: String?
 
     /// Reads the token; the file `saved` comes before the environment, but after the option.
-    package func read(saved: String? = nil) throws -> BearerToken? { try Self.read(tokenFile ?? saved) }
+    package func read(saved: String? = nil) throws -> BearerToken? {
+        try Self.read(tokenFile ?? saved)
+    }
 
     /// Reads the token from the file or the environment.
     ///

@@ -16,7 +16,9 @@ package struct TillCode: Sendable {
     package init?(_ text: String) {
         let parts = text.split(separator: ".", omittingEmptySubsequences: false).map(String.init)
         authorities = parts.dropFirst().compactMap { Data(base64Encoded: $0).map(Array.init) }
-        guard let secret = BearerToken(parts[0]), authorities.count == parts.count - 1 else { return nil }
+        guard let secret = BearerToken(parts[0]), authorities.count == parts.count - 1 else {
+            return nil
+        }
         self.secret = secret
     }
 

@@ -36,7 +36,9 @@ extension EstoqueClient {
         )
     }
 
-    /// Exchanges a one-time code for the role `store`, which `token` then proves. Only the node that made the code knows it.
+    /// Exchanges a one-time code for the role `store`, which `token` then proves.
+    ///
+    /// Only the node that made the code knows it.
     package func connectTill(
         at location: LocationID,
         code: BearerToken,

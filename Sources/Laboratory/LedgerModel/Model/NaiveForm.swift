@@ -83,7 +83,8 @@ enum NaiveForm {
         case .submitFacts(let command):
             command.firstSequence > 0 && command.sourceHealth?.silentTables.count ?? 0 <= 8
         case .setAccess(let command):
-            (command.role == .store && !command.isManager || command.isCashier) != command.locations.isEmpty
+            (command.role == .store && !command.isManager || command.isCashier)
+                != command.locations.isEmpty
         case .setRetention(let command): command.days == 0 || (8...36_500).contains(command.days)
         case .setOrderPolicy(let command): command.unpaidMinutes <= 365 * 24 * 60
         case .setSettings(let command):

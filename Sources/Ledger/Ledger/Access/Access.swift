@@ -79,9 +79,19 @@ public struct AccessGrant: Equatable, Sendable {
     }
 
     /// Creates the grant as the agent of `location` applies it, where managers and cashiers have the role `store`.
-    package init(name: Actor, as role: NamedRole, atTillOf location: LocationID, tokens: [TokenDigest]) {
+    package init(
+        name: Actor,
+        as role: NamedRole,
+        atTillOf location: LocationID,
+        tokens: [TokenDigest]
+    ) {
         let base = role == .cashier ? .store : role.base
-        self.init(name: name, role: base, locations: base == .store ? [location] : [], tokens: tokens)
+        self.init(
+            name: name,
+            role: base,
+            locations: base == .store ? [location] : [],
+            tokens: tokens
+        )
         isCashier = role == .cashier
     }
 
@@ -131,7 +141,9 @@ extension StoreRecordKey {
     ///
     /// Each row stays small, and a scan of this fixed range finds every grant. Any one of these rows turns roles on.
     public static let accessRows = 256
-    /// The number of all rows of grants. Those from ``accessRows`` on hold the grants of tills.
+    /// The number of all rows of grants.
+    ///
+    /// Those from ``accessRows`` on hold the grants of tills.
     package static let accessRowsWithTills = 2 * accessRows
 
     /// Returns the key of one of the rows that store access grants.

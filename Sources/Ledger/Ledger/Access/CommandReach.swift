@@ -49,7 +49,8 @@ extension Command {
     fileprivate var isAllowedForCashiers: Bool {
         switch self {
         case .sell, .returnGoods, .fulfill, .reportMissing, .count, .adjust, .markUnavailable,
-            .writeOff, .receivePurchase, .createTransfer, .shipTransfer, .receiveTransfer, .upsertItem:
+            .writeOff, .receivePurchase, .createTransfer, .shipTransfer, .receiveTransfer,
+            .upsertItem:
             true
         case .receive(let delivery): delivery.costs.isEmpty
         default: false
@@ -75,7 +76,9 @@ extension AccessGrant {
 
     private func foreignReach(of command: Command) -> Set<CommandReach>? {
         // A store may request goods, because a new transfer moves nothing until its source ships it.
-        if case .createTransfer(let transfer) = command, locations.contains(transfer.to) { return [] }
+        if case .createTransfer(let transfer) = command, locations.contains(transfer.to) {
+            return []
+        }
         return command.reach?.subtracting(locations.map(CommandReach.location))
     }
 }

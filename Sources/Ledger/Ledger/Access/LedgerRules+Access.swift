@@ -16,7 +16,9 @@ extension LedgerRules {
         let (key, other) = command.isForTill ? (ofTill, ordinary) : (ordinary, ofTill)
         // A name has one grant, so it leaves the other row.
         var otherGrants = try Self.grants(in: other, &state) ?? []
-        let moved = otherGrants.firstIndex { $0.name == command.name }.map { otherGrants.remove(at: $0) }
+        let moved = otherGrants.firstIndex { $0.name == command.name }.map {
+            otherGrants.remove(at: $0)
+        }
         if moved != nil {
             changes.access.append(other)
             state.setStoreRecord(.access(otherGrants), key: other)

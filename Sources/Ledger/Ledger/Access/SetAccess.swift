@@ -49,7 +49,9 @@ public struct SetAccess: Equatable, Sendable {
         (isManager, isCashier) = (role == .manager, role == .cashier)
     }
 
-    package var namedRole: NamedRole? { role.map { NamedRole($0, isManager: isManager, isCashier: isCashier) } }
+    package var namedRole: NamedRole? {
+        role.map { NamedRole($0, isManager: isManager, isCashier: isCashier) }
+    }
 }
 
 extension SetAccess: LedgerCommand {
@@ -93,7 +95,9 @@ extension SetAccess: LedgerCommand {
         )
     }
 
-    static let numbered: [NumberedField<Self>] = [.init(1, flag: \.rotates), .init(2, flag: \.isForTill)]
+    static let numbered: [NumberedField<Self>] = [
+        .init(1, flag: \.rotates), .init(2, flag: \.isForTill),
+    ]
 }
 
 extension SetAccess {

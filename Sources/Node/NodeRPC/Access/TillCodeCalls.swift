@@ -18,16 +18,29 @@ extension LedgerServices {
             guard let code = BearerToken(message.code),
                 let request = tillCodes.redeem(code.digest, at: location, for: token)
             else {
-                installedAuthorizer?.recordDenial(.unauthenticated, of: nil, call.path, from: origin)
-                let cause = "this node has no such code for this location: it is used, has expired, or is another node's"
+                installedAuthorizer?.recordDenial(
+                    .unauthenticated,
+                    of: nil,
+                    call.path,
+                    from: origin
+                )
+                let cause =
+                    "this node has no such code for this location: it is used, has expired, or is another node's"
                 return call.fail(GRPCStatus(Problem(reason: .unauthenticated, message: cause)))
             }
             let incoming = [IncomingRequest(request: request, validateOnly: false)]
             let handle = call.handle
             let answer = auditingGrants(in: incoming, by: nil, from: origin) { _, result in
-                handle.run { call in call.end(with: result) { _ in ProtoConnectTillResponse().wireBytes } }
+                handle.run { call in
+                    call.end(with: result) { _ in ProtoConnectTillResponse().wireBytes }
+                }
             }
-            submit(incoming, options: SubmitOptions(), deadline: deadline(of: call), completion: answer)
+            submit(
+                incoming,
+                options: SubmitOptions(),
+                deadline: deadline(of: call),
+                completion: answer
+            )
         }
     }
 }

@@ -20,7 +20,9 @@ extension StaffHandler {
             "For admins. Pass it to `estoque store run --code` within an hour. Only this node knows it, until it restarts.",
         body: "TillCodeRequest",
         content: .json("TillCode"),
-        problems: [.locationNotFound, .staffOnly, .crossOrigin, .unsupportedMediaType, .bodyTooLarge]
+        problems: [
+            .locationNotFound, .staffOnly, .crossOrigin, .unsupportedMediaType, .bodyTooLarge,
+        ]
     ).served { call throws(HTTPProblem) in
         let location = try RequestBody.tillCode.parse(try await call.body())
         guard let codes = call.services.tillCodes else { throw .notFound }
@@ -31,7 +33,12 @@ extension StaffHandler {
         let code = TillCode(authorities: directions.authorities)
         let request = RequestID(unchecked: code.secret.digest.bytes.prefix(16).hexadecimal)
         codes.add(code.secret.digest, for: location, by: call.actor, request: request)
-        call.log?.audit("till code made", ["access.locations": location.text], by: call.grant?.name, from: call.origin)
+        call.log?.audit(
+            "till code made",
+            ["access.locations": location.text],
+            by: call.grant?.name,
+            from: call.origin
+        )
         return .json(tillCodeShape.json((code, directions.nodes), .http))
     }
 }

@@ -44,5 +44,6 @@ extension OpenAPI {
 
     /// The schemas of the back office's own routes.
     static let office =
-        caller + access + tillCodes + imports + lists + purchasing + reports + costs + reordering + invoiceFiles
+        caller + access + tillCodes + imports + lists + purchasing + reports + costs + reordering
+        + invoiceFiles
 }

@@ -200,7 +200,9 @@ struct AccessList: AsyncParsableCommand {
 }
 
 extension AccessEntry {
-    fileprivate var roleName: String? { role.map { "\(NamedRole($0, isManager: isManager, isCashier: isCashier))" } }
+    fileprivate var roleName: String? {
+        role.map { "\(NamedRole($0, isManager: isManager, isCashier: isCashier))" }
+    }
 
     fileprivate var json: JSONValue {
         [

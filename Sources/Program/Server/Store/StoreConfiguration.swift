@@ -119,7 +119,9 @@ package struct StoreOptions: ParsableArguments {
             its credentials in --data, so later starts work with or without the code.
             """,
         transform: { text in
-            guard let code = TillCode(text) else { throw ValidationError("it is incomplete; copy the whole command again") }
+            guard let code = TillCode(text) else {
+                throw ValidationError("it is incomplete; copy the whole command again")
+            }
             return code
         }
     )

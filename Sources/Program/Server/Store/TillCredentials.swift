@@ -13,7 +13,9 @@ struct TillCredentials {
     let directory: String
 
     private var tokenPath: String { "\(directory)/till.token" }
-    /// The file with the digest of the code that was accepted last. It is written last, and so marks the rest as valid.
+    /// The file with the digest of the code that was accepted last.
+    ///
+    /// It is written last, and so marks the rest as valid.
     private var codePath: String { "\(directory)/till.code" }
 
     /// The file with the agent's token, once a code has been accepted.
@@ -21,7 +23,9 @@ struct TillCredentials {
 
     /// The folder with the authorities that came with the code, if it had any.
     var certificates: String? {
-        let exists = FileManager.default.fileExists(atPath: "\(directory)/\(CertificateFolder.authority)")
+        let exists = FileManager.default.fileExists(
+            atPath: "\(directory)/\(CertificateFolder.authority)"
+        )
         return exists && tokenFile != nil ? directory : nil
     }
 
@@ -37,14 +41,21 @@ struct TillCredentials {
         _ = try locked.open(configuration.location)
 
         // The token is saved first, so that a retry after a crash presents the same one.
-        if !FileManager.default.fileExists(atPath: tokenPath) { try write(BearerToken().text, to: tokenPath) }
-        let token = try TokenOptions.token(try String(contentsOfFile: tokenPath, encoding: .utf8), tokenPath)
+        if !FileManager.default.fileExists(atPath: tokenPath) {
+            try write(BearerToken().text, to: tokenPath)
+        }
+        let token = try TokenOptions.token(
+            try String(contentsOfFile: tokenPath, encoding: .utf8),
+            tokenPath
+        )
         var options = ClientOptions()
         options.token = token
         options.certificates = try trusting(code)
         let grants = try await exchange(code, for: token, configuration, options)
 
-        if !code.authorities.isEmpty { try CertificateFolder(path: directory).trust(code.authorities) }
+        if !code.authorities.isEmpty {
+            try CertificateFolder(path: directory).trust(code.authorities)
+        }
         // Without these, the agent would refuse its tills until its first poll.
         try AccessFile(in: directory, of: configuration.location).write(grants)
         try write(digest, to: codePath)
@@ -72,7 +83,11 @@ struct TillCredentials {
         let location = configuration.location
         var problems: [String] = []
         for node in configuration.nodes {
-            let client = EstoqueClient(nodes: [node], actor: Ledger.Actor(unchecked: location.text), options: options)
+            let client = EstoqueClient(
+                nodes: [node],
+                actor: Ledger.Actor(unchecked: location.text),
+                options: options
+            )
             do throws(EstoqueError) {
                 try await client.connectTill(at: location, code: code.secret, token: token.digest)
                 let grants = try await client.storeAccess(at: location)
