@@ -168,7 +168,7 @@ let node: [Target] = [
     ),
     .target(
         name: "WebAssets",
-        dependencies: ["HTTPCommon", "HTTPSupport", "JSON", .nioCore, .nioHTTP1],
+        dependencies: ["HTTPCommon", "HTTPSupport", "JSON", "Ledger", .nioCore, .nioHTTP1],
         path: "Sources/Node/WebAssets",
         exclude: ["Web"],
         plugins: ["EmbedPages"]

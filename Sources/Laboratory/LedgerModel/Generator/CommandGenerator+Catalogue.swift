@@ -114,7 +114,12 @@ extension CommandGenerator {
             timeZone: chance.pick([nil, "", "America/Sao_Paulo"]),
             currency: rarely(8) ? "USD" : chance.pick(["", "EUR", "EUR", "euros"]),
             requestMinutes: rarely(10) ? -1 : chance.pick([nil, 0, 1, 1]),
-            backingDays: rarely(10) ? 61 : chance.pick([nil, 0, 5])
+            backingDays: rarely(10) ? 61 : chance.pick([nil, 0, 5]),
+            shopName: rarely(20) ? "two\nlines" : chance.pick([nil, "", "Casa do Chá"]),
+            logo: rarely(20)
+                ? Logo(bytes: Array("<svg/>".utf8))
+                : chance.pick([nil, Logo(), Logo(bytes: [0xFF, 0xD8, 0xFF, 0xE0])]),
+            imageHosts: rarely(20) ? "*" : chance.pick([nil, "", "https://a.example http://b:81"])
         )
     }
 

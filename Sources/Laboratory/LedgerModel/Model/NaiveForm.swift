@@ -91,6 +91,9 @@ enum NaiveForm {
             [0, 3].contains(command.currency?.count ?? 0)
                 && (0...60 * 1_440).contains(command.requestMinutes ?? 0)
                 && (0...60).contains(command.backingDays ?? 0)
+                && command.shopName?.contains("\n") != true
+                && command.logo?.bytes.first != UInt8(ascii: "<")
+                && command.imageHosts?.contains("*") != true
         case .confirm(let command): accepts(command.lineTotals, command.shipping, command.discount)
         case .markPaid(let command): accepts(command.amount) && command.amount?.amount != 0
         case .refundOrder(let command): accepts(command.amount) && command.amount?.amount != 0

@@ -16,6 +16,9 @@ extension NaiveLedger {
         settings.currency = edit.currency ?? settings.currency
         settings.requestMinutes = edit.requestMinutes ?? settings.requestMinutes
         settings.backingDays = edit.backingDays ?? settings.backingDays
+        settings.shopName = edit.shopName ?? settings.shopName
+        settings.logo = edit.logo ?? settings.logo
+        settings.imageHosts = edit.imageHosts ?? settings.imageHosts
         return .done
     }
 

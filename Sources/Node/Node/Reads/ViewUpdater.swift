@@ -83,6 +83,7 @@ final class ViewUpdater {
             return
         }
         for key in node.core.machine.changes.access { publishAccess(key) }
+        if node.core.machine.changes.hasSettings { publishSettings() }
         // The awaited entry may be replaced by a new leader, but a staleness proof shows that nothing is missing.
         if let awaitedGrant, !node.isStateUnavailable,
             node.core.appliedIndex >= awaitedGrant || node.core.completeAsOf != nil
@@ -181,9 +182,10 @@ final class ViewUpdater {
         )
     }
 
-    /// Publishes all measures, renames and access records, at startup and after a snapshot has been installed.
+    /// Publishes all measures, renames, settings and access records, at startup and after a snapshot has been installed.
     func loadDirectories() {
         lastItemKey = node.core.machine.state.header.lastItemKey
+        publishSettings()
         node.shared.measures.replace(with: node.core.machine.state.measures)
         node.shared.measures.replace(with: node.core.machine.state.renames)
         for row in 0..<StoreRecordKey.accessRowsWithTills { publishAccess(.access(row)) }
@@ -193,6 +195,15 @@ final class ViewUpdater {
     func awaitGrants(through index: LogIndex?) {
         awaitedGrant = index ?? (node.isStateUnavailable ? node.core.appliedIndex : nil)
         node.shared.access.isComplete = awaitedGrant == nil
+    }
+
+    private func publishSettings() {
+        guard !node.isStateUnavailable else { return }
+        do throws(DatabaseError) {
+            node.shared.publish(settings: try node.core.machine.state.settings())
+        } catch {
+            node.health.stateFailed(error)
+        }
     }
 
     /// Publishes the current value of one access record to the HTTP and gRPC services.

@@ -2,7 +2,7 @@
 import { brand } from "../brand.js";
 import { replaceTexts } from "./text.js";
 
-export const settings = { name: "Estoque", imageHosts: [], category: "category", filters: null, delivery: true, paymentUrl: null, ...brand };
+export const settings = { name: "Estoque", logo: null, imageHosts: [], fromFile: [], storefront: null, category: "category", filters: null, delivery: true, paymentUrl: null, ...brand };
 
 replaceTexts(brand.texts ?? {});
 
