@@ -75,6 +75,11 @@ extension JournalRow {
             if prices.count == moved.count { line.price = prices[index] }
             // The total on a scale's label is charged as printed.
             if totals.count == moved.count { line.total = Int128(totals[index]) }
+            if kind != .returnGoods, let payment = trace?.payment, payment.hasLineDiscounts,
+                let sku = try ledger.firstSKU(movement.key.item)
+            {
+                line.discount = payment.discount(on: sku)
+            }
             if !bought.isEmpty, let sku = try ledger.firstSKU(movement.key.item),
                 let candidates = bought[sku]
             {
@@ -84,6 +89,13 @@ extension JournalRow {
                 if let price = origin.price {
                     line.price = price
                     line.total = total(of: line.quantity, in: origin, at: price, line.measure)
+                    if kind == .returnGoods, origin.discount > 0 {
+                        let before = max(0, origin.returned - line.quantity)
+                        let net =
+                            origin.netValue(of: before + line.quantity, at: price)
+                            - origin.netValue(of: before, at: price)
+                        line.discount = line.value - net
+                    }
                 }
             }
             lines.append(line)
@@ -119,22 +131,25 @@ extension JournalRow {
             return takings
         }
         guard let trace, let payment = trace.payment else { return takings }
-        var discount = payment.discount
-        var gross = Int128(payment.amount.amount) + discount
+        var shared = payment.sharedDiscount
+        var gross = Int128(payment.amount.amount) + payment.discount
         if trace.fate.contains(.unknownItem), !trace.prices.isEmpty {
             // The payment also covers lines that weren't booked.
-            let booked = lines.reduce(0) { $0 + $1.value }
-            (gross, discount) = (booked, discount.portion(booked, of: gross))
+            gross = lines.reduce(0) { $0 + $1.value }
+            shared = shared.portion(
+                lines.reduce(0) { $0 + $1.net },
+                of: Int128(payment.amount.amount) + shared
+            )
         }
         let parts = zip(
-            lines.split(gross, in: payment.currency),
-            lines.split(discount, in: payment.currency)
+            lines.split(gross, in: payment.currency, by: \.value),
+            lines.split(shared, in: payment.currency, by: \.net)
         )
         let shares = lines.sharing(in: payment.currency)
         for (index, (gross, discount)) in parts.enumerated() where shares(lines[index]) {
             takings[index].currency = payment.currency
             takings[index].gross = gross
-            takings[index].discounts = discount
+            takings[index].discounts = Int64(clamping: Int128(discount) + lines[index].discount)
         }
         return takings
     }
@@ -142,7 +157,7 @@ extension JournalRow {
     /// Values a return by its refund, or if none was recorded, by what the sale counted for those units.
     private func returned(_ lines: [PricedLine], of basket: Basket?) -> [Takings] {
         let paidBack = trace?.payment?.amount ?? refund?.amount
-        let parts = paidBack.map { lines.split(Int128($0.amount), in: $0.currency) }
+        let parts = paidBack.map { lines.split(Int128($0.amount), in: $0.currency, by: \.net) }
         var rates: [String: (discount: Int128, whole: Int128)] = [:]
         return lines.enumerated().map { index, line in
             var takings = Takings(currency: paidBack?.currency ?? line.price?.currency ?? "")
@@ -152,20 +167,21 @@ extension JournalRow {
             } else {
                 let rate = rates[takings.currency] ?? discount(of: basket, in: takings.currency)
                 rates[takings.currency] = rate
-                let discount = rate.discount.portion(line.value, of: rate.whole)
-                takings.refunds = Int64(clamping: max(0, line.value - discount))
+                let discount = rate.discount.portion(line.net, of: rate.whole)
+                takings.refunds = Int64(clamping: max(0, line.net - discount))
             }
             return takings
         }
     }
 
-    /// Returns the discount that tills gave on the row's sale or order, and its value before that discount.
+    /// Returns the discount that all lines of the row's sale or order share, and its value before that discount.
     private func discount(
         of basket: Basket?,
         in currency: String
     ) -> (discount: Int128, whole: Int128) {
         if let payment = changedSale?.receipt?.payment, payment.currency == currency {
-            return (payment.discount, Int128(payment.amount.amount) + payment.discount)
+            let shared = payment.sharedDiscount
+            return (shared, Int128(payment.amount.amount) + shared)
         }
         let payments = (reservation?.tillPayments ?? []).filter { $0.amount.currency == currency }
         let lines = (basket?.lines ?? []).filter { $0.price?.currency == currency }
@@ -186,7 +202,10 @@ private struct PricedLine {
     var price: Money?
     /// The recorded total, or nil if it follows from the price.
     var total: Int128?
+    /// The part of `value` that a discount on this line alone takes off.
+    var discount: Int128 = 0
 
+    var net: Int128 { value - discount }
     var units: Quantity { measure.units(in: quantity) }
 
     var value: Int128 {
@@ -207,8 +226,12 @@ extension [PricedLine] {
     }
 
     /// Divides an amount among the lines by their value, or by their units if none has a value in its currency.
-    fileprivate func split(_ amount: Int128, in currency: String) -> [Int64] {
-        let values = map { $0.price?.currency == currency ? $0.value : 0 }
+    fileprivate func split(
+        _ amount: Int128,
+        in currency: String,
+        by value: (PricedLine) -> Int128
+    ) -> [Int64] {
+        let values = map { $0.price?.currency == currency ? value($0) : 0 }
         let weights = values.contains { $0 > 0 } ? values : map { Int128($0.units) }
         return Swift.max(0, amount).split(by: weights).map { Int64(clamping: $0) }
     }
