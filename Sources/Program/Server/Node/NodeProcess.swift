@@ -115,6 +115,9 @@ package struct NodeProcess {
         await imports?.open()
         http.staff.imports = imports
         http.staff.grants = node.access
+        http.staff.tillCodes = TillCodes { [rpc = configuration.rpc, wire = configuration.wire] in
+            TillCodes.Directions(rpc: rpc, wire: wire, node.status)
+        }
         let data = DataDirectory(path: configuration.node.dataDirectory)
         let reports = ReportService(
             path: data.reports,
@@ -133,6 +136,7 @@ package struct NodeProcess {
             node: node,
             queries: node,
             access: node.access,
+            tillCodes: http.staff.tillCodes,
             authorizer: authorizer,
             carts: carts,
             trustedProxies: configuration.trustedProxies,
