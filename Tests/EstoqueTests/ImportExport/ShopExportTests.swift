@@ -30,7 +30,7 @@ import Testing
         apron,Work apron,Size,S,Colour,Navy,'0071,4,19.00,25.00,'0036000291452,a.jpg,active
         apron,,,Extra large,,Navy,,-2,21.50,,,b.jpg,
         apron,,,,,,,,,,,c.jpg,
-        peg,Peg,Title,Default Title,,,,7,0.40,,,,draft
+        peg,Peg,Title,Default Title,,,,7,0.40,,,,active
 
         """
 
@@ -49,7 +49,7 @@ import Testing
                 == "Work apron - Extra large, Navy | 2150 EUR | apron | Work apron | Size=Extra large|Colour=Navy"
         )
         #expect(described("peg") == "Peg | 40 EUR")
-        for phrase in ["Read as: Shopify's product export", "extra-large-navy: 2", "others: 1"] {
+        for phrase in ["Read as: Shopify's product export", "extra-large-navy: 2"] {
             #expect(result.understood?.contains(phrase) == true)
         }
         let again = try await runImport(Self.shopify, as: ItemRows.self, into: cluster)

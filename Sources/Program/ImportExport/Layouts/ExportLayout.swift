@@ -2,56 +2,72 @@ import Ledger
 import ProcessSupport
 import Tabular
 
-/// The layout of another system's export, read as items, as stores' prices or as opening stock.
+/// The layout of another system's export, read as items, as stores' prices, as opening stock or as its costs.
 struct ExportLayout: FileLayout {
     private(set) var columns = ["sku"]
     private(set) var notes: [String] = []
+    private(set) var omissions: [Omission: Int] = [:]
     private let export: ExportColumns
     private var products: ExportProducts
-    /// The columns for variants and goods by weight that the export needs, and the user hasn't added.
-    private var goodsColumns: [String] = []
     /// The location of every line, if the file names none or the user has named another.
     private var location: String?
 
     init(_ export: ExportColumns, of input: some TableInput, _ options: FileOptions) throws {
         self.export = export
         products = ExportProducts(export)
-        guard export.kind.hasLocations || options.location == nil else {
+        guard export.kind != .items || options.location == nil else {
             throw FileError("--at is only for stock and offers")
         }
-        var stores = Set(storeColumns.map(\.store))
+        let perStore = export.kind == .stock ? export.storeQuantities : export.storePrices
+        var stores = Set(perStore.map(\.store))
         var found = products
         try forEachRow(of: input) { row in
             found.note(row)
-            if !row.text(export.location).isEmpty { stores.insert(row.text(export.location)) }
+            if !row.text(export[.location]).isEmpty { stores.insert(row.text(export[.location])) }
         }
         products = found
         let fields = zip(export.texts, export.names).compactMap { text, name in
             name.flatMap { text.lowercased() == $0 ? nil : "\(text) is \($0)" }
         }
-        notes = [export.system.name]
+        notes = [export.system.name, export.system.caveat].compactMap(\.self)
         if !fields.isEmpty { notes.append("column " + fields.joined(separator: ", ")) }
         switch export.kind {
-        case .items: try addItemColumns(of: input)
-        case .offers: columns += ["location", "price"]
-        case .stock: columns += ["location", "opening"]
+        case .items:
+            try require(export[.title] ?? export[.price] != nil, "products: import it as stock")
+            try addItemColumns(of: input)
+        case .stock where export[.book] != nil:
+            columns += ["location", "counted", "book", "book_version"]
+            try chooseLocation(among: stores, options)
+            notes.append("only the lines whose quantity on hand was edited are booked, as a count")
+        case .offers:
+            try require(!perStore.isEmpty, "prices for a store")
+            columns += ["location", "price"]
+            try chooseLocation(among: stores, options)
+        case .stock:
+            try require(export.hasQuantities, "quantities: export the inventory instead")
+            columns += ["location", "opening"]
+            try chooseLocation(among: stores, options)
+            try noteOmittedStock(of: input)
+        case .costs:
+            try require(export.hasCosts, "costs")
+            location = options.location
+            columns += ["unit_cost"] + (location == nil ? [] : ["location"])
         }
-        columns += export.added.map(\.name)
-        if export.kind.hasLocations { try chooseLocation(among: stores, options) }
+        columns += export.added.map(\.name).filter { !columns.contains($0) }
     }
 
-    private var storeColumns: [ExportColumns.StoreColumn] {
-        export.kind == .stock ? export.storeQuantities : export.storePrices
-    }
-
-    /// WooCommerce writes its export in pages, and a page lacks the last columns if only later products need them.
     var fieldsMin: Int? {
-        guard export.system.grouping == .parent else { return nil }
-        return [export.price, export.relatives].compactMap(\.self).max().map { $0 + 1 }
+        guard export.system.hasShortRows else { return nil }
+        return [export[.price], export[.parent]].compactMap(\.self).max().map { $0 + 1 }
     }
 
-    private var hasPrices: Bool { export.price != nil || !export.storePrices.isEmpty }
-    private var hasBarcodes: Bool { export.barcode != nil || export.extras != nil }
+    /// The name `barcode`, unlike `barcodes`, adds to an item's codes, and allows placeholders.
+    private var barcodeName: String { export.system.hasAllBarcodes ? "barcodes" : "barcode" }
+
+    private func require(_ isPresent: Bool, _ what: String) throws(FileError) {
+        guard !isPresent else { return }
+        throw FileError("the file is \(export.system.name), but has no \(what)")
+    }
 
     private func forEachRow(of input: some TableInput, _ body: (TableRow) -> Void) throws {
         var reader = LineReader(
@@ -66,9 +82,15 @@ struct ExportLayout: FileLayout {
         }
     }
 
+    private mutating func note(_ counts: [(count: Int?, text: String)]) {
+        for case (let count?, let text) in counts where count > 0 {
+            notes.append("\(text): \(count)")
+        }
+    }
+
     /// Adds the columns of items, and notes what the user should know about them.
     private mutating func addItemColumns(of input: some TableInput) throws {
-        var (others, derived, inactive, ownPrices, variants, weighed) = (0, 0, 0, 0, 0, 0)
+        var (others, derived, drafts, ownPrices, variants, weighed) = (0, 0, 0, 0, 0, 0)
         var example: String?
         try forEachRow(of: input) { row in
             guard let variant = products.variant(of: row) else {
@@ -81,44 +103,51 @@ struct ExportLayout: FileLayout {
                 derived += 1
                 example = example ?? variant.sku.text
             }
-            if variant.isInactive { inactive += 1 }
+            if variant.isDraft { drafts += 1 }
             let price = price(of: row).text
-            if export.storePrices.contains(where: {
-                Self.price(row.cell($0.index)).map { $0.text != price } == true
-            }) {
-                ownPrices += 1
-            }
+            let storePrices = export.numbers(row, export.storePrices.flatMap(\.indexes))
+            if storePrices.contains(where: { $0.text != price }) { ownPrices += 1 }
         }
-        if variants > 0 { goodsColumns += ["product", "product_title", "options"] }
-        if weighed > 0 { goodsColumns.append("unit") }
-        goodsColumns.removeAll(where: export.added.map(\.name).contains)
-        // The name `barcode`, unlike `barcodes`, adds to an item's codes, and allows placeholders.
-        columns += [
-            export.title == nil ? nil : "title", hasPrices ? "price" : nil,
-            hasBarcodes ? "barcode" : nil,
-        ].compactMap(\.self)
-        columns += goodsColumns
-        let counts = [
+        if export[.title] != nil { columns.append("title") }
+        if export[.price] != nil || !export.storePrices.isEmpty { columns.append("price") }
+        if export[.barcode] ?? export[.extras] != nil { columns.append(barcodeName) }
+        if variants > 0 { columns += ["product", "product_title", "options"] }
+        if weighed > 0 { columns.append("unit") }
+        if drafts > 0 {
+            columns.append("state")
+            omissions[.drafts] = drafts
+        }
+        note([
             (others, "rows that are groups, pictures or translations, and are passed over"),
-            (goodsColumns.contains("unit") ? weighed : 0, "items that are sold by weight, in kg"),
+            (
+                export.added.contains { $0.name == "unit" } ? 0 : weighed,
+                "items that are sold by weight, in kg"
+            ),
             (derived, "items without a SKU, which get one such as \(example ?? "")"),
-            (inactive, "drafts and disabled products, which are imported like the others"),
+            (drafts, "drafts and disabled products, which are archived, and so not on sale"),
             (ownPrices, "items with another price in some store, which `import offers` reads"),
-        ]
-        notes += counts.filter { $0.0 > 0 }.map { "\($0.1): \($0.0)" }
-        if !export.quantities.isEmpty || !export.storeQuantities.isEmpty {
-            notes.append("for its quantities, import the same file as stock")
+        ])
+        if export.hasQuantities { notes.append("for its quantities, import the same file as stock") }
+    }
+
+    private mutating func noteOmittedStock(of input: some TableInput) throws {
+        var counts: [Omission: Int] = [:]
+        try forEachRow(of: input) { row in
+            // A row with an invalid number is refused when its lines are read.
+            guard let variant = products.variant(of: row),
+                let stock = try? StockOnSale(row, variant, export)
+            else { return }
+            counts.merge(stock.omissions, uniquingKeysWith: +)
         }
+        omissions = counts
+        note([
+            (counts[.drafts], "quantities of drafts and other goods not on sale, which are left out"),
+            (counts[.untracked], "items whose quantity isn't tracked, which get no stock"),
+            (counts[.withheld], "committed and unavailable units, which are left out"),
+        ])
     }
 
     private mutating func chooseLocation(among stores: Set<String>, _ options: FileOptions) throws {
-        guard !storeColumns.isEmpty || export.kind == .stock && !export.quantities.isEmpty else {
-            throw FileError(
-                "the file is \(export.system.name), but has no "
-                    + (export.kind == .stock
-                        ? "quantities: export the inventory instead" : "prices for a store")
-            )
-        }
         if let chosen = options.location {
             guard stores.count < 2 else {
                 let names = stores.sorted().prefix(5).map(Printable.shortened)
@@ -144,65 +173,65 @@ struct ExportLayout: FileLayout {
 
     func lines(of row: TableRow) throws(Rejection) -> [[TableCell]] {
         guard let variant = products.variant(of: row) else {
-            try refuseSharedStock(row)
+            if export.kind == .stock { try StockOnSale.refuseShared(row, export) }
             return []
         }
-        let added = export.added.map { row.cell($0.index) }
-        guard export.kind.hasLocations else { return [item(variant, row) + added] }
-        var cells = storeColumns.map { (TableCell($0.store), row.cell($0.index)) }
-        if cells.isEmpty {
-            let quantity = export.quantities.first { !row.isEmpty($0) } ?? export.quantities.first
-            cells = [(row.cell(export.location), row.cell(quantity))]
-        }
-        return cells.compactMap { store, cell in
-            let value = export.kind == .stock ? Self.quantity(cell) : Self.price(cell)
-            return value.map { [variant.sku, location.map { TableCell($0) } ?? store, $0] + added }
+        let lines: [[String: TableCell]] =
+            switch export.kind {
+            case .items: [item(variant, row)]
+            case .costs: [["unit_cost": products.cell(.cost, of: row)]]
+            case .offers:
+                export.storePrices.compactMap { store, indexes in
+                    export.numbers(row, indexes).first.map {
+                        ["location": TableCell(store), "price": $0]
+                    }
+                }
+            case .stock where export[.book] != nil: editedCount(row)
+            case .stock:
+                try StockOnSale(row, variant, export).lines.map {
+                    ["location": $0.store, "opening": $0.quantity]
+                }
+            }
+        return lines.map { cells in
+            var cells = cells
+            cells["sku"] = variant.sku
+            if let location { cells["location"] = TableCell(location) }
+            for (index, name) in export.added where cells[name] == nil || !row.isEmpty(index) {
+                cells[name] = row.cell(index)
+            }
+            return columns.map { cells[$0] ?? TableCell("") }
         }
     }
 
-    private func item(_ variant: ExportProducts.Variant, _ row: TableRow) -> [TableCell] {
-        let goods = [
-            "product": variant.product.id, "product_title": variant.product.title,
-            "options": variant.options.optionsText, "unit": variant.isWeighed ? "kg" : "",
+    /// Returns the line of a count if a row's quantity differs from the exported one, and otherwise none.
+    private func editedCount(_ row: TableRow) -> [[String: TableCell]] {
+        let (counted, book) = (row.cell(export[.quantity]), row.cell(export[.book]))
+        guard counted.text != book.text || counted.problem != nil else { return [] }
+        return [
+            [
+                "location": row.cell(export[.location]), "counted": counted, "book": book,
+                "book_version": row.cell(export[.bookVersion]),
+            ]
         ]
-        let fields = [
-            variant.sku, export.title == nil ? nil : variant.title,
-            hasPrices ? price(of: row) : nil, hasBarcodes ? products.barcode(of: row) : nil,
-        ]
-        return fields.compactMap(\.self) + goodsColumns.map { TableCell(goods[$0] ?? "") }
     }
 
-    /// Refuses stock that WooCommerce keeps for all variants of a product together, which no single item can take.
-    private func refuseSharedStock(_ row: TableRow) throws(Rejection) {
-        let quantity = row.text(export.quantities.first)
-        guard export.kind == .stock, export.system.grouping == .parent,
-            quantity.contains(where: { "1"..."9" ~= $0 })
-        else { return }
-        throw Rejection(
-            .invalidQuantity,
-            """
-            the stock of \(Printable.shortened(quantity)) is shared by all variants of \
-            '\(Printable.shortened(row.text(export.title)))': count each variant, and import those numbers
-            """
-        )
+    private func item(_ variant: ExportProducts.Variant, _ row: TableRow) -> [String: TableCell] {
+        [
+            "title": variant.title, "price": price(of: row),
+            barcodeName: products.cell(.barcode, of: row),
+            "product": TableCell(variant.product.id),
+            "product_title": TableCell(variant.product.title),
+            "options": TableCell(variant.options.optionsText),
+            "unit": TableCell(variant.isWeighed ? "kg" : ""),
+            // No state is set otherwise, so that a later import doesn't restore what the user has archived.
+            "state": TableCell(variant.isDraft ? "archived" : ""),
+        ]
     }
 
     /// Returns an item's own price, or else its price in the first store that has one.
     private func price(of row: TableRow) -> TableCell {
-        let indexes = [export.price].compactMap(\.self) + export.storePrices.map(\.index)
-        let prices = indexes.compactMap { Self.price(row.cell($0)) }
+        let indexes = export.all(.price).prefix(1) + export.storePrices.flatMap(\.indexes)
+        let prices = export.numbers(row, Array(indexes))
         return prices.first { !NumberText.isZero($0.text) } ?? prices.first ?? TableCell("")
-    }
-
-    /// Returns nil for a cell without a price, such as that of an item whose price is entered at Loyverse's till.
-    private static func price(_ cell: TableCell) -> TableCell? {
-        cell.problem == nil && ["", "variable", "variável"].contains(cell.text.lowercased())
-            ? nil : cell
-    }
-
-    /// Returns nil for a cell which says that the location has no stock of the variant itself.
-    private static func quantity(_ cell: TableCell) -> TableCell? {
-        cell.problem == nil && ["", "not stocked", "parent"].contains(cell.text.lowercased())
-            ? nil : cell
     }
 }

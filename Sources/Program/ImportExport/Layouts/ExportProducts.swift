@@ -14,113 +14,98 @@ struct ExportProducts: Sendable {
         var product: (id: String, title: String)
         var options: [Attribute]
         var isWeighed: Bool
-        /// Whether the row has no SKU, so that one was made from the product's handle or id.
+        /// Whether the row has no SKU, so that one was made from its id or its product's handle.
         var isSKUDerived: Bool
-        var isInactive: Bool
+        var isDraft: Bool
+        /// Whether the quantity is arbitrary, or is that of a bundle, whose parts have the same units.
+        var isUntracked: Bool
     }
 
     private struct Product {
         var id = ""
         var title = TableCell("")
         var optionNames: [String] = []
-        var isInactive = false
+        var isDraft = false
         var isWeighed = false
     }
 
     private let columns: ExportColumns
     /// The products, by each text with which a variant may refer to them.
     private var products: [String: Product] = [:]
+    /// The texts with which variants refer to the rows of their products.
+    private var parents: Set<String> = []
+    /// The handles that have a variant with real options, and not only the system's placeholder.
+    private var varied: Set<String> = []
+    /// The SKUs of the items that consist of other items.
+    private var bundles: Set<String> = []
     /// The variants that a product's row lists, by SKU.
     private var listed: [String: (product: String, options: [Attribute])] = [:]
 
     private static let optionsMax = 8
-    /// The names in Magento's list of variants that are not options.
+    /// The names in a list of variants that are not options.
     private static let variantSettings: Set = ["sku", "default", "display", "price", "image"]
 
     init(_ columns: ExportColumns) { self.columns = columns }
 
     mutating func note(_ row: TableRow) {
+        guard row.text(columns[.translation]).isEmpty else { return }
+        let (sku, id) = (row.text(columns[.sku]), row.text(columns[.id]))
+        guard row.text(columns[.part]).isEmpty else {
+            bundles.insert(sku)
+            return
+        }
         var product = Product(
-            title: row.cell(columns.title),
+            id: sku.isEmpty ? columns.system.idPrefix + id : sku,
+            title: row.cell(columns[.title]),
             optionNames: columns.options.map { row.text($0.name) },
-            isInactive: isInactive(row),
-            isWeighed: isWeighed(row)
+            isDraft: columns.row(row, is: .draft),
+            isWeighed: columns.row(row, is: .weighed)
         )
-        let sku = row.text(columns.sku)
-        switch columns.system.grouping {
-        case .handle:
-            let handle = row.text(columns.key)
-            guard !handle.isEmpty, products[handle]?.title.text.isEmpty != false else { return }
-            products[handle] = product
-        case .parent:
-            guard isGroup(row) else { return }
-            product.id = sku.isEmpty ? "wc-" + row.text(columns.key) : sku
-            products["id:" + row.text(columns.key)] = product
+        let (handle, parent) = (handle(of: row), row.text(columns[.parent]))
+        if !handle.isEmpty {
+            product.id = handle
+            if products[handle]?.title.text.isEmpty != false { products[handle] = product }
+            if !hasOnlyPlaceholder(options(of: row, nil)) { varied.insert(handle) }
+        } else if !parent.isEmpty {
+            parents.insert(parent)
+        } else if columns[.parent] ?? columns[.variants] ?? columns[.translation] != nil {
+            if !id.isEmpty { products["id:" + id] = product }
             if !sku.isEmpty { products[sku] = product }
-        case .list:
-            guard row.text(columns.view).isEmpty else { return }
-            if columns.view != nil || isGroup(row) { products[sku] = product }
-            let labels = Self.pairs(row.text(columns.optionLabels)[...])
-            for variant in row.text(columns.relatives).split(separator: "|") {
-                let pairs = Self.pairs(variant)
-                guard let own = pairs.first(where: { $0.name == "sku" }) else { continue }
-                let options = pairs.filter { !Self.variantSettings.contains($0.name) }.map { pair in
-                    let label = labels.value(of: pair.name)
-                    return Attribute(name: label.isEmpty ? pair.name : label, value: pair.value)
-                }
-                listed[own.value] = (sku, options)
+        }
+        for variant in row.text(columns[.variants]).split(separator: "|") {
+            let (pairs, labels) = (pairs(String(variant)), pairs(row.text(columns[.optionLabels])))
+            let options = pairs.filter { !Self.variantSettings.contains($0.name) }.map { pair in
+                let label = labels.value(of: pair.name)
+                return Attribute(name: label.isEmpty ? pair.name : label, value: pair.value)
             }
+            if !pairs.value(of: "sku").isEmpty { listed[pairs.value(of: "sku")] = (sku, options) }
         }
     }
 
-    /// Returns whether a row only groups other products, and so is not something that a shop has on its shelves.
-    func isGroup(_ row: TableRow) -> Bool {
-        types(row).contains { $0.hasPrefix("variable") || $0 == "configurable" || $0 == "grouped" }
-    }
-
-    /// Returns the item that a row describes, or nil for a group, a further picture or a translation.
+    /// Returns the item that a row describes, or nil for a group, a part, a further picture or a translation.
     func variant(of row: TableRow) -> Variant? {
-        guard !isGroup(row) else { return nil }
-        var (sku, title) = (row.cell(columns.sku), row.cell(columns.title))
-        var product: Product?
-        var options: [Attribute] = []
-        var (productID, derived) = ("", "")
-        switch columns.system.grouping {
-        case .handle:
-            let own = [columns.sku, columns.title, columns.price, columns.options.first?.value]
-            guard own.contains(where: { !row.text($0).isEmpty }) else { return nil }
-            let handle = row.text(columns.key)
-            product = products[handle]
-            options = self.options(of: row, product)
-            if !options.isEmpty { productID = handle }
-            if !handle.isEmpty {
-                derived = ([handle] + options.map { $0.value.lowercased() }).joined(separator: "-")
-            }
-        case .parent:
-            if types(row).contains(where: { $0.hasSuffix("variation") }) {
-                let parent = row.text(columns.relatives)
-                product = products[parent]
-                productID =
-                    product?.id ?? (parent.hasPrefix("id:") ? "wc-\(parent.dropFirst(3))" : parent)
-                options = self.options(of: row, product)
-            }
-            if !row.text(columns.key).isEmpty { derived = "wc-" + row.text(columns.key) }
-        case .list:
-            guard row.text(columns.view).isEmpty || products[sku.text] == nil else { return nil }
-            if let variant = listed[sku.text] {
-                (productID, options) = variant
-                product = products[productID]
-            }
-        }
+        var (sku, title) = (row.cell(columns[.sku]), row.cell(columns[.title]))
+        guard isItem(row, sku: sku.text) else { return nil }
+        let (handle, parent) = (handle(of: row), row.text(columns[.parent]))
+        let reference = listed[sku.text]?.product ?? (handle.isEmpty ? parent : handle)
+        let product = products[reference]
+        var options = listed[sku.text]?.options ?? []
+        if options.isEmpty, !reference.isEmpty { options = self.options(of: row, product) }
+        if !varied.contains(handle), hasOnlyPlaceholder(options) { options = [] }
+        var productID = product?.id ?? reference.replacing(/^id:/, with: columns.system.idPrefix)
+        if !handle.isEmpty, options.isEmpty { productID = "" }
+        // Under a handle, a row with a title of its own also has its own traits.
+        let heir = handle.isEmpty || title.text.isEmpty ? product : nil
+        let titleIsOptions = columns[.optionList] == columns[.title] && !options.isEmpty
+        if title.text.isEmpty || titleIsOptions, let product { title = product.title }
         // A variant's own name usually has its options already, and a product's name never has.
-        let ownWords = columns.system.grouping == .handle ? "" : Self.words(title.text)
-        if title.text.isEmpty, let product { title = product.title }
+        let ownWords = handle.isEmpty ? Self.words(title.text) : ""
         let missing = options.map(\.value).filter { !ownWords.contains(Self.words($0)) }
         if !title.text.isEmpty, !missing.isEmpty {
             title.text += " - " + missing.joined(separator: ", ")
         }
-        let isDerived = sku.text.isEmpty && sku.problem == nil && !derived.isEmpty
-        if isDerived { sku = TableCell(Self.validSKU(derived)) }
+        let derived = sku.text.isEmpty && sku.problem == nil ? derivedSKU(row, options) : nil
+        if let derived { sku = TableCell(derived) }
         return Variant(
             sku: sku,
             title: title,
@@ -128,29 +113,50 @@ struct ExportProducts: Sendable {
                 FieldText.code(productID), productID.isEmpty ? "" : product?.title.text ?? ""
             ),
             options: Self.valid(options),
-            isWeighed: isWeighed(row) || product?.isWeighed == true,
-            isSKUDerived: isDerived,
-            isInactive: isInactive(row) || product?.isInactive == true
+            isWeighed: columns.row(row, is: .weighed) || heir?.isWeighed == true,
+            isSKUDerived: derived != nil,
+            isDraft: columns.row(row, is: .draft) || heir?.isDraft == true,
+            isUntracked: columns.row(row, is: .untracked) || bundles.contains(sku.text)
         )
     }
 
-    /// Returns a row's barcode, from its own column or else from the list of further fields.
-    func barcode(of row: TableRow) -> TableCell {
-        let cell = row.cell(columns.barcode)
-        guard cell.text.isEmpty else { return cell }
-        let extra = Self.pairs(row.text(columns.extras)[...]).first {
-            ["barcode", "ean", "ean13", "gtin", "upc", "isbn"].contains($0.name.lowercased())
-        }
-        return extra.map { TableCell($0.value) } ?? cell
+    /// Returns a row's barcode or cost, from the first of its columns that has one, or else from the further fields.
+    func cell(_ role: ShopSystem.Role, of row: TableRow) -> TableCell {
+        let cells = columns.all(role).map { row.cell($0) }
+        let filled = cells.first { $0.problem != nil || !$0.text.isEmpty && !NumberText.isZero($0.text) }
+        if let filled { return filled }
+        let names = (columns.system.columns[role] ?? "").split(separator: "|").map(String.init)
+        let extra = pairs(row.text(columns[.extras])).first { names.contains($0.name.lowercased()) }
+        return extra.map { TableCell($0.value) } ?? cells.first ?? TableCell("")
     }
 
-    private func isInactive(_ row: TableRow) -> Bool {
-        columns.system.status.inactive.contains(row.text(columns.status).lowercased())
+    private func isItem(_ row: TableRow, sku: String) -> Bool {
+        let isParent = row.text(columns[.parent]).isEmpty && parents.contains(sku)
+        let isTranslation = !row.text(columns[.translation]).isEmpty && products[sku] != nil
+        let own = [columns[.sku], columns[.title], columns[.price], columns.options.first?.value]
+        let isPicture = columns[.handle] != nil && own.allSatisfy { row.text($0).isEmpty }
+        return !isParent && !isTranslation && !isPicture && !columns.row(row, is: .group)
+            && row.text(columns[.part]).isEmpty
     }
 
-    private func isWeighed(_ row: TableRow) -> Bool {
-        guard let index = columns.isWeighed, !row.isEmpty(index) else { return false }
-        return (try? FieldText.choiceIndex(of: row.trimmed(index), in: ["yes", "no"], "")) == 0
+    /// Returns the handle of a row's product, which is made from its title if the system has none.
+    private func handle(of row: TableRow) -> String {
+        let text = row.text(columns[.handle])
+        return columns[.handle] == columns[.title] && !text.isEmpty
+            ? Self.validSKU(text.lowercased()) : text
+    }
+
+    private func derivedSKU(_ row: TableRow, _ options: [Attribute]) -> String? {
+        let (id, handle) = (row.text(columns[.id]), handle(of: row))
+        // A rounded id stays as it is, so that the line is refused for that reason.
+        if FieldText.isRounded(id) { return id }
+        if !id.isEmpty { return Self.validSKU(columns.system.idPrefix + id) }
+        guard !handle.isEmpty else { return nil }
+        return Self.validSKU(([handle] + options.map { $0.value.lowercased() }).joined(separator: "-"))
+    }
+
+    private func hasOnlyPlaceholder(_ options: [Attribute]) -> Bool {
+        options.allSatisfy { columns.system.noOption.contains($0.value) }
     }
 
     /// Adapts options to the ledger's rules, which are stricter than those of other systems.
@@ -166,39 +172,46 @@ struct ExportProducts: Sendable {
         return valid
     }
 
-    private func types(_ row: TableRow) -> [String] {
-        row.text(columns.type).lowercased().split { $0 == "," || $0 == " " }.map(String.init)
-    }
-
     private func options(of row: TableRow, _ product: Product?) -> [Attribute] {
-        columns.options.enumerated().compactMap { number, column in
-            // WooCommerce escapes a comma in a value, and Shopify gives a product without options a placeholder.
+        var options: [Attribute] = columns.options.enumerated().compactMap { number, column in
+            // WooCommerce escapes a comma in a value.
             let value = row.trimmed(column.value).replacing("\\,", with: ",")
-            guard !value.isEmpty, value != "Default Title" else { return nil }
+            guard !value.isEmpty else { return nil }
             let name = row.text(column.name)
             return Attribute(
                 name: FieldText.oneLine(name.isEmpty ? product?.optionNames[number] ?? "" : name),
                 value: value
             )
         }
+        // A list that serves as the variant's title may begin with the product's.
+        let list = row.text(columns[.optionList])
+        let start = columns[.optionList] == columns[.title] ? product?.title.text ?? "" : ""
+        options += pairs(String(list.trimmingPrefix(start + " ")))
+        let name = row.text(columns[.variantName])
+        return options.isEmpty && !name.isEmpty
+            ? [Attribute(name: "Variation", value: name)] : options
     }
 
-    /// Parses Magento's `name=value,name=value`, in which a value may have commas and may be quoted.
-    private static func pairs(_ text: Substring) -> [Attribute] {
+    /// Parses a text such as `name=value,name=value`, in which a value may have the separator and may be quoted.
+    private func pairs(_ text: String) -> [Attribute] {
+        guard !text.isEmpty else { return [] }
+        let (between, within) = columns.system.pairSigns
         var pairs: [Attribute] = []
-        for part in text.split(separator: ",") {
-            if let equals = part.firstIndex(of: "=") {
-                let value = String(part[equals...].dropFirst())
-                pairs.append(Attribute(name: String(part[..<equals]), value: value))
+        for part in text.components(separatedBy: between) where !part.isEmpty {
+            if let sign = part.firstRange(of: within) {
+                let (name, value) = (part[..<sign.lowerBound], part[sign.upperBound...])
+                pairs.append(Attribute(name: String(name), value: String(value)))
             } else if !pairs.isEmpty {
-                pairs[pairs.count - 1].value += "," + part
+                pairs[pairs.count - 1].value += between + part
             }
         }
         return pairs.map { pair in
-            let isQuoted =
-                pair.value.count > 1 && pair.value.first == "\"" && pair.value.last == "\""
-            let value = isQuoted ? String(pair.value.dropFirst().dropLast()) : pair.value
-            return Attribute(name: pair.name, value: value)
+            let value = pair.value.trimmingCharacters(in: .whitespaces)
+            let isQuoted = value.count > 1 && value.first == "\"" && value.last == "\""
+            return Attribute(
+                name: pair.name.trimmingCharacters(in: .whitespaces),
+                value: isQuoted ? String(value.dropFirst().dropLast()) : value
+            )
         }
     }
 

@@ -10,8 +10,20 @@ protocol FileLayout: Sendable {
     var notes: [String] { get }
     /// The number of fields that a row must have, if it may have fewer than the header.
     var fieldsMin: Int? { get }
+    /// The number of things that the file has, but that don't go on sale.
+    var omissions: [Omission: Int] { get }
     /// Returns the lines that a well-formed row stands for, which are none if it has nothing to import.
     func lines(of row: TableRow) throws(Rejection) -> [[TableCell]]
+}
+
+/// A reason why something in another system's export doesn't go on sale.
+enum Omission: String, CaseIterable, Sendable {
+    /// Items, or lines of stock, that the other system doesn't sell.
+    case drafts
+    /// Items whose quantity the other system doesn't keep count of.
+    case untracked
+    /// Units that the other system has committed to orders or marked unavailable.
+    case withheld
 }
 
 /// The error with which an analysis requests the ledger's locations and measures, which most files don't need.
@@ -77,6 +89,22 @@ struct FileShape: Sendable {
         found.header = try TableHeader(list.header(on: found.line), of: rows, map: options.columns)
     }
 
+    /// Creates the shape of a file whose own header is `found`, and whose `layout` gives lines with `header`.
+    init(
+        _ found: HeaderSearch.Found,
+        _ layout: any FileLayout,
+        header: TableHeader,
+        totals: TotalsRow?
+    ) {
+        self.found = HeaderSearch.Found(
+            separator: found.separator,
+            line: found.line,
+            header: header
+        )
+        (width, self.totals) = (found.header.count, totals)
+        self.layout = layout
+    }
+
     func lines(of input: some TableInput) throws -> LineReader {
         LineReader(
             try input.reader(separator: found.separator),
@@ -99,6 +127,7 @@ enum ListKind: String, Sendable {
 
 extension FileLayout {
     var fieldsMin: Int? { nil }
+    var omissions: [Omission: Int] { [:] }
 
     fileprivate func header(on line: Int) -> TableRow {
         TableRow(line: line, cells: columns.map { TableCell($0) })

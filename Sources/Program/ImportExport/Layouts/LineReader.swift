@@ -98,10 +98,10 @@ struct TotalsRow: Sendable {
 
     init?(_ export: ExportColumns) {
         // A variant may have no SKU, but it always has its product's handle or id.
-        guard let key = export.key ?? export.sku else { return nil }
+        guard let key = export[.handle] ?? export[.id] ?? export[.sku] else { return nil }
         identity = key
-        describing = [export.title, export.options.first?.value, export.type, export.location]
-            .compactMap(\.self)
+        describing = [export[.title], export.options.first?.value, export[.location]]
+            .compactMap(\.self).filter { $0 != key }
     }
 
     func matches(_ row: TableRow) -> Bool {

@@ -1,135 +1,90 @@
-/// The column names with which another system exports its products or its stock.
+/// The layout in which a system exports its products or its stock; ``known`` lists them.
 ///
-/// Each list has the names of one column in the form of `ColumnName.simplified`, most likely first. In the names of
-/// options, `#` stands for the option's number.
+/// Column names are compared without case, accents and punctuation.
 struct ShopSystem: Sendable {
-    /// The way in which a file connects a product's variants.
-    enum Grouping: Sendable {
-        /// The variants share a handle, and only the first row has the title and the names of the options.
+    /// The names that one column may have, separated by `|`, most likely first.
+    typealias Names = String
+    /// The columns that a row must all match, each with its values in lower case and without accents.
+    typealias Condition = [Names: Set<String>]
+
+    /// The meaning of a column. Where a user can choose another column, the raw value is the standard name.
+    enum Role: String, Sendable {
+        case sku, title, price, location
+        /// Of several columns, the first that has a value counts, also for ``cost`` and ``quantity``.
+        case barcode = "barcodes"
+        case cost = "unit_cost"
+        /// The units on hand.
+        case quantity = "opening"
+        /// The units on hand that are for sale.
+        case available
+        /// The units on hand that are not for sale, as the sum of all such columns.
+        case withheld
+        /// The units on hand and the level's version at the time of the export, which make it a count where
+        /// ``quantity`` was edited.
+        case book, bookVersion
+        /// The system's own id of a row, which gives a missing SKU.
+        case id
+        /// The text that all variants of a product share; only the first of them may have the title.
         case handle
-        /// A product has a row of its own, to which its variants refer by id or SKU.
+        /// A variant's reference to the row of its product, by SKU or as `id:ID`.
         case parent
-        /// A product has a row of its own, which lists its variants and their options.
-        case list
+        /// A product's list of its variants, separated by `|`, each as pairs with its `sku` and options.
+        case variants
+        /// The display names of the options in ``variants``, as pairs.
+        case optionLabels
+        /// The name and the value of each option, with `#` for its number.
+        case optionName, optionValue
+        /// All options of a variant that has a ``parent``, as pairs.
+        case optionList
+        /// The name of a variant that has no options.
+        case variantName
+        /// Further fields as pairs, which may have the barcode and the cost.
+        case extras
+        /// The SKU of a part, in a further row of the bundle that contains it.
+        case part
+        /// The language of a row that only translates another.
+        case translation
+        /// The columns that appear once for each store, with `*` for its name.
+        case storePrice, storeQuantity, storeSells
+        /// The column after which each further one is a store's stock, if there is no ``location``.
+        case lastBeforeStores
+    }
+
+    /// A property of a row that decides how it is imported.
+    enum Trait: Sendable {
+        /// The row groups other products, and is not itself on a shelf.
+        case group
+        /// The product is a draft or is disabled, and so are its variants.
+        case draft
+        /// The system doesn't count the item's own units, so its quantity is arbitrary.
+        case untracked
+        /// The system doesn't sell the row's units, whatever their number.
+        case outOfStock
+        case weighed
     }
 
     var name: String
     /// The columns by which the export is recognized, all of which it must have.
-    var signature: [[String]]
-    var grouping = Grouping.handle
-    /// The product's handle or id.
-    var key: [String] = []
-    var sku = ["sku"]
-    var title: [String] = []
-    var price: [String] = []
-    var barcode: [String] = []
-    var optionName = ["option#name"]
-    var optionValue = ["option#value"]
-    /// The columns with the stock on hand, of which the first that has a value counts.
-    var quantity: [String] = []
-    var location: [String] = []
-    var type: [String] = []
-    /// The column with a variant's product, or with a product's variants, according to `grouping`.
-    var relatives: [String] = []
-    /// The column with the display names of a product's options, as `code=name` pairs.
-    var optionLabels: [String] = []
-    /// The column that says whether a product is sold by weight.
-    var isWeighed: [String] = []
-    /// The column that marks a row as a translation of another.
-    var view: [String] = []
-    /// The column with further fields, as `name=value` pairs.
-    var extras: [String] = []
-    /// The column that says whether a product is on sale, and its values that say no.
-    var status: (column: [String], inactive: Set<String>) = ([], [])
-    /// The columns that appear once for each store, as `Price [Store]`.
-    var storePrice: [String] = []
-    var storeQuantity: [String] = []
-    /// The column after which each further one is a location's stock, if there is no location column.
-    var lastBeforeStores: [String] = []
-
-    /// The systems that are recognized, in the order in which they are tried.
-    static let all = [
-        ShopSystem(
-            name: "Loyverse's item export",
-            signature: [["handle"], ["sku", "ref"], ["soldbyweight", "vendidoporpeso"]],
-            key: ["handle"],
-            sku: ["sku", "ref"],
-            title: ["name", "nombre", "nome"],
-            price: [
-                "defaultprice", "preciopordefecto", "preciopredeterminado", "precopadrao", "price",
-                "precio", "preco",
-            ],
-            barcode: ["barcode", "codigodebarras"],
-            optionName: ["option#name", "opcion#nombre", "opcao#nome"],
-            optionValue: ["option#value", "opcion#valor", "opcao#valor"],
-            isWeighed: ["soldbyweight", "vendidoporpeso"],
-            storePrice: ["price", "precio", "preco"],
-            storeQuantity: ["instock", "eninventario", "enstock", "emestoque", "emstock"]
-        ),
-        ShopSystem(
-            name: "Shopify's product export",
-            signature: [
-                ["handle", "urlhandle"], ["option1value"],
-                ["variantsku", "variantprice", "urlhandle"],
-            ],
-            key: ["handle", "urlhandle"],
-            sku: ["variantsku", "sku"],
-            title: ["title"],
-            price: ["variantprice", "price"],
-            barcode: ["variantbarcode", "variantbarcodes", "barcode", "barcodes"],
-            quantity: ["variantinventoryqty", "inventoryquantity"],
-            status: (["status"], ["draft", "archived"])
-        ),
-        ShopSystem(
-            name: "Shopify's inventory export",
-            signature: [
-                ["handle"], ["option1value"], ["sku"], ["coo", "onhand", "onhandcurrent"],
-            ],
-            key: ["handle"],
-            title: ["title"],
-            quantity: ["onhandnew", "onhandcurrent", "onhand", "available"],
-            location: ["location"],
-            lastBeforeStores: ["coo"]
-        ),
-        ShopSystem(
-            name: "WooCommerce's product export",
-            signature: [
-                ["id"], ["type", "tipo"], ["sku", "ref"], ["published", "publicado", "parent"],
-                ["regularprice", "precionormal", "preconormal", "precopromocional"],
-            ],
-            grouping: .parent,
-            key: ["id"],
-            sku: ["sku", "ref"],
-            title: ["name", "nombre", "nome"],
-            price: ["regularprice", "precionormal", "preconormal", "preco"],
-            barcode: ["gtinupceanorisbn", "gtinupceanoisbn", "gtinupceanouisbn"],
-            optionName: ["attribute#name", "nombredelatributo#", "nomedoatributo#"],
-            optionValue: ["attribute#values", "valoresdelatributo#", "valoresdoatributo#"],
-            quantity: ["stock", "inventario", "estoque"],
-            type: ["type", "tipo"],
-            relatives: ["parent", "superior", "ascendente", "produtoascendente", "pai"],
-            status: (["published", "publicado"], ["0", "-1"])
-        ),
-        ShopSystem(
-            name: "Magento's product export",
-            signature: [["sku"], ["producttype"], ["storeviewcode", "attributesetcode"]],
-            grouping: .list,
-            title: ["name"],
-            price: ["price"],
-            quantity: ["qty"],
-            type: ["producttype"],
-            relatives: ["configurablevariations"],
-            optionLabels: ["configurablevariationlabels"],
-            view: ["storeviewcode"],
-            extras: ["additionalattributes"],
-            status: (["productonline"], ["0", "2"])
-        ),
-        ShopSystem(
-            name: "Magento's stock source export",
-            signature: [["sourcecode"], ["sku"], ["quantity"]],
-            grouping: .list,
-            quantity: ["quantity"],
-            location: ["sourcecode"]
-        ),
-    ]
+    var signature: [Names]
+    var columns: [Role: Names]
+    /// The conditions of each trait, of which a row must meet one.
+    var traits: [Trait: [Condition]] = [:]
+    /// The standard names of further columns; an empty one is for a column that only looks like a standard one.
+    var meanings: [Names: String] = [:]
+    /// The start of the SKU that is made from a row's ``Role/id``; it must never change.
+    var idPrefix = ""
+    /// The texts between pairs, and between a pair's name and its value.
+    var pairSigns = (between: ",", within: "=")
+    /// The option values that stand for none, unless the product has other variants.
+    var noOption: Set<String> = []
+    /// The texts, in lower case, that stand for no price or no quantity.
+    var noNumber: Set<String> = []
+    /// Whether a group's quantity is stock that its variants share, and not just their sum.
+    var groupsHoldStock = false
+    /// Whether a row may lack the last columns, as in an export that is written in pages.
+    var hasShortRows = false
+    /// Whether a row has all of its item's barcodes, which then replace the present ones.
+    var hasAllBarcodes = false
+    /// A limit of the export that the user must know.
+    var caveat: String?
 }
