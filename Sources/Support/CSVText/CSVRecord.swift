@@ -4,19 +4,19 @@ package enum CSVRecord {
     package static let byteOrderMark: [UInt8] = [0xEF, 0xBB, 0xBF]
 
     /// Appends a record, and quotes the fields that need it; pass users' text through ``FormulaGuard`` first.
-    package static func append(_ fields: [String], to buffer: inout [UInt8]) {
+    package static func append(_ fields: [String], separator: UInt8 = UInt8(ascii: ","), to buffer: inout [UInt8]) {
         for (index, field) in fields.enumerated() {
-            if index > 0 { buffer.append(UInt8(ascii: ",")) }
-            append(field, to: &buffer)
+            if index > 0 { buffer.append(separator) }
+            append(field, separator, to: &buffer)
         }
         buffer.append(UInt8(ascii: "\n"))
     }
 
-    private static func append(_ field: String, to buffer: inout [UInt8]) {
+    private static func append(_ field: String, _ separator: UInt8, to buffer: inout [UInt8]) {
         let bytes = field.utf8
         let isQuoted =
             bytes.contains { byte in
-                byte == UInt8(ascii: ",") || byte == UInt8(ascii: "\"")
+                byte == separator || byte == UInt8(ascii: "\"")
                     || byte == UInt8(ascii: "\n") || byte == UInt8(ascii: "\r")
             } || bytes.first == UInt8(ascii: " ") || bytes.last == UInt8(ascii: " ")
         guard isQuoted else {

@@ -23,7 +23,7 @@ extension StaffHandler {
                 "The sequence number of a delivery without an order, or of an opening cost.",
                 OpenAPI.fromOne
             ),
-            "location", "page_size", .format,
+            "location", "page_size", .format, .language,
         ] + RouteParameter.consistency,
         content: .jsonOrCSV(ListTable.deliveries.pageSchemaName),
         problems: [.locationNotFound, .itemNotFound]
