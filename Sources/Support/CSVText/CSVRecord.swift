@@ -4,7 +4,11 @@ package enum CSVRecord {
     package static let byteOrderMark: [UInt8] = [0xEF, 0xBB, 0xBF]
 
     /// Appends a record, and quotes the fields that need it; pass users' text through ``FormulaGuard`` first.
-    package static func append(_ fields: [String], separator: UInt8 = UInt8(ascii: ","), to buffer: inout [UInt8]) {
+    package static func append(
+        _ fields: [String],
+        separator: UInt8 = UInt8(ascii: ","),
+        to buffer: inout [UInt8]
+    ) {
         for (index, field) in fields.enumerated() {
             if index > 0 { buffer.append(separator) }
             append(field, separator, to: &buffer)

@@ -37,7 +37,7 @@ import Testing
 
     @Test(arguments: [
         ("address", String(repeating: "long ", count: 1_000)), ("Address", "#N/A"),
-        ("coordinates", "41°09'N 8°37'W"), ("Time zone", "GMT+1"), ("Horário", "das 9 às 19"),
+        ("coordinates", "41°09'N 8°37'W"), ("Time zone", "GMT+1"), ("Horário", "a combinar"),
     ])
     func `an invalid cell refuses its line, and the other lines keep the column`(
         column: String,

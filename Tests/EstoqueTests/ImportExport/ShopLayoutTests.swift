@@ -66,7 +66,9 @@ import Testing
     {
         let report = try await load(Self.shopify, at: "s1")
         #expect(described("jug") == "Jug | 1200 | 6+0")
-        #expect(described("kite-b") == "Next year's kite - Blue | 3000 | kite | Colour=Blue | archived")
+        #expect(
+            described("kite-b") == "Next year's kite - Blue | 3000 | kite | Colour=Blue | archived"
+        )
         #expect(described("wrap") == "Gift wrapping | 200 | 0+0")
         for phrase in ["so not on sale: 2", "which are left out: 2", "which get no stock: 1"] {
             #expect(report.contains(phrase))
@@ -102,7 +104,9 @@ import Testing
         #expect(report.contains("committed and unavailable units, which are left out: \(withheld)"))
     }
 
-    @Test func `a number from which nothing can be deducted with certainty is refused`() async throws {
+    @Test func `a number from which nothing can be deducted with certainty is refused`()
+        async throws
+    {
         let text = "Handle;Option1 Value;SKU;Location;Committed;On hand\njug;S;jug;s1;2;1.200\n"
         let result = try await runImport(text, as: StockRows.self, into: cluster)
         #expect(result.summaries == ["2 INVALID_QUANTITY"])
@@ -175,7 +179,8 @@ import Testing
         try await load(text)
         #expect(
             ["101", "102", "103"].map(described) == [
-                "Vest - S | 1000 | vest | Size=S | archived", "Vest - M | 1000 | vest | Size=M | 6+3",
+                "Vest - S | 1000 | vest | Size=S | archived",
+                "Vest - M | 1000 | vest | Size=M | 6+3",
                 "Two vests | 1800 | 0+0",
             ]
         )

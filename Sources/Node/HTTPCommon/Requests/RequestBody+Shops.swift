@@ -1,5 +1,6 @@
 package import JSON
 package import Ledger
+import LedgerAPI
 import Shapes
 
 /// The writes that a store can send either to its agent or to any node.
@@ -203,7 +204,11 @@ extension BodyMembers {
     }
 
     package func reason() -> Reference? { identifier(ifAny: "reason") }
-    package func document() -> Reference? { identifier(ifAny: "document") }
+    package func document() -> Reference? {
+        parsed(ifAny: "document", OpenAPI.identifier(Reference.self), Reference.rule.words) {
+            Reference(Reference.documentText($0))
+        }
+    }
 
     /// Returns the purchase order that the request's path names.
     package func purchaseOrder() -> PurchaseOrderID {

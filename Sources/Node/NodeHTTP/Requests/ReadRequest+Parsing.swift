@@ -1,6 +1,7 @@
 import HTTPCommon
 import HTTPSupport
 import Ledger
+import LedgerAPI
 import LedgerQueries
 import NIOCore
 import NodeInterface
@@ -133,7 +134,8 @@ extension ReadQuery {
         }
         switch name {
         case "reservation": return .reservation(try Parameter.identifier(text, name))
-        case "document": return .document(try Parameter.identifier(text, name))
+        case "document":
+            return .document(try Parameter.identifier(Reference.documentText(text), name))
         case "sale": return .sale(try Parameter.identifier(text, name))
         case "transfer": return .transfer(try Parameter.identifier(text, name))
         default: return .request(try Parameter.identifier(text, name))

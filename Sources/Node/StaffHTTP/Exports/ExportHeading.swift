@@ -227,7 +227,11 @@ struct ExportHeading: Sendable {
         "costofsales": Self(.number, "Cost of sales", "Custo das vendas"),
         "margin": Self(.number, "Margin", "Margem"),
         "uncostedrevenue": Self(.number, "Sales without a cost", "Vendas sem custo"),
-        "unpricedcost": Self(.number, "Cost of sales without a price", "Custo das vendas sem preço"),
+        "unpricedcost": Self(
+            .number,
+            "Cost of sales without a price",
+            "Custo das vendas sem preço"
+        ),
         "shrinkage": Self(.number, "Shrinkage", "Perdas"),
         "writeoffs": Self(.number, "Written off", "Baixas"),
         "adjustments": Self(.number, "Counts and corrections", "Contagens e ajustes"),

@@ -85,7 +85,8 @@ actor ReadableExport {
         case .word: return ExportWords.text(of: text, in: language)
         case .number:
             // A negative total is escaped like a formula, and a spreadsheet wouldn't add it up.
-            let number = text.hasPrefix("'-") && !text.contains("|") ? String(text.dropFirst()) : text
+            let number =
+                text.hasPrefix("'-") && !text.contains("|") ? String(text.dropFirst()) : text
             return language == .english ? number : String(number.map { $0 == "." ? "," : $0 })
         case .time:
             guard let time = LogTime(rfc3339: text) else { return text }

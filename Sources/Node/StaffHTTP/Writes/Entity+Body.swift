@@ -2,6 +2,7 @@ import HTTPCommon
 import HTTPSupport
 import JSON
 import Ledger
+import LedgerAPI
 import NodeRoutes
 import Shapes
 
@@ -11,6 +12,7 @@ extension RequestBody<Command> {
     static let location = Self("LocationRequest") { body in
         var edit = Location.edit(from: body)
         edit.taxId = edit.taxId.asTaxID
+        edit.openingHours = OpeningHours.notation(of: edit.openingHours)
         let about =
             "The creator's time zone, which a new location gets if neither `timeZone` nor the settings name one."
         edit.defaultTimeZone =

@@ -1,6 +1,7 @@
 import ArgumentParser
 import CLIArguments
 import CLIOutput
+import ImportExport
 import Ledger
 import ProcessSupport
 
@@ -87,7 +88,7 @@ extension Arguments {
     /// Parses a decimal amount; an error message starts with `name`.
     static func money(_ text: String, _ currency: String, named name: String) throws -> Money {
         do throws(Money.ParseError) {
-            return try Money(text, currency: currency)
+            return try Money(TypedAmount.plain(text, in: currency), currency: currency)
         } catch {
             throw ValidationError("\(name) \(error)")
         }

@@ -30,7 +30,7 @@ struct LocationDetails: ParsableArguments {
 
     @Option(
         help: ArgumentHelp(
-            "The opening hours, such as 'Mo-Fr 09:00-19:00; Sa 10:00-14:00'.",
+            "The opening hours, such as 'Mo-Fr 09:00-19:00; Sa 10:00-14:00' or 'Seg a Sex 9h-19h'.",
             valueName: "hours"
         )
     )
@@ -72,7 +72,7 @@ struct LocationDetails: ParsableArguments {
         edit.coordinates = coordinates ?? ""
         edit.timeZone = timeZone ?? ""
         edit.defaultTimeZone = TimeZones.local
-        edit.openingHours = openingHours ?? ""
+        edit.openingHours = OpeningHours.notation(of: openingHours ?? "")
         edit.scaleLabels = scaleLabels ?? ""
         edit.taxId = taxId?.asTaxID ?? ""
         return edit.command

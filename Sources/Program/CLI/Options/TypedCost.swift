@@ -1,6 +1,7 @@
 import ArgumentParser
 import CLIArguments
 import CLIOutput
+import ImportExport
 import Ledger
 
 /// A cost as the user typed it, which may have four more decimal places than its currency.
@@ -14,6 +15,7 @@ struct TypedCost: Equatable {
 
     /// Parses a decimal number such as `0.0149`; an error message starts with `name`.
     init(_ text: String, in currency: String, named name: String) throws {
+        let text = TypedAmount.plain(text, in: currency)
         let places = Money.decimals(of: currency)
         let parts = text.split(separator: ".", maxSplits: 1, omittingEmptySubsequences: false)
         var extra = parts.count == 2 ? parts[1].dropFirst(places) : ""

@@ -1,9 +1,9 @@
 import ArgumentParser
 import CLIArguments
 import CLIOutput
-import ImportExport
 import JSON
 import Ledger
+import LedgerAPI
 import LedgerClient
 
 struct StockCommand: AsyncParsableCommand {

@@ -193,8 +193,8 @@ struct ExportColumns: Sendable {
                 let text = FieldText.plain(row.trimmed(index).replacing(", ", with: ","))
                 guard !text.isEmpty else { return values.contains("") }
                 return text.lowercased().split(separator: ",").contains {
-                        values.contains(String($0))
-                    }
+                    values.contains(String($0))
+                }
             }
         }
     }
@@ -208,12 +208,18 @@ struct ExportColumns: Sendable {
                     (self[.title], "title"),
                     (self[.price] ?? storePrices.first?.indexes.last, "price"),
                     (self[.barcode], "barcodes"),
-                    (added.contains { $0.name == "unit" } ? nil : conditions[.weighed]?.first?.first?.index, "unit"),
+                    (
+                        added.contains { $0.name == "unit" }
+                            ? nil : conditions[.weighed]?.first?.first?.index, "unit"
+                    ),
                 ]
             case .offers: storePrices.map { ($0.indexes.last, "price") }
             // Of several quantities, the first in the file is the present one, and a later one has corrections.
             case .stock:
-                [(self[.location], "location"), (all(.quantity).min(), quantityName), (self[.book], "book")]
+                [
+                    (self[.location], "location"), (all(.quantity).min(), quantityName),
+                    (self[.book], "book"),
+                ]
                     + storeQuantities.map { ($0.indexes.min(), "opening") }
             case .costs: [(self[.cost], "unit_cost")]
             }

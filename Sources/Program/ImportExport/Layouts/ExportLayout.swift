@@ -127,7 +127,9 @@ struct ExportLayout: FileLayout {
             (drafts, "drafts and disabled products, which are archived, and so not on sale"),
             (ownPrices, "items with another price in some store, which `import offers` reads"),
         ])
-        if export.hasQuantities { notes.append("for its quantities, import the same file as stock") }
+        if export.hasQuantities {
+            notes.append("for its quantities, import the same file as stock")
+        }
     }
 
     private mutating func noteOmittedStock(of input: some TableInput) throws {
@@ -141,7 +143,10 @@ struct ExportLayout: FileLayout {
         }
         omissions = counts
         note([
-            (counts[.drafts], "quantities of drafts and other goods not on sale, which are left out"),
+            (
+                counts[.drafts],
+                "quantities of drafts and other goods not on sale, which are left out"
+            ),
             (counts[.untracked], "items whose quantity isn't tracked, which get no stock"),
             (counts[.withheld], "committed and unavailable units, which are left out"),
         ])

@@ -123,7 +123,9 @@ struct ExportProducts: Sendable {
     /// Returns a row's barcode or cost, from the first of its columns that has one, or else from the further fields.
     func cell(_ role: ShopSystem.Role, of row: TableRow) -> TableCell {
         let cells = columns.all(role).map { row.cell($0) }
-        let filled = cells.first { $0.problem != nil || !$0.text.isEmpty && !NumberText.isZero($0.text) }
+        let filled = cells.first {
+            $0.problem != nil || !$0.text.isEmpty && !NumberText.isZero($0.text)
+        }
         if let filled { return filled }
         let names = (columns.system.columns[role] ?? "").split(separator: "|").map(String.init)
         let extra = pairs(row.text(columns[.extras])).first { names.contains($0.name.lowercased()) }
@@ -152,7 +154,9 @@ struct ExportProducts: Sendable {
         if FieldText.isRounded(id) { return id }
         if !id.isEmpty { return Self.validSKU(columns.system.idPrefix + id) }
         guard !handle.isEmpty else { return nil }
-        return Self.validSKU(([handle] + options.map { $0.value.lowercased() }).joined(separator: "-"))
+        return Self.validSKU(
+            ([handle] + options.map { $0.value.lowercased() }).joined(separator: "-")
+        )
     }
 
     private func hasOnlyPlaceholder(_ options: [Attribute]) -> Bool {

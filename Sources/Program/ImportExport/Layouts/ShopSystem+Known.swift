@@ -45,7 +45,8 @@ extension ShopSystem {
             .optionName: "Option # name|Opción # nombre|Opção # nome",
             .optionValue: "Option # value|Opción # valor|Opção # valor",
             .storePrice: "Price [*]|Precio [*]|Preço [*]",
-            .storeQuantity: "In stock [*]|En inventario [*]|En stock [*]|Em estoque [*]|Em stock [*]",
+            .storeQuantity:
+                "In stock [*]|En inventario [*]|En stock [*]|Em estoque [*]|Em stock [*]",
             .storeSells: "Available for sale [*]",
         ],
         traits: [

@@ -7,7 +7,9 @@ struct ShopSystem: Sendable {
     /// The columns that a row must all match, each with its values in lower case and without accents.
     typealias Condition = [Names: Set<String>]
 
-    /// The meaning of a column. Where a user can choose another column, the raw value is the standard name.
+    /// The meaning of a column.
+    ///
+    /// Where a user can choose another column, the raw value is the standard name.
     enum Role: String, Sendable {
         case sku, title, price, location
         /// Of several columns, the first that has a value counts, also for ``cost`` and ``quantity``.

@@ -6,7 +6,11 @@ struct StockOnSale {
     private(set) var lines: [(store: TableCell, quantity: TableCell)] = []
     private(set) var omissions: [Omission: Int] = [:]
 
-    init(_ row: TableRow, _ variant: ExportProducts.Variant, _ export: ExportColumns) throws(Rejection) {
+    init(
+        _ row: TableRow,
+        _ variant: ExportProducts.Variant,
+        _ export: ExportColumns
+    ) throws(Rejection) {
         guard !variant.isUntracked else {
             omissions[.untracked] = 1
             return
@@ -17,7 +21,8 @@ struct StockOnSale {
             guard var quantity = export.numbers(row, indexes).first else { continue }
             let sells = export.storeSells.first { $0.store == store.text }?.indexes.first
             let isOffSale =
-                variant.isDraft || export.row(row, is: .outOfStock) || row.text(sells).uppercased() == "N"
+                variant.isDraft || export.row(row, is: .outOfStock)
+                || row.text(sells).uppercased() == "N"
             if isOffSale {
                 if !NumberText.isZero(quantity.text) { omissions[.drafts, default: 0] += 1 }
                 continue
@@ -32,12 +37,16 @@ struct StockOnSale {
     }
 
     /// Returns the units on hand that are not for sale, by whichever of the row's columns give the most.
-    private static func withheld(_ row: TableRow, _ export: ExportColumns) throws(Rejection) -> Int {
+    private static func withheld(_ row: TableRow, _ export: ExportColumns) throws(Rejection) -> Int
+    {
         var sum = 0
-        for cell in export.numbers(row, export.all(.withheld)) where !NumberText.isZero(cell.text) { sum += try whole(cell) }
+        for cell in export.numbers(row, export.all(.withheld)) where !NumberText.isZero(cell.text) {
+            sum += try whole(cell)
+        }
         // A correction of the units on hand comes first, but the available ones belong to the exported number.
         guard let available = export.numbers(row, export.all(.available)).first,
-            let onHand = export.numbers(row, [export.all(.quantity).min()].compactMap(\.self)).first,
+            let onHand = export.numbers(row, [export.all(.quantity).min()].compactMap(\.self))
+                .first,
             onHand.text != available.text
         else { return sum }
         return max(sum, try whole(onHand) - whole(available))

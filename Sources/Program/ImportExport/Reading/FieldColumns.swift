@@ -1,5 +1,6 @@
 import CLIOutput
 import Ledger
+import LedgerAPI
 import Tabular
 
 /// Maps the fields of an item, location or offer to a file's columns, and parses their cells.
@@ -122,6 +123,7 @@ struct FieldColumns<Thing: FieldOwner> {
 extension Field {
     /// Returns a text cell in the form that the ledger stores, such as `kg` for `Quilo`.
     func storedText(_ text: String) -> String {
+        if name == "opening_hours" { return OpeningHours.notation(of: text) }
         guard level == .thirdRelease else { return text }
         return switch name {
         case "unit": FieldText.unit(named: text) ?? text

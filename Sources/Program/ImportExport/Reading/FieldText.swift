@@ -1,6 +1,7 @@
 import CLIOutput
 import Foundation
-package import Ledger
+import Ledger
+import LedgerAPI
 import ProcessSupport
 import Tabular
 
@@ -84,11 +85,8 @@ enum FieldText {
         return try identifier(plain(text), name, else: .invalidDocument)
     }
 
-    static func plain(_ text: String) -> String {
-        guard !text.utf8.allSatisfy({ 0x21...0x7E ~= $0 }) else { return text }
-        return text.folding(options: [.diacriticInsensitive, .widthInsensitive], locale: nil)
-            .split(whereSeparator: \.isWhitespace).joined(separator: "-")
-    }
+    /// Returns a text without accents, and with hyphens for spaces.
+    static func plain(_ text: String) -> String { Reference.documentText(text) }
 
     /// Parses a price in `currency` or, if that is empty, in the currency whose sign the text has.
     ///
@@ -190,9 +188,4 @@ enum FieldText {
         return choiceIndex
     }
 
-}
-
-extension Reference {
-    /// Returns a document's number as an import stores it, so that `NF 881` is the same document everywhere.
-    package static func documentText(_ text: String) -> String { FieldText.plain(text) }
 }
