@@ -48,4 +48,15 @@ struct TillCaller: Sendable {
             }
         }.get()
     }
+
+    /// Throws if the caller is a cashier, and the command sets a price or a cost.
+    func check(_ command: Command, by grant: AccessGrant?) throws(HTTPProblem) {
+        guard let authorizer, let grant, grant.isCashier else { return }
+        do {
+            // The agent itself refuses every line of another location.
+            _ = try authorizer.reach(of: command, by: grant, path, from: origin)
+        } catch {
+            throw HTTPProblem(error)
+        }
+    }
 }

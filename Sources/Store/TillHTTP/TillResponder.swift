@@ -73,7 +73,9 @@ final class TillResponder: HTTPResponder {
             guard QueryParameters(query).allSatisfy({ $0.name == Parameter.measured }) else {
                 throw HTTPProblem.invalidQuery("this route accepts no query parameters")
             }
-            return try await write(to: route, request).response(isShared: false)
+            return try await write(to: route, request, from: caller, grant).response(
+                isShared: false
+            )
         case .file(let name): return pages.respond(to: request, file: name)
         case .session:
             return await session.respond(to: request).response(isShared: false)
@@ -100,7 +102,12 @@ final class TillResponder: HTTPResponder {
 
     // MARK: Writes
 
-    private func write(to route: TillRoute, _ request: HTTPRequest) async throws -> Reply {
+    private func write(
+        to route: TillRoute,
+        _ request: HTTPRequest,
+        from caller: TillCaller,
+        _ grant: AccessGrant?
+    ) async throws -> Reply {
         try request.checkSendsJSON()
         let id: RequestID? =
             switch route {
@@ -117,7 +124,7 @@ final class TillResponder: HTTPResponder {
             return try await quotePickUp(of: order, value, measures)
         }
         guard let id else { return try await quoteRefund(value, measures) }
-        let tillRequest: TillRequest
+        var tillRequest: TillRequest
         switch route {
         case .write(let form, let subject):
             tillRequest = try TillBody.request(
@@ -131,6 +138,8 @@ final class TillResponder: HTTPResponder {
         case .transferRequest: return try await requestTransfer(value, id: id)
         default: return try await attachCode(value, id: id)
         }
+        try caller.check(tillRequest.command, by: grant)
+        tillRequest.maySetPrices = grant?.isCashier != true
         switch try await answer(tillRequest) {
         case .done(let receipt):
             var body = ByteBuffer()
