@@ -75,7 +75,7 @@ extension StaffHandler {
                     "Only the changes to this name or document.",
                     OpenAPI.ref("Identifier")
                 ),
-                "page_size", "page_token", .format,
+                "page_size", "page_token", .format, .language,
             ] + RouteParameter.consistency,
             content: .jsonOrCSV("AuditList")
         ).served { call throws(HTTPProblem) in try await AuditTrail(call).response() },

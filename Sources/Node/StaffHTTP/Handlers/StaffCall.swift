@@ -118,7 +118,10 @@ struct StaffCall: Sendable {
 
     /// Whether the parameter `format` requests a CSV file.
     var wantsCSV: Bool {
-        get throws(HTTPProblem) { try query.choice("format", of: ["json", "csv"]) == "csv" }
+        get throws(HTTPProblem) {
+            _ = try query.choice("language") as ExportLanguage?
+            return try query.choice("format", of: ["json", "csv"]) == "csv"
+        }
     }
 
     typealias SendRecords = @Sendable ([[String]]) async throws -> Void
@@ -131,13 +134,17 @@ struct StaffCall: Sendable {
         headings: [String],
         _ produce: @escaping @Sendable (SendRecords) async throws -> Void
     ) -> HTTPResponse {
-        .csv(
+        let readable = ReadableExport(named: name, headings: headings, self)
+        return .csv(
             .stream { [log, origin, uri = request.head.uri] send in
                 do {
-                    try await send(ByteBuffer(bytes: CSVRecord.byteOrderMark + [headings].csv))
+                    let header = readable?.header ?? [headings].csv
+                    try await send(ByteBuffer(bytes: CSVRecord.byteOrderMark + header))
                     try await produce { records in
                         try Task.checkCancellation()
-                        if !records.isEmpty { try await send(ByteBuffer(bytes: records.csv)) }
+                        guard !records.isEmpty else { return }
+                        let lines = try await readable?.lines(of: records) ?? records.csv
+                        try await send(ByteBuffer(bytes: lines))
                     }
                 } catch {
                     log?.brokeOff(uri, by: error, from: origin)
