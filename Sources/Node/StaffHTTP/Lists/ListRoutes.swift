@@ -91,7 +91,7 @@ extension StaffHandler {
                         "maximum": .integer(Int64(LevelHistory.pointCounts.upperBound)),
                     ]
                 ),
-                .format,
+                .format, .language,
             ] + RouteParameter.consistency,
             content: .jsonOrCSV(ListTable.points.pageSchemaName),
             problems: [.itemNotFound, .locationNotFound]
@@ -246,7 +246,7 @@ extension StaffHandler {
             id: id,
             summary: summary,
             description: description,
-            parameters: parameters + ["page_size", "page_token", .format]
+            parameters: parameters + ["page_size", "page_token", .format, .language]
                 + RouteParameter.consistency,
             content: .jsonOrCSV(table.pageSchemaName),
             problems: (names.contains("location") ? [.locationNotFound] : [])

@@ -41,7 +41,7 @@ extension StaffHandler {
                         "maximum": .integer(ReorderQuery.coverRange.upperBound),
                     ]
                 ),
-                "sku", "location", "page_size", "page_token", .format,
+                "sku", "location", "page_size", "page_token", .format, .language,
             ] + RouteParameter.consistency,
             content: .jsonOrCSV("ReorderSuggestionPage"),
             problems: [.itemNotFound, .locationNotFound]

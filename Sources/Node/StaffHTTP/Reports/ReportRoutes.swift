@@ -72,7 +72,7 @@ extension StaffHandler {
     ]
 
     private static let common: [RouteParameter] =
-        ["location", .format] + RouteParameter.consistency
+        ["location", .format, .language] + RouteParameter.consistency
     static let ranking: [RouteParameter] = ["sku", "page_size"] + common
     static let group = RouteParameter(
         "group",

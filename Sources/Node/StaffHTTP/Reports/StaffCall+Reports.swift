@@ -1,4 +1,3 @@
-import CSVText
 import HTTPCommon
 import HTTPSupport
 import JSON
@@ -54,8 +53,8 @@ extension StaffCall {
         guard try wantsCSV else {
             return report.response(members, rows: rows.map(\.json), of: rows.count)
         }
-        let records = [columns] + rows.flatMap(\.records)
-        return .csv(ByteBuffer(bytes: CSVRecord.byteOrderMark + records.csv), named: "\(name).csv")
+        let records = rows.flatMap(\.records)
+        return csv(named: "\(name).csv", headings: columns) { send in try await send(records) }
     }
 
     /// Returns the first rows of a ranking as JSON, or all of them as a CSV file.
