@@ -96,11 +96,11 @@ import Testing
     }
 
     @Test func `the import asks if the price that it chose is empty beside another`() async throws {
-        let text = "sku,Sale price,Retail price\na,7,9\nb,,4\n"
+        let text = "sku,Regular price,List price\na,7,9\nb,,4\n"
         var options = FileOptions(currency: "EUR")
         let error = await #expect(throws: FileError.self) { try await items(text, options) }
-        #expect(error?.description.contains("--map \"Retail price=price\"") == true)
-        options.columns.add("Retail price", "price")
+        #expect(error?.description.contains("--map \"List price=price\"") == true)
+        options.columns.add("List price", "price")
         _ = try await items(text, options)
         #expect([cluster.item("a")?.price, cluster.item("b")?.price] == [900, 400])
     }

@@ -124,23 +124,9 @@ extension StaffHandler {
             content: .other("text/csv")
         ).served { call throws(HTTPProblem) in
             let kind = try call.pathText("kind")
-            guard let template = templates[kind] ?? purchasingTemplates[kind] else {
-                throw .notFound
-            }
+            guard let template = importTemplates[kind] else { throw .notFound }
             return .csv(ByteBuffer(string: template), named: "\(kind).csv")
         },
-    ]
-
-    private static let templates = [
-        "items":
-            "sku,title,price,currency,barcodes,image_url,attribute:colour,unit,product,product_title,options\r\n"
-            + "example-mug,Example mug,6.90,EUR,,,white,piece,example-mugs,Example mugs,Size=Large\r\n",
-        "locations":
-            "id,name,kind,sells_online,address,time_zone\r\nexample-store,Example store,store,yes,,Europe/Lisbon\r\n",
-        "offers": "sku,location,price,currency\r\nexample-mug,example-store,7.50,EUR\r\n",
-        "stock": "sku,location,receive,document\r\nexample-mug,example-store,12,delivery-1\r\n",
-        "reservations":
-            "reservation,owner,sku,location,quantity,ttl\r\nexample-hold,customer:ana,example-mug,example-store,1,1d\r\n",
     ]
 
     private static let importOptions: [RouteParameter] =
@@ -157,6 +143,7 @@ extension StaffHandler {
                 "The encoding of a text file: `UTF-8` (the default), `UTF-16` or `Windows-1252`."
             ),
             ("at", "The location of all lines, for a file that names none."),
+            ("supplier", "The supplier of all lines, for a file that names none."),
             ("perStore", "What the numbers mean in a file with a column for each store."),
             ("perSize", "What the numbers mean in a file with a column for each size."),
             (
@@ -167,6 +154,7 @@ extension StaffHandler {
         + [
             ("continue", "Continues an earlier import of the same file."),
             ("clearEmpty", "An empty cell clears its value."),
+            ("makeSKUs", "Makes SKUs for products without a code, and for variants that share one."),
             ("place", "Places the purchase orders that have no state."),
             (
                 "newCodes",
@@ -241,48 +229,4 @@ extension HTTPResponse {
         Reply(status: status, contentType: "application/json", body: ByteBuffer(string: text))
             .response(isShared: false)
     }
-}
-
-extension OpenAPI {
-    static let imports: JSONValue = [
-        "Import": closed(
-            [
-                "id": ref("Identifier"), "name": ["type": "string"], "kind": ["type": "string"],
-                "phase": oneOf(["checking", "checked", "asks", "importing", "imported", "stopped"]),
-                "takenAt": count("The time of the upload, in seconds since 1970."),
-                "wishes": typed("object", "The options of the last check."),
-                "owner": ["type": "string"], "bytes": ["type": "integer"],
-                "bytesTotal": ["type": "integer"], "lines": ["type": "integer"],
-                "message": typed("string", "Why the check or the import stopped."),
-                "report": typed("object", "What `estoque import --output json` prints."),
-            ],
-            optional: ["owner", "bytes", "bytesTotal", "lines", "message", "report"]
-        ),
-        "ImportPreview": closed([
-            "fields": [
-                "type": "array",
-                "items": closed(["name": ["type": "string"], "required": ["type": "boolean"]]),
-            ],
-            "prefix": nullable(
-                "string",
-                "The prefix of further columns with free names, such as `attribute:`."
-            ),
-            "columns": [
-                "type": "array",
-                "items": closed(["name": ["type": "string"], "field": optionalText]),
-            ],
-            "rows": ["type": "array", "items": ["type": "array", "items": ["type": "string"]]],
-        ]),
-        "ImportRefusals": closed([
-            "refusals": [
-                "type": "array",
-                "items": closed([
-                    "line": ["type": "integer"], "reason": ["type": "string"],
-                    "message": ["type": "string"],
-                ]),
-            ],
-            "more": ["type": "boolean"],
-        ]),
-        "ImportList": closed(["imports": list(of: "Import")]),
-    ]
 }

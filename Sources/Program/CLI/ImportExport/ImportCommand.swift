@@ -10,13 +10,13 @@ struct ImportCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "import",
         abstract:
-            "Import items, locations, stock and purchasing from CSV files or workbooks, or an invoice from its XML file.",
+            "Import products, locations, stock and purchasing from CSV files or workbooks, or an invoice from its XML file.",
         discussion: """
             Files can be imported as spreadsheets save them: workbooks (.xlsx), or text separated by commas, \
             semicolons or tabs. Text is UTF-8 unless --encoding names another encoding, may use decimal points or \
             commas, and may be compressed with gzip or xz. One of the first lines must name the columns, in any order, in English, \
-            Portuguese or Spanish. The exports of Shopify, WooCommerce, Magento and Loyverse are recognized: import \
-            one as items, and then as stock. The command reports how it read the file. If the file is ambiguous, nothing is imported, and \
+            Portuguese or Spanish. The exports of Shopify, WooCommerce, Magento, Loyverse, Square, Lightspeed, \
+            Nuvemshop, Tiny, Bling and PrestaShop are recognized: import one as products. The command reports how it read the file. If the file is ambiguous, nothing is imported, and \
             the error names the option that resolves it. Every line is either imported, or reported with its number \
             and the reason. Fields for which the file has no column stay unchanged.
 
@@ -30,7 +30,7 @@ struct ImportCommand: AsyncParsableCommand {
             Exit codes: 0 all lines were imported, 1 some were refused, 69 the cluster did not answer.
             """,
         subcommands: [
-            ImportItems.self, ImportLocations.self, ImportOffers.self, ImportStock.self,
+            ImportProducts.self, ImportItems.self, ImportLocations.self, ImportOffers.self, ImportStock.self,
             ImportReservations.self, ImportSuppliers.self, ImportSupplierItems.self,
             ImportMinMax.self, ImportPurchaseOrders.self, ImportOpeningCosts.self,
             ImportInvoice.self, ImportOnlineRetail.self,

@@ -11,15 +11,19 @@ import Tabular
 
 /// Runs one import: sends or dry-runs the lines, reports refused lines and progress, and prints the totals.
 struct ImportJob {
-    private let options: ImportOptions
+    let options: ImportOptions
     private let kind: String
-    private var progress: ProgressLine
-    private let rejects: RejectSink
-    private var lines = ImportTally()
+    var progress: ProgressLine
+    var rejects: RejectSink
+    var lines = ImportTally()
     private var catalogue: ImportTally?
-    private var effects: DryRunEffects?
+    var effects: DryRunEffects?
     /// A note on how the file was read, if its format differs from the format of exports.
-    private var understood: String?
+    var understood: String?
+    /// What another system's export keeps from sale, by the name of the reason.
+    var omissions: [String: Int] = [:]
+    /// The outcomes of a products file's parts.
+    var products: ProductTally?
     /// A notice about lines without a document that match an earlier import.
     private var cameBefore: String?
     /// The writer of the `--mend` file, which receives refused rows unchanged.
@@ -43,11 +47,18 @@ struct ImportJob {
     static func run<Rows: RowMapping>(_ rows: Rows.Type, _ options: ImportOptions) async throws {
         if options.exitWithParent { ParentWatch.begin() }
         try await reportingFailures(as: options.connection.output) {
+            guard options.supplier == nil || rows is SupplierItemRows.Type || rows is PurchaseOrderRows.Type
+            else { throw FileError("--supplier is only for supplier-items and purchase-orders") }
             let (file, analysis) = try await open(rows, options)
             var job = try ImportJob(options, kind: rows.kind, fileBytes: file.bytes)
-            job.understood = analysis.understood
+            (job.understood, job.omissions) = (analysis.understood, analysis.omissions)
             try await job.run(catalogue: nil, file, analysis)
         }
+    }
+
+    static func open(_ options: ImportOptions) async throws -> TableFile {
+        let (path, sheet, encoding) = (options.file, options.sheet, options.text.encoding)
+        return try await onThread { try TableFile(path, sheet: sheet, encoding: encoding) }
     }
 
     /// Opens the file and works out how to read it.
@@ -55,8 +66,7 @@ struct ImportJob {
         _ rows: Rows.Type,
         _ options: ImportOptions
     ) async throws -> (TableFile, FileAnalysis<Rows>) {
-        let (path, sheet, encoding) = (options.file, options.sheet, options.text.encoding)
-        let file = try await onThread { try TableFile(path, sheet: sheet, encoding: encoding) }
+        let file = try await open(options)
         func analyzed(_ fileOptions: FileOptions) async throws -> FileAnalysis<Rows> {
             try await onThread { [preview = options.preview] in
                 if let preview {
@@ -90,12 +100,7 @@ struct ImportJob {
         _ file: TableFile,
         _ analysis: FileAnalysis<Rows>
     ) async throws {
-        let read = try await options.connection.withClient(
-            actor: options.author.resolved,
-            timeout: options.limits.timeout,
-            attemptTimeout: .seconds(5),
-            isHurried: options.hurry
-        ) { client in
+        let read = try await options.withClient { client in
             // The first request uses the ordinary short timeout, so that an unreachable cluster fails quickly.
             let position = try await client.position(within: options.connection.timeout)
             let locationNames = LocationNames(try await client.locations(from: position))
@@ -115,9 +120,8 @@ struct ImportJob {
                 keepsFields: options.mend != nil || analysis.isOfPurchasing
             )
             if let path = options.mend {
-                refusedRowsFile = try CSVWriter(path)
-                columnCount = analysis.columnTexts.count
-                try refusedRowsFile?.write(analysis.columnTexts + ["why"])
+                try startRefusedRows(at: path)
+                try nameRefusedColumns(analysis.columnTexts)
             }
             if let planned = PurchasingEntries(entries, client, limits: options.limits) {
                 try await run(planned, at: client)
@@ -129,9 +133,6 @@ struct ImportJob {
             remark(entries.note)
             return entries.recordsRead
         }
-        progress.clear()
-        try rejects.close()
-        try refusedRowsFile?.close()
         try finish(read: read, catalogueRead: commands?.count)
     }
 
@@ -146,7 +147,7 @@ struct ImportJob {
         remark(planned.note)
     }
 
-    private mutating func remark(_ note: String?) {
+    mutating func remark(_ note: String?) {
         if let note { understood = understood.map { "\($0) \(note)" } ?? note }
     }
 
@@ -165,7 +166,7 @@ struct ImportJob {
             var tally = ImportTally()
             try await run.run(commands) { batch, outcomes in
                 for outcome in outcomes { tally.count(outcome) }
-                try rejects.name(batch, outcomes, before: progress.clear)
+                try rejects.add(batch, outcomes)
             }
             catalogue = tally
             guard tally.unanswered == 0 else { return }
@@ -207,21 +208,36 @@ struct ImportJob {
         for (index, outcome) in outcomes.enumerated() {
             lines.count(outcome, rows: batch.entries[index].rows)
             guard case .refused(let rejection) = outcome else { continue }
-            for fields in batch.entries[index].fields {
-                let padding = max(0, columnCount - fields.count)
-                try refusedRowsFile?.write(
-                    fields.map(FormulaGuard.sameCell) + Array(repeating: "", count: padding)
-                        + ["\(rejection.reason): \(rejection.message)"]
-                )
-            }
+            for fields in batch.entries[index].fields { try copyRefused(fields, rejection) }
         }
-        try rejects.name(batch, outcomes, before: progress.clear)
+        try rejects.add(batch, outcomes)
         progress.show(bytes: batch.bytesConsumed, lines: lines.total)
+    }
+
+    // MARK: - The file of refused rows
+
+    mutating func startRefusedRows(at path: String) throws { refusedRowsFile = try CSVWriter(path) }
+
+    mutating func nameRefusedColumns(_ texts: [String]) throws {
+        columnCount = texts.count
+        try refusedRowsFile?.write(texts + ["why"])
+    }
+
+    mutating func copyRefused(_ fields: [String], _ rejection: Rejection) throws {
+        let padding = max(0, columnCount - fields.count)
+        try refusedRowsFile?.write(
+            fields.map(FormulaGuard.sameCell) + Array(repeating: "", count: padding)
+                + ["\(rejection.reason): \(rejection.message)"]
+        )
     }
 
     // MARK: - The end
 
-    private func finish(read: Int, catalogueRead: Int?) throws {
+    /// Closes the files of refused lines, prints the report, and throws if the import has failed.
+    mutating func finish(read: Int, catalogueRead: Int?) throws {
+        progress.clear()
+        try rejects.close()
+        try refusedRowsFile?.close()
         let seconds = max(Double(progress.elapsed.milliseconds) / 1_000, 0.001)
         let rate = Int(Double(lines.total) / seconds)
         var json: JSONValue = [
@@ -239,6 +255,11 @@ struct ImportJob {
             "milliseconds": .integer(progress.elapsed.milliseconds),
             "linesPerSecond": .integer(Int64(rate)),
         ]
+        if let products { json += products.json }
+        if !omissions.isEmpty {
+            let counts = omissions.sorted { $0.key < $1.key }
+            json += ["omissions": .object(counts.map { .init(name: $0.key, value: .integer(Int64($0.value))) })]
+        }
         if let effects { json += ["effects": effects.json] }
         let summary = ImportSummary(
             lines: lines,
@@ -247,10 +268,11 @@ struct ImportJob {
             catalogueRead: catalogueRead,
             isDryRun: options.dryRun
         )
-        let repeatNote = isOfPurchasing ? nil : cameBefore ?? lines.alreadyThereNote
+        let repeatNote = isOfPurchasing || products != nil ? nil : cameBefore ?? lines.alreadyThereNote
+        let parts = products.map { [$0.table(isDryRun: options.dryRun)] } ?? []
         Report(
             json: json,
-            tables: (effects?.tables ?? []) + summary.tables,
+            tables: (effects?.tables ?? []) + parts + summary.tables,
             notes: [understood, repeatNote].compactMap(\.self)
                 + (effects?.notes ?? [])
                 + [
@@ -274,6 +296,9 @@ struct ImportJob {
             try await body()
         } catch let error where error is ByteSourceError || error is FileError {
             var failure = CommandFailure("\(error)")
+            if let questions = (error as? FileError)?.questions, !questions.isEmpty {
+                failure.json += ["questions": .array(questions.map(\.json))]
+            }
             failure.printsJSON = format == .json
             throw failure
         }

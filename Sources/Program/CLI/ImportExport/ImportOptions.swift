@@ -4,6 +4,7 @@ import CLIOutput
 import Foundation
 import ImportExport
 import Ledger
+import LedgerClient
 import ProcessSupport
 import Tabular
 
@@ -151,6 +152,14 @@ struct ImportOptions: ParsableArguments {
     )
     var perSize: String?
 
+    @Option(
+        help: ArgumentHelp(
+            "The supplier of all lines, by its id, name or tax id, for a price list or orders that name none.",
+            valueName: "supplier"
+        )
+    )
+    var supplier: String?
+
     @Option(help: "The decimal separator that the file uses.")
     var decimal: DecimalSign?
 
@@ -188,6 +197,7 @@ struct ImportOptions: ParsableArguments {
             throw ValidationError("--per-store can't be used with --at or --per-size")
         }
         if at?.isEmpty == true { throw ValidationError("--at must not be empty") }
+        if supplier?.isEmpty == true { throw ValidationError("--supplier must not be empty") }
         for text in map { _ = try ColumnMap.parsed(text) }
     }
 
@@ -223,8 +233,20 @@ struct ImportOptions: ParsableArguments {
             clearsEmpty: clearEmpty
         )
         options.location = at
+        options.supplier = supplier
         options.spread = perStore.map(ColumnSpread.perStore) ?? perSize.map(ColumnSpread.perSize)
         return options
+    }
+
+    /// Runs `body` with a client that has the import's actor, timeouts and priority.
+    func withClient<Value>(_ body: (EstoqueClient) async throws -> Value) async throws -> Value {
+        try await connection.withClient(
+            actor: author.resolved,
+            timeout: limits.timeout,
+            attemptTimeout: .seconds(5),
+            isHurried: hurry,
+            body
+        )
     }
 
     var limits: ImportLimits {

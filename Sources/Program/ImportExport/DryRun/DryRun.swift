@@ -30,6 +30,7 @@ package struct DryRun<Reader: LedgerReader> {
         onBatch: (ImportBatch, [EntryOutcome]) throws -> Void
     ) async throws {
         var isFirst = true
+        denials = [:]
         while let batch = try await source.next() {
             if isFirst, let notice = try await comparison.begin(batch) {
                 onNotice(notice)
@@ -89,7 +90,7 @@ package struct DryRun<Reader: LedgerReader> {
 
     /// Checks permissions once for each set of things that commands touch.
     ///
-    /// That suffices because an import has one kind of command.
+    /// That suffices because a source has one kind of command.
     private mutating func loadDenials(of batch: ImportBatch) async throws {
         var samples: [Set<CommandReach>?: Command] = [:]
         for command in batch.entries.compactMap(\.command) where denials[command.reach] == nil {

@@ -48,6 +48,12 @@ package struct DryRunEffects {
         )
     }
 
+    /// Adds the changes that a later part of the same import would make.
+    mutating func addChanges(of other: Self) {
+        changes += other.changes
+        same += other.same
+    }
+
     /// Counts an edit that would change nothing.
     mutating func noteSame() { same += 1 }
 

@@ -28,7 +28,9 @@ struct DryRunLedger {
             edit.expectedVersion = nil
             let present = rows.itemKey(edit.sku).flatMap { rows.item($0) }
             try dryRun(edit.command)
-            effects.note(edit.edited(present), over: present)
+            let item = edit.edited(present)
+            measures[item.sku] = item.measure
+            effects.note(item, over: present)
         case .upsertLocation(var edit):
             edit.expectedVersion = nil
             let present = rows.locationKey(edit.id).flatMap { rows.location($0) }

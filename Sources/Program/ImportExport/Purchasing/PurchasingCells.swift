@@ -54,8 +54,18 @@ struct PurchasingCells: Sendable {
 
     func sku(_ row: TableRow) throws(Rejection) -> SKU { try format.sku(text("sku", row)) }
 
+    /// Returns the supplier that the row or the user names, and refuses a row that contradicts the user.
     func supplier(_ row: TableRow) throws(Rejection) -> Supplier {
-        try state.suppliers.supplier(code("supplier", row))
+        let name = try code("supplier", row)
+        guard let given = format.supplier else { return try state.suppliers.supplier(name) }
+        let supplier = try state.suppliers.supplier(given)
+        guard try state.suppliers.supplier(name.isEmpty ? given : name).id == supplier.id else {
+            throw Rejection(
+                .invalidSupplier,
+                "supplier '\(Printable.shortened(name))' is not \(supplier.id), whose list this is"
+            )
+        }
+        return supplier
     }
 
     func location(_ row: TableRow) throws(Rejection) -> LocationID {

@@ -2,6 +2,7 @@ import CLIOutput
 import Ledger
 import LedgerAPI
 package import LedgerClient
+import ProcessSupport
 import Synchronization
 
 /// Turns the lines of a purchasing file into the commands that are still needed, and dry-runs them.
@@ -18,18 +19,23 @@ package final class PurchasingEntries: EntrySource {
     private let client: EstoqueClient
     private let limits: ImportLimits
     private let needsWholeFile: Bool
+    private let followsItems: Bool
     private let state: Mutex<State>
 
     /// Wraps a file's entries, or returns nil if the file is of another kind.
+    ///
+    /// With `followsItems`, the same import creates the items and their stock, which a dry run's cluster thus lacks.
     package init?<Rows: RowMapping>(
         _ file: FileEntries<Rows>,
         _ client: EstoqueClient,
-        limits: ImportLimits
+        limits: ImportLimits,
+        followsItems: Bool = false
     ) {
         guard let rows = file.rows as? any PurchasingRows else { return nil }
         self.file = file
         self.client = client
         self.limits = limits
+        self.followsItems = followsItems
         needsWholeFile = type(of: rows).needsWholeFile
         // An edit needs a new request id, because it may restore an earlier value. An order keeps its id, so that two
         // imports that run at the same time create it once.
@@ -52,9 +58,9 @@ package final class PurchasingEntries: EntrySource {
         while let (batch, records) = try await nextPlan() {
             let commands = batch.entries.map(\.command)
             let rejections = try await client.read(Set(commands.indices)) {
-                client,
-                index -> Rejection? in
+                [followsItems] client, index -> Rejection? in
                 guard let command = commands[index] else { return nil }
+                if followsItems { return try await client.denial(of: command) }
                 return try await client.rejection(of: command)
             }
             let outcomes = batch.entries.indices.map { index -> EntryOutcome in
@@ -102,7 +108,7 @@ package final class PurchasingEntries: EntrySource {
     /// Refuses the lines of unknown items here, because the ledger would refuse a whole order and not name the line.
     private func refusingUnknownItems(_ entries: [ImportEntry]) async throws -> [ImportEntry] {
         let skus = Set(entries.compactMap { $0.command?.itemOfLine })
-        guard !skus.isEmpty else { return entries }
+        guard !skus.isEmpty, !followsItems else { return entries }
         let items = try await client.items(skus, from: client.position(), callSize: 250)
         return entries.map { entry in
             guard let sku = entry.command?.itemOfLine, items[sku] == nil else { return entry }
@@ -124,6 +130,12 @@ extension FileAnalysis {
         var state = PurchasingState(placesOrders: placesOrders)
         try await rows.load(&state, from: client)
         format.purchasing = state
+        guard let supplier = format.supplier else { return }
+        do throws(Rejection) {
+            _ = try state.suppliers.supplier(supplier)
+        } catch {
+            throw FileError("--supplier: \(error.message)", asking: FileQuestion(.supplier))
+        }
     }
 }
 

@@ -11,7 +11,7 @@ struct ReceiptCosts: Sendable {
         .optional("total_cost", ["linecost", "custototal", "costototal", "costetotal"]),
         .currency,
     ]
-    fileprivate static let costs = ["unit_cost", "total_cost"]
+    static let costs = ["unit_cost", "total_cost"]
 
     private let cells: PurchasingCells
 

@@ -1,7 +1,7 @@
 import CLIOutput
 package import Ledger
 import LedgerClient
-import ProcessSupport
+package import ProcessSupport
 package import Tabular
 
 /// Maps the rows of a file of suppliers' items, with a row for each code that a supplier has for an item.
@@ -45,8 +45,13 @@ package struct SupplierItemRows: RowMapping {
 
     private let cells: PurchasingCells
 
-    package init(_ header: TableHeader, _ format: FieldFormat) {
+    package init(_ header: TableHeader, _ format: FieldFormat) throws(FileError) {
         cells = PurchasingCells(header, format)
+        // A supplier calls our cost its price, but a shop's own list may have the selling price under that name.
+        let prices = header.unmatched.map { header.texts[$0] }.filter(RivalPrices.looksLikePrice)
+        if format.supplier != nil, cells.indexes("pack_cost", "unit_cost").isEmpty, !prices.isEmpty {
+            throw .choice(of: "pack_cost", among: prices, because: "the file has no column of costs")
+        }
     }
 
     package var subject: [Int] { cells.indexes("sku", "supplier", "code") }

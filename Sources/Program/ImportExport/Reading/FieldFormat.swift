@@ -10,6 +10,8 @@ package struct FieldFormat: Sendable {
     var currency: String?
     /// The ledger's currency, which applies if neither the file, the user nor the present price names one.
     var ledgerCurrency = ""
+    /// The id, name or tax id of the supplier that the user has named for all lines.
+    var supplier: String?
     /// Whether an empty cell clears the existing value, instead of leaving it unchanged.
     var clearsEmpty = false
     /// The file's barcodes, if their column was recognized by a synonym.

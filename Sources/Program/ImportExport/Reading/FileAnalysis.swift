@@ -14,6 +14,8 @@ package struct FileAnalysis<Rows: RowMapping>: Sendable {
     /// The rows that share their subject, such as a SKU, with another row.
     private var duplicates: DuplicateDetector
     private var notes: [String]
+    /// What the numbers of the columns that are read show about the decimal sign.
+    let numbers: DecimalSignDetector
     /// The positions of the columns that the import reads.
     private let readColumns: [Int]
     /// A hash of the file's rows that doesn't depend on their order.
@@ -30,8 +32,14 @@ package struct FileAnalysis<Rows: RowMapping>: Sendable {
         as rows: Rows.Type = Rows.self,
         _ options: FileOptions = FileOptions()
     ) throws {
-        shape = try FileShape(of: input, as: rows, options)
-        if rows.kind == StockRows.kind { shape.found.header.leaveOutOpeningCosts(options.columns) }
+        try self.init(of: input, FileShape(of: input, as: rows, options), options)
+        try settleDecimalSign(by: numbers, options)
+    }
+
+    /// Reads the whole file once, and leaves its decimal sign to ``settleDecimalSign(by:_:)``.
+    init(of input: some TableInput, _ given: FileShape, _ options: FileOptions) throws {
+        shape = given
+        if Rows.kind == StockRows.kind { shape.found.header.leaveOutOpeningCosts(options.columns) }
         let header = shape.found.header
         var barcodes = GuessedBarcodes(header)
         let ignored = Rows.columns.filter { !$0.isRead }.map(\.name)
@@ -40,6 +48,7 @@ package struct FileAnalysis<Rows: RowMapping>: Sendable {
         }
         var format = FieldFormat()
         format.currency = options.currency
+        format.supplier = options.supplier
         format.clearsEmpty = options.clearsEmpty
         let rows = try Rows(header, format)
         var reader = try shape.lines(of: input)
@@ -77,16 +86,7 @@ package struct FileAnalysis<Rows: RowMapping>: Sendable {
             }
         }
         try letters.check()
-        // The known systems write no thousands separators, but a spreadsheet that has saved the file again may.
-        let isAsExported = shape.system != nil && shape.found.separator == UInt8(ascii: ",")
-        if options.decimal == nil, !isAsExported {
-            guard !numbers.needsMeasures else { throw LedgerDetailsNeeded() }
-            notes += [numbers.summary].compactMap(\.self)
-        }
-        format.decimal = try numbers.decimalSign(
-            configured: options.decimal,
-            trustsPoints: isAsExported
-        )
+        self.numbers = numbers
         format.guessedBarcodes = barcodes
         for index in amounts {
             format.columnMarks[index] = CurrencyMark.ending(header.texts[index])
@@ -103,7 +103,29 @@ package struct FileAnalysis<Rows: RowMapping>: Sendable {
         digest = "\(sum.0) \(sum.1)"
     }
 
-    private var found: HeaderSearch.Found { shape.found }
+    /// Chooses the decimal sign, and throws if neither the user nor the file's numbers say which it is.
+    mutating func settleDecimalSign(by numbers: DecimalSignDetector, _ options: FileOptions) throws {
+        // The known systems write no thousands separators, but a spreadsheet that has saved the file again may.
+        let isAsExported = shape.system != nil && shape.found.separator == UInt8(ascii: ",")
+        if options.decimal == nil, !isAsExported {
+            guard !numbers.needsMeasures else { throw LedgerDetailsNeeded() }
+            notes += [numbers.summary].compactMap(\.self)
+        }
+        format.decimal = try numbers.decimalSign(
+            configured: options.decimal,
+            trustsPoints: isAsExported
+        )
+    }
+
+    var found: HeaderSearch.Found { shape.found }
+
+    /// The phrases of ``understood`` that are not about separators, the encoding or headings.
+    var remarks: [String] { (shape.layout?.notes ?? []) + notes }
+
+    /// The number of items, lines or units that another system's export keeps from sale, by the name of the reason.
+    package var omissions: [String: Int] {
+        Dictionary(uniqueKeysWithValues: (shape.layout?.omissions ?? [:]).map { ($0.key.rawValue, $0.value) })
+    }
 
     /// Returns a new reader for the file's lines.
     func lines(of input: some TableInput) throws -> LineReader {
@@ -178,7 +200,10 @@ package struct FileAnalysis<Rows: RowMapping>: Sendable {
     }
 
     /// A sentence for the user on how the file was read, or nil if it has the same format as an export.
-    package var understood: String? {
+    package var understood: String? { understood(adding: []) }
+
+    /// Returns ``understood`` with further phrases, unless it has them already.
+    func understood(adding others: [String]) -> String? {
         var parts: [String] = []
         switch found.separator {
         case UInt8(ascii: ";"): parts.append("semicolons")
@@ -194,6 +219,7 @@ package struct FileAnalysis<Rows: RowMapping>: Sendable {
         let unused = found.header.unused
         if !unused.isEmpty { sentences.append("not used: " + unused.joined(separator: ", ")) }
         sentences += notes
+        for phrase in others where !sentences.contains(phrase) { sentences.append(phrase) }
         let text = sentences.filter { !$0.isEmpty }.joined(separator: "; ")
         return text.isEmpty ? nil : "Read as: \(text)."
     }
@@ -208,6 +234,14 @@ package struct FileOptions: Sendable {
     /// The id or name of the location that all lines are for.
     package var location: String?
     package var spread: ColumnSpread?
+    /// The id, name or tax id of the supplier that all lines are about.
+    package var supplier: String? {
+        didSet { columns.givenByOption = supplier == nil ? [] : ["supplier"] }
+    }
+    /// Whether rows of a products file that lack a SKU of their own get one.
+    package var makesSKUs = false
+    /// Whether the file's items, stock and costs are imported in one go, so that no note need suggest a further import.
+    var isWhole = false
     /// The ledger's locations, which must be supplied if the analysis throws ``LedgerDetailsNeeded``.
     package var locations: [Location]?
     /// The ledger's measured items, which must be supplied along with ``locations``.

@@ -59,7 +59,7 @@ struct MojibakeDetector {
 }
 
 /// Infers the decimal sign from all of a file's numbers.
-struct DecimalSignDetector {
+struct DecimalSignDetector: Sendable {
     private struct Example {
         var line: Int
         var text: String
@@ -102,6 +102,13 @@ struct DecimalSignDetector {
         }
     }
 
+    /// Adds what another detector has seen in other columns of the same file.
+    mutating func merge(_ other: Self) {
+        (point, comma) = (point ?? other.point, comma ?? other.comma)
+        (openPoint, openComma) = (openPoint ?? other.openPoint, openComma ?? other.openComma)
+        weight = weight ?? other.weight
+    }
+
     /// Returns the unit of a quantity that can have three decimal places, or an empty one until the measures are known.
     private func unit(of row: TableRow, _ field: NumberField) -> String? {
         guard let sku = field.sku.flatMap({ try? FieldText.sku(row.trimmed($0)) }) else {
@@ -134,7 +141,8 @@ struct DecimalSignDetector {
                 line \(point.line) has '\(Printable.shortened(point.text))' but line \(comma.line) has \
                 '\(Printable.shortened(comma.text))': choose the decimal separator with --decimal point or --decimal \
                 comma; nothing was imported
-                """
+                """,
+                asking: FileQuestion(.decimal, example: Printable.shortened(comma.text))
             )
         case (nil, _?): return .comma
         case (_?, nil): return .point
@@ -147,7 +155,8 @@ struct DecimalSignDetector {
             """
             '\(Printable.shortened(open.text))' on line \(open.line) may mean thousands or decimals: choose the \
             decimal separator with --decimal comma or --decimal point; nothing was imported
-            """
+            """,
+            asking: FileQuestion(.decimal, example: Printable.shortened(open.text))
         )
     }
 }
@@ -193,6 +202,19 @@ struct DuplicateDetector {
 struct RivalPrices {
     /// The names of columns that have a price only for some items, or may have another amount than the price.
     private static let doubtful = ["saleprice", "valor", "valorunitario"]
+    /// The words that make a heading name another amount than an item's usual price.
+    private static let otherAmounts: Set = [
+        "cost", "custo", "costo", "coste", "purchase", "compra", "supplier", "fornecedor",
+        "proveedor", "wholesale", "atacado", "mayoreo", "total", "sale", "special", "compare",
+        "promo", "promocional", "oferta", "old", "antigo", "anterior",
+    ]
+
+    /// Returns whether a heading that is no known name of the price looks like one, as `Price tax excluded` does.
+    static func looksLikePrice(_ text: String) -> Bool {
+        let words = ColumnName.words(of: text)
+        return words.contains(where: ["price", "preco", "precio"].contains)
+            && !words.contains(where: otherAmounts.contains)
+    }
 
     private let header: TableHeader
     private let chosen: Int
@@ -206,7 +228,8 @@ struct RivalPrices {
         rivals = header.texts.indices.filter { index in
             let name = ColumnName.simplified(header.texts[index])
             return header.names[index] == nil && map.meaning(of: header.texts[index]) == nil
-                && names.contains(name) && !Self.doubtful.contains(name)
+                && (names.contains(name) || Self.looksLikePrice(header.texts[index]))
+                && !Self.doubtful.contains(name)
         }
     }
 
@@ -222,7 +245,12 @@ struct RivalPrices {
             """
             both \(one) and \(other) could be the price, and line \(row.line) has only \(other): choose with \
             --map "\(other)=price" or --map "\(one)=price"; nothing was imported
-            """
+            """,
+            asking: FileQuestion(
+                .column,
+                field: "price",
+                columns: [header.texts[chosen], header.texts[rival]]
+            )
         )
     }
 }

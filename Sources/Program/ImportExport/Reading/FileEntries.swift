@@ -23,19 +23,23 @@ package final class FileEntries<Rows: RowMapping>: EntrySource {
     private let limits: ImportLimits
     private let keepsFields: Bool
     private let measures: Measures
+    private let passesOver: (@Sendable (TableRow) -> Bool)?
 
     /// Creates the source.
     ///
-    /// With `keepsFields`, each entry also carries its rows' original cells, for `--mend`.
+    /// With `keepsFields`, each entry also carries its rows' original cells, for `--mend`. The lines for which
+    /// `passesOver` returns true are skipped, whatever they contain.
     package init(
-        _ input: some TableInput,
+        _ input: any TableInput,
         _ analysis: FileAnalysis<Rows>,
         locationNames: LocationNames,
         measures: Measures,
         importID: String?,
         limits: ImportLimits,
-        keepsFields: Bool = false
+        keepsFields: Bool = false,
+        passesOver: (@Sendable (TableRow) -> Bool)? = nil
     ) throws {
+        self.passesOver = passesOver
         self.analysis = analysis
         self.limits = limits
         self.keepsFields = keepsFields
@@ -108,6 +112,7 @@ package final class FileEntries<Rows: RowMapping>: EntrySource {
         }
         state.rowsRead += 1
         var entry = ImportEntry(line: state.row.line, content: .settled(.skipped))
+        if passesOver?(state.row) == true { return entry }
         switch state.reader.exception {
         case nil:
             entry.content = content(of: state.row)

@@ -8,12 +8,22 @@ enum HeaderSearch {
         /// The line number of the header row.
         var line: Int
         var header: TableHeader
+
+        /// Returns a reader for the file's own rows below the header.
+        func rows(of input: some TableInput, totals: TotalsRow? = nil) throws -> LineReader {
+            LineReader(
+                try input.reader(separator: separator),
+                below: line,
+                width: header.count,
+                totals: totals ?? TotalsRow(header)
+            )
+        }
     }
 
     /// The maximum number of non-blank rows that are searched for the header.
     static let rowsMax = 30
 
-    static func find<Rows: RowMapping>(
+    static func find<Rows: TableKind>(
         in input: some TableInput,
         of rows: Rows.Type,
         map: ColumnMap,
@@ -47,7 +57,13 @@ enum HeaderSearch {
                 }
             }
         }
-        if let best { return best.found }
+        // A title row that passes for a header must not hide what is wrong with the real one.
+        if let best, needsLocation || best.score >= nearest?.score ?? 0 {
+            // In a list with a column for each store, headings such as `Warehouse` are stores.
+            let skipped = needsLocation ? nil : TableColumn.location.name
+            try ColumnChoice.check(best.found, of: rows, in: input, except: skipped)
+            return best.found
+        }
         let cause =
             nearest?.error.description ?? "the file is empty; its first line must name the columns"
         // Add the notes, which name the sheet that was read: it may be only a cover sheet.
@@ -55,11 +71,11 @@ enum HeaderSearch {
         if input.encoding != .utf8 {
             phrases.append("the file was read with --encoding \(input.encoding.rawValue)")
         }
-        throw FileError(phrases.joined(separator: "; "))
+        throw FileError(phrases.joined(separator: "; "), asking: nearest?.error.questions.first)
     }
 
     /// Returns the row that most resembles a header, for a file in which ``find(in:of:map:)`` finds no valid one.
-    static func guess<Rows: RowMapping>(
+    static func guess<Rows: TableKind>(
         in input: some TableInput,
         of rows: Rows.Type,
         map: ColumnMap
@@ -82,21 +98,17 @@ enum HeaderSearch {
     }
 
     /// Returns how many of the row's cells are known column names.
-    private static func score<Rows: RowMapping>(
+    private static func score<Rows: TableKind>(
         _ row: TableRow,
         of rows: Rows.Type,
         _ map: ColumnMap
     ) -> Int {
         guard row.problem == nil else { return 0 }
-        let known = Set(
-            rows.columns.flatMap {
-                [ColumnName.simplified($0.name)] + $0.alsoCalled
-            }
-        )
+        let known = Set(rows.columns.flatMap(\.ways))
         return (0..<row.count).count { index in
             let text = row.trimmed(index)
-            return known.contains(ColumnName.simplified(text)) || map.meaning(of: text) != nil
-                || rows.prefix.map { text.lowercased().hasPrefix($0) } == true
+            return ColumnName.forms(of: text).contains(where: known.contains) || map.meaning(of: text) != nil
+                || rows.prefixes.contains(where: text.lowercased().hasPrefix)
         }
     }
 }

@@ -4,15 +4,7 @@ package import ProcessSupport
 package import Tabular
 
 /// Converts the rows of one kind of import file into commands.
-package protocol RowMapping: Sendable {
-    /// The name of this kind of file.
-    ///
-    /// It is hashed into the lines' request ids, so it must not change.
-    static var kind: String { get }
-    static var columns: [TableColumn] { get }
-    /// The prefix of the names of free-form columns, such as `attribute:`, or nil if there are none.
-    static var prefix: String? { get }
-
+package protocol RowMapping: TableKind {
     init(_ header: TableHeader, _ format: FieldFormat) throws(FileError)
 
     /// Returns the command for a row, which must be well formed and must not be skipped.
@@ -49,8 +41,6 @@ package struct NumberField: Sendable {
 }
 
 extension RowMapping {
-    package static var prefix: String? { nil }
-
     package var subject: [Int] { [] }
     package var numbers: [NumberField] { [] }
 

@@ -13,9 +13,18 @@ package struct TableHeader: Sendable {
 
     /// The columns that were matched by a synonym, and not by their standard name or the user's mapping.
     private var guessed: Set<Int> = []
+    /// The columns that the user has mapped, also to nothing.
+    private var mapped: Set<Int> = []
+
+    /// Creates the header of the lines that a layout makes; `guessed` has indexes of `columns`.
+    init(_ columns: [(text: String, name: String)], guessed: Set<Int> = []) {
+        texts = columns.map(\.text)
+        names = columns.map(\.name)
+        self.guessed = guessed
+    }
 
     /// Matches each column by the user's mapping, or else by its standard name, or else by a synonym.
-    init<Rows: RowMapping>(
+    init<Rows: TableKind>(
         _ row: TableRow,
         of rows: Rows.Type,
         map: ColumnMap = ColumnMap(),
@@ -26,7 +35,11 @@ package struct TableHeader: Sendable {
         }
         texts = (0..<row.count).map(row.trimmed)
         names = try Self.names(texts, of: rows, map)
-        for (index, text) in texts.enumerated() where map.meaning(of: text) == nil {
+        for (index, text) in texts.enumerated() {
+            guard map.meaning(of: text) == nil else {
+                mapped.insert(index)
+                continue
+            }
             guard let name = names[index],
                 ColumnName.simplified(name) != ColumnName.simplified(text)
             else { continue }
@@ -34,11 +47,14 @@ package struct TableHeader: Sendable {
         }
         for column in rows.columns where column.isRequired && !names.contains(column.name) {
             let isLocation = column.name == TableColumn.location.name
-            guard needsLocation || !isLocation else { continue }
+            guard needsLocation || !isLocation, !map.givenByOption.contains(column.name) else {
+                continue
+            }
+            let isSupplier = column.name == "supplier" && rows.kind != SupplierRows.kind
             let others =
                 isLocation && ListKind(rawValue: rows.kind) != nil
                 ? "For one location's list, add --at LOCATION; for a column for each store, add --per-store. "
-                : ""
+                : isSupplier ? "For one supplier's list, add --supplier NAME. " : ""
             // Users follow the hint blindly, so name a column only if exactly one resembles the missing one.
             let alike = unused.filter {
                 $0.split { !$0.isLetter }.contains { $0.lowercased() == column.name.lowercased() }
@@ -48,7 +64,8 @@ package struct TableHeader: Sendable {
                 """
                 the column \(column.name) is missing; the file has \(Self.list(texts)). \(others)If it has another \
                 name there, add: --map "\(hint)=\(column.name)"
-                """
+                """,
+                asking: isSupplier ? FileQuestion(.supplier) : nil
             )
         }
     }
@@ -59,6 +76,16 @@ package struct TableHeader: Sendable {
     package func index(of name: String) -> Int? { names.firstIndex(of: name) }
 
     func isGuessed(_ index: Int) -> Bool { guessed.contains(index) }
+
+    func isMapped(_ index: Int) -> Bool { mapped.contains(index) }
+
+    /// The columns that neither the import nor the user has given a meaning.
+    var unmatched: [Int] {
+        texts.indices.filter { names[$0] == nil && !mapped.contains($0) && reasons[$0] == nil }
+    }
+
+    /// Gives a column another standard name, or none.
+    mutating func name(_ index: Int, _ name: String?) { names[index] = name }
 
     /// Leaves out a column that belongs to another kind of import, which `unused` then lists with the reason.
     mutating func leaveOut(_ index: Int, because reason: String) {
@@ -109,7 +136,7 @@ package struct TableHeader: Sendable {
 
     // MARK: - Matching
 
-    static func names<Rows: RowMapping>(
+    static func names<Rows: TableKind>(
         _ texts: [String],
         of rows: Rows.Type,
         _ map: ColumnMap
@@ -118,18 +145,20 @@ package struct TableHeader: Sendable {
         for name in names.compactMap(\.self) where !name.isEmpty && !rows.hasColumn(name) {
             throw FileError(
                 "'\(Printable.text(name))' is not a column of \(rows.kind); the known ones are "
-                    + list(rows.columns.map(\.name) + (rows.prefix.map { ["\($0)NAME"] } ?? []))
+                    + list(rows.columns.map(\.name) + rows.prefixes.map { "\($0)NAME" })
             )
         }
-        let simple = texts.map(ColumnName.simplified)
+        let forms = texts.map(ColumnName.forms)
         for column in rows.columns {
-            let own = names.indices.filter { names[$0] == column.name }
-            let ways = [ColumnName.simplified(column.name)] + column.alsoCalled
-            let found =
-                own.isEmpty
-                ? ways.lazy.map { way in
-                    names.indices.filter { names[$0] == nil && simple[$0] == way }
-                }.first { !$0.isEmpty } ?? [] : own
+            var found = names.indices.filter { names[$0] == column.name }
+            if found.isEmpty {
+                let free = names.indices.filter { names[$0] == nil }
+                // `ColumnChoice` asks about a tie, because that depends on the columns' values.
+                let best = free.compactMap { index in
+                    rows.fit(of: forms[index], to: column).map { (index: index, fit: $0) }
+                }.min { $0.fit < $1.fit }
+                if let best { found = free.filter { forms[$0][0] == forms[best.index][0] } }
+            }
             guard found.count < 2 else {
                 throw FileError(
                     """
@@ -140,7 +169,7 @@ package struct TableHeader: Sendable {
             }
             if let index = found.first { names[index] = column.name }
         }
-        if let prefix = rows.prefix {
+        for prefix in rows.prefixes {
             for (index, text) in texts.enumerated() where names[index] == nil {
                 names[index] = prefixed(text, prefix)
             }
@@ -167,13 +196,5 @@ package struct TableHeader: Sendable {
     private static func list(_ texts: [String]) -> String {
         let shown = texts.filter { !$0.isEmpty }.prefix(12).map(Printable.shortened)
         return shown.isEmpty ? "no names" : shown.joined(separator: ", ")
-    }
-}
-
-extension RowMapping {
-    /// Returns whether `name` is a valid column for this kind of file.
-    fileprivate static func hasColumn(_ name: String) -> Bool {
-        columns.contains { $0.name == name }
-            || prefix.map { name.hasPrefix($0) && name.count > $0.count } == true
     }
 }

@@ -5,10 +5,11 @@ import SystemPackage
 /// Lists the lines that were not imported, in a CSV file or on standard error.
 package struct RejectSink {
     private let file: FileDescriptor?
+    private var groups = FailureGroups()
 
     /// Creates or truncates the file at `path`.
     ///
-    /// With nil, lines go to standard error.
+    /// With nil, ``close()`` prints the lines on standard error, each error once.
     package init(path: String?) throws(FileError) {
         guard let path else {
             file = nil
@@ -28,25 +29,18 @@ package struct RejectSink {
     }
 
     /// Lists the lines of a batch that were refused or got no answer.
-    package func name(
-        _ batch: ImportBatch,
-        _ outcomes: [EntryOutcome],
-        before: () -> Void
-    ) throws(FileError) {
+    package mutating func add(_ batch: ImportBatch, _ outcomes: [EntryOutcome]) throws(FileError) {
         var text = ""
         for (index, outcome) in outcomes.enumerated() {
             guard let (reason, message) = outcome.failureReason else { continue }
             let entry = batch.entries[index]
-            let name = entry.name
-            text +=
-                file == nil
-                ? "\(name): \(reason): \(Printable.text(message))\n"
-                : "\(entry.line),\(reason),\(Self.quoted(message))\n"
+            if file == nil {
+                groups.add(line: entry.line, name: entry.name, reason: reason, message: message)
+            } else {
+                text += "\(entry.line),\(reason),\(Self.quoted(message))\n"
+            }
         }
-        guard !text.isEmpty else { return }
-        guard file == nil else { return try write(text) }
-        before()
-        Terminal.err(String(text.dropLast()))
+        if !text.isEmpty { try write(text) }
     }
 
     private func write(_ text: String) throws(FileError) {
@@ -58,6 +52,7 @@ package struct RejectSink {
     }
 
     package func close() throws(FileError) {
+        for text in groups.texts { Terminal.err(text) }
         do {
             try file?.close()
         } catch {
@@ -84,13 +79,13 @@ extension EntryOutcome {
 }
 
 extension ImportEntry {
-    /// The entry's name in a message, such as `line 7`, or `item TEA` if it doesn't come from one line.
-    fileprivate var name: String {
-        guard line == 0, case .command(let command, _) = content else { return "line \(line)" }
+    /// The name of an entry that doesn't come from one line, such as `item TEA`.
+    fileprivate var name: String? {
+        guard line == 0, case .command(let command, _) = content else { return nil }
         return switch command {
         case .upsertItem(let item): "item \(item.sku)"
         case .upsertLocation(let location): "location \(location.id)"
-        default: "line \(line)"
+        default: nil
         }
     }
 }

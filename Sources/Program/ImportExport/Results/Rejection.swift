@@ -33,6 +33,10 @@ extension Rejection {
         case isNew = "NOT_THERE_YET"
         /// Another row of the file has the same subject, such as the same SKU.
         case repeated = "REPEATED"
+        /// The SKU that would be made for a row belongs to another item.
+        case skuTaken = "SKU_TAKEN"
+        /// Another row has the same product and options under another SKU.
+        case sameVariant = "SAME_VARIANT"
         /// A count would make the stock on hand negative.
         case belowZero = "BELOW_ZERO"
         /// Opening stock was given for a level that already has other stock.

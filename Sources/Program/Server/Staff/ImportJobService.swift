@@ -6,7 +6,6 @@ import NIOCore
 import NodeHTTP
 import ProcessSupport
 import StaffHTTP
-import Threads
 
 /// Runs the imports that staff upload, each in a directory with its file, options and results.
 ///
@@ -125,52 +124,9 @@ actor ImportJobService: ImportService {
             guard FileManager.default.createFile(atPath: file, contents: nil),
                 let handle = FileHandle(forWritingAtPath: file)
             else { throw ImportRefusal.failed("could not save the file on the node's disk") }
-            return Upload(order: order, caller: caller, service: self, handle: handle)
+            return StaffImportUpload(order: order, caller: caller, service: self, handle: handle)
         } catch {
             throw (error as? ImportRefusal) ?? .failed("\(error.localizedDescription)")
-        }
-    }
-
-    /// An upload in progress, which writes its chunks to the import's directory.
-    private actor Upload: ImportUpload {
-        private let order: StaffImportJob
-        private let caller: ImportCaller?
-        private let service: ImportJobService
-        private let handle: FileHandle
-        private var bytes = 0
-
-        init(
-            order: StaffImportJob,
-            caller: ImportCaller?,
-            service: ImportJobService,
-            handle: FileHandle
-        ) {
-            self.order = order
-            self.caller = caller
-            self.service = service
-            self.handle = handle
-        }
-
-        func write(_ chunk: ByteBuffer) async throws(ImportRefusal) {
-            bytes += chunk.readableBytes
-            guard bytes <= UploadLimit.bytesMax else { throw .tooLong }
-            do {
-                try handle.write(contentsOf: Data(chunk.readableBytesView))
-                Writeback.begin(handle.fileDescriptor)
-            } catch {
-                throw .failed("could not save the file: \(error.localizedDescription)")
-            }
-        }
-
-        func finish() async throws(ImportRefusal) -> String {
-            guard bytes > 0 else { throw .malformed("the file is empty") }
-            try? handle.close()
-            return try await service.add(order, by: caller)
-        }
-
-        func abandon() async {
-            try? handle.close()
-            await service.forget(order.id)
         }
     }
 
@@ -184,7 +140,8 @@ actor ImportJobService: ImportService {
         return nil
     }
 
-    private func add(
+    /// Saves a job whose upload is complete, starts its check, and returns its state.
+    func add(
         _ order: StaffImportJob,
         by caller: ImportCaller?
     ) throws(ImportRefusal) -> String {
@@ -205,7 +162,7 @@ actor ImportJobService: ImportService {
         return try state(of: order.id, for: caller)
     }
 
-    private func forget(_ id: String) {
+    func forget(_ id: String) {
         orders[id] = nil
         try? FileManager.default.removeItem(atPath: path(id))
     }
@@ -347,7 +304,7 @@ actor ImportJobService: ImportService {
         try? save(order)
     }
 
-    // MARK: - What is told
+    // MARK: - Reports
 
     func list(for caller: ImportCaller?) -> String {
         let newest = orders.values.filter { $0.isSeen(by: caller) }
@@ -357,34 +314,11 @@ actor ImportJobService: ImportService {
     }
 
     func state(of id: String, for caller: ImportCaller?) throws(ImportRefusal) -> String {
-        let order = try order(id, for: caller)
-        var json = order.json
-        let progress = (text("progress", id) ?? "").split(separator: " ").compactMap { Int64($0) }
-        if progress.count == 3 {
-            json += [
-                "bytes": .integer(progress[0]),
-                "bytesTotal": .integer(progress[1]),
-                "lines": .integer(progress[2]),
-            ]
-        }
-        if running[id] == nil, let errors = text("errors", id), !errors.isEmpty {
-            json += ["message": .string(message(errors, of: order))]
-        }
-        var rendered = json.rendered
-        // Splice in the child's report, which is already one line of JSON. Skip a failure object, which `message`
-        // covers.
-        if running[id] == nil, let report = text("said", id), report.hasPrefix("{"),
-            !report.hasPrefix(#"{"outcome":"#)
-        {
-            rendered.removeLast()
-            rendered += ",\"report\":\(report.split(separator: "\n").first ?? "{}")}"
-        }
-        return rendered + "\n"
+        try output(of: order(id, for: caller)).state(isRunning: running[id] != nil) + "\n"
     }
 
     func preview(of id: String, for caller: ImportCaller?) throws(ImportRefusal) -> String {
-        _ = try order(id, for: caller)
-        if let preview = text("preview", id) { return preview }
+        if let preview = try output(of: order(id, for: caller)).text("preview") { return preview }
         guard running[id] == nil else { throw .busy("the file is still being read") }
         throw .malformed(
             "the file has no preview; the import's message says why, or check the file again"
@@ -407,45 +341,7 @@ actor ImportJobService: ImportService {
         return ByteBuffer(bytes: data)
     }
 
-    private func text(_ name: String, _ id: String) -> String? {
-        FileManager.default.contents(atPath: "\(path(id))/\(name)")
-            .map { String(decoding: $0, as: UTF8.self) }
-    }
-
-    /// Returns the last 4,000 characters of the child's error output, without `estoque: ` and the server's paths.
-    private func message(_ errors: String, of order: StaffImportJob) -> String {
-        var text = errors.trimmingCharacters(in: .whitespacesAndNewlines)
-            .replacingOccurrences(of: "estoque: ", with: "")
-            .replacingOccurrences(of: "\(path(order.id))/\(order.file)", with: order.name)
-            .replacingOccurrences(of: "\(path(order.id))/", with: "")
-        if let certificates, certificates.contains("/") {
-            text = text.replacingOccurrences(of: certificates, with: "certificates")
-        }
-        return String(text.suffix(4_000))
-    }
-}
-
-extension StaffImportJob {
-    /// Returns whether the caller may see this job.
-    ///
-    /// Users see their own jobs and admins see all. Without roles, everyone sees all.
-    fileprivate func isSeen(by caller: ImportCaller?) -> Bool {
-        guard let caller else { return true }
-        return caller.isAdmin || owner == caller.name
-    }
-
-    /// The job's basic fields as JSON, which both the list and the detail replies include.
-    fileprivate var json: JSONValue {
-        let options = options.sorted { $0.key < $1.key }
-            .map { JSONValue.Member(name: $0.key, value: .string($0.value)) }
-        let json: JSONValue = [
-            "id": .string(id),
-            "name": .string(name),
-            "kind": .string(kind),
-            "phase": .string(phase.rawValue),
-            "takenAt": .integer(takenAt),
-            "wishes": .object(options),
-        ]
-        return owner.map { json + ["owner": .string($0)] } ?? json
+    private func output(of order: StaffImportJob) -> ImportJobOutput {
+        ImportJobOutput(job: order, directory: path(order.id), certificates: certificates)
     }
 }

@@ -1,4 +1,5 @@
 import Foundation
+import JSON
 import NodeHTTP
 import StaffHTTP
 
@@ -36,7 +37,7 @@ struct StaffImportJob: Codable, Equatable, Sendable {
 
     /// The kinds of file that staff can import, named like the subcommands of `estoque import`.
     static let kinds = [
-        "items", "locations", "offers", "stock", "reservations", "suppliers", "supplier-items",
+        "products", "items", "locations", "offers", "stock", "reservations", "suppliers", "supplier-items",
         "minmax", "purchase-orders", "opening-costs",
     ]
 
@@ -44,11 +45,12 @@ struct StaffImportJob: Codable, Equatable, Sendable {
     private static let valueOptions = [
         "decimal": "--decimal", "currency": "--currency", "sheet": "--sheet",
         "columns": "--map", "delivery": "--import-id", "at": "--at", "perStore": "--per-store",
-        "perSize": "--per-size", "encoding": "--encoding",
+        "perSize": "--per-size", "encoding": "--encoding", "supplier": "--supplier",
     ]
     private static let flags = [
         "continue": "--continue", "clearEmpty": "--clear-empty", "newCodes": "--new-codes",
         "acceptShortHistory": "--accept-short-history", "place": "--place",
+        "makeSKUs": "--make-skus",
     ]
 
     var id: String
@@ -110,7 +112,7 @@ struct StaffImportJob: Codable, Equatable, Sendable {
                 for line in value.split(whereSeparator: \.isNewline) {
                     arguments.append("\(option)=\(line)")
                 }
-            } else if let flag = Self.flags[name] {
+            } else if let flag = Self.flags[name], name != "makeSKUs" || kind == "products" {
                 arguments.append(flag)
             }
         }
@@ -134,5 +136,30 @@ struct StaffImportJob: Codable, Equatable, Sendable {
             }
         }
         return nil
+    }
+}
+
+extension StaffImportJob {
+    /// Returns whether the caller may see this job.
+    ///
+    /// Users see their own jobs and admins see all. Without roles, everyone sees all.
+    func isSeen(by caller: ImportCaller?) -> Bool {
+        guard let caller else { return true }
+        return caller.isAdmin || owner == caller.name
+    }
+
+    /// The job's basic fields as JSON, which both the list and the detail replies include.
+    var json: JSONValue {
+        let options = options.sorted { $0.key < $1.key }
+            .map { JSONValue.Member(name: $0.key, value: .string($0.value)) }
+        let json: JSONValue = [
+            "id": .string(id),
+            "name": .string(name),
+            "kind": .string(kind),
+            "phase": .string(phase.rawValue),
+            "takenAt": .integer(takenAt),
+            "wishes": .object(options),
+        ]
+        return owner.map { json + ["owner": .string($0)] } ?? json
     }
 }
