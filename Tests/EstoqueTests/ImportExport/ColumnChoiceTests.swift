@@ -86,13 +86,18 @@ import Testing
 
 @Suite struct `Making SKUs` {
     @Test func `made SKUs never change`() {
-        #expect(MadeSKU.make(MadeSKU.part("Calça  jeans"), ["Azul-céu", "38,5"]).text == "CALCA-JEANS-AZUL-CEU-38.5")
+        #expect(
+            MadeSKU.make(MadeSKU.part("Calça  jeans"), ["Azul-céu", "38,5"]).text
+                == "CALCA-JEANS-AZUL-CEU-38.5"
+        )
         #expect(MadeSKU.make("cam/1", ["p"]).text == "cam/1-P")
     }
 
     @Test func `long names and other scripts give valid SKUs that differ`() {
         let long = String(repeating: "LONG", count: 20)
-        let skus = [(long, "S"), (long, "M"), ("茶碗", "大"), ("茶碗", "小")].map { MadeSKU.make($0, [$1]) }
+        let skus = [(long, "S"), (long, "M"), ("茶碗", "大"), ("茶碗", "小")].map {
+            MadeSKU.make($0, [$1])
+        }
         #expect(Set(skus).count == 4)
         #expect(skus.allSatisfy { SKU($0.text) != nil })
     }

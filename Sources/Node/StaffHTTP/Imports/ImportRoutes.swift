@@ -154,7 +154,10 @@ extension StaffHandler {
         + [
             ("continue", "Continues an earlier import of the same file."),
             ("clearEmpty", "An empty cell clears its value."),
-            ("makeSKUs", "Makes SKUs for products without a code, and for variants that share one."),
+            (
+                "makeSKUs",
+                "Makes SKUs for products without a code, and for variants that share one."
+            ),
             ("place", "Places the purchase orders that have no state."),
             (
                 "newCodes",

@@ -19,7 +19,9 @@ extension OpenAPI {
             optional: ["owner", "bytes", "bytesTotal", "lines", "message", "questions", "report"]
         ),
         "ImportQuestion": closed([
-            "topic": oneOf(["column", "stores", "skus", "currency", "decimal", "location", "supplier"]),
+            "topic": oneOf([
+                "column", "stores", "skus", "currency", "decimal", "location", "supplier",
+            ]),
             "field": optionalText, "columns": ["type": "array", "items": ["type": "string"]],
             "example": optionalText,
         ]),
@@ -60,7 +62,8 @@ extension OpenAPI {
                     "count": ["type": "integer"],
                     "lines": [
                         "type": "array", "items": ["type": "array", "items": ["type": "integer"]],
-                        "description": "The first runs of lines with this error, each as its first and its last line.",
+                        "description":
+                            "The first runs of lines with this error, each as its first and its last line.",
                     ],
                     "messages": ["type": "array", "items": ["type": "string"]],
                     "values": ["type": "array", "items": ["type": "string"]],

@@ -64,7 +64,7 @@ struct ExportStock: AsyncParsableCommand {
         }
         try await options.read(client, ExportItems.page) { page, _ in
             for item in page where entries[item.sku] != nil {
-                entries[item.sku]?.title = item.title
+                entries[item.sku]?.title = item.displayName
                 entries[item.sku]?.shelf = item.attributes.value(of: shelf)
             }
         }

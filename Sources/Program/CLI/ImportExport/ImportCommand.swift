@@ -30,7 +30,8 @@ struct ImportCommand: AsyncParsableCommand {
             Exit codes: 0 all lines were imported, 1 some were refused, 69 the cluster did not answer.
             """,
         subcommands: [
-            ImportProducts.self, ImportItems.self, ImportLocations.self, ImportOffers.self, ImportStock.self,
+            ImportProducts.self, ImportItems.self, ImportLocations.self, ImportOffers.self,
+            ImportStock.self,
             ImportReservations.self, ImportSuppliers.self, ImportSupplierItems.self,
             ImportMinMax.self, ImportPurchaseOrders.self, ImportOpeningCosts.self,
             ImportInvoice.self, ImportOnlineRetail.self,

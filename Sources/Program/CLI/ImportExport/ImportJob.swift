@@ -47,7 +47,9 @@ struct ImportJob {
     static func run<Rows: RowMapping>(_ rows: Rows.Type, _ options: ImportOptions) async throws {
         if options.exitWithParent { ParentWatch.begin() }
         try await reportingFailures(as: options.connection.output) {
-            guard options.supplier == nil || rows is SupplierItemRows.Type || rows is PurchaseOrderRows.Type
+            guard
+                options.supplier == nil || rows is SupplierItemRows.Type
+                    || rows is PurchaseOrderRows.Type
             else { throw FileError("--supplier is only for supplier-items and purchase-orders") }
             let (file, analysis) = try await open(rows, options)
             var job = try ImportJob(options, kind: rows.kind, fileBytes: file.bytes)
@@ -258,7 +260,11 @@ struct ImportJob {
         if let products { json += products.json }
         if !omissions.isEmpty {
             let counts = omissions.sorted { $0.key < $1.key }
-            json += ["omissions": .object(counts.map { .init(name: $0.key, value: .integer(Int64($0.value))) })]
+            json += [
+                "omissions": .object(
+                    counts.map { .init(name: $0.key, value: .integer(Int64($0.value))) }
+                )
+            ]
         }
         if let effects { json += ["effects": effects.json] }
         let summary = ImportSummary(
@@ -268,7 +274,8 @@ struct ImportJob {
             catalogueRead: catalogueRead,
             isDryRun: options.dryRun
         )
-        let repeatNote = isOfPurchasing || products != nil ? nil : cameBefore ?? lines.alreadyThereNote
+        let repeatNote =
+            isOfPurchasing || products != nil ? nil : cameBefore ?? lines.alreadyThereNote
         let parts = products.map { [$0.table(isDryRun: options.dryRun)] } ?? []
         Report(
             json: json,

@@ -32,8 +32,12 @@ struct ImportProducts: AsyncParsableCommand {
     var makesSKUs = false
 
     func validate() throws {
-        guard options.perStore == nil, options.perSize == nil, options.chosenImportID == nil, options.supplier == nil else {
-            throw ValidationError("--per-store, --per-size, --import-id and --supplier are not for products")
+        guard options.perStore == nil, options.perSize == nil, options.chosenImportID == nil,
+            options.supplier == nil
+        else {
+            throw ValidationError(
+                "--per-store, --per-size, --import-id and --supplier are not for products"
+            )
         }
     }
 
@@ -55,7 +59,12 @@ extension ImportJob {
         let options = options
         let (file, result) = try await options.withClient { client in
             _ = try await client.position(within: options.connection.timeout)
-            let file = try await ProductFile.read(table.input, reading, preview: options.preview, at: client)
+            let file = try await ProductFile.read(
+                table.input,
+                reading,
+                preview: options.preview,
+                at: client
+            )
             var run = try await ProductImport(
                 file,
                 at: client,
@@ -68,8 +77,13 @@ extension ImportJob {
                 try rejects.add(batch, outcomes)
                 line = max(line, batch.lastLine)
                 // Each part reads the whole file, and gets an equal share of the bar.
-                let (done, all) = (ProductPart.allCases.firstIndex(of: part) ?? 0, ProductPart.allCases.count)
-                progress.show(bytes: (done * (table.bytes ?? 0) + batch.bytesConsumed) / all, lines: line)
+                let (done, all) = (
+                    ProductPart.allCases.firstIndex(of: part) ?? 0, ProductPart.allCases.count
+                )
+                progress.show(
+                    bytes: (done * (table.bytes ?? 0) + batch.bytesConsumed) / all,
+                    lines: line
+                )
             }
             return (file, run)
         }

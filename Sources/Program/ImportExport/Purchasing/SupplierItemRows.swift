@@ -49,8 +49,13 @@ package struct SupplierItemRows: RowMapping {
         cells = PurchasingCells(header, format)
         // A supplier calls our cost its price, but a shop's own list may have the selling price under that name.
         let prices = header.unmatched.map { header.texts[$0] }.filter(RivalPrices.looksLikePrice)
-        if format.supplier != nil, cells.indexes("pack_cost", "unit_cost").isEmpty, !prices.isEmpty {
-            throw .choice(of: "pack_cost", among: prices, because: "the file has no column of costs")
+        if format.supplier != nil, cells.indexes("pack_cost", "unit_cost").isEmpty, !prices.isEmpty
+        {
+            throw .choice(
+                of: "pack_cost",
+                among: prices,
+                because: "the file has no column of costs"
+            )
         }
     }
 

@@ -26,7 +26,11 @@ enum ColumnChoice {
         let contests = kind.columns.filter { $0.isRead && $0.name != skipped }
             .compactMap { contest(for: $0, of: kind, header) }
         guard !contests.isEmpty else { return }
-        let filled = try filledColumns(among: contests.flatMap { [$0.chosen] + $0.rivals }, found, input)
+        let filled = try filledColumns(
+            among: contests.flatMap { [$0.chosen] + $0.rivals },
+            found,
+            input
+        )
         let errors = contests.compactMap { contest -> FileError? in
             let isFilled = filled.contains(contest.chosen)
             let others = (isFilled ? contest.equals : contest.rivals).filter(filled.contains)
@@ -77,7 +81,11 @@ enum ColumnChoice {
 
 extension FileError {
     /// Returns the error that asks which of the columns with these headings is `field`.
-    static func choice(of field: String, among texts: [String], because cause: String? = nil) -> Self {
+    static func choice(
+        of field: String,
+        among texts: [String],
+        because cause: String? = nil
+    ) -> Self {
         let names = texts.map(Printable.text)
         let doubt = "\(names.joined(separator: " or ")) could be the \(field)"
         let choices = names.map { "--map \"\($0)=\(field)\"" }.joined(separator: " or ")

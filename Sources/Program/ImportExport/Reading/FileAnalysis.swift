@@ -104,7 +104,8 @@ package struct FileAnalysis<Rows: RowMapping>: Sendable {
     }
 
     /// Chooses the decimal sign, and throws if neither the user nor the file's numbers say which it is.
-    mutating func settleDecimalSign(by numbers: DecimalSignDetector, _ options: FileOptions) throws {
+    mutating func settleDecimalSign(by numbers: DecimalSignDetector, _ options: FileOptions) throws
+    {
         // The known systems write no thousands separators, but a spreadsheet that has saved the file again may.
         let isAsExported = shape.system != nil && shape.found.separator == UInt8(ascii: ",")
         if options.decimal == nil, !isAsExported {
@@ -124,7 +125,11 @@ package struct FileAnalysis<Rows: RowMapping>: Sendable {
 
     /// The number of items, lines or units that another system's export keeps from sale, by the name of the reason.
     package var omissions: [String: Int] {
-        Dictionary(uniqueKeysWithValues: (shape.layout?.omissions ?? [:]).map { ($0.key.rawValue, $0.value) })
+        Dictionary(
+            uniqueKeysWithValues: (shape.layout?.omissions ?? [:]).map {
+                ($0.key.rawValue, $0.value)
+            }
+        )
     }
 
     /// Returns a new reader for the file's lines.

@@ -38,20 +38,40 @@ package enum FilePreview {
     ) throws {
         var match: Match?
         if let export = try? ExportColumns.find(in: input, of: rows, options.columns) {
-            match = Match(separator: export.separator, line: export.line, names: export.names, isExport: true)
+            match = Match(
+                separator: export.separator,
+                line: export.line,
+                names: export.names,
+                isExport: true
+            )
         } else if let shape = try? FileShape(of: input, as: rows, options) {
-            match = Match(separator: shape.found.separator, line: shape.found.line, names: shape.ownNames)
+            match = Match(
+                separator: shape.found.separator,
+                line: shape.found.line,
+                names: shape.ownNames
+            )
         }
         try write(json(input, as: rows, options.columns, match), to: path)
     }
 
     /// Writes the preview of a products file; `options` must have the ledger's locations.
-    static func writeProducts(_ input: some TableInput, _ options: FileOptions, to path: String) throws {
+    static func writeProducts(
+        _ input: some TableInput,
+        _ options: FileOptions,
+        to path: String
+    ) throws {
         var match: Match?
         if let export = try? ProductExport(input, options.columns) {
             let items = export.items
-            match = Match(separator: items.separator, line: items.line, names: export.names, isExport: true)
-        } else if let found = try? SheetColumns(of: input, options.columns, options.locations ?? []).found {
+            match = Match(
+                separator: items.separator,
+                line: items.line,
+                names: export.names,
+                isExport: true
+            )
+        } else if let found = try? SheetColumns(of: input, options.columns, options.locations ?? [])
+            .found
+        {
             match = Match(separator: found.separator, line: found.line, names: found.header.names)
         }
         try write(json(input, as: ProductColumns.self, options.columns, match), to: path)
@@ -100,9 +120,13 @@ package enum FilePreview {
             "prefix": .text(kind.prefix),
             "columns": .array(
                 zip(texts, names).map { text, name in
-                    let disuse = map.meaning(of: text) == nil ? disuse(text, name, among: names, kind) : nil
+                    let disuse =
+                        map.meaning(of: text) == nil ? disuse(text, name, among: names, kind) : nil
                     let field = name == "" || disuse == .notDelivery ? nil : name
-                    return ["name": .string(text), "field": .text(field), "unused": .text(disuse?.rawValue)]
+                    return [
+                        "name": .string(text), "field": .text(field),
+                        "unused": .text(disuse?.rawValue),
+                    ]
                 }
             ),
             "rows": .array(cells),
@@ -121,7 +145,9 @@ package enum FilePreview {
             }
             return isKnown ? .outranked : .unknown
         }
-        if kind.kind == StockRows.kind, ReceiptCosts.costs.contains(name), !names.contains("receive") {
+        if kind.kind == StockRows.kind, ReceiptCosts.costs.contains(name),
+            !names.contains("receive")
+        {
             return .notDelivery
         }
         return kind.columns.contains { $0.name == name && !$0.isRead } ? .shown : nil

@@ -107,7 +107,8 @@ enum HeaderSearch {
         let known = Set(rows.columns.flatMap(\.ways))
         return (0..<row.count).count { index in
             let text = row.trimmed(index)
-            return ColumnName.forms(of: text).contains(where: known.contains) || map.meaning(of: text) != nil
+            return ColumnName.forms(of: text).contains(where: known.contains)
+                || map.meaning(of: text) != nil
                 || rows.prefixes.contains(where: text.lowercased().hasPrefix)
         }
     }

@@ -27,7 +27,9 @@ struct FailureGroups {
         if index == nil {
             index = groups.count
             indexes[reason, default: []].append(groups.count)
-            groups.append(Group(reason: reason, message: known.count < Self.messagesMax ? message : nil))
+            groups.append(
+                Group(reason: reason, message: known.count < Self.messagesMax ? message : nil)
+            )
         }
         guard let index else { return }
         if let name { groups[index].names.append(name) } else { groups[index].lines.add(line) }
@@ -36,7 +38,9 @@ struct FailureGroups {
     /// One line of text for each group, such as `lines 2-19: INVALID_PRICE: the price has no currency`.
     var texts: [String] {
         groups.map { group in
-            let places = (group.names + [group.lines.text].compactMap(\.self)).joined(separator: ", ")
+            let places = (group.names + [group.lines.text].compactMap(\.self)).joined(
+                separator: ", "
+            )
             let message = group.message ?? "similar errors; --rejects FILE lists each of them"
             return "\(places): \(group.reason): \(Printable.text(message))"
         }
@@ -47,7 +51,9 @@ extension LineRanges {
     /// The lines as in `line 7`, `lines 2-19` or `lines 2, 4-6 and 31 more`, or nil if there are none.
     fileprivate var text: String? {
         guard count > 0 else { return nil }
-        let shown = ranges.map { $0.count == 1 ? "\($0.lowerBound)" : "\($0.lowerBound)-\($0.upperBound)" }
+        let shown = ranges.map {
+            $0.count == 1 ? "\($0.lowerBound)" : "\($0.lowerBound)-\($0.upperBound)"
+        }
         return (count == 1 ? "line " : "lines ") + shown.joined(separator: ", ")
             + (unlisted > 0 ? " and \(unlisted) more" : "")
     }

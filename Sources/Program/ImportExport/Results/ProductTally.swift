@@ -43,7 +43,9 @@ package struct ProductTally: Sendable {
     package var json: JSONValue {
         [
             "parts": .object(
-                present.map { .init(name: $0.part.rawValue, value: $0.tally.json(read: $0.tally.total)) }
+                present.map {
+                    .init(name: $0.part.rawValue, value: $0.tally.json(read: $0.tally.total))
+                }
             ),
             "refusedInPart": .integer(Int64(rejections.keys.count(where: imported.contains))),
         ]
@@ -53,7 +55,9 @@ package struct ProductTally: Sendable {
         Table(
             of: present,
             .left("PART") { Table.Cell($0.part.rawValue) },
-            .right(isDryRun ? "WOULD BE IMPORTED" : "IMPORTED") { Table.Cell("\($0.tally.imported)") },
+            .right(isDryRun ? "WOULD BE IMPORTED" : "IMPORTED") {
+                Table.Cell("\($0.tally.imported)")
+            },
             .right("ALREADY THERE") { Table.Cell("\($0.tally.alreadyThere)") },
             .right("REFUSED") { Table.Cell("\($0.tally.refused)") }
         )

@@ -25,13 +25,19 @@ struct ProductExport {
     }
 
     /// Returns the shape of each part that the export has.
-    func shapes(of input: some TableInput, _ options: FileOptions) throws -> [ProductPart: FileShape] {
+    func shapes(
+        of input: some TableInput,
+        _ options: FileOptions
+    ) throws -> [ProductPart: FileShape] {
         guard stock?.names.contains(where: { $0 == "location" || $0 == "counted" }) != true else {
             throw FileError(
                 "the file is \(items.system.name), with a row for each location: import it as stock, after the products"
             )
         }
-        func shape<Rows: RowMapping>(_ rows: Rows.Type, at location: String? = nil) throws -> FileShape {
+        func shape<Rows: RowMapping>(
+            _ rows: Rows.Type,
+            at location: String? = nil
+        ) throws -> FileShape {
             var options = options
             options.columns = options.columns.restricted(to: rows)
             options.location = location

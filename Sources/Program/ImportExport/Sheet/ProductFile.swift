@@ -47,7 +47,10 @@ package struct ProductFile: Sendable {
     }
 
     /// Returns the file as a shop's own sheet, or nil if it is another system's export.
-    private static func sheet(of input: any TableInput, _ options: FileOptions) throws -> ProductSheet? {
+    private static func sheet(
+        of input: any TableInput,
+        _ options: FileOptions
+    ) throws -> ProductSheet? {
         guard try ProductExport(input, options.columns) == nil else { return nil }
         let columns = try SheetColumns(of: input, options.columns, options.locations ?? [])
         return try ProductSheet(columns, of: input, options)
@@ -97,7 +100,9 @@ package struct ProductFile: Sendable {
 
     private func askForSKUs() -> FileError? {
         guard let (line, sku) = madeSKUs.first else { return nil }
-        let lines = madeSKUs.count == 1 ? "line \(line) has" : "\(madeSKUs.count) lines, from line \(line), have"
+        let lines =
+            madeSKUs.count == 1
+            ? "line \(line) has" : "\(madeSKUs.count) lines, from line \(line), have"
         return FileError(
             """
             \(lines) no code, or one code for several colours or sizes: give each line its own, or add --make-skus \
@@ -182,7 +187,9 @@ extension FileAnalysis {
         try forEachLine(in: input) { row in
             for field in amounts where row.hasAmount(field.index) {
                 let text = format.amount(row, field.index)
-                guard let number = try? NumberText(text, format.sign(row, field.index)) else { continue }
+                guard let number = try? NumberText(text, format.sign(row, field.index)) else {
+                    continue
+                }
                 let named = format.namedCurrency(row, field.currency)
                 currencies.insert(named.isEmpty ? CurrencyMark.currency(number.mark) ?? "" : named)
             }
@@ -193,7 +200,8 @@ extension FileAnalysis {
 
 extension FileAnalysis<ItemRows> {
     /// Returns the measures that the ledger has after the import, unless it refuses a line.
-    fileprivate func measures(in input: some TableInput, over present: Measures) throws -> Measures {
+    fileprivate func measures(in input: some TableInput, over present: Measures) throws -> Measures
+    {
         let (unit, decimals) = (found.header.index(of: "unit"), found.header.index(of: "decimals"))
         guard unit != nil || decimals != nil else { return present }
         let column = found.header.required("sku")

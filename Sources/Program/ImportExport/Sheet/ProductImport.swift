@@ -40,7 +40,11 @@ package struct ProductImport {
     package mutating func run(_ listener: Listener) async throws {
         // The import of the stock would ask this too, but only after the items are in.
         if file.stock != nil, !delivery.acceptsShortHistory,
-            let gap = try await HistoryGap.find(since: delivery.since, client, from: client.position())
+            let gap = try await HistoryGap.find(
+                since: delivery.since,
+                client,
+                from: client.position()
+            )
         {
             throw FileError(gap.message + ". Nothing was imported")
         }
@@ -67,8 +71,13 @@ package struct ProductImport {
             try listener(part, batch, outcomes)
         }
         if dryRun == nil {
-            try await ImportRun(sender: client, actor: client.actor, delivery: delivery, limits: limits)
-                .run(source, onBatch: take)
+            try await ImportRun(
+                sender: client,
+                actor: client.actor,
+                delivery: delivery,
+                limits: limits
+            )
+            .run(source, onBatch: take)
         } else if let costs = source as? PurchasingEntries {
             let predicted = try await costs.dryRun(onBatch: take)
             effects?.addChanges(of: predicted)
@@ -85,10 +94,13 @@ package struct ProductImport {
         var analysis = analysis
         try await analysis.loadPurchasing(from: client, placesOrders: false)
         for movement in effects?.movements ?? [] {
-            analysis.format.purchasing.stock[movement.sku, default: []].append((movement.location, true))
+            analysis.format.purchasing.stock[movement.sku, default: []].append(
+                (movement.location, true)
+            )
         }
         let lines = try entries(of: analysis, without: refused)
-        guard let planned = PurchasingEntries(lines, client, limits: limits, followsItems: true) else {
+        guard let planned = PurchasingEntries(lines, client, limits: limits, followsItems: true)
+        else {
             preconditionFailure("opening costs are a kind of purchasing file")
         }
         try await run(.costs, planned, listener)

@@ -27,7 +27,9 @@ struct ProductSheet: Sendable {
                 continue
             }
             for index in evidence.indices { evidence[index].note(row) }
-            filled.formUnion(header.names.indices.filter { !filled.contains($0) && row.hasFigure($0) })
+            filled.formUnion(
+                header.names.indices.filter { !filled.contains($0) && row.hasFigure($0) }
+            )
             // A row with nothing but a name, in a sheet that has codes, heads a section.
             if header.index(of: "sku") != nil, read.count > 2,
                 read.allSatisfy({ row.isEmpty($0) || header.names[$0] == "title" })
@@ -42,7 +44,10 @@ struct ProductSheet: Sendable {
             }
         }
         askAboutUnmatched(filled: filled, stock: evidence.filter(\.looksLikeStock).map(\.index))
-        try chooseLocation(isNeeded: header.index(of: "opening").map(filled.contains) == true, options)
+        try chooseLocation(
+            isNeeded: header.index(of: "opening").map(filled.contains) == true,
+            options
+        )
     }
 
     /// Asks about each unmatched column that may have prices, costs or a store's stock.

@@ -57,7 +57,9 @@ struct SheetItems: Sendable {
                 if namesProducts || !row.options.isEmpty {
                     let isShared = entry.sku != row.code || sharedCodes.contains(row.code)
                     entry.product = groupsByReference ? row.reference : ""
-                    if entry.product.isEmpty, isShared, !row.options.isEmpty { entry.product = row.code }
+                    if entry.product.isEmpty, isShared, !row.options.isEmpty {
+                        entry.product = row.code
+                    }
                 }
                 planned.append((row, entry))
             } catch {
@@ -68,7 +70,9 @@ struct SheetItems: Sendable {
         for (row, entry) in planned where !entry.product.isEmpty {
             names[entry.product, default: []].append(row.name)
         }
-        let titles = names.mapValues { Self.commonName($0) ?? $0.filter { !$0.isEmpty }.min() ?? "" }
+        let titles = names.mapValues {
+            Self.commonName($0) ?? $0.filter { !$0.isEmpty }.min() ?? ""
+        }
         for index in planned.indices { complete(&planned[index].entry, titles) }
         add(planned)
     }
@@ -103,7 +107,10 @@ struct SheetItems: Sendable {
         let open = planned.indices.filter {
             planned[$0].entry.product.isEmpty && !planned[$0].row.options.isEmpty
         }
-        for (name, indexes) in Dictionary(grouping: open, by: { MadeSKU.part(planned[$0].row.name) }) {
+        for (name, indexes) in Dictionary(
+            grouping: open,
+            by: { MadeSKU.part(planned[$0].row.name) }
+        ) {
             let own = indexes.map { present(planned[$0].entry.sku)?.product ?? "" }
             let common = name.isEmpty ? "" : own.filter { !$0.isEmpty }.min() ?? name.lowercased()
             for (index, product) in zip(indexes, own) {
@@ -120,7 +127,9 @@ struct SheetItems: Sendable {
             if entry.title.isEmpty { entry.title = entry.productTitle }
             return
         }
-        if item.product == entry.product, !item.productTitle.isEmpty, item.productTitle != item.title {
+        if item.product == entry.product, !item.productTitle.isEmpty,
+            item.productTitle != item.title
+        {
             entry.productTitle = item.productTitle
         }
         // The item may have further options, or call them by other names.
@@ -137,9 +146,12 @@ struct SheetItems: Sendable {
         }
         var digests: Set<UInt64> = []
         for (row, var entry) in planned {
-            let alike = entry.product.isEmpty ? nil : variants[[entry.product] + entry.options.variantKey]
+            let alike =
+                entry.product.isEmpty ? nil : variants[[entry.product] + entry.options.variantKey]
             // Variants that the ledger has are left to be updated.
-            if present(entry.sku) == nil, let twin = alike?.first(where: { $0.entry.sku != entry.sku }) {
+            if present(entry.sku) == nil,
+                let twin = alike?.first(where: { $0.entry.sku != entry.sku })
+            {
                 let message = """
                     line \(twin.row.line) has the same product, colour and size under another code: give different \
                     products different names or references
@@ -147,7 +159,9 @@ struct SheetItems: Sendable {
                 entries[row.line] = .failure(Rejection(.sameVariant, message))
                 continue
             }
-            if let digest = row.digest { entry.isFurtherLocation = !digests.insert(digest).inserted }
+            if let digest = row.digest {
+                entry.isFurtherLocation = !digests.insert(digest).inserted
+            }
             entries[row.line] = .success(entry)
         }
     }

@@ -59,7 +59,9 @@ struct SheetLayout: FileLayout {
             }
             let meanings = others.map { "\(own.texts[$0]) is \(name($0))" }
             if !meanings.isEmpty { notes.append("column " + meanings.joined(separator: ", ")) }
-            if !own.unused.isEmpty { notes.append("not used: " + own.unused.joined(separator: ", ")) }
+            if !own.unused.isEmpty {
+                notes.append("not used: " + own.unused.joined(separator: ", "))
+            }
         case .stock:
             places = sheet.stores.map { ($0.index, $0.id.text) }
             if let index = own.index(of: "opening") { places.append((index, location)) }
@@ -93,7 +95,8 @@ struct SheetLayout: FileLayout {
         guard part == .items else { return [[sku] + cells] }
         let variant = [
             TableCell(entry.product),
-            productTitleColumn == nil ? TableCell(entry.productTitle) : row.cell(productTitleColumn),
+            productTitleColumn == nil
+                ? TableCell(entry.productTitle) : row.cell(productTitleColumn),
             TableCell(entry.options.optionsText),
         ]
         return [[sku, TableCell(entry.title)] + (hasVariants ? variant : []) + cells]

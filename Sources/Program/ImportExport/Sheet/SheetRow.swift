@@ -76,7 +76,9 @@ enum MadeSKU {
         let bytes = Array(text.utf8)
         let start = bytes.filter { 0x21...0x7E ~= $0 }.drop { $0 == UInt8(ascii: "-") }
         let head = start.isEmpty ? "ITEM" : String(decoding: start.prefix(startMax), as: UTF8.self)
-        return SKU(unchecked: head + "-" + String(SipHash128(bytes.span).first, radix: 36).uppercased())
+        return SKU(
+            unchecked: head + "-" + String(SipHash128(bytes.span).first, radix: 36).uppercased()
+        )
     }
 
     /// Returns a text in capitals without accents, with a hyphen between its words.

@@ -81,7 +81,9 @@ struct QuantityEvidence {
 
 extension TableRow {
     /// Returns whether a cell is empty, or has only the dash that people type for nothing.
-    func isVoid(_ index: Int) -> Bool { isEmpty(index) || ["-", "–", "—"].contains(trimmed(index)) }
+    func isVoid(_ index: Int) -> Bool {
+        isEmpty(index) || ["-", "–", "—"].contains(trimmed(index))
+    }
 
     /// Returns whether a cell has anything other than nothing or 0.
     func hasFigure(_ index: Int) -> Bool {

@@ -64,7 +64,12 @@ enum ImportRefusals {
         ]
     }
 
-    private static func add(_ line: Int, _ reason: String, _ message: String, to kinds: inout [Kind]) {
+    private static func add(
+        _ line: Int,
+        _ reason: String,
+        _ message: String,
+        to kinds: inout [Kind]
+    ) {
         // A message about a cell begins with its field, as in "price 'x' is not a number", and ends with its remedy.
         let start = message.prefix { $0.isASCII && $0.isLowercase || $0 == "_" }
         let rest = message.dropFirst(start.count)
@@ -72,7 +77,8 @@ enum ImportRefusals {
         let field = isAboutCell && !start.isEmpty ? String(start) : nil
         let flag = ["--currency", "--decimal"].first { message.contains($0) }
         let index =
-            kinds.firstIndex { ($0.reason, $0.field, $0.flag) == (reason, field, flag) } ?? kinds.count
+            kinds.firstIndex { ($0.reason, $0.field, $0.flag) == (reason, field, flag) }
+            ?? kinds.count
         if index == kinds.count { kinds.append(Kind(reason: reason, field: field, flag: flag)) }
         kinds[index].lines.add(line)
         guard kinds[index].messages.count < examplesMax, !kinds[index].messages.contains(message)

@@ -37,7 +37,8 @@ struct StaffImportJob: Codable, Equatable, Sendable {
 
     /// The kinds of file that staff can import, named like the subcommands of `estoque import`.
     static let kinds = [
-        "products", "items", "locations", "offers", "stock", "reservations", "suppliers", "supplier-items",
+        "products", "items", "locations", "offers", "stock", "reservations", "suppliers",
+        "supplier-items",
         "minmax", "purchase-orders", "opening-costs",
     ]
 
