@@ -1,4 +1,5 @@
 """The back office's search in the header, and the pages of the receipts and deliveries that it finds."""
+import functools
 import types
 
 import grpc
@@ -22,7 +23,9 @@ def sell_at_the_till(o: Office, location: str, receipt: str) -> None:
     # A fact with a payment has a later format.
     sale.version = 2
     with grpc.insecure_channel(o.node.rpc) as channel:
-        node = types.SimpleNamespace(stores=stores_pb2_grpc.StoreServiceStub(channel))
+        signed_in = {name: functools.partial(call, metadata=[("authorization", f"Bearer {o.token}")])
+                     for name, call in vars(stores_pb2_grpc.StoreServiceStub(channel)).items()}
+        node = types.SimpleNamespace(stores=types.SimpleNamespace(**signed_in))
         tell(node, "RegisterStore", location_id=location, instance="till")
         tell(node, "SubmitFacts", **Outbox(location).write(sale))
 
@@ -50,7 +53,7 @@ AT_PORTO = [
 
 @check
 def office_search_finds_products_orders_receipts_and_documents_within_the_role(shop: Shop) -> None:
-    with office(shop) as o:
+    with office(shop, has_roles=True) as o:
         add_shirts(o)
         o.post("/v1/items:upsert", {"sku": "cup", "title": "Cup <b>tall</b>", "barcodes": ["4006381333931"]})
         write_documents(o)
@@ -88,8 +91,7 @@ def office_search_finds_products_orders_receipts_and_documents_within_the_role(s
             expect(timeline(page)).to_contain_text(["Goods returned1 × Green tea", "Sold14 Nov 2023"])
             o.assert_readable(page, "receipt")
 
-        o.token = o.post("/v1/access:grant", {"name": "ada", "role": "admin"})["token"]
-        token = o.post("/v1/access:grant", {"name": "lia", "role": "store", "locations": ["lisbon"]})["token"]
+        token = o.node.grant("lia", "store", "--location", "lisbon")
         with o.visit("/receipts/sale-porto", token, viewport=PHONE) as page:
             expect(page.get_by_text("We can’t find this receipt")).to_be_visible()
             for text, _, _ in AT_PORTO:
