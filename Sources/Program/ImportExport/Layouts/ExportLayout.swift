@@ -35,6 +35,9 @@ struct ExportLayout: FileLayout {
         case .items:
             try require(export[.title] ?? export[.price] != nil, "products: import it as stock")
             try addItemColumns(of: input)
+            if export.hasQuantities, !options.isWhole {
+                notes.append("for its quantities, import the same file as stock")
+            }
         case .stock where export[.book] != nil:
             columns += ["location", "counted", "book", "book_version"]
             try chooseLocation(among: stores, options)
@@ -127,9 +130,6 @@ struct ExportLayout: FileLayout {
             (drafts, "drafts and disabled products, which are archived, and so not on sale"),
             (ownPrices, "items with another price in some store, which `import offers` reads"),
         ])
-        if export.hasQuantities {
-            notes.append("for its quantities, import the same file as stock")
-        }
     }
 
     private mutating func noteOmittedStock(of input: some TableInput) throws {

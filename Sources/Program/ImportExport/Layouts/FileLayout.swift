@@ -36,7 +36,7 @@ struct FileShape: Sendable {
     /// The number of columns in the file's own header.
     private let width: Int
     private let totals: TotalsRow?
-    let layout: (any FileLayout)?
+    var layout: (any FileLayout)?
     /// The system that exported the file, if it was recognized.
     private(set) var system: ShopSystem?
     /// The standard column that each of the file's own columns is read as; empty for another system's export.
