@@ -32,7 +32,8 @@ def download(page, name):
 
 
 def records(text):
-    return list(csv.DictReader(io.StringIO(text)))
+    """Returns the rows of an export, in which the column "Unit cost" has the key `unit_cost`."""
+    return [{name.lower().replace(" ", "_"): value for name, value in one.items()} for one in csv.DictReader(io.StringIO(text))]
 
 
 def read_sales_report(page):
