@@ -1,10 +1,11 @@
-// The back office's screen "Stores": each location's connection and backlog, and what to do about them.
+// The back office's screen "Stores": the chain's locations, with each one's connection and backlog, and what to do about them.
 import { h } from "../shared/dom.js";
-import { loadLocations, locationName, may, url } from "./data.js";
-import { dialog, field, filter, input, Invalid, locationFilter, toolbar } from "./forms.js";
+import { connectTill } from "./connect.js";
+import { may, url } from "./data.js";
+import { filter, locationFilter, toolbar } from "./forms.js";
 import { ago, badge, button, card, emptyState, link, locationCell, when } from "./parts.js";
 import { sourceFaults } from "./sources.js";
-import { write } from "./write.js";
+import { addStore, editStore, lacksTill, reopenStore } from "./stores-edit.js";
 import { t } from "../shared/text.js";
 
 /** A connected store's `knownThrough` trails by up to 15 seconds, so only a longer delay is a backlog. */
@@ -44,31 +45,15 @@ function attention({ location, frozen, silent, openConflicts, quarantined, sourc
 const name = ({ location, kind, state }) => h("div", { class: "named" }, locationCell(location),
   state === "CLOSED" ? note(t("storesClosed")) : kind === "WAREHOUSE" && note(t("storesWarehouse")));
 
-/**
- * Opens the form of a location's tax number and scale labels.
- * @param {API.LocationStatus} store
- */
-function editSettings({ location, version, ...store }) {
-  const labels = input("scaleLabels", { value: store.scaleLabels, autocapitalize: "characters", spellcheck: "false" });
-  dialog({
-    title: t("storesSettingsTitle", { store: locationName(location) }), submit: t("officeSave"),
-    body: [field(t("storesTaxId"), input("taxId", { value: store.taxId, maxlength: 32 }), t("storesTaxIdHint")),
-      field(t("storesScaleLabels"), labels, t("storesScaleLabelsHint"))],
-    action: async (values) => {
-      const settings = { taxId: values.taxId, scaleLabels: values.scaleLabels.toUpperCase().split(/[\s,;]+/).filter(Boolean).join(" ") };
-      await write("/v1/locations:upsert", { location, ...settings, only: Object.keys(settings), expectedVersion: version }).catch((failure) => {
-        throw /^scale/.test(failure.problem?.violations?.[0]?.field) ? new Invalid(t("storesBadScaleLabels"), labels) : failure;
-      });
-      // A printed purchase order has the tax number. If this fails, the next change of screen loads it.
-      await loadLocations().catch(() => {});
-      return t("officeSaved");
-    },
-  });
-}
+/** @param {API.LocationStatus} store */
+const actions = (store) => h("div", { class: "actions" },
+  may("changeAccess") && lacksTill(store) && button(t("storesConnect"), () => connectTill(store.location)),
+  store.state === "CLOSED" && button(t("storesReopen"), () => reopenStore(store)),
+  button(t("storesEdit"), () => editStore(store)));
 
 /** @param {import("./view.js").View} view */
 export function show(view) {
-  view.title(t("officeScreen_stores"), { lead: t("storesIntro") });
+  view.title(t("officeScreen_stores"), { lead: t("storesIntro"), actions: may("catalogue") && button(t("storesAdd"), addStore, { kind: "primary" }) });
   view.add(card(null,
     toolbar(filter(view, "filter", t("storesShow"), [["", t("storesAll")], ["silent", t("storesSilentOnly")], ["unhealthy", t("sourceUnhealthy")]]), locationFilter(view)),
     view.list({
@@ -79,7 +64,7 @@ export function show(view) {
         { label: t("storesConnection"), cell: connection },
         { label: t("storesBacklog"), cell: backlog },
         { label: t("storesAttention"), cell: attention },
-        may("catalogue") && { label: t("officeActions"), kind: "actions", cell: (store) => button(t("storesSettings"), () => editSettings(store)) },
+        may("catalogue") && { label: t("officeActions"), kind: "actions", cell: actions },
       ],
       empty: () => {
         if (view.query.filter === "unhealthy") return emptyState(t("storesNoneUnhealthy"));
