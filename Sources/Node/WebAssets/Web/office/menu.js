@@ -41,6 +41,7 @@ const GROUPS = {
     { name: "stores", icon: "M2.5 8L4 3h12l1.5 5zM4 8v9h12V8M8 17v-5h4v5" },
     { name: "people", icon: "M10 3a3 3 0 100 6 3 3 0 000-6M4 17c0-7 12-7 12 0", needs: "readAccess" },
     { name: "files", icon: "M5 2.5h6l4 4v11H5zM11 2.5v4h4", needs: "imports" },
+    { name: "settings", icon: "M3 6h8M15 6h2M3 14h2M9 14h8M13 4a2 2 0 100 4 2 2 0 000-4M7 12a2 2 0 100 4 2 2 0 000-4", needs: "catalogue" },
   ],
 };
 

@@ -36,8 +36,14 @@ export const button = (label, onclick, { kind = "", ...attributes } = {}) => h("
  */
 export const link = (href, label, className) => h("a", { href, class: className }, label);
 
+/**
+ * Returns the address of a list as a file for a spreadsheet, in the reader's language.
+ * @param {string} address A list's route, with its filters.
+ */
+export const exportAddress = (address) => url(address, { format: "csv", language: currentLanguage() });
+
 /** @param {string} address A list's route, with its filters. */
-export const exportLink = (address) => h("a", { class: "button export", href: url(address, { format: "csv" }), download: true }, t("officeExport"));
+export const exportLink = (address) => h("a", { class: "button export", href: exportAddress(address), download: true }, t("officeExport"));
 
 /**
  * @param {Tone} tone
