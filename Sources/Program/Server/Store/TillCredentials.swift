@@ -1,5 +1,6 @@
 import CLIArguments
 import Foundation
+import Glibc
 import Ledger
 import LedgerAPI
 import LedgerClient
@@ -113,7 +114,8 @@ struct TillCredentials {
     }
 
     private func write(_ text: String, to path: String) throws {
-        let file = try AtomicFile(path, isPrivate: true)
+        let file = try AtomicFile(path)
+        guard fchmod(file.descriptor.rawValue, 0o600) == 0 else { throw Errno(rawValue: errno) }
         try file.descriptor.writeAll(text.utf8)
         try file.finish()
     }
