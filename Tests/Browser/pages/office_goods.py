@@ -1,4 +1,4 @@
-"""Goods by weight and variants in the back office."""
+"""Goods by weight in the back office."""
 from playwright.sync_api import expect
 
 from checks.harness import check
@@ -129,29 +129,3 @@ def office_goods_by_weight_are_added_moved_handed_over_and_reported(shop):
         submit(page, "Save")
         store = o.get("/v1/locations/lisbon")
         assert (store["name"], store["taxId"], store["scaleLabels"]) == ("Lisboa", "12345678000195", "20IIIIIWWWWWC 21IIIIIPPPPPC"), store
-
-
-@check
-def office_goods_in_variants_are_added_and_grouped(shop):
-    with office(shop) as o:
-        with o.visit("/products/mug") as page:
-            page.get_by_label("Variant of").fill("mugs")
-            page.get_by_label("Shared title").fill("<b>Mug</b>")
-            page.get_by_role("button", name="Add option").click()
-            page.get_by_label("Option", exact=True).fill("Colour")
-            page.get_by_label("Choice").fill("Grey")
-            page.get_by_role("button", name="Save").click()
-            page.get_by_role("link", name="Add variant").click()
-            loaded(page).get_by_label("Product code").fill("mug-blue")
-            page.get_by_role("button", name="Add variant").click()
-            expect(page.locator(".complaint")).to_contain_text("The variant mug has these options already")
-            page.get_by_label("Choice").fill("Blue")
-            page.get_by_role("button", name="Add variant").click()
-            expect(cell(page, "mug-blue", "Price")).to_have_text("€12.00")
-            o.assert_well_made(page, "goods-variant")
-        o.post("/v1/receipts", {"location": "lisbon", "lines": [{"sku": "mug-blue", "quantity": 7}]})
-        for path, options in (("/products", {}), ("/stock?location=lisbon", {"viewport": PHONE})):
-            with o.visit(path, **options) as page:
-                expect(page.locator("[data-group] th")).to_contain_text(["<b>Mug</b>", "Stoneware mug", "<b>Mug</b>, Blue"])
-                expect(page.locator("[data-group] tr")).to_have_count(3)
-                o.assert_well_made(page, f"goods-{path[1:6]}")

@@ -125,7 +125,7 @@ def office_stock_takes_a_scanned_delivery_and_asks_about_an_unusual_one(shop):
         expect(cell(page, "tea@porto", "On hand")).to_have_text("503")
 
         # A live update leaves the reader where they have scrolled to.
-        one.open(page, "/stock").mouse.wheel(0, 5000)
+        one.open(page, "/stock/levels").mouse.wheel(0, 5000)
         expect(page.get_by_role("link", name="Export")).to_be_in_viewport(ratio=1)
         top = page.evaluate("scrollY")
         one.sell("porto", "tea", 1)
@@ -135,7 +135,7 @@ def office_stock_takes_a_scanned_delivery_and_asks_about_an_unusual_one(shop):
 
 @check
 def office_stock_is_live_filtered_exported_and_shown_as_it_was(shop):
-    with office(shop) as one, one.visit("/stock", timezone_id="Asia/Tokyo") as page:
+    with office(shop) as one, one.visit("/stock/levels", timezone_id="Asia/Tokyo") as page:
         rows = page.locator("tbody tr")
         expect(rows).to_have_count(6)
         moment = datetime.datetime.now(datetime.UTC).replace(microsecond=0) + datetime.timedelta(seconds=1)

@@ -7,6 +7,7 @@ import { number, t } from "../shared/text.js";
  * @property {string} label
  * @property {number} value
  * @property {number} [time] For steps: the milliseconds since 1970 from which the value holds.
+ * @property {number} [previous] For bars: the value one period earlier, which a line across the bar marks.
  * @property {boolean} [isIncomplete] For bars: the value may still change.
  */
 
@@ -28,7 +29,7 @@ function ceiling(value) {
  * @param {{ label: string, points: Point[], kind?: "bars" | "steps", format?: (value: number) => string }} content
  */
 export function chart({ label, points, kind = "bars", format = number }) {
-  const values = points.map(({ value }) => value);
+  const values = points.flatMap(({ value, previous = value }) => [value, previous]);
   const bottom = -ceiling(-Math.min(0, ...values)) || 0;
   const top = ceiling(Math.max(bottom ? 0 : 1, ...values));
   /** @param {number} value */
@@ -42,6 +43,8 @@ export function chart({ label, points, kind = "bars", format = number }) {
     ? points.map(({ value, isIncomplete }, index) => s("rect", {
       class: isIncomplete ? "plot-bar incomplete" : "plot-bar", x: xs[index] - width / 2, width, y: Math.min(y(value), y(0)), height: Math.abs(y(value) - y(0)) }))
     : points.length > 0 && [s("path", { class: "plot-area", d: `${steps}H${WIDTH}V${y(0)}H0Z` }), s("path", { class: "plot-line", d: `${steps}H${WIDTH}` })];
+  const earlier = s("path", { class: "plot-previous",
+    d: points.map(({ previous }, index) => (previous ? `M${xs[index] - slot * 0.45} ${y(previous)}h${slot * 0.9}` : "")).join("") });
   const cursor = s("path", { class: "plot-cursor" });
   const readout = h("p", { class: "plot-readout number small", role: "status" });
   let chosen = -1;
@@ -50,7 +53,8 @@ export function chart({ label, points, kind = "bars", format = number }) {
     chosen = index;
     const point = points[index];
     cursor.setAttribute("d", point ? `M${xs[index]} 0V${HEIGHT}` : "");
-    say(readout, point ? `${point.label}: ${format(point.value)}${point.isIncomplete ? ` (${t("officeIncomplete")})` : ""}` : "");
+    const notes = [point?.isIncomplete && t("officeIncomplete"), point?.previous && `${t("reportsBefore")} ${format(point.previous)}`].filter(Boolean);
+    say(readout, point ? `${point.label}: ${format(point.value)}${notes.length ? ` (${notes.join("; ")})` : ""}` : "");
   };
   /** @param {PointerEvent} event */
   const follow = (event) => {
@@ -68,14 +72,15 @@ export function chart({ label, points, kind = "bars", format = number }) {
   };
   const picture = s("svg", {
     viewBox: `0 0 ${WIDTH} ${HEIGHT}`, preserveAspectRatio: "none", role: "img", tabindex: 0,
-    "aria-label": t("officeChart", { label, most: format(Math.max(bottom, ...values)) }),
+    "aria-label": t("officeChart", { label, most: format(Math.max(bottom, ...points.map(({ value }) => value))) }),
     onpointermove: follow, onpointerdown: follow, onkeydown: step, onblur: () => pick(-1),
-  }, s("path", { class: "plot-grid", d: [top, (top + bottom) / 2, bottom, 0].map((value) => `M0 ${y(value)}H${WIDTH}`).join("") }), marks, cursor);
+  }, s("path", { class: "plot-grid", d: [top, (top + bottom) / 2, bottom, 0].map((value) => `M0 ${y(value)}H${WIDTH}`).join("") }), marks, earlier, cursor);
   const ends = points.length > 1 ? [points[0], points.at(-1)] : points;
   return h("figure", { class: "plot" }, readout,
     h("div", { class: "plot-values muted number", "aria-hidden": "true" }, [top, (top + bottom) / 2, bottom].map((value) => h("span", {}, format(value)))),
     picture,
-    h("div", { class: "plot-labels muted", "aria-hidden": "true" }, ends.map((point) => h("span", {}, point.label))));
+    h("div", { class: "plot-labels muted", "aria-hidden": "true" }, ends.map((point) => h("span", {}, point.label))),
+    points.some(({ previous }) => previous) && h("figcaption", { class: "plot-key muted small" }, t("reportsPrevious")));
 }
 
 /**

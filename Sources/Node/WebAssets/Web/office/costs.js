@@ -6,11 +6,13 @@ import { unitCostCell } from "./cost-fields.js";
 import { locationName, may, url } from "./data.js";
 import { correctProductCost } from "./deliveries.js";
 import { dialog, field, filter, input, Invalid, locationFilter } from "./forms.js";
-import { button, card, emptyState, exportLink, failureText, figures, link, locationCell, notice, productCell, table, toast } from "./parts.js";
+import { button, card, emptyState, exportLink, failureText, figures, link, locationCell, notice, table, toast } from "./parts.js";
 import { priceEditor } from "./products-fields.js";
 import { numberInput } from "./quantities.js";
 import { chooseReport, detailsCard, period, periodFilter, showReport } from "./reports.js";
-import { dayLabel, periodLabel } from "./reports-kinds.js";
+import { comparedColumns, comparedFigures, comparisonNote, periodLabel } from "./reports-compare.js";
+import { groupColumn, groupParameters, itemGroupings } from "./reports-groups.js";
+import { dayLabel } from "./reports-parts.js";
 import { write } from "./write.js";
 
 /**
@@ -33,8 +35,9 @@ const amountOf = ({ currency }, amount) => (currency && amount !== null ? money(
 function amounts(answer, names) {
   const shown = names.filter((name, index) => index < 2 || [answer.total, ...answer.rows].some((row) => row[name]));
   return {
-    /** @type {[string, unknown][]} */
-    totals: shown.map((name) => [t(`costs_${name}`), amountOf(answer, answer.total[name])]),
+    /** @type {import("./reports-compare.js").Figure[]} */
+    totals: shown.map((name) => ({
+      label: t(`costs_${name}`), show: (all) => amountOf(answer, all[name]), value: (all) => all[name], isCost: name !== "revenue" && name !== "margin" })),
     /** @type {Column[]} */
     columns: shown.map((name) => ({ label: t(`costs_${name}`), kind: "number", cell: (row) => amountOf(answer, row[name]) })),
   };
@@ -68,12 +71,18 @@ function editCost(view, row, currency, revalue) {
 }
 
 /**
+ * Whether each row of a report is about one item.
+ * @param {API.StockValueReport | API.CostReport} answer
+ */
+const isByItem = ({ by, group }) => by === "level" || (by === "product" && !group);
+
+/**
  * @param {View} view
  * @param {API.StockValueReport | API.CostReport} answer
  * @param {boolean} revalue
  * @returns {Column | false}
  */
-const editColumn = (view, answer, revalue) => may("catalogue") && (answer.by === "level" || answer.by === "product") && {
+const editColumn = (view, answer, revalue) => may("catalogue") && isByItem(answer) && {
   label: t("officeActions"), kind: "actions",
   cell: (row) => h("div", { class: "actions" },
     revalue && correctButton(view, row),
@@ -109,10 +118,10 @@ const CONTENTS = {
     const { asOf, location, sku } = view.query;
     const { totals, columns } = amounts(answer, ["value", "inTransit"]);
     const { uncostedLevels: count } = answer.total;
-    const ofItems = answer.by !== "store";
+    const ofItems = isByItem(answer);
     return {
       title: asOf ? t("costsAtEndOf", { day: periodLabel({ from: asOf, to: asOf }) }) : t("costsNow"),
-      summary: [figures(totals), count > 0 && notice("warn", t("costsSomeUncosted", { count }),
+      summary: [comparedFigures(answer, totals), count > 0 && notice("warn", t("costsSomeUncosted", { count }),
         link(url("/office/costs/uncosted", { location, sku }), t("costsSeeUncosted"), "button"))],
       columns: [
         ofItems && quantityColumn("onHand"), ofItems && count > 0 && quantityColumn("uncostedUnits"),
@@ -128,17 +137,19 @@ const CONTENTS = {
     return {
       title: periodLabel(answer),
       summary: [
-        figures([...totals, [t("costsMarginShare"), share(answer.total)]]),
+        comparedFigures(answer, [...totals, { label: t("costsMarginShare"), show: share }]),
+        comparisonNote(answer),
         uncostedRevenue !== 0 && h("p", { class: "muted small" }, t("costsUncostedRevenue", { amount: amountOf(answer, uncostedRevenue) })),
         unpricedCost !== 0 && h("p", { class: "muted small" }, t("costsUnpricedCost", { amount: amountOf(answer, unpricedCost) })),
         balance(answer)],
       columns: [...columns, { label: t("costsMarginShare"), kind: "number", cell: share },
-        may("catalogue") && (answer.by === "level" || answer.by === "product") && { label: t("officeActions"), kind: "actions", cell: (row) => correctButton(view, row) }],
+        ...comparedColumns(answer, { label: t("costs_margin"), show: (all) => amountOf(answer, all.margin), value: (all) => all.margin }),
+        may("catalogue") && isByItem(answer) && { label: t("officeActions"), kind: "actions", cell: (row) => correctButton(view, row) }],
     };
   },
   shrinkage(answer) {
     const { totals, columns } = amounts(answer, ["shrinkage", "writeOffs", "adjustments", "lostInTransit"]);
-    return { title: periodLabel(answer), summary: figures(totals), columns };
+    return { title: periodLabel(answer), summary: [comparedFigures(answer, totals), comparisonNote(answer)], columns: [...columns, ...comparedColumns(answer, totals[0])] };
   },
   uncosted: (answer, view) => ({
     title: t("costsNow"), summary: figures([[t("costs_uncostedLevels"), answer.total.uncostedLevels]]),
@@ -169,11 +180,11 @@ function balance(answer) {
  */
 function addressOf(name, query) {
   const { location, sku, by, asOf } = query;
-  if (name === "value") return url("/v1/reports/stock-value", { location, sku, by, as_of: asOf });
+  if (name === "value") return url("/v1/reports/stock-value", { location, sku, ...groupParameters(by), as_of: asOf });
   if (name === "uncosted") return url("/v1/reports/stock-value", { location, sku, by: "level", filter: "uncosted" });
   const days = period(query);
   if ("from" in days && days.from > days.to) return null;
-  return url("/v1/reports/costs", { ...days, location, sku, by, filter: name === "shrinkage" ? name : undefined });
+  return url("/v1/reports/costs", { ...days, location, sku, ...groupParameters(by), compare: "previous", filter: name === "shrinkage" ? name : undefined });
 }
 
 /** @param {View} view */
@@ -185,31 +196,31 @@ function dayFilter(view) {
 }
 
 /**
- * @param {string} by
+ * @param {API.StockValueReport | API.CostReport} answer
  * @returns {(Column | false)[]}
  */
-const nameColumns = (by) => [
+const nameColumns = ({ by, group }) => [
   by === "day" && { label: t("reportsBy_day"), cell: (row) => dayLabel(row.day) },
-  (by === "product" || by === "level") && { label: t("officeProduct"), cell: (row) => productCell(row) },
+  (by === "product" || by === "level") && groupColumn({ group }),
   (by === "store" || by === "level") && { label: t("officeLocation"), cell: (row) => locationCell(row.location) },
 ];
 
 /** @param {View} view */
-export function show(view) {
+export async function show(view) {
   const [name = "value"] = view.path;
   if (!chooseReport(view, "costs", Object.keys(CONTENTS), name)) return;
   const hasPeriod = name === "margin" || name === "shrinkage";
-  const groupings = ["", "product", "level", ...(hasPeriod ? ["day"] : [])].map((by) => [by, t(`costsBy_${by || "store"}`)]);
+  const groupings = [...["", "level", ...(hasPeriod ? ["day"] : [])].map((by) => [by, t(`costsBy_${by || "store"}`)]), ...await itemGroupings()];
   const filters = [hasPeriod && periodFilter(view), name === "value" && dayFilter(view), locationFilter(view),
-    name !== "uncosted" && filter(view, "by", t("reportsBy"), groupings)];
+    name !== "uncosted" && filter(view, "by", t("reportsBy"), groupings)].filter(Boolean);
   showReport(view, filters, () => addressOf(name, view.query), (answer, address) => {
     const { title, summary, columns } = CONTENTS[name](answer, view);
     const { by, rows } = answer;
     return [
       card({ title, actions: rows.length > 0 && exportLink(address) }, summary),
       rows.length ? detailsCard(table({
-        label: t(`costsName_${name}`), rows: by === "day" ? [...rows].reverse() : rows, columns: [...nameColumns(by), ...columns],
-        key: (row) => [row.day, row.sku, row.location].filter(Boolean).join("@"),
+        label: t(`costsName_${name}`), rows: by === "day" ? [...rows].reverse() : rows, columns: [...nameColumns(answer), ...columns],
+        key: (row) => [row.day, row.sku, row.location].filter(Boolean).join("@") || `group ${row.group}`,
       }), answer)
         : card(null, emptyState(t(`costsEmpty_${name}`), name !== "uncosted" && t(answer.currency ? "reportsEmptyHint" : "costsNoneYet"))),
     ];

@@ -1,6 +1,7 @@
 // Selecting products in the list, and changing them all in one batch.
 import { unitPrice } from "../shared/amounts.js";
 import { segment } from "../shared/api.js";
+import { itemName } from "../shared/names.js";
 import { h, say } from "../shared/dom.js";
 import { parseQuantity } from "../shared/measure.js";
 import { read } from "./data.js";
@@ -91,7 +92,7 @@ function changeAll(items, onDone) {
       }
     };
     preview.replaceChildren(table({ label: t("productsPreview"), rows: items, key: (item) => item.sku, columns: [
-      { label: t("officeProduct"), cell: (item) => item.title || item.sku },
+      { label: t("officeProduct"), cell: (item) => itemName(item) },
       { label: t("productsBefore"), kind: "number", cell: change.describe }, { label: t("productsAfter"), kind: "number", cell: after }] }));
   };
   const action = async () => {
@@ -103,7 +104,7 @@ function changeAll(items, onDone) {
     } catch (failure) {
       const culprit = edits[failure.problem?.write]?.item;
       if (!culprit) throw failure;
-      const title = culprit.title || culprit.sku;
+      const title = itemName(culprit);
       if (failure.reason !== "VERSION_MISMATCH") throw new Invalid(`${title}: ${failureText(failure)}`);
       items[items.indexOf(culprit)] = await read(`/v1/items/${segment(culprit.sku)}`, { consistency: "linearizable" });
       draw();
@@ -157,7 +158,7 @@ export function selection() {
     bar,
     /** @type {import("./parts.js").Column} */
     column: { label: t("productsSelect"), kind: "check", cell: (item) => h("input", {
-      type: "checkbox", checked: chosen.has(item.sku), "data-sku": item.sku, "aria-label": `${t("productsSelect")} ${item.title || item.sku}`,
+      type: "checkbox", checked: chosen.has(item.sku), "data-sku": item.sku, "aria-label": `${t("productsSelect")} ${itemName(item)}`,
       onchange: () => choose([item], !chosen.has(item.sku)) }) },
     /** @param {API.Item[]} items The products that the list shows now. */
     showing(items) {

@@ -1,13 +1,16 @@
 // One product's page. A save sends only the changed members, with the version on which they are based.
 import { segment } from "../shared/api.js";
 import { h } from "../shared/dom.js";
+import { itemName } from "../shared/names.js";
 import { may, read } from "./data.js";
 import { dialog, field, form, input, Invalid } from "./forms.js";
 import { badge, button, card, facts, link, notice } from "./parts.js";
 import { layOut, priceLabel, productEditors } from "./products-fields.js";
 import { changeUnit, renameProduct } from "./products-identity.js";
 import { storePrices } from "./products-prices.js";
-import { productTitleOf, readVariants, variantsCard } from "./variants.js";
+import { readVariants, variantsCard } from "./variants.js";
+import { showMoreVariants, VariantMaker } from "./variants-form.js";
+import { keyOf } from "./variants-plan.js";
 import { go } from "./view.js";
 import { write } from "./write.js";
 import { presentable } from "../shared/reasons.js";
@@ -15,6 +18,11 @@ import { t } from "../shared/text.js";
 
 /** @typedef {import("./view.js").View} View */
 /** @typedef {Partial<API.Item> & Record<string, unknown>} Members An item, whose members the editors read by name. */
+
+/** The editors that follow a product's name, price and variants. */
+const DETAILS = [["unit", "scaleCode"], ["decimals", "tolerance"], "barcodes", "cases", "image", "attributes"];
+/** The members that no two items may share, so that the variants of a new product can't all get them. */
+const OWN_MEMBERS = ["scaleCode", "barcodes", "cases"];
 
 /** @returns {[string, string]} */
 const backToList = () => ["/office/products", t("officeScreen_products")];
@@ -30,7 +38,6 @@ class Draft {
    */
   constructor(item, currency) {
     this.editors = productEditors(currency);
-    this.nodes = layOut(this.editors);
     this.item = item;
     this.adopt(item, []);
   }
@@ -89,62 +96,69 @@ class Draft {
 }
 
 /**
- * Returns the members that a new variant takes over from another variant of its product.
- * @param {Members} sibling
- */
-const inherited = (sibling) => Object.fromEntries(["price", "unit", "decimals", "tolerance", "product", "productTitle", "options", "image", "attributes"]
-  .filter((name) => sibling[name]).map((name) => [name, sibling[name]]));
-
-/**
- * Makes a new variant's name follow its options, until the user edits the name.
- * @param {Draft} draft
- */
-function suggestTitle({ editors: { title, options }, item }) {
-  const choices = () => [...options.node.querySelectorAll("input")].filter((control) => control.matches("input + input")).map(({ value }) => value.trim());
-  const suggest = () => title.set([productTitleOf(item), ...choices()].filter(Boolean).join(", "));
-  suggest();
-  options.node.addEventListener("input", suggest);
-  title.node.addEventListener("input", () => options.node.removeEventListener("input", suggest));
-}
-
-/**
  * Throws `Invalid` if another variant of the draft's product has the same options, because customers couldn't choose between them.
  * @param {Draft} draft
  * @param {string} sku
  */
 async function checkOptionsDiffer({ editors: { product, options } }, sku) {
   if (!product.get() || !options.get().length) return;
-  // After a lost answer, the variant itself may exist already.
-  const twin = (await readVariants(product.get())).find((variant) => variant.sku !== sku && options.describe(variant.options) === options.describe(options.get()));
+  const twin = (await readVariants(product.get())).find((variant) => variant.sku !== sku && keyOf(variant.options) === keyOf(options.get()));
   if (twin) throw new Invalid(t("productsSameOptions", twin), options.node.querySelector("input + input"));
+}
+
+/**
+ * Creates a product with all its variants, whose codes start with the product's.
+ * @param {VariantMaker} maker
+ * @param {Draft} draft
+ * @param {HTMLInputElement} code
+ */
+async function createVariants(maker, draft, code) {
+  const product = code.value.trim();
+  // After a lost answer, the variants themselves may exist already.
+  const { codes } = maker;
+  if ((await readVariants(product, "all")).some(({ sku }) => !codes.includes(sku))) throw new Invalid(t("productsCodeTaken", { sku: product }), code);
+  const shared = draft.values(draft.changed.filter((name) => !OWN_MEMBERS.includes(name)));
+  const currency = () => draft.editors.price.node.querySelectorAll("input")[1].value.trim().toUpperCase();
+  const count = await maker.save({ ...shared, product, productTitle: shared.title }, currency).catch((failure) => { throw draft.explain(failure); });
+  return { sku: codes[0], confirmation: t("variantsAdded", { count }) };
+}
+
+/**
+ * @param {Draft} draft
+ * @param {HTMLInputElement} code
+ */
+async function createItem(draft, code) {
+  const sku = code.value.trim();
+  try {
+    await write("/v1/items:upsert", { sku, ...draft.values(draft.changed), expectedVersion: 0 });
+  } catch (failure) {
+    if (failure.reason === "VERSION_MISMATCH") throw new Invalid(t("productsCodeTaken", { sku }), code);
+    if (failure.problem?.violations?.[0]?.field === "sku") throw new Invalid(t("productsBadCode"), code);
+    throw draft.explain(failure);
+  }
+  return { sku, confirmation: t("productsAdded") };
 }
 
 /** @param {View} view */
 async function showNew(view) {
-  const { like } = view.query;
-  const label = t(like ? "variantsAdd" : "productsAdd");
-  view.title(label, { back: backToList() });
-  const start = like ? inherited(await read(`/v1/items/${segment(like)}`)) : {};
+  view.title(t("productsAdd"), { back: backToList() });
   const { items } = await read("/v1/items", { page_size: 20 });
-  const draft = new Draft(start, items.find((/** @type {API.Item} */ item) => item.price)?.price.currency);
-  if (start.product) suggestTitle(draft);
-  const sku = input("sku", { required: true, autocapitalize: "none", spellcheck: "false" });
-  // A variant's name starts as a suggestion, which is no work of the user's.
-  view.hasUnsavedChanges = () => draft.changed.some((name) => !start.product || name !== "title");
-  const [title, ...rest] = draft.nodes;
-  view.add(h("div", { class: "editor" }, card(null, form({
-    body: [title, field(t("productsCode"), sku, t("productsCodeHint")), rest], submit: label,
-    action: async (values) => {
-      await checkOptionsDiffer(draft, values.sku);
-      try {
-        await write("/v1/items:upsert", { sku: values.sku, ...draft.values([...Object.keys(start), ...draft.changed]), expectedVersion: 0 });
-      } catch (failure) {
-        if (failure.reason === "VERSION_MISMATCH") throw new Invalid(t("productsCodeTaken", { sku: values.sku }), sku);
-        if (failure.problem?.violations?.[0]?.field === "sku") throw new Invalid(t("productsBadCode"), sku);
-        throw draft.explain(failure);
-      }
-      if (!view.isClosed) go(`/office/products/${segment(values.sku)}`);
-      return t("productsAdded");
+  const draft = new Draft({}, items.find((/** @type {API.Item} */ item) => item.price)?.price.currency);
+  const { editors } = draft;
+  const code = input("sku", { required: true, autocapitalize: "none", spellcheck: "false", oninput: () => maker.update() });
+  const maker = new VariantMaker(() => code.value.trim(), [], () => {
+    for (const name of OWN_MEMBERS) editors[name].node.hidden = maker.isUsed;
+  });
+  let isSaved = false;
+  view.hasUnsavedChanges = () => !isSaved && (draft.changed.length > 0 || maker.isChanged);
+  view.add(h("div", { class: "editor wide" }, card(null, form({
+    body: [editors.title.node, field(t("productsCode"), code, t("productsCodeHint")), editors.price.node, maker.node, layOut(editors, DETAILS)],
+    submit: t("productsAdd"),
+    action: async () => {
+      const { sku, confirmation } = await (maker.isUsed ? createVariants(maker, draft, code) : createItem(draft, code));
+      isSaved = true;
+      if (!view.isClosed) go(`/office/products/${segment(sku)}`);
+      return confirmation;
     },
   }))));
 }
@@ -153,10 +167,11 @@ async function showNew(view) {
  * Asks before it archives a product, or restores an archived one.
  * @param {Members} item
  */
-function toggleArchived({ sku, title, state, version }) {
+function toggleArchived(item) {
+  const { sku, state, version } = item;
   const verb = state === "ARCHIVED" ? "Restore" : "Archive";
   dialog({
-    title: t(`products${verb}Title`, { title: title || sku }), lead: t(`products${verb}Hint`), submit: t(`products${verb}`),
+    title: t(`products${verb}Title`, { title: itemName(item) }), lead: t(`products${verb}Hint`), submit: t(`products${verb}`),
     action: async () => {
       await write("/v1/items:upsert", { sku, state: state === "ARCHIVED" ? "ACTIVE" : "ARCHIVED", only: ["state"], expectedVersion: version });
       return t("officeSaved");
@@ -173,6 +188,7 @@ async function save(draft, load) {
   const only = draft.changed;
   if (!only.length) return t("productsUnchanged");
   const changes = draft.values(only);
+  if (only.includes("options") || only.includes("product")) await checkOptionsDiffer(draft, draft.item.sku);
   try {
     const { version } = await write("/v1/items:upsert", { sku: draft.item.sku, ...changes, only, expectedVersion: draft.item.version });
     draft.adopt({ ...draft.item, ...changes, version }, only);
@@ -191,14 +207,14 @@ async function save(draft, load) {
  * @param {string} [sku] Without one, the page adds a product.
  */
 export async function showEditor(view, sku) {
-  if (sku === undefined) return showNew(view);
+  if (sku === undefined) return view.query.like ? showMoreVariants(view, view.query.like) : showNew(view);
   view.title(sku, { back: backToList() });
   const path = `/v1/items/${segment(sku)}`;
   const draft = new Draft(await read(path));
   let isSaving = false;
   view.hasUnsavedChanges = () => draft.changed.length > 0;
   const news = view.live(async () => ({ item: await read(path), base: draft.item.version }), ({ item }) => {
-    view.title(item.title || item.sku, {
+    view.title(itemName(item), {
       back: backToList(),
       lead: [item.sku, item.aliases?.length > 0 && ` · ${t("productsAliases", { codes: item.aliases.join(", ") })}`, " ",
         item.state === "ARCHIVED" && badge("plain", t("productsArchived"))],
@@ -224,9 +240,9 @@ export async function showEditor(view, sku) {
     }
   };
   const details = may("catalogue")
-    ? form({ body: draft.nodes, submit: t("officeSave"), action })
-    : view.live(() => read(path), (item) => facts(Object.entries(draft.editors).map(([name, editor]) => [
+    ? form({ body: layOut(draft.editors, ["title", "price", "product", "options", ...DETAILS]), submit: t("officeSave"), action })
+    : view.live(() => read(path), (item) => facts(Object.entries(draft.editors).filter(([name]) => name !== "product").map(([name, editor]) => [
       name === "price" ? priceLabel(item) : t(`productsMember_${name}`), editor.describe(item[name]) || "–"])));
   view.add(news, h("div", { class: "editor" }, card(t("productsDetails"), details), h("div", { class: "beside" },
-    variantsCard(view, () => draft.item, "/office/products"), storePrices(view, sku, () => draft.item))));
+    variantsCard(view, () => draft.item), storePrices(view, sku, () => draft.item))));
 }

@@ -1,10 +1,10 @@
 // The fields in which a product's members are edited.
+import { ungrouped } from "../shared/costs.js";
 import { h, say } from "../shared/dom.js";
 import { isMeasured, unitSymbol } from "../shared/measure.js";
 import { session } from "./data.js";
 import { field, input, Invalid } from "./forms.js";
-import { button } from "./parts.js";
-import { measureEditors, variantEditors } from "./products-goods.js";
+import { measureEditors, pairList, variantEditors } from "./products-goods.js";
 import { hasPicture, picture } from "../shared/picture.js";
 import { decimalsOf, money, number, t } from "../shared/text.js";
 
@@ -18,6 +18,22 @@ import { decimalsOf, money, number, t } from "../shared/text.js";
  */
 
 /**
+ * Returns the price in a field, or throws `Invalid`.
+ * @param {HTMLInputElement} control
+ * @param {string} currency
+ * @param {HTMLElement} currencyControl
+ * @returns {Money}
+ */
+export function parsePrice(control, currency, currencyControl = control) {
+  if (!/^[A-Z]{3}$/.test(currency)) throw new Invalid(t("productsBadCurrency"), currencyControl);
+  const decimals = decimalsOf(currency);
+  // "1.000" has too many decimals for euros, so a lone thousands separator is rejected and never misread.
+  const [, whole, part = ""] = /^(\d{1,12})(?:[.,](\d*))?$/.exec(ungrouped(control.value.trim())) ?? [];
+  if (!whole || part.length > decimals) throw new Invalid(t("productsBadPrice", { example: plainAmount({ amount: 1250, currency }) }), control);
+  return { amount: Number(whole + part.padEnd(decimals, "0")), currency };
+}
+
+/**
  * @param {string} [currency] The currency that is offered while there is no price, if not the ledger's.
  * @returns {Editor}
  */
@@ -28,17 +44,11 @@ export function priceEditor(currency = "", label = t("productsPrice")) {
     node: h("div", { class: "row" }, field(label, amount), field(t("productsCurrency"), code)),
     get() {
       if (!amount.value.trim()) return null;
-      const currency = code.value.trim().toUpperCase();
-      if (!/^[A-Z]{3}$/.test(currency)) throw new Invalid(t("productsBadCurrency"), code);
-      const decimals = decimalsOf(currency);
-      // "1.000" has too many decimals for euros, so a thousands separator is rejected and never misread.
-      const [, whole, part = ""] = /^(\d{1,12})(?:[.,](\d*))?$/.exec(amount.value.trim()) ?? [];
-      if (!whole || part.length > decimals) throw new Invalid(t("productsBadPrice", { example: plainAmount({ amount: 1250, currency }) }), amount);
-      return { amount: Number(whole + part.padEnd(decimals, "0")), currency };
+      return parsePrice(amount, code.value.trim().toUpperCase(), code);
     },
     set(price) {
       amount.value = price ? plainAmount(price) : "";
-      code.value = price?.currency ?? currency;
+      code.value = price?.currency ?? (currency || (session.settings.currency ?? ""));
     },
     describe: (price) => money(price),
   };
@@ -99,37 +109,49 @@ function imageEditor() {
 }
 
 /** @returns {Editor} */
-function attributesEditor() {
-  const rows = h("div", { class: "pairs" });
-  /** @param {string[]} attribute */
-  const append = ([name, value]) => {
-    // A single-line field would drop the line breaks of a description.
-    const text = h("textarea", { rows: value.length > 40 || value.includes("\n") ? 3 : 1, "aria-label": t("productsAttributeValue"), placeholder: t("productsAttributeValue") }, value);
-    const row = h("div", { class: "pair" },
-      input("", { value: name, "aria-label": t("productsAttributeName"), placeholder: t("productsAttributeName") }), text,
-      button("✕", () => {
-        row.remove();
-        add.focus();
-      }, { kind: "quiet", "aria-label": `${t("officeRemove")} ${name}`.trim() }));
-    rows.append(row);
-    return row;
-  };
-  const add = button(t("productsAddAttribute"), () => append(["", ""]).firstChild.focus());
+function casesEditor() {
+  const list = pairList({
+    legend: t("productsMember_cases"), hint: t("productsCasesHint"), add: t("productsAddCase"),
+    controls: ([code, units]) => [
+      // A scanner ends a code with Enter, which must not save the form.
+      input("", { value: code, "aria-label": t("productsCaseCode"), placeholder: t("productsCaseCode"), onkeydown: (/** @type {any} */ event) => {
+        if (event.key !== "Enter") return;
+        event.preventDefault();
+        event.target.nextSibling.focus();
+      } }),
+      input("", { value: units, inputmode: "numeric", "aria-label": t("productsCaseUnits"), placeholder: t("productsCaseUnits") })],
+  });
+  /** @param {string} text A code may itself contain the sign that separates it from the units. */
+  const parts = (text) => [text.slice(0, text.lastIndexOf("=")), text.slice(text.lastIndexOf("=") + 1)];
   return {
-    node: h("fieldset", { class: "group" }, h("legend", {}, t("productsAttributes")), h("p", { class: "muted small" }, t("productsAttributesHint")), rows, add),
+    node: list.node,
+    get: () => list.controls().map((pair) => pair.map(({ value }) => value.trim()).join("=")).filter((text) => text !== "="),
+    set: (cases = []) => list.set(cases.map(parts)),
+    describe: (cases = []) => cases.map(parts).map((/** @type {string[]} */ [code, units]) => `${code} (× ${units})`).join(", "),
+  };
+}
+
+/** @returns {Editor} */
+function attributesEditor() {
+  const list = pairList({
+    legend: t("productsAttributes"), hint: t("productsAttributesHint"), add: t("productsAddAttribute"),
+    controls: ([name, value = ""]) => [
+      input("", { value: name, "aria-label": t("productsAttributeName"), placeholder: t("productsAttributeName") }),
+      // A single-line field would drop the line breaks of a description.
+      h("textarea", { rows: value.length > 40 || value.includes("\n") ? 3 : 1, "aria-label": t("productsAttributeValue"), placeholder: t("productsAttributeValue") }, value)],
+  });
+  return {
+    node: list.node,
     get() {
       const attributes = new Map();
-      for (const { children: [name, value] } of rows.children) {
+      for (const [name, value] of list.controls()) {
         if (!name.value.trim() && !value.value) continue;
         if (!name.value.trim() || attributes.has(name.value.trim())) throw new Invalid(t("productsBadAttribute"), name);
         attributes.set(name.value.trim(), value.value);
       }
       return Object.fromEntries(attributes);
     },
-    set(attributes = {}) {
-      rows.replaceChildren();
-      Object.entries(attributes).forEach(append);
-    },
+    set: (attributes = {}) => list.set(Object.entries(attributes)),
     describe: (attributes = {}) => Object.entries(attributes).map(([name, value]) => `${name}: ${value}`).join(", "),
   };
 }
@@ -150,16 +172,15 @@ export function productEditors(currency) {
     ...measureEditors((unit) => say(price.node.querySelector("label"), priceLabel({ unit }))),
     ...variantEditors(),
     barcodes: codesEditor(t("productsMember_barcodes"), t("productsBarcodesHint")),
-    cases: codesEditor(t("productsMember_cases"), t("productsCasesHint")),
+    cases: casesEditor(),
     image: imageEditor(),
     attributes: attributesEditor(),
   };
 }
 
 /**
- * Returns the nodes of the editors in the order of the form, with short fields side by side.
+ * Returns the nodes of some editors in the order of a form, with the fields of an inner list side by side.
  * @param {Record<string, Editor>} editors
+ * @param {(string | string[])[]} names
  */
-export const layOut = (editors) => [
-  ["title"], ["price"], ["unit", "scaleCode"], ["decimals", "tolerance"], ["product", "productTitle"], ["options"], ["barcodes"], ["cases"], ["image"], ["attributes"],
-].map((names) => (names.length === 1 ? editors[names[0]].node : h("div", { class: "row" }, names.map((name) => editors[name].node))));
+export const layOut = (editors, names) => names.map((row) => (Array.isArray(row) ? h("div", { class: "row" }, row.map((name) => editors[name].node)) : editors[row].node));

@@ -1,8 +1,9 @@
 // The fields of a product that say how it is measured, and of which product it is a variant.
 import { h } from "../shared/dom.js";
 import { unitSymbol } from "../shared/measure.js";
-import { field, input, Invalid, select } from "./forms.js";
-import { button } from "./parts.js";
+import { itemName, productTitleOf } from "../shared/names.js";
+import { field, input, Invalid, productPicker, select } from "./forms.js";
+import { button, notice, toast } from "./parts.js";
 import { numberInput } from "./quantities.js";
 import { t } from "../shared/text.js";
 
@@ -65,58 +66,113 @@ export function measureEditors(onUnit) {
 }
 
 /**
- * @param {() => void} onSet
- * @returns {Editor}
+ * Returns a group of rows that each have two controls, with buttons to add and remove rows.
+ * @param {object} content
+ * @param {string} content.legend
+ * @param {string} content.hint
+ * @param {string} content.add The label of the button that adds a row.
+ * @param {(texts: string[]) => HTMLElement[]} content.controls Receives no texts for a row that the user adds.
+ * @param {(texts: string[]) => boolean} [content.isFixed] Whether a row can't be removed.
+ * @param {() => void} [content.onChange]
  */
-function optionsEditor(onSet) {
-  const rows = h("div", { class: "pairs" });
-  /** @param {{ name: string, value: string }} option */
-  const append = ({ name, value }) => {
-    const row = h("div", { class: "pair" },
-      input("", { value: name, "aria-label": t("productsOptionName"), placeholder: t("productsOptionName") }),
-      input("", { value, "aria-label": t("productsOptionValue"), placeholder: t("productsOptionValue") }),
-      button("✕", () => {
-        row.remove();
-        add.focus();
-      }, { kind: "quiet", "aria-label": `${t("officeRemove")} ${name}`.trim() }));
+export function pairList({ legend, hint, add, controls, isFixed = () => false, onChange = () => {} }) {
+  const rows = h("div", { class: "pairs", oninput: onChange });
+  /** @param {string[]} texts */
+  const append = (texts) => {
+    const row = h("div", { class: "pair" }, controls(texts), !isFixed(texts) && button("✕", () => {
+      row.remove();
+      more.focus();
+      onChange();
+    }, { kind: "quiet", "aria-label": `${t("officeRemove")} ${texts[0] ?? ""}`.trim() }));
     rows.append(row);
     return row;
   };
-  const add = button(t("productsAddOption"), () => append({ name: "", value: "" }).firstChild.focus());
+  const more = button(add, () => [...append([]).children].find(({ value }) => !value).focus());
   return {
-    node: h("fieldset", { class: "group" }, h("legend", {}, t("productsMember_options")), h("p", { class: "muted small" }, t("productsHint_options")), rows, add),
-    get() {
-      /** @type {{ name: string, value: string }[]} */
-      const options = [];
-      for (const { children: [first, second] } of rows.children) {
-        const [name, value] = [first.value.trim(), second.value.trim()];
-        if (!name && !value) continue;
-        const isBadName = !name || /[=|]/.test(name) || options.some((option) => option.name === name) || options.length === OPTIONS_MAX;
-        if (isBadName || !value || value.includes("|")) throw new Invalid(t("productsBadOption", { count: OPTIONS_MAX }), isBadName ? first : second);
-        options.push({ name, value });
-      }
-      return options;
-    },
-    set(options = []) {
+    node: h("fieldset", { class: "group" }, h("legend", {}, legend), h("p", { class: "muted small" }, hint), rows, more),
+    /** @returns {HTMLInputElement[][]} */
+    controls: () => [...rows.children].map(({ children: [first, second] }) => [first, second]),
+    /** @param {string[][]} all */
+    set(all) {
       rows.replaceChildren();
-      options.forEach(append);
-      onSet();
+      all.forEach(append);
     },
+  };
+}
+
+/**
+ * Throws `Invalid` unless each pair of controls has the name of another option, and a text that the ledger takes.
+ * @param {HTMLInputElement[][]} pairs
+ */
+export function checkOptionNames(pairs) {
+  const names = pairs.map(([name]) => name.value.trim().toLowerCase());
+  pairs.forEach(([name, text], index) => {
+    const isBadName = !names[index] || /[=|]/.test(names[index]) || names.indexOf(names[index]) < index || index === OPTIONS_MAX;
+    if (isBadName || !text.value.trim() || text.value.includes("|")) throw new Invalid(t("productsBadOption", { count: OPTIONS_MAX }), isBadName ? name : text);
+  });
+}
+
+/** @returns {Editor} */
+function optionsEditor() {
+  const list = pairList({
+    legend: t("productsMember_options"), hint: t("productsHint_options"), add: t("productsAddOption"),
+    controls: ([name, value]) => [
+      input("", { value: name, "aria-label": t("productsOptionName"), placeholder: t("productsOptionName") }),
+      input("", { value, "aria-label": t("productsOptionValue"), placeholder: t("productsOptionValue") })],
+  });
+  return {
+    node: list.node,
+    get() {
+      const pairs = list.controls().filter((pair) => pair.some(({ value }) => value.trim()));
+      checkOptionNames(pairs);
+      return pairs.map(([name, value]) => ({ name: name.value.trim(), value: value.value.trim() }));
+    },
+    set: (options = []) => list.set(options.map((/** @type {any} */ { name, value }) => [name, value])),
     describe: (options = []) => options.map((/** @type {any} */ { name, value }) => `${name}: ${value}`).join(", "),
   };
 }
 
 /**
- * Returns the editors of a variant. All but the first stay hidden until one of them has a value.
+ * Returns the editors of a variant. The user chooses its product by name, and never sees the identifier that variants share.
  * @returns {Record<string, Editor>}
  */
 export function variantEditors() {
-  const reveal = () => {
-    const isUsed = Boolean(product.get() || productTitle.get() || options.node.querySelector("input"));
-    for (const { node } of [productTitle, options]) node.hidden = !isUsed;
+  const values = { product: "", productTitle: "" };
+  const options = optionsEditor();
+  const node = h("div", { class: "variant-of" });
+  /** @param {Partial<API.Item>} item */
+  const join = (item) => {
+    if (!item.product) return toast(t("productsNoVariant", { title: itemName(item) }));
+    Object.assign(values, { product: item.product, productTitle: productTitleOf(item) });
+    options.set(item.options.map(({ name }) => ({ name, value: "" })));
+    draw();
+    return options.node.querySelector("input + input, button").focus();
   };
-  const product = textEditor("product", input("", { autocapitalize: "none", spellcheck: "false", oninput: reveal }), reveal);
-  const productTitle = textEditor("productTitle", input(""), reveal);
-  const options = optionsEditor(reveal);
-  return { product, productTitle, options };
+  const leave = () => {
+    Object.assign(values, { product: "", productTitle: "" });
+    options.set([]);
+    draw();
+    node.querySelector("summary").focus();
+  };
+  const draw = () => {
+    options.node.hidden = !values.product && !options.node.querySelector("input");
+    node.replaceChildren(values.product
+      ? notice("plain", values.productTitle ? t("productsVariantOf", { title: values.productTitle }) : t("productsIsVariant"), button(t("productsSeparate"), leave, { kind: "quiet" }))
+      : h("details", {}, h("summary", {}, t("productsJoin")), productPicker(join, t("productsJoinWhich"))));
+  };
+  /**
+   * @param {"product" | "productTitle"} name
+   * @returns {Editor}
+   */
+  const editor = (name) => ({
+    node, get: () => values[name], describe: (text) => text ?? "",
+    set(text) {
+      values[name] = text ?? "";
+      draw();
+    },
+  });
+  return { product: editor("product"), productTitle: editor("productTitle"), options: { ...options, set(all) {
+    options.set(all);
+    draw();
+  } } };
 }

@@ -3,11 +3,12 @@ import { unitPrice } from "../shared/amounts.js";
 import { segment } from "../shared/api.js";
 import { h } from "../shared/dom.js";
 import { may, read } from "./data.js";
-import { filter, searchFilter, toolbar } from "./forms.js";
+import { filter, searchFilter } from "./forms.js";
 import { badge, card, emptyState, link, productCell } from "./parts.js";
 import { selection } from "./products-bulk.js";
 import { showEditor } from "./products-edit.js";
 import { quantityColumn } from "./quantities.js";
+import { foldedToolbar } from "./toolbar-folded.js";
 import { variantsHeading } from "./variants.js";
 import { picture } from "../shared/picture.js";
 import { settings } from "../shared/settings.js";
@@ -52,7 +53,7 @@ async function showList(view) {
       : emptyState(t("productsNone"), t("productsNoneHint"), add())),
   });
   view.add(card(null,
-    toolbar(searchFilter(view, t("officeFindProduct"), t("officeFindProductHint")), await categoryFilter(view),
+    foldedToolbar(view, searchFilter(view, t("officeFindProduct"), t("officeFindProductHint")), await categoryFilter(view),
       filter(view, "state", t("officeStatus"), [["", t("productsActive")], ["archived", t("productsArchived")], ["all", t("productsAll")]]),
       filter(view, "sort", t("sortBy"), [["", t("productsTitle")], ["newest", t("sortNewest")], ["price", t("sortCheapest")], ["price_descending", t("sortDearest")]])),
     chosen?.bar, list));

@@ -1,9 +1,10 @@
 // The back office's screen "Reports": the choice of a report, its filters, and the notices that all reports share.
 import { h } from "../shared/dom.js";
 import { readReport, today, url } from "./data.js";
-import { field, filter, input, locationFilter, productPicker, toolbar } from "./forms.js";
+import { field, filter, input, locationFilter, productPicker } from "./forms.js";
 import { button, card, emptyState, exportLink, link, notice, tabs, when } from "./parts.js";
 import { REPORTS } from "./reports-kinds.js";
+import { foldedToolbar } from "./toolbar-folded.js";
 import { t } from "../shared/text.js";
 
 /** @typedef {import("./view.js").View} View */
@@ -95,7 +96,7 @@ export function chooseReport(view, screen, names, name) {
 /**
  * Shows a report below its filters, and loads it again until the node has added up its history.
  * @param {View} view
- * @param {unknown[]} filters
+ * @param {unknown[]} filters On a phone, all but the first are folded away.
  * @param {() => string | null} addressOf Returns null if the period ends before it starts.
  * @param {(answer: any, address: string) => unknown} draw
  */
@@ -130,7 +131,7 @@ export function showReport(view, filters, addressOf, draw) {
     ];
   };
   view.add(
-    h("div", { class: "report-filters" }, toolbar(filters, productPicker((item) => view.setQuery({ sku: item.sku }), t("officeProduct")))),
+    h("div", { class: "report-filters" }, foldedToolbar(view, filters[0], filters.slice(1), productPicker((item) => view.setQuery({ sku: item.sku }), t("officeProduct")))),
     view.live(load, drawAll, { isLive: false }));
 }
 
@@ -143,7 +144,7 @@ export const detailsCard = (table, { rows, rowCount }) => card(t("reportsDetails
   rowCount > rows.length && h("p", { class: "muted small" }, t("reportsFirstRows", { shown: rows.length, count: rowCount })));
 
 /** @param {View} view */
-export function show(view) {
+export async function show(view) {
   const [name = "sales"] = view.path;
   if (!chooseReport(view, "reports", REPORTS.map((one) => one.name), name)) return;
   const report = REPORTS.find((one) => one.name === name);
@@ -152,7 +153,7 @@ export function show(view) {
     const days = report.hasPeriod ? period(view.query) : { days: idle };
     return "from" in days && days.from > days.to ? null : url(report.path, { ...days, location, sku, ...report.parameters?.(view.query) });
   };
-  const filters = [report.hasPeriod ? periodFilter(view) : idleFilter(view), locationFilter(view), report.filter?.(view)];
+  const filters = [report.hasPeriod ? periodFilter(view) : idleFilter(view), locationFilter(view), await report.filter?.(view)];
   showReport(view, filters, addressOf, (answer, address) => {
     const content = report.draw(answer, view);
     return content

@@ -1,7 +1,8 @@
-// The screen "Stock": the levels of a store or of the chain, one product across stores, and the movements behind them.
+// The screen "Stock": the grid and the list of levels, one product across stores, and the movements behind them.
 import { segment } from "../shared/api.js";
 import { h } from "../shared/dom.js";
 import { formatQuantity } from "../shared/measure.js";
+import { itemName, productTitleOf } from "../shared/names.js";
 import { chart } from "./chart.js";
 import { locationName, may, myLocations, read, readRows, url } from "./data.js";
 import { field, filter, input, locationFilter, searchFilter, toolbar } from "./forms.js";
@@ -9,7 +10,8 @@ import { sum } from "./lines.js";
 import { button, card, emptyState, exportLink, figures, freshness, link, notice, table, tabs, when } from "./parts.js";
 import { receiveGoods } from "./stock-actions.js";
 import { legend, levelColumns, movementList } from "./stock-tables.js";
-import { productTitleOf, variantsCard } from "./variants.js";
+import { columnsFilter, stockGrid } from "./stock-grid.js";
+import { foldedToolbar } from "./toolbar-folded.js";
 import { t } from "../shared/text.js";
 
 /** @typedef {import("./view.js").View} View */
@@ -50,20 +52,35 @@ const pastNotice = (view) => Boolean(view.query.as_of) && notice("info", t("stoc
 const receiveButton = (view, item) => may("stock") && myLocations().length > 0
   && button(t("stockReceiveGoods"), () => receiveGoods(view.query.location, item), { kind: "primary" });
 
-/** @param {View} view */
-function showHeading(view) {
+/**
+ * @param {View} view
+ * @param {"grid" | "levels" | "movements"} current
+ */
+function showHeading(view, current) {
   view.title(t("officeScreen_stock"), { actions: receiveButton(view) });
   view.add(tabs(t("officeScreen_stock"), [
-    { href: "/office/stock", label: t("stockLevels"), isCurrent: !view.path.length },
-    { href: "/office/stock/movements", label: t("stockMovements"), isCurrent: view.path.length > 0 }]));
+    { href: "/office/stock/grid", label: t("stockByLocation"), isCurrent: current === "grid" },
+    { href: "/office/stock/levels", label: t("stockLevels"), isCurrent: current === "levels" },
+    { href: "/office/stock/movements", label: t("stockMovements"), isCurrent: current === "movements" }]));
+}
+
+const noStock = () => emptyState(t("stockNone"), t("stockNoneHint"), may("imports") && link("/office/files?kind=stock", t("stockImport"), "button"));
+
+/** @param {View} view */
+function showGrid(view) {
+  showHeading(view, "grid");
+  const search = searchFilter(view, t("officeFindProduct"), t("officeFindProductHint"));
+  view.add(card(null, columnsFilter(view) ? foldedToolbar(view, search, columnsFilter(view)) : toolbar(search),
+    stockGrid(view, { label: t("stockGrid"), empty: () => (view.query.q ? emptyState(t("stockNoMatch"), "", link("/office/stock/grid", t("stockShowAll"), "button")) : noStock()) }),
+    h("div", { class: "pager" }, h("p", { class: "muted small" }, t("stockGridLegend")), exportLink("/v1/levels"))));
 }
 
 /** @param {View} view */
 function showLevels(view) {
-  showHeading(view);
+  showHeading(view, "levels");
   const isOneLocation = () => Boolean(view.query.location) || myLocations().length === 1;
   view.add(card(null,
-    toolbar(searchFilter(view, t("officeFindProduct"), t("officeFindProductHint")), locationFilter(view),
+    foldedToolbar(view, searchFilter(view, t("officeFindProduct"), t("officeFindProductHint")), locationFilter(view),
       filter(view, "filter", t("stockShow"), ["", "low", "sold_out", "negative", "in_stock"].map((name) => [name, t(`stockFilter_${name}`)])), momentFilter(view)),
     legend(),
     view.list({
@@ -74,8 +91,8 @@ function showLevels(view) {
       above: ({ levels: [first] }) => pastNotice(view) || (isOneLocation() && first && h("p", {}, `${locationName(first.location)} `, freshness(first))),
       columns: () => levelColumns({ hasProduct: true, hasLocation: !isOneLocation(), isPast: Boolean(view.query.as_of) }),
       empty: () => (view.query.q || view.query.filter || view.query.as_of
-        ? emptyState(t("stockNoMatch"), "", link(url("/office/stock", { location: view.query.location }), t("stockShowAll"), "button"))
-        : emptyState(t("stockNone"), t("stockNoneHint"), may("imports") && link("/office/files?kind=stock", t("stockImport"), "button"))),
+        ? emptyState(t("stockNoMatch"), "", link(url("/office/stock/levels", { location: view.query.location }), t("stockShowAll"), "button"))
+        : noStock()),
     })));
 }
 
@@ -104,6 +121,17 @@ function history(view, item) {
 }
 
 /**
+ * Returns the panel with the grid of an item's fellow variants. It hides at a past moment, whose stock would be mixed up with today's.
+ * @param {View} view
+ * @param {API.Item} item
+ */
+function variantsGrid(view, item) {
+  const title = t("variantsOf", { title: productTitleOf(item) });
+  const panel = card({ title, actions: columnsFilter(view) }, stockGrid(view, { label: title, product: item.product, empty: noStock }));
+  return [panel, view.live(async () => null, () => { panel.hidden = Boolean(view.query.as_of); }, { isLive: false })];
+}
+
+/**
  * @param {View} view
  * @param {string} sku
  */
@@ -112,7 +140,7 @@ async function showProduct(view, sku) {
   const back = ["/office/stock", t("officeScreen_stock")];
   view.title(sku, { back });
   const item = await read(`/v1/items/${segment(sku)}`);
-  view.title(item.title || item.sku, { back, lead: item.sku, actions: [
+  view.title(itemName(item), { back, lead: item.sku, actions: [
     link(`/office/products/${segment(sku)}`, t("stockSeeProduct"), "button"),
     may("stock") && link(url("/office/transfers", { new: 1, sku }), t("stockTransfer"), "button"), receiveButton(view, item)] });
   const parameters = () => ({ sku, location: view.query.location, as_of: view.query.as_of });
@@ -128,7 +156,7 @@ async function showProduct(view, sku) {
   view.add(
     toolbar(locationFilter(view), momentFilter(view)),
     card(t("stockByLocation"), levels, legend()),
-    Boolean(item.product) && variantsCard(view, () => item, "/office/stock/product"),
+    Boolean(item.product) && variantsGrid(view, item),
     card({ title: t("stockHistory"), actions: filter(view, "days", t("stockPeriod"), ["1", "7", "", "90", "365"].map((days) => [days, t("stockDays", { count: Number(days || 30) })])) },
       history(view, item)),
     card({ title: t("stockMovements"), actions: movementFilter(view) }, movementList(view, sku)));
@@ -142,7 +170,10 @@ export async function show(view) {
   if (view.query.as_of && Number.isNaN(Date.parse(view.query.as_of))) view.setQuery({ as_of: "" });
   const [part, sku] = view.path;
   if (part === "product" && sku) return showProduct(view, sku);
-  if (!part) return showLevels(view);
-  showHeading(view);
-  view.add(card(null, toolbar(locationFilter(view), movementFilter(view), momentFilter(view)), movementList(view)));
+  // The grid compares locations as they are now, so any narrower question is one for the list.
+  const { location, filter: only, as_of: moment } = view.query;
+  if (part === "grid" || (!part && myLocations().length > 1 && !location && !only && !moment)) return showGrid(view);
+  if (part !== "movements") return showLevels(view);
+  showHeading(view, "movements");
+  view.add(card(null, foldedToolbar(view, movementFilter(view), locationFilter(view), momentFilter(view)), movementList(view)));
 }
