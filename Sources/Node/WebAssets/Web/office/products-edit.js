@@ -11,7 +11,6 @@ import { storePrices } from "./products-prices.js";
 import { readVariants, variantsCard } from "./variants.js";
 import { showMoreVariants, VariantMaker } from "./variants-form.js";
 import { keyOf } from "./variants-plan.js";
-import { go } from "./view.js";
 import { write } from "./write.js";
 import { presentable } from "../shared/reasons.js";
 import { t } from "../shared/text.js";
@@ -149,15 +148,13 @@ async function showNew(view) {
   const maker = new VariantMaker(() => code.value.trim(), [], () => {
     for (const name of OWN_MEMBERS) editors[name].node.hidden = maker.isUsed;
   });
-  let isSaved = false;
-  view.hasUnsavedChanges = () => !isSaved && (draft.changed.length > 0 || maker.isChanged);
+  view.hasUnsavedChanges = () => draft.changed.length > 0 || maker.isUsed;
   view.add(h("div", { class: "editor wide" }, card(null, form({
     body: [editors.title.node, field(t("productsCode"), code, t("productsCodeHint")), editors.price.node, maker.node, layOut(editors, DETAILS)],
     submit: t("productsAdd"),
     action: async () => {
       const { sku, confirmation } = await (maker.isUsed ? createVariants(maker, draft, code) : createItem(draft, code));
-      isSaved = true;
-      if (!view.isClosed) go(`/office/products/${segment(sku)}`);
+      view.finish(`/office/products/${segment(sku)}`);
       return confirmation;
     },
   }))));

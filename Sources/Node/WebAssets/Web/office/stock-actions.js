@@ -1,14 +1,14 @@
-// The dialogs that change stock: a delivery of many products, and the corrections of one level.
+// The dialog that changes the stock of one level.
 import { segment } from "../shared/api.js";
 import { h } from "../shared/dom.js";
-import { formatQuantity, isMeasured, measureOf, parseQuantity } from "../shared/measure.js";
-import { costColumns, costFields, currencyField, unitCostLabel } from "./cost-fields.js";
+import { formatQuantity, parseQuantity } from "../shared/measure.js";
+import { costFields, currencyField, unitCostLabel } from "./cost-fields.js";
 import { locationName, may, read } from "./data.js";
 import { deliveryField, recentDeliveries, takeOut } from "./deliveries.js";
-import { checkbox, dialog, field, input, Invalid, locationOptions, productPicker, select } from "./forms.js";
-import { productName, titleOf } from "./lines.js";
-import { button, failureText, figures, notice, table } from "./parts.js";
-import { labelIn, pickAgain, quantityField, quantityTotal, totalText } from "./quantities.js";
+import { checkbox, dialog, field, Invalid, select } from "./forms.js";
+import { referenceInput } from "./lines.js";
+import { failureText, figures, notice } from "./parts.js";
+import { labelIn, quantityField } from "./quantities.js";
 import { write } from "./write.js";
 import { t } from "../shared/text.js";
 
@@ -26,10 +26,10 @@ const POLICY_ATTEMPTS = 5;
 const reasonField = (reasons) => field(t("officeReason"),
   select("reason", [["", t("stockChooseReason")], ...reasons.map((reason) => [reason, t(`stockReason_${reason}`)])], { required: true }));
 
-const documentField = () => field(t("stockDocument"), input("document", { pattern: "[!-~]*", maxlength: 64, title: t("stockDocumentHint") }), t("stockDocumentHint"));
+export const documentField = () => field(t("stockDocument"), referenceInput("document"), t("stockDocumentHint"));
 
 /** Returns a write that asks for confirmation if the ledger finds its quantity unusual, and the check box for that. */
-function confirmable() {
+export function confirmable() {
   const node = checkbox(t("stockReally"), {});
   node.hidden = true;
   /**
@@ -49,69 +49,7 @@ function confirmable() {
  * @param {ReturnType<typeof costFields>} cost
  * @param {ReturnType<typeof currencyField>} currency
  */
-const lineCost = (cost, currency) => (cost.get() ? { amount: cost.get(), currency: currency.get() } : undefined);
-
-/**
- * Opens the dialog for a delivery.
- * @param {string} [location]
- * @param {API.Item} [firstItem]
- */
-export function receiveGoods(location, firstItem) {
-  /** @type {Map<string, { item: API.Item, quantity: ReturnType<typeof quantityField>, cost: ReturnType<typeof costFields> }>} */
-  const rows = new Map();
-  const listed = h("div", { class: "fields" });
-  const currency = currencyField();
-  const unusual = confirmable();
-  /** @param {string} sku */
-  const remove = (sku) => {
-    rows.delete(sku);
-    draw();
-    picker.querySelector("input").focus();
-  };
-  const draw = () => listed.replaceChildren(...(rows.size ? [table({
-    label: t("buyProducts"), rows: [...rows.values()], key: ({ item }) => item.sku,
-    columns: [
-      { label: t("officeProduct"), cell: ({ item }) => productName(item) },
-      { label: t("officeQuantity"), kind: "number", cell: ({ quantity }) => quantity.node },
-      ...costColumns(),
-      { label: t("officeActions"), kind: "actions", cell: ({ item }) => button(t("officeRemove"), () => remove(item.sku),
-        { kind: "quiet", "aria-label": `${t("officeRemove")} ${titleOf(item)}` }) },
-    ],
-  }), h("p", { class: "muted small" }, t("stockCostHint"))] : []));
-  /** @param {API.Item} item */
-  const add = (item) => {
-    const known = rows.get(item.sku);
-    if (known) {
-      pickAgain(known.quantity, item);
-      known.cost.follow();
-      return;
-    }
-    const quantity = quantityField(item, {
-      value: isMeasured(item) ? null : 1, "aria-label": labelIn(`${t("officeQuantity")}: ${titleOf(item)}`, item), oninput: () => cost.follow() });
-    const cost = costFields(item, currency.code, () => parseQuantity(quantity.control.value, item));
-    rows.set(item.sku, { item, quantity, cost });
-    // A scanner's next code may arrive while the user types in a row, and drawing moves that row's field.
-    const focused = document.activeElement;
-    draw();
-    if (isMeasured(item)) quantity.control.focus();
-    else if (focused instanceof HTMLInputElement) focused.focus();
-  };
-  const picker = productPicker(add);
-  if (firstItem) add(firstItem);
-  const places = locationOptions();
-  dialog({
-    title: t("stockReceiveGoods"), submit: t("stockAction_receive"), isWide: true,
-    body: [field(t("officeLocation"), select("location", places.length > 1 ? [["", t("stockChooseLocation")], ...places] : places, { value: location, required: true })),
-      picker, listed, h("div", { class: "row" }, documentField(), currency.node), unusual.node],
-    action: async (values) => {
-      if (!rows.size) throw new Invalid(t("stockNeedsProduct"), picker.querySelector("input"));
-      const lines = [...rows].map(([sku, { item, quantity, cost }]) => ({ ...measureOf(item), sku, quantity: quantity.get(), cost: lineCost(cost, currency) }));
-      await unusual.send("/v1/receipts", {
-        location: values.location, lines: lines.map(({ sku, quantity, cost }) => ({ sku, quantity, cost })), document: values.document || undefined });
-      return totalText("stockReceived", quantityTotal(lines, (line) => line.quantity), { location: locationName(values.location) });
-    },
-  }).classList.add("growing");
-}
+export const lineCost = (cost, currency) => (cost.get() ? { amount: cost.get(), currency: currency.get() } : undefined);
 
 /**
  * @param {API.ListedLevel} level

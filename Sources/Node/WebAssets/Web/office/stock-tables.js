@@ -50,7 +50,7 @@ const orderOf = ({ kind, reason, document }) => (/PURCHASE/.test(kind) || (kind 
 
 /** @param {API.ListedMovement} movement */
 function causeCell(movement) {
-  const { kind, reason, document, transfer, sequence, location } = movement;
+  const { kind, reason, document, transfer, sale, receipt, sequence, location } = movement;
   const { code, entry } = splitReason(reason);
   const isVoid = kind === "RETURN" && movement.reserved > 0;
   const kindName = code === "SUPPLIER_RETURN" ? t("stockKindSupplierReturn") : isVoid ? t("stockKindVoid") : named(`stockKind_${kind}`, "stockKindOther");
@@ -59,8 +59,11 @@ function causeCell(movement) {
   const why = hasText(`stockReason_${code}`) ? t(`stockReason_${code}`) : kind !== "TAKE_BACK_INVOICE" && !/^[A-Z_]+$/.test(code) && reason;
   const order = orderOf(movement);
   const delivery = kind === "REVERSE_DELIVERY" && entry && sourceName({ entry: Number(entry), location });
-  const note = [why, delivery, order ? sourceName({ order, location }) : document].filter(Boolean).join(" · ");
-  const href = transfer ? `/office/transfers/${segment(transfer)}` : order && `/office/purchases/${order}`;
+  const numbers = [movement.order && t("orderHeading", { number: movement.order }), receipt && t("searchKind_SALE", { number: receipt })];
+  const reference = order ? sourceName({ order, location }) : document !== movement.order && document !== movement.reservation && document;
+  const note = [why, delivery, ...numbers, reference].filter(Boolean).join(" · ");
+  const [screen, id] = [["transfers", transfer], ["purchases", order], ["orders", movement.order && movement.reservation], ["receipts", sale]].find(([, one]) => one) ?? [];
+  const href = screen && `/office/${screen}/${segment(id)}`;
   return h("div", { class: "named" }, href ? link(href, label) : label, note ? h("span", { class: "muted small" }, note) : null);
 }
 

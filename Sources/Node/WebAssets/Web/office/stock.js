@@ -8,10 +8,10 @@ import { locationName, may, myLocations, read, readRows, url } from "./data.js";
 import { field, filter, input, locationFilter, searchFilter, toolbar } from "./forms.js";
 import { sum } from "./lines.js";
 import { button, card, emptyState, exportLink, figures, freshness, link, notice, table, tabs, when } from "./parts.js";
-import { receiveGoods } from "./stock-actions.js";
 import { legend, levelColumns, movementList } from "./stock-tables.js";
 import { columnsFilter, stockGrid } from "./stock-grid.js";
 import { foldedToolbar } from "./toolbar-folded.js";
+import { go } from "./view.js";
 import { t } from "../shared/text.js";
 
 /** @typedef {import("./view.js").View} View */
@@ -50,7 +50,7 @@ const pastNotice = (view) => Boolean(view.query.as_of) && notice("info", t("stoc
  * @param {API.Item} [item]
  */
 const receiveButton = (view, item) => may("stock") && myLocations().length > 0
-  && button(t("stockReceiveGoods"), () => receiveGoods(view.query.location, item), { kind: "primary" });
+  && button(t("stockReceiveGoods"), () => go(url("/office/receiving", { location: view.query.location, sku: item?.sku, back: view.address })), { kind: "primary" });
 
 /**
  * @param {View} view

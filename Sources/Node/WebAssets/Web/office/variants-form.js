@@ -10,7 +10,6 @@ import { parsePrice } from "./products-fields.js";
 import { checkOptionNames, pairList } from "./products-goods.js";
 import { choicesOf, readVariants, WRITES_MAX } from "./variants.js";
 import { axesOf, choicesText, combinations, keyOf, parseChoices, proposeCode } from "./variants-plan.js";
-import { go } from "./view.js";
 import { write } from "./write.js";
 
 /**
@@ -46,10 +45,8 @@ export class VariantMaker {
     this.#baseCode = baseCode;
     this.#existing = existing;
     this.#known = axesOf(existing);
-    this.isChanged = false;
     this.#list = pairList({
       legend: t("variantsTitle"), hint: t("variantsHint"), add: t("productsAddOption"), onChange: () => {
-        this.isChanged = true;
         this.update();
         onChange();
       },
@@ -167,7 +164,6 @@ export class VariantMaker {
     await write("/v1/batches", { writes: [...created, ...changed].map((body) => ({ path: "/v1/items:upsert", body })) }).catch((failure) => {
       throw explain(failure, rows[failure.problem?.write]);
     });
-    this.isChanged = false;
     return rows.length;
   }
 }
@@ -211,13 +207,12 @@ export async function showMoreVariants(view, sku) {
   const title = item.product ? productTitleOf(item) : item.title || item.sku;
   view.title(t("variantsAdd"), { back: [path, title], lead: t("variantsInherit", { sku: item.sku }) });
   const maker = new VariantMaker(() => product, item.product ? await readVariants(product, "all") : [item]);
-  view.hasUnsavedChanges = () => maker.isChanged;
   const shared = { ...Object.fromEntries(INHERITED.filter((name) => item[name]).map((name) => [name, item[name]])), title, product, productTitle: title };
   view.add(h("div", { class: "editor wide" }, card(null, form({
     body: maker.node, submit: t("variantsSave"),
     action: async () => {
       const count = await maker.save(shared, () => item.price?.currency ?? session.settings.currency);
-      if (!view.isClosed) go(path);
+      view.finish(path);
       return count ? t("variantsAdded", { count }) : t("officeSaved");
     },
   }))));
