@@ -120,7 +120,7 @@ def office_goods_by_weight_are_added_moved_handed_over_and_reported(shop):
         page.on("dialog", lambda dialog: dialog.accept())
 
         go_to(page, "/stores")
-        row(page, "lisbon").get_by_role("button", name="Settings").click()
+        row(page, "lisbon").get_by_role("button", name="Edit").click()
         page.get_by_label("Tax ID").fill("12.345.678/0001-95")
         page.get_by_label("Layouts of scale labels").fill("20iiiiiwwwwwc 21PPC")
         page.get_by_role("button", name="Save").click()
