@@ -111,7 +111,7 @@ def office_goods_by_weight_are_added_moved_handed_over_and_reported(shop):
         expect(figure(page, "Units sold")).to_have_text("3")
         expect(cell(page, "ham", "Units sold")).to_have_text("0.520 kg")
         expect(cell(page, "ham", "Net sales")).to_have_text("€9.96")
-        assert [(one["units"], one["quantity"], one["unit"]) for one in records(download(page, "Export"))] == [
+        assert [(one["units_sold"], one["quantity"], one["unit"]) for one in records(download(page, "Export"))] == [
             ("2", "", ""), ("1", "0.520", "kg")]
 
         go_to(page, "/products/ham").get_by_label("Sold by").select_option("g")

@@ -18,7 +18,11 @@ import Testing
             ("Tee", ["/"], "Tee · /"), ("", ["M"], "tee-1 · M"), ("", [], ""),
         ] as [(String, [String], String)]
     )
-    func `a name has the options that the title doesn't say`(title: String, values: [String], name: String) {
+    func `a name has the options that the title doesn't say`(
+        title: String,
+        values: [String],
+        name: String
+    ) {
         #expect(item(title, values).displayName == name)
     }
 

@@ -1,7 +1,6 @@
 // The fields in which a product's members are edited.
-import { ungrouped } from "../shared/costs.js";
 import { h, say } from "../shared/dom.js";
-import { isMeasured, unitSymbol } from "../shared/measure.js";
+import { isMeasured, ungrouped, unitSymbol } from "../shared/measure.js";
 import { session } from "./data.js";
 import { field, input, Invalid } from "./forms.js";
 import { measureEditors, pairList, variantEditors } from "./products-goods.js";
