@@ -68,7 +68,7 @@ def office(cluster, name):
         mine, theirs = places(admin)
         tokens = {role: secrets.token_hex(16) for role in ROLES}
         for number, role in enumerate(ROLES, 1):
-            grant(admin, f"the-{role}", number, [mine.location] if role == "store" else (), tokens[role])
+            grant(admin, f"the-{role}", number, [mine.location] if role in ("store", "cashier") else (), tokens[role])
         description = http_ask(node, "/openapi.json").json
         yield types.SimpleNamespace(
             node=node, admin=admin, mine=mine, theirs=theirs, description=description, ports=(node.http_port, port),
