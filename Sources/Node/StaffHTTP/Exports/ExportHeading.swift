@@ -103,6 +103,7 @@ struct ExportHeading: Sendable {
         "reservation": Self(.code, "Reservation", "Reserva"),
         "transfer": Self(.code, "Transfer", "Transferência"),
         "sale": Self(.code, "Sale", "Venda"),
+        "id": Self(.code, "ID", "ID"),
         "receipt": Self(.code, "Receipt", "Recibo"),
         // Locations and conflicts
         "locations.name": Self(.text, "Name", "Nome"),

@@ -17,6 +17,8 @@ enum ExportWords {
         "RELEASED": "Cancelado", "EXPIRED": "Expirado", "PICKUP": "Retirada", "DELIVERY": "Entrega",
         "DRAFT": "Rascunho", "IN_TRANSIT": "A caminho", "CANCELLED": "Cancelado",
         "ORDERED": "Enviado", "PARTLY_RECEIVED": "Parcial",
+        "SALE": "Venda", "ORDER": "Pedido", "TRANSFER": "Transferência",
+        "PURCHASE_ORDER": "Pedido de compra", "INVOICE": "Nota fiscal",
         // Conflicts
         "OVERSOLD": "Vendido além do estoque", "NEGATIVE_ON_HAND": "Estoque negativo",
         "UNKNOWN_ITEM": "Produto desconhecido", "UNMATCHED": "Sem correspondência",

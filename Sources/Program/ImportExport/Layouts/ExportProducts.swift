@@ -92,7 +92,8 @@ struct ExportProducts: Sendable {
         var options = listed[sku.text]?.options ?? []
         if options.isEmpty, !reference.isEmpty { options = self.options(of: row, product) }
         if !varied.contains(handle), hasOnlyPlaceholder(options) { options = [] }
-        var productID = product?.id ?? reference.replacing(/^id:/, with: columns.system.idPrefix)
+        let byID = parent.hasPrefix("id:") ? columns.system.idPrefix + parent.dropFirst(3) : nil
+        var productID = product?.id ?? byID ?? reference
         if !handle.isEmpty, options.isEmpty { productID = "" }
         // Under a handle, a row with a title of its own also has its own traits.
         let heir = handle.isEmpty || title.text.isEmpty ? product : nil
