@@ -212,7 +212,8 @@ def imports(s):
         wait_until("the import rests", lambda: s.peek("staff", path)["phase"] in ("checked", "imported"))
         s.http("staff", path)
 
-    for kind in ("items", "locations", "offers", "stock", "suppliers", "supplier-items", "minmax", "purchase-orders", "opening-costs"):
+    for kind in ("items", "locations", "offers", "stock", "suppliers", "supplier-items", "minmax", "purchase-orders", "opening-costs",
+                 "products"):
         s.http("staff", f"/v1/import-templates/{kind}")
     upload = s.http("staff", "/v1/imports?name=stock.csv&kind=stock", b"sku,location,receive\ncup,depot,5\nnothing,depot,1\n", status=201)
     path = f"/v1/imports/{upload['id']}"
@@ -235,6 +236,7 @@ def imports(s):
         "minmax": "sku,location,minimum,maximum\npot,faro,10,20",
         "purchase-orders": "order,supplier,location,sku,quantity\nold-1,steel,faro,pot,4",
         "opening-costs": "sku,location,unit_cost,currency\npot,faro,15.00,BRL",
+        "products": "sku,name,size,price,cost,Faro\nhat-s,Hat,S,19.90,8.00,2\nhat-m,Hat,M,19.90,8.00,3",
     }.items():
         s.settle()
         command = f"import {kind} {s.file(f'{kind}.csv', text)} --actor ana"
@@ -275,7 +277,7 @@ def lists(s):
         "level-history?sku=ham&points=2", "stock-movements?sku=ham", "orders", "orders?state=closed", "transfers?state=all",
         "location-status", "open-conflicts", "suppliers", "supplier-items", "purchase-orders?state=all", "invoices", "reorder-points",
         "reports/today", "reports/sales?by=day&days=2", "reports/sales?by=month&days=1", "reports/sales?by=store",
-        "reports/sales?by=product",
+        "reports/sales?by=product", "documents?q=note-1",
         "reports/idle-stock", "reports/stockouts?sku=ham", "reports/refused-demand",
         *(f"reports/stock-value?by={by}" for by in ("store", "product", "level")), "reports/stock-value?by=level&filter=uncosted",
         *(f"reports/costs?days=2&by={by}" for by in ("store", "product", "level", "day")), "reorder-suggestions?filter=all",
