@@ -20,8 +20,11 @@ import Testing
         return error?.questions
     }
 
-    @Test func `an empty column is not taken for the price`() async throws {
-        let text = "Name *;Price before tax;Reference #;Unit price\nBowl;4.20;BOWL;\nJug;9;JUG;\n"
+    /// With the heading `Active (0/1)`, the file is PrestaShop's export.
+    @Test(arguments: ["Shelf", "Active (0/1)"])
+    func `an empty column is not taken for the price`(heading: String) async throws {
+        let text =
+            "\(heading);Name *;Price before tax;Reference #;Unit price\n1;Bowl;4.20;BOWL;\n1;Jug;9;JUG;\n"
         #expect(
             await questions(text, as: ItemRows.self) == [
                 FileQuestion(.column, field: "price", columns: ["Price before tax"])

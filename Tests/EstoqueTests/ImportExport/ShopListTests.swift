@@ -55,6 +55,13 @@ import Testing
         #expect(cluster.item("sum")?.title == "=\"x\"")
     }
 
+    @Test(arguments: ["4.006.381.333.931", "4,006,381,333,931", "4006381333931.0"])
+    func `a barcode that was formatted as a number is read as its digits`(cell: String) async throws
+    {
+        #expect(try await items("sku;EAN\na;\(cell)\n").summaries == ["2 ok"])
+        #expect(cluster.item("a")?.barcodes == ["4006381333931"])
+    }
+
     @Test func `a column EAN is still the SKU of a file that has no other`() async throws {
         _ = try await items("EAN,Name\n4006381333931,Pen\n")
         #expect(cluster.item("4006381333931")?.barcodes == [])

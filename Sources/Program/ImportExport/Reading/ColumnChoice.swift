@@ -46,6 +46,37 @@ enum ColumnChoice {
         if let error = FileError(joining: errors) { throw error }
     }
 
+    /// Throws if another system's export would give its items no prices, although it has a column that looks like them.
+    static func checkPrices(ofExport input: some TableInput, _ options: FileOptions) throws {
+        let map = options.columns.restricted(to: ItemRows.self)
+        guard let export = try ExportColumns.find(in: input, of: ItemRows.self, map) else { return }
+        let (texts, names) = (export.texts, export.names)
+        let own = [export[.price]].compactMap(\.self) + export.storePrices.flatMap(\.indexes)
+        let rivals = texts.indices.filter {
+            names[$0] == nil && !own.contains($0) && map.meaning(of: texts[$0]) == nil
+                && RivalPrices.looksLikePrice(texts[$0])
+        }
+        // A user who has mapped a price column, also to nothing, has decided.
+        let isDecided = texts.contains {
+            map.meaning(of: $0) != nil && RivalPrices.looksLikePrice($0)
+        }
+        guard !rivals.isEmpty, !isDecided else { return }
+        let header = TableHeader(texts.map { ($0, "") })
+        let found = HeaderSearch.Found(
+            separator: export.separator,
+            line: export.line,
+            header: header
+        )
+        guard try filledColumns(among: own, found, input).isEmpty else { return }
+        let filled = try filledColumns(among: rivals, found, input).sorted().map { texts[$0] }
+        guard !filled.isEmpty else { return }
+        throw FileError.choice(
+            of: "price",
+            among: filled,
+            because: "nothing was imported: \(export.system.name) lacks its usual selling prices"
+        )
+    }
+
     private static func contest<Kind: TableKind>(
         for column: TableColumn,
         of kind: Kind.Type,

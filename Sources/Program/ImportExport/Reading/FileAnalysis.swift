@@ -39,6 +39,9 @@ package struct FileAnalysis<Rows: RowMapping>: Sendable {
     /// Reads the whole file once, and leaves its decimal sign to ``settleDecimalSign(by:_:)``.
     init(of input: some TableInput, _ given: FileShape, _ options: FileOptions) throws {
         shape = given
+        if shape.system != nil, Rows.kind == ItemRows.kind {
+            try ColumnChoice.checkPrices(ofExport: input, options)
+        }
         if Rows.kind == StockRows.kind { shape.found.header.leaveOutOpeningCosts(options.columns) }
         let header = shape.found.header
         var barcodes = GuessedBarcodes(header)

@@ -204,7 +204,7 @@ struct RivalPrices {
     private static let doubtful = ["saleprice", "valor", "valorunitario"]
     /// The words that make a heading name another amount than an item's usual price.
     private static let otherAmounts: Set = [
-        "cost", "custo", "costo", "coste", "purchase", "compra", "supplier", "fornecedor",
+        "cost", "custo", "costo", "coste", "purchase", "compra", "supplier", "supply", "fornecedor",
         "proveedor", "wholesale", "atacado", "mayoreo", "total", "sale", "special", "compare",
         "promo", "promocional", "oferta", "old", "antigo", "anterior",
     ]

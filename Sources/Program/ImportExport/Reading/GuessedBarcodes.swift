@@ -67,6 +67,16 @@ struct GuessedBarcodes: Sendable {
         if [8, 13].contains(digits.count), digits.allSatisfy({ "0"..."9" ~= $0 }) {
             return [digits]
         }
+        // A spreadsheet or pandas may write a code as a number: `4.006.381.333.931`, or `4006381333931.0`.
+        if text.contains(where: { $0 == "." || $0 == "," || $0 == "\u{A0}" }),
+            let number = (try? NumberText(text, .point)) ?? (try? NumberText(text, .comma)),
+            number.mark.isEmpty, !number.hasFraction
+        {
+            let whole = String(number.digits.prefix { $0 != "." })
+            if [8, 12, 13, 14].contains(whole.count), whole.allSatisfy(\.isNumber) {
+                return [whole]
+            }
+        }
         let codes = FieldText.codes(text)
         let isValid = codes.allSatisfy {
             ItemCode.lengths.contains($0.utf8.count) && NameRule.plain.accepts($0)

@@ -6,6 +6,17 @@ import NIOPosix
 import ProcessSupport
 package import Tabular
 
+/// The rows of a products file, which is a shop's own sheet or another system's export.
+protocol ProductSource: Sendable {
+    var rows: [SheetRow] { get }
+    /// Whether the rows' references are known to be the ids of their products.
+    var namesProducts: Bool { get }
+    /// The questions that the columns leave open.
+    var doubts: [FileError] { get }
+    /// Returns the shape with which the reader of one part sees the file, or nil if the file lacks that part.
+    func shape(of part: ProductPart, _ items: SheetItems) -> FileShape?
+}
+
 /// A products file, analyzed as the file of items, of opening stock and of opening costs that it stands for.
 ///
 /// Whatever any of the parts leaves open is asked here, all at once and before the first part is imported.
@@ -35,30 +46,31 @@ package struct ProductFile: Sendable {
         let aliases = try await client.allAliases()
         let settings = try await client.settingsIfServed(.session(minPosition: position))
         let pool = NIOThreadPool.singleton
-        let sheet = try await pool.runIfActive {
+        let source = try await pool.runIfActive {
             if let preview { try FilePreview.writeProducts(input, options, to: preview) }
-            return try Self.sheet(of: input, options)
+            return try Self.source(of: input, options)
         }
-        let candidates = SheetItems.candidates(of: sheet?.rows ?? [])
+        let candidates = SheetItems.candidates(of: source.rows)
         let present = try await client.items(candidates, from: position, callSize: 250)
         return try await pool.runIfActive {
-            try ProductFile(input, sheet, options, present, aliases, settings)
+            try ProductFile(input, source, options, present, aliases, settings)
         }
     }
 
-    /// Returns the file as a shop's own sheet, or nil if it is another system's export.
-    private static func sheet(
+    private static func source(
         of input: any TableInput,
         _ options: FileOptions
-    ) throws -> ProductSheet? {
-        guard try ProductExport(input, options.columns) == nil else { return nil }
+    ) throws -> any ProductSource {
+        if let export = try ProductExport(input, options.columns) {
+            return try ExportVariants(export.shapes(of: input, options), of: input)
+        }
         let columns = try SheetColumns(of: input, options.columns, options.locations ?? [])
         return try ProductSheet(columns, of: input, options)
     }
 
     private init(
         _ input: any TableInput,
-        _ sheet: ProductSheet?,
+        _ source: any ProductSource,
         _ options: FileOptions,
         _ present: [SKU: Item],
         _ aliases: [SKU: SKU],
@@ -66,26 +78,20 @@ package struct ProductFile: Sendable {
     ) throws {
         self.input = input
         locationNames = LocationNames(options.locations ?? [])
-        var doubts = sheet?.doubts ?? []
-        var shapes: [ProductPart: FileShape] = [:]
-        if let sheet {
-            let header = sheet.columns.header
-            let namesProducts = header.index(of: "product").map { !header.isGuessed($0) } == true
-            let rows = SheetItems(sheet.rows, namesProducts: namesProducts, ledger: present)
-            for part in ProductPart.allCases { shapes[part] = sheet.shape(of: part, rows) }
-            madeSKUs = rows.newSKUs
-        } else {
-            shapes = try ProductExport(input, options.columns)?.shapes(of: input, options) ?? [:]
+        var doubts = source.doubts
+        let rows = SheetItems(source.rows, namesProducts: source.namesProducts, ledger: present)
+        madeSKUs = rows.newSKUs
+        guard let shape = source.shape(of: .items, rows) else {
+            preconditionFailure("every products file has items")
         }
-        guard let shape = shapes[.items] else { throw FileError("the file has no products") }
         items = try FileAnalysis(of: input, shape, options).resolving(aliases, in: input)
         measures = try items.measures(in: input, over: options.measures ?? Measures())
         var later = options
         later.measures = measures
-        if let shape = shapes[.stock] {
+        if let shape = source.shape(of: .stock, rows) {
             stock = try FileAnalysis(of: input, shape, later).resolving(aliases, in: input)
         }
-        if let shape = shapes[.costs] {
+        if let shape = source.shape(of: .costs, rows) {
             costs = try FileAnalysis(of: input, shape, later).resolving(aliases, in: input)
         }
         if !options.makesSKUs, let question = askForSKUs() { doubts.append(question) }

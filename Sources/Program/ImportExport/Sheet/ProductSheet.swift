@@ -3,12 +3,11 @@ import ProcessSupport
 import Tabular
 
 /// A shop's own products sheet after a first pass over its rows.
-struct ProductSheet: Sendable {
+struct ProductSheet: ProductSource {
     let columns: SheetColumns
     private(set) var rows: [SheetRow] = []
     /// The rows with an unusable code, name or option, by their lines.
     private var refused: [Int: Rejection] = [:]
-    /// The questions that the columns leave open.
     private(set) var doubts: [FileError] = []
     /// The location of a single column of quantities, unless the sheet names one in each row.
     private var location: String?
@@ -18,6 +17,7 @@ struct ProductSheet: Sendable {
         let header = columns.header
         let prices = RivalPrices(header, options.columns)
         var evidence = header.unmatched.map(QuantityEvidence.init(of:))
+        let quantities = columns.quantities
         var filled: Set<Int> = []
         let read = header.names.indices.filter { header.names[$0] != nil }
         var reader = try columns.found.rows(of: input, totals: columns.totals)
@@ -38,7 +38,9 @@ struct ProductSheet: Sendable {
             }
             try prices?.check(row)
             do throws(Rejection) {
-                rows.append(try SheetRow(row, columns))
+                rows.append(
+                    try SheetRow(row, header, options: columns.options, quantities: quantities)
+                )
             } catch {
                 refused[row.line] = error
             }
@@ -100,7 +102,10 @@ struct ProductSheet: Sendable {
         )
     }
 
-    /// Returns the shape with which the reader of one part sees the sheet, or nil if the sheet lacks that part.
+    var namesProducts: Bool {
+        columns.header.index(of: "product").map { !columns.header.isGuessed($0) } == true
+    }
+
     func shape(of part: ProductPart, _ items: SheetItems) -> FileShape? {
         let entries = items.entries.merging(refused.mapValues { .failure($0) }) { own, _ in own }
         guard let layout = SheetLayout(part, columns, entries, location: location) else {

@@ -74,7 +74,7 @@ struct SheetItems: Sendable {
             Self.commonName($0) ?? $0.filter { !$0.isEmpty }.min() ?? ""
         }
         for index in planned.indices { complete(&planned[index].entry, titles) }
-        add(planned)
+        add(planned, namesProducts: namesProducts)
     }
 
     private func present(_ sku: String) -> Item? { SKU(sku).flatMap { ledger[$0] } }
@@ -139,8 +139,8 @@ struct SheetItems: Sendable {
         }
     }
 
-    /// Records the entries, and refuses variants that nobody could tell apart.
-    private mutating func add(_ planned: [(row: SheetRow, entry: Entry)]) {
+    /// Records the entries, and refuses twin variants of a product that the import has formed itself.
+    private mutating func add(_ planned: [(row: SheetRow, entry: Entry)], namesProducts: Bool) {
         let variants = Dictionary(grouping: planned.filter { !$0.entry.options.isEmpty }) {
             [$0.entry.product] + $0.entry.options.variantKey
         }
@@ -149,7 +149,7 @@ struct SheetItems: Sendable {
             let alike =
                 entry.product.isEmpty ? nil : variants[[entry.product] + entry.options.variantKey]
             // Variants that the ledger has are left to be updated.
-            if present(entry.sku) == nil,
+            if !namesProducts, present(entry.sku) == nil,
                 let twin = alike?.first(where: { $0.entry.sku != entry.sku })
             {
                 let message = """

@@ -16,8 +16,12 @@ struct SheetRow: Sendable {
     /// A hash of the cells other than the location and the quantity, if the sheet has a row for each location.
     let digest: UInt64?
 
-    init(_ row: TableRow, _ columns: SheetColumns) throws(Rejection) {
-        let header = columns.header
+    init(
+        _ row: TableRow,
+        _ header: TableHeader,
+        options columns: [(index: Int, name: String)] = [],
+        quantities: [Int] = []
+    ) throws(Rejection) {
         func text(_ index: Int?) throws(Rejection) -> String {
             guard let index else { return "" }
             if let problem = row.cellProblem(index) {
@@ -33,7 +37,7 @@ struct SheetRow: Sendable {
         try FieldText.refuseRounded(reference, "product", else: .malformed)
         name = try text(header.index(of: "title"))
         var options: [Attribute] = []
-        for column in columns.options {
+        for column in columns {
             let value = FieldText.code(try text(column.index)).replacing("|", with: "/")
             if !value.isEmpty { options.append(Attribute(name: column.name, value: value)) }
         }
@@ -41,7 +45,7 @@ struct SheetRow: Sendable {
             throw Rejection(.malformed, "options must be like Size=M|Colour=Blue")
         }
         self.options = options + listed
-        hasStock = columns.quantities.contains(where: row.hasFigure)
+        hasStock = quantities.contains(where: row.hasFigure)
         digest = header.index(of: "location").map { _ in
             let cells = header.names.indices.filter {
                 ![nil, "location", "opening"].contains(header.names[$0])
