@@ -70,7 +70,7 @@ export async function show(view) {
   };
   const node = form({ submit: t("officeSave"), action: save, body: [
     card(t("settingsShop"),
-      field(t("settingsName"), input("shopName", { value: shown.shopName, maxlength: 60 }), hint("name", t("settingsNameHint"))),
+      field(t("settingsName"), input("shopName", { value: shown.shopName, maxlength: 60, required: isFromChecklist }), hint("name", t("settingsNameHint"))),
       field(t("settingsCurrency"), currencySelect(stored.currency, isFromChecklist), t("settingsCurrencyHint")),
       field(t("settingsZone"), zoneSelect(isZoneProposed ? browserZone() : stored.timeZone || "UTC"), t(isZoneProposed ? "settingsZoneProposed" : "settingsZoneHint")),
       logo.node, hosts.node),

@@ -1,11 +1,13 @@
-// The screen "Today": what needs attention, each with its next step, and today's sales by store.
+// The screen "Today": the checklist of a new shop, what needs attention, each with its next step, and today's sales by store.
 import { segment } from "../shared/api.js";
 import { h } from "../shared/dom.js";
 import { formatQuantity } from "../shared/measure.js";
+import { dayText } from "./buying.js";
 import { shareBar } from "./chart.js";
-import { allLocations, locationName, may, read, readReport, today, url } from "./data.js";
+import { allLocations, locationName, read, readReport, today, url } from "./data.js";
 import { amounts, unsettled } from "./orders-actions.js";
 import { ago, badge, card, emptyState, figures, link, locationCell, notice, table } from "./parts.js";
+import { checklist, storefrontShortcut } from "./setup.js";
 import { sourceFaults } from "./sources.js";
 import { dateFormat, money, named, number, t } from "../shared/text.js";
 
@@ -40,6 +42,9 @@ const TASKS = [
   { name: "moneyDue", tone: "warn", href: "/office/orders?state=due", row: (order) => orderRow(order, amounts(unsettled(order, "due"))) },
   { name: "overdueTransfers", tone: "warn", href: "/office/transfers?filter=overdue", row: (transfer) => [
     `/office/transfers/${segment(transfer.transfer)}`, `${locationName(transfer.from)} → ${locationName(transfer.to)}`, ago(transfer.changedAt)] },
+  { name: "latePurchases", tone: "warn", href: "/office/purchases?filter=expected", row: (order) => [
+    `/office/purchases/${segment(order.order)}`, `${order.order} · ${order.supplierName}`,
+    `${locationName(order.location)} · ${t("todayExpected", { day: dayText(order.expected) })}`] },
   { name: "atMinimum", tone: "warn", href: "/office/reorder", row: (level) => [
     url("/office/reorder", { filter: "all", sku: level.sku }), level.title || level.sku,
     [locationName(level.location), t("todayOfMinimum", { sellable: formatQuantity(level.sellable, level), minimum: formatQuantity(level.minimum, level) }),
@@ -51,7 +56,8 @@ const TASKS = [
 
 /** @param {API.Attention} attention */
 function drawTasks(attention) {
-  const open = TASKS.filter(({ name }) => attention[name].count > 0 || attention[name].more);
+  // The oldest purchase orders are read first, so a first page without a late one is no reason for alarm.
+  const open = TASKS.filter(({ name }) => attention[name].count > 0 || (attention[name].more && name !== "latePurchases"));
   if (!open.length) return emptyState(t("todayAllClear"), t("todayAllClearHint"));
   return open.map(({ name, tone, href, row }) => {
     const { count, more, first } = attention[name];
@@ -90,12 +96,7 @@ function drawSales({ progress, total, rows, waitingFor }) {
 
 /** @param {import("./view.js").View} view */
 export function show(view) {
-  view.title(t("officeScreen_today"), { lead: dateFormat({ dateStyle: "full", timeZone: "UTC" }).format(new Date(today())) });
-  if (!allLocations().length) {
-    view.add(card(null, emptyState(t("todayWelcome"), t("todayWelcomeHint"),
-      may("catalogue") && [link("/office/files?kind=locations", t("todayImportStores"), "button primary"), link("/office/products", t("officeScreen_products"), "button")])));
-    return;
-  }
+  view.title(t("officeScreen_today"), { lead: dateFormat({ dateStyle: "full", timeZone: "UTC" }).format(new Date(today())), actions: storefrontShortcut() });
   /** @type {ReturnType<typeof setTimeout>} */
   let timer;
   const loadSales = async () => {
@@ -103,10 +104,11 @@ export function show(view) {
     clearTimeout(timer);
     // While the node reads its journal, the report changes although the ledger doesn't.
     if (progress < 100 && !view.isClosed) timer = setTimeout(() => view.reload(), 500);
-    return { progress, total, rows, waitingFor };
+    // A store that the checklist has just added gets its row, although the report may not have changed.
+    return { progress, total, rows, waitingFor, locationCount: allLocations().length };
   };
   view.onClose(() => clearTimeout(timer));
-  view.add(h("div", { class: "today" },
+  view.add(checklist(view), h("div", { class: "today" },
     card(t("todayAttention"), view.live(() => read("/v1/attention"), drawTasks)),
     card({ title: t("todaySales"), lead: t("todaySalesHint"), actions: link("/office/reports", t("officeScreen_reports"), "button quiet") },
       view.live(loadSales, drawSales))));
