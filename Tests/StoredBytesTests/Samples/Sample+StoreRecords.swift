@@ -58,6 +58,10 @@ extension Sample {
             ("quarantined fact", .quarantined(.init(mark: mark, fact: submitted, since: time(15)))),
             ("unread fact", .quarantined(.init(mark: mark, fact: unread, since: time(15)))),
             ("grants", .access(grants)),
+            (
+                "grant of a cashier",
+                .access([AccessGrant(name: clerk, as: .cashier, locations: [north], tokens: [])])
+            ),
             ("retention", .retention(Retention(days: 284, horizon: time(16)))),
             ("last count", .lastCount(time(17))),
             ("order policy", .orderPolicy(OrderPolicy(unpaidMinutes: 285, recipientDays: 286))),
