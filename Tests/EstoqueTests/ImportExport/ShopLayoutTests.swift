@@ -263,7 +263,7 @@ import Testing
         #expect(try await costs(text) == ["BT-1 8000", "BT-2 8500"])
     }
 
-    @Test func `PrestaShop's price is the one with tax, or none`() async throws {
+    @Test func `PrestaShop's price is the one with tax, or else the import asks`() async throws {
         try await load(
             """
             Product ID;Image;Name;Reference;Category;Price (tax excl.);Price (tax incl.);Quantity;Status;Position
@@ -277,8 +277,12 @@ import Testing
             1;1;Lamp;40;22.5;lamp;3;9
             2;0;Shade;10;;shade;1;
             """
-        try await load(file, at: "s1")
-        #expect(["lamp", "shade"].map(described) == ["Lamp | 0 | 3+0", "Shade | 0 | archived"])
+        let error = await #expect(throws: FileError.self) { try await load(file, at: "s1") }
+        #expect(error?.questions.first?.columns == ["Price tax excluded", "Unit price"])
+        try await load(file.replacing("tax excluded", with: "tax included"), at: "s1")
+        #expect(
+            ["lamp", "shade"].map(described) == ["Lamp | 4000 | 3+0", "Shade | 1000 | archived"]
+        )
         #expect(try await costs(file) == ["lamp 2250"])
     }
 }

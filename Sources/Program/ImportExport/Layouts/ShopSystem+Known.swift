@@ -257,6 +257,6 @@ extension ShopSystem {
             ]
         ],
         idPrefix: "ps-",
-        caveat: "it has no combinations, and a price without tax is not read"
+        caveat: "it has no combinations"
     )
 }
