@@ -22,7 +22,7 @@ extension StaffHandler {
                 "A whole number, id or reference. Case and spaces are ignored.",
                 ["type": "string", "maxLength": .integer(Int64(ItemSearch.textBytesMax))]
             ),
-            "location", "page_size", .format,
+            "location", "page_size", .format, .language,
         ] + RouteParameter.consistency,
         content: .jsonOrCSV(ListTable.documents.pageSchemaName),
         problems: [.locationNotFound]
