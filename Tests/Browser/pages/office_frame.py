@@ -13,7 +13,7 @@ def office_today_shows_what_needs_attention_and_live_sales(shop):
     with office(shop, is_stocked=False) as one, one.visit() as page:
         page.goto(one.base)
         expect(loaded(page).get_by_role("heading", level=1)).to_have_text("Today")
-        expect(page.get_by_role("link", name="Import stores")).to_be_visible()
+        expect(page.get_by_role("button", name="Add a store")).to_be_visible()
         one.stock_up()
         one.get("/v1/locations?consistency=linearizable")
         one.open(page, "")

@@ -45,6 +45,7 @@ def take_return(page, values):
 def office_picks_ships_takes_back_and_erases_a_warehouses_order(shop):
     with office(shop) as chain:
         first = paid_order(chain, "M-1", ANA, ("tea", "depot", 4), ("mug", "depot", 2))
+        chain.post("/v1/settings:set", {"shopName": "Casa Aurora"})
         with chain.visit("/orders") as page:
             expect(cell(page, first, "Customer")).to_have_text(ANA["name"])
             second = paid_order(chain, "M-2", ANA, ("tea", "depot", 3), ("pot", "porto", 1))
@@ -63,6 +64,7 @@ def office_picks_ships_takes_back_and_erases_a_warehouses_order(shop):
             page.get_by_role("link", name="Packing slip").click()
             page.emulate_media(media="print")
             expect(page.locator(".facts")).to_contain_text(ANA["address"])
+            expect(page.locator(".facts")).to_contain_text("Casa Aurora")
             expect(page.locator("tbody td")).to_have_text(["1", "1"])
             expect(page.locator("tbody th")).to_contain_text(["Stoneware mug"])
             expect(page.locator("body")).not_to_contain_text("€")

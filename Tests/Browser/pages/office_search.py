@@ -60,7 +60,7 @@ def office_search_finds_products_orders_receipts_and_documents_within_the_role(s
         with o.visit() as page:
             field, matches = page.get_by_role("combobox", name="Search"), page.get_by_role("listbox").get_by_role("option")
             heading = page.get_by_role("heading", level=1)
-            for text, match, title in [*AT_PORTO, ("shirt-S", "T-shirt · S", "T-shirt")]:
+            for text, match, title in [*AT_PORTO, ("t-shirt m", "T-shirt · M", "T-shirt")]:
                 page.keyboard.press("Control+k")
                 page.keyboard.insert_text(text)
                 expect(matches.first).to_contain_text(match)

@@ -34,7 +34,7 @@ function slip(order, location) {
   const pickUp = order.handover === "PICKUP" && t("slipPickUp", { store: locationName(order.routing?.pickUp ?? location) });
   const node = card(null,
     facts([
-      [t("slipFrom"), block(session.settings.name, locationName(location), session.locations.get(location)?.address)],
+      [t("slipFrom"), block(session.settings.shopName, locationName(location), session.locations.get(location)?.address)],
       [t(isDelivery(order) ? "slipShipTo" : "orderCustomer"), block(order.recipientName || t("orderNoCustomer"), order.recipientAddress, order.recipientContact, pickUp)],
       [t("orderPlacedAt"), when(order.createdAt)],
     ]),

@@ -103,7 +103,7 @@ export function orderTimeline(order, history) {
   /** @param {API.JournalEntry} entry */
   const isOwn = ({ reservation }) => reservation?.reservation === order.reservation;
   return timelineCard(history, (entry, earlier) => {
-    const [before, after] = [earlier.findLast(isOwn)?.reservation, entry.reservation];
+    const [before, after] = [earlier.filter(isOwn).at(-1)?.reservation, entry.reservation];
     // Reopening only brings an archived order back.
     if (!isOwn(entry) || !isPlaced(after) || entry.kind === "REOPEN") return [];
     if (!isPlaced(before)) {

@@ -48,7 +48,7 @@ function moneyCard({ lines, payment, refunds = [] }) {
 function stepsOf({ kind, sale, refund }, earlier, nameOf) {
   if (kind === "SELL") return [{ text: t("timelineSold") }];
   if (kind !== "RETURN" || !sale) return [];
-  const before = earlier.findLast((entry) => entry.sale)?.sale.lines;
+  const before = earlier.filter((entry) => entry.sale).at(-1)?.sale.lines;
   const lines = sale.lines.map((line, index) => ({ ...line, units: line.returned - (before?.[index].returned ?? 0) })).filter(({ units }) => units > 0);
   const steps = [{ text: t("timelineReturned"), detail: goodsText(lines, nameOf) }];
   return refund?.amount ? [...steps, { text: t("timelineMoney_refunded"), detail: money(refund.amount) }] : steps;
@@ -61,7 +61,7 @@ function stepsOf({ kind, sale, refund }, earlier, nameOf) {
  */
 function details(sale, names, history) {
   const sold = history.entries?.find(({ kind }) => kind === "SELL");
-  const { discounts = [], currency } = sale.payment ?? {};
+  const [discounts, currency] = [sale.payment?.discounts ?? [], sale.payment?.currency];
   const lines = sale.lines.map((line) => ({ ...line, title: names[line.sku], off: sum(discounts, (part) => (part.sku === line.sku ? part.amount : 0)) }));
   return [
     card(null, facts([[t("officeLocation"), locationCell(lines[0].location)], [t("officeWhen"), when(sold && timeOf(sold))]])),
