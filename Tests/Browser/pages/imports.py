@@ -25,7 +25,7 @@ def desk(shop, *settings, is_secure=False, **options):
 
 def _opens(visitor):
     try:
-        visitor.go("/")
+        visitor.go("/office/files")
         return True
     except Exception:  # noqa: BLE001 - not yet
         return False
@@ -57,7 +57,8 @@ def staff_bring_in_files_see_what_would_change_and_then_do_it(shop):
         expect(page.locator(".notice")).to_contain_text("Choose the decimal separator below")
         assert_accessible(page, "import")
         page.locator('[name="decimal"]').select_option("comma")
-        page.locator('[name="currency"]').fill("BRL")
+        page.get_by_text("Import options").click()
+        page.locator('[name="currency"]').select_option("BRL")
         check_again(page, {})
         expect(page.locator("table").last).to_contain_text("tea")
         expect(import_button(page)).to_have_text("Import 2 lines")

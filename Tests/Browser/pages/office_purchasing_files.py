@@ -13,8 +13,7 @@ def office_files_import_suppliers_and_place_their_orders(shop):
         upload(page, "purchase-orders", "orders.csv", "Pedido,Fornecedor,sku,Qtd\n71,leaf,tea,12\n72,leaf,mug,3\n72,leaf,none,1\n")
         expect(page.locator(".notice")).to_contain_text("“Location code”")
         expect(row(page, "column-0").locator("select")).not_to_contain_text("_")
-        if not page.get_by_label("Location of all lines").is_visible():
-            page.get_by_text("Import options").click()
+        page.get_by_text("Import options").click()
         page.get_by_label("Location of all lines").select_option("porto")
         page.get_by_label("Place the orders").check()
         check_again(page, {})

@@ -1,11 +1,13 @@
 // One uploaded file on the screen "Files": its progress, its refused lines, what it would change, and the button that imports it.
 import { segment } from "../shared/api.js";
 import { announce, h } from "../shared/dom.js";
-import { changeName, changeText, movedStock, question, rejection } from "./files-notes.js";
-import { loadLocations, locationName, read, url } from "./data.js";
-import { columnProblem, readingForm } from "./files-columns.js";
+import { readSuppliers } from "./buying.js";
+import { loadLocations, read, url } from "./data.js";
+import { WITH_SUPPLIER } from "./files-options.js";
+import { readingForms } from "./files-reading.js";
+import { effects, lineCounts, omissions, refusedLines } from "./files-report.js";
 import { form, Invalid } from "./forms.js";
-import { badge, card, failureText, figures, link, notice, table } from "./parts.js";
+import { badge, card, failureText, link, notice } from "./parts.js";
 import { writeImport } from "./write.js";
 import { presentable } from "../shared/reasons.js";
 import { hasText, named, t } from "../shared/text.js";
@@ -13,12 +15,11 @@ import { hasText, named, t } from "../shared/text.js";
 /** @typedef {import("./parts.js").Tone} Tone */
 
 const POLL_INTERVAL = 400;
-const CHANGES_SHOWN = 100;
 /** @type {Record<string, Tone>} */
 const TONES = { checking: "info", importing: "info", checked: "warn", asks: "bad", stopped: "bad", imported: "good" };
 /** @type {Record<string, string>} The screen on which each kind of file shows its effect. */
 const SCREENS = {
-  stock: "stock", items: "products", offers: "products", locations: "stores", reservations: "stock",
+  products: "products", stock: "stock", items: "products", offers: "products", locations: "stores", reservations: "stock",
   suppliers: "suppliers", "supplier-items": "suppliers", minmax: "reorder", "purchase-orders": "purchases", "opening-costs": "costs",
 };
 
@@ -37,40 +38,29 @@ const progress = (job) => card(null,
   h("p", { class: "muted" }, `${t("importLines", { count: job.lines ?? 0 })} · ${t("importCloseLaptop")}`));
 
 /**
- * Returns why a check or an import stopped, in the reader's language.
+ * Returns why a check or an import stopped, in the reader's language, if no question says so.
  * @param {API.Import} job
- * @param {API.ImportPreview | null} preview
  */
-function problem({ phase, kind, name, wishes, message: original = "" }, preview) {
+function problem({ phase, name, message: original = "" }) {
   // The server names the file by the path of its own copy.
   const message = original.replace(/\S*\/imports\/[\w-]+\/file(\.\w+)?/g, () => name);
   if (phase === "stopped") return [t("importStopped"), presentable(message)].filter(Boolean).join(" ");
   if (phase !== "asks") return null;
-  if (/--at|--encoding/.test(message)) return question(message);
-  const mismatch = preview && columnProblem(kind, preview.fields, preview.columns.map(({ field }) => field), wishes);
-  return mismatch ?? (message.includes("--map") ? t("filesMatchColumns") : question(message));
-}
-
-/** @param {any} report */
-function lineCounts({ lines, dryRun }) {
-  /** @type {[string, number][]} */
-  const others = [["importThere", lines.alreadyThere], ["importPassedOver", lines.passedOver], ["importRefused", lines.refused],
-    ["importUnanswered", lines.unanswered]];
-  return figures([["importRead", lines.read], [dryRun ? "importWould" : "importDid", lines.imported], ...others.filter(([, count]) => count > 0)]
-    .map(([key, count]) => [t(key), count]));
+  return message.includes("--map") ? t("filesMatchColumns") : [t("importAskOther"), presentable(message)].filter(Boolean).join("\n\n");
 }
 
 /**
  * Returns what the check or the import found, and the next step.
- * @param {API.Import} job
+ * @param {import("./files-reading.js").Upload} upload
  * @param {string | null} complaint
  * @param {unknown} nextStep
  */
-function outcome({ phase, message, report }, complaint, nextStep) {
+function outcome({ job: { phase, message, report }, preview }, complaint, nextStep) {
   const originals = [report?.understood, report?.cameBefore, complaint && message].filter(Boolean);
   const details = `data:text/plain;charset=utf-8,${encodeURIComponent(`${originals.join("\n")}\n`)}`;
   const remarks = [
-    phase !== "imported" && report?.understood && (presentable(report.understood) ?? t("importUnderstood")),
+    ...(report ? omissions(report, preview) : []),
+    phase !== "imported" && report?.understood && ((!report.parts && presentable(report.understood)) || t("importUnderstood")),
     originals.some((text) => text.includes("--sheet NAME")) && t("importOtherSheets"),
     phase !== "imported" && report?.cameBefore && t("importCameBefore"),
   ];
@@ -81,43 +71,6 @@ function outcome({ phase, message, report }, complaint, nextStep) {
     nextStep,
     originals.length > 0 && h("p", { class: "small" }, h("a", { href: details, download: "import.txt" }, t("importDetails"))));
 }
-
-/**
- * @param {string} path
- * @param {API.ImportRefusals} answer
- */
-const refusedLines = (path, { refusals, more }) => card(
-  { title: t("filesRefused"), lead: t("filesRefusedLead"),
-    actions: h("a", { class: "button", href: `${path}/refused.csv`, download: "refused.csv" }, t("filesRefusedDownload")) },
-  table({
-    label: t("filesRefused"), rows: refusals, key: ({ line }) => `line-${line}`,
-    columns: [
-      { label: t("filesLine"), cell: ({ line }) => t("filesLineNumber", { line: String(line) }) },
-      { label: t("officeReason"), cell: ({ reason, message }) => h("div", { class: "named" },
-        rejection(reason), presentable(message) && h("span", { class: "muted small" }, message)) },
-    ],
-  }),
-  more && h("p", { class: "muted small" }, t("importFirst", { count: refusals.length })));
-
-/**
- * @param {string} label
- * @param {any[]} rows
- * @param {import("./parts.js").Column[]} columns
- */
-const effectsCard = (label, rows, columns) => rows.length > 0 && card(label, table({ label, rows: rows.slice(0, CHANGES_SHOWN), columns }),
-  rows.length > CHANGES_SHOWN && h("p", { class: "muted small" }, t("importFirst", { count: CHANGES_SHOWN })));
-
-/** @param {{ changes: any[], movements: any[] }} effects */
-const effects = ({ changes, movements }) => [
-  effectsCard(t("importChanges"), changes, [
-    { label: t("filesRecord"), cell: changeName },
-    { label: t("filesChange"), cell: (change) => (change.new ? badge("info", t("importNew")) : change.details.map(changeText).join("; ")) }]),
-  effectsCard(t("importMovements"), movements, [
-    { label: t("officeProduct"), cell: (move) => move.sku },
-    { label: t("officeLocation"), cell: (move) => locationName(move.location) },
-    { label: t("importBefore"), kind: "number", cell: (move) => movedStock(move, "before") },
-    { label: t("importAfter"), kind: "number", cell: (move) => movedStock(move, "after") }]),
-];
 
 /**
  * @param {import("./view.js").View} view
@@ -137,14 +90,15 @@ export function showImport(view, id) {
     try {
       const job = await read(path);
       const isOpen = job.phase === "checked" || job.phase === "asks";
-      const [preview, refused] = await Promise.all([
+      const [preview, refused, suppliers] = await Promise.all([
         // A file that can't be read has no preview, and the job's message says why.
         isOpen ? read(`${path}/preview`).catch((failure) => (failure.isUncertain ? Promise.reject(failure) : null)) : null,
         job.report?.lines?.refused > 0 ? read(`${path}/refusals`) : null,
+        isOpen && WITH_SUPPLIER.includes(job.kind) ? readSuppliers() : [],
         job.phase === "imported" && job.kind === "locations" && loadLocations()]);
       if (phase && phase !== job.phase) announce(`${job.name}: ${t(`importPhase_${job.phase}`)}`);
       phase = job.phase;
-      return { job, preview, refused };
+      return { job, preview, refused, suppliers };
     } finally {
       // Polling goes on after a failure, because a node that restarts resumes the job.
       if (isRunning(phase) && !view.isClosed) timer = setTimeout(() => view.reload(), POLL_INTERVAL);
@@ -165,18 +119,19 @@ export function showImport(view, id) {
     }
   };
 
-  /** @param {{ job: API.Import, preview: API.ImportPreview | null, refused: API.ImportRefusals | null }} data */
-  const draw = ({ job, preview, refused }) => {
+  /** @param {import("./files-reading.js").Upload} upload */
+  const draw = (upload) => {
+    const { job, preview, refused } = upload;
     view.title(job.name, { back, lead: [named(`importKind_${job.kind}`), " ", h("span", { "data-phase": job.phase }, phaseBadge(job.phase))] });
     if (isRunning(job.phase)) return progress(job);
-    const count = job.report?.lines?.imported ?? 0;
+    const count = (job.report?.lines?.imported ?? 0) + (job.report?.refusedInPart ?? 0);
     /** @param {string} submit */
     const importForm = (submit) => form({ body: null, submit, action: async () => {
       // The import would use the options of the last check, not those on the screen.
       if (reading?.isChanged()) throw new Invalid(t("filesCheckFirst"));
       await start(`${path}/run`);
     } });
-    const reading = job.phase === "checked" || job.phase === "asks" ? readingForm(job, preview, (options) => start(url(`${path}/check`, options))) : null;
+    const reading = job.phase === "checked" || job.phase === "asks" ? readingForms(upload, (options) => start(url(`${path}/check`, options))) : null;
     const nextStep = [
       job.phase === "checked" && (count > 0 ? importForm(t("importDo", { count })) : h("p", {}, t("importNothing"))),
       job.phase === "stopped" && importForm(t("importGoOn")),
@@ -184,9 +139,10 @@ export function showImport(view, id) {
         link(`/office/${SCREENS[job.kind]}`, t(`filesSee_${SCREENS[job.kind]}`), "button primary"), link(back[0], t("filesAnother"), "button")),
     ];
     return [
-      outcome(job, problem(job, preview), nextStep),
-      refused?.refusals.length > 0 && refusedLines(path, refused),
-      reading?.node,
+      reading?.questions,
+      (job.report || !reading?.questions) && outcome(upload, problem(job), nextStep),
+      refused?.kinds.length > 0 && refusedLines(path, refused, preview, t(job.kind === "products" ? "filesRefusedParts" : "filesRefusedLead")),
+      reading?.details,
       job.phase === "checked" && job.report?.effects ? effects(job.report.effects) : null,
     ];
   };
