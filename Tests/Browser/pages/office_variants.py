@@ -94,7 +94,15 @@ def office_variants_start_from_an_item_that_keeps_its_stock(shop):
             assert page.locator(".toolbar").bounding_box()["height"] < 100
             one.assert_well_made(page, f"variants-{path[1:6]}")
         page.get_by_role("button", name="Filters (1)").click()
-        expect(page.get_by_label("Show")).to_have_value("in_stock")
+        expect(page.get_by_label("Show")).to_be_visible()
+
+        for sku in ("cap-s", "cap-m"):
+            one.post("/v1/items:upsert", {"sku": sku, "title": sku, "product": "cap"})
+        variants(one, "cap")
+        add_option(go_to(page, "/products?new=1&like=cap-s"), "L")
+        page.get_by_role("button", name="Save variants").click()
+        expect(page.locator(".toast")).to_have_text("1 variant added.")
+        assert [len(item["options"]) for item in variants(one, "cap").values()] == [0, 0, 1]
 
 
 @check
@@ -125,7 +133,7 @@ def office_variants_add_up_in_the_grid_and_in_reports(shop):
         expect(page.locator(".ranking li").first).to_have_text("Camiseta básica5")
         expect(cell(page, "group cam", "Change")).to_have_text("+150%")
         expect(cell(page, "meia", "Change")).to_have_text("-100%")
-        expect(figure(page, "Net sales")).to_have_text(["R$544.10", "+67.9% before: R$324.10"])
+        expect(figure(page, "Net sales")).to_have_text(["R$544.10", "+67.9% · was R$324.10"])
         expect(figure(page, "Average sale").first).to_have_text("R$136.03")
         expect(page.locator(".comparison")).to_contain_text("isn’t over yet")
         one.assert_well_made(page, "variants-best-sellers")

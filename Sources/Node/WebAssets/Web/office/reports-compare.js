@@ -23,7 +23,7 @@ const isComparable = (answer) => hasPrevious(answer) && !answer.previous.partial
  * @param {boolean} isCost Whether less is better.
  */
 function change(now, before, isCost) {
-  if (before <= 0) return h("span", { class: "muted" }, before === 0 && now > 0 ? t("reportsNew") : "–");
+  if (before <= 0) return h("span", { class: "muted" }, "–");
   return h("span", { class: "change", "data-tone": now !== before && (now > before === isCost ? "bad" : "good") },
     number(now / before - 1, { style: "percent", maximumFractionDigits: 1, signDisplay: "exceptZero" }));
 }
@@ -45,7 +45,7 @@ export function comparedFigures(answer, all) {
   /** @param {Figure} figure */
   const below = ({ show, value, isCost = false }) => {
     const [now, before] = [answer.total, answer.previous.total].map((figures) => value?.(figures));
-    return h("dd", { class: "before" }, isComparable(answer) && now !== undefined && before > 0 && [change(now, before, isCost), " "],
+    return h("dd", { class: "before" }, isComparable(answer) && now !== undefined && before > 0 && [change(now, before, isCost), " · "],
       t("reportsBefore"), " ", show(answer.previous.total));
   };
   return h("dl", { class: "figures" }, all.map((figure) => figure && h("div", {},

@@ -11,6 +11,7 @@ import { button, card, emptyState, exportLink, figures, freshness, link, notice,
 import { legend, levelColumns, movementList } from "./stock-tables.js";
 import { columnsFilter, stockGrid } from "./stock-grid.js";
 import { foldedToolbar } from "./toolbar-folded.js";
+import { choicesOf } from "./variants.js";
 import { go } from "./view.js";
 import { t } from "../shared/text.js";
 
@@ -87,7 +88,7 @@ function showLevels(view) {
       path: "/v1/levels", member: "levels", label: t("stockLevels"), key: (level) => `${level.sku}@${level.location}`,
       parameters: () => ({ q: view.query.q, location: view.query.location, filter: view.query.filter, as_of: view.query.as_of }),
       // A search lists each item at all its locations, and any other list takes one location after another.
-      group: { key: ({ product, location }) => product && (view.query.q ? product : `${product}@${location}`), heading: ([first]) => h("strong", {}, productTitleOf(first)) },
+      group: { key: ({ product, productTitle, location }) => product && productTitle && (view.query.q ? product : `${product}@${location}`), heading: ([first]) => h("strong", {}, first.productTitle) },
       above: ({ levels: [first] }) => pastNotice(view) || (isOneLocation() && first && h("p", {}, `${locationName(first.location)} `, freshness(first))),
       columns: () => levelColumns({ hasProduct: true, hasLocation: !isOneLocation(), isPast: Boolean(view.query.as_of) }),
       empty: () => (view.query.q || view.query.filter || view.query.as_of
@@ -154,9 +155,9 @@ async function showProduct(view, sku) {
       : emptyState(t("stockNone"), t("stockNoneOfProduct")),
   ]);
   view.add(
-    toolbar(locationFilter(view), momentFilter(view)),
-    card(t("stockByLocation"), levels, legend()),
     Boolean(item.product) && variantsGrid(view, item),
+    toolbar(locationFilter(view), momentFilter(view)),
+    card(item.product ? `${t("stockByLocation")}: ${choicesOf(item)}` : t("stockByLocation"), levels, legend()),
     card({ title: t("stockHistory"), actions: filter(view, "days", t("stockPeriod"), ["1", "7", "", "90", "365"].map((days) => [days, t("stockDays", { count: Number(days || 30) })])) },
       history(view, item)),
     card({ title: t("stockMovements"), actions: movementFilter(view) }, movementList(view, sku)));

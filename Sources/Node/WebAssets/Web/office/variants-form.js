@@ -78,7 +78,9 @@ export class VariantMaker {
 
   /** Returns the existing items, each with the first choice of every option that is new to the product. */
   get #extended() {
-    const added = this.#axes.filter(({ name }) => !this.#isKnown(name)).map(({ name, choices }) => ({ name, value: choices[0] }));
+    // Variants that only their names tell apart would all get the same options, so they are left as they are.
+    const areAlike = this.#existing.length > 1 && !this.#known.length;
+    const added = this.#axes.filter(({ name }) => !areAlike && !this.#isKnown(name)).map(({ name, choices }) => ({ name, value: choices[0] }));
     return { added, items: this.#existing.map((item) => ({ ...item, options: [...item.options ?? [], ...added] })) };
   }
 
