@@ -39,7 +39,7 @@ def take_till(shop, agent, path):
         Scanner(page).read("coffee-beans-1kg", "espresso-cup", "espresso-cup", "oak-board")
         expect(page.locator(".line")).to_have_count(3)
         page.locator("#cash").fill("80")
-        expect(page.locator("#total-note")).to_contain_text("Change")
+        expect(page.locator("#change")).to_contain_text("Change")
         # A scan passes through the search field, which may filter the list for a moment.
         page.wait_for_timeout(500)
         expect(page.locator(".item")).to_have_count(24)

@@ -132,7 +132,8 @@ def an_exchange_at_the_till_pays_out_only_the_difference_and_only_once(shop):
         page.keyboard.press("F8")
         read(cork)
         eventually(lambda: page.evaluate("true") and lookups, 10, "the till asks for the receipt")[0].continue_()
-        expect(page.locator("#total")).to_have_text(re.compile("Refund.*after a credit of €4.99.*€2.99"))
+        expect(page.locator("#total-note")).to_have_text("Credit for the return €4.99")
+        expect(page.locator(".due")).to_have_text("Refund €2.99")
         page.keyboard.press("F2")
         expect(page.locator(REFUSED)).to_contain_text("Not enough stock")
         assert ledger_level(shop, page, jam, place) == (4, 0, 0), "a refused exchange returns nothing"

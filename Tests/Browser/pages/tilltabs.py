@@ -12,7 +12,7 @@ NOT_WHOLE = ("0,350", "0.350", "1.000", "1,000", "0350", "1e2", "-3", "2 3", "")
 
 def open_tab(page, name):
     page.get_by_role("radio", name=name).click()
-    expect(page.get_by_role("radio", checked=True)).to_contain_text(name.rstrip(" 0123456789"))
+    expect(page.locator("#modes").get_by_role("radio", checked=True)).to_contain_text(name.rstrip(" 0123456789"))
 
 
 def type_into(field, text):

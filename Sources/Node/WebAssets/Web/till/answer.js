@@ -18,6 +18,13 @@ const isUnknown = (failure) => failure.isUncertain
 export const staysUnknown = (failure, wasUnknown) => isUnknown(failure)
   || (wasUnknown && (failure.isUncertain || [401, 403].includes(failure.status)));
 
+/** The refusals of a sale that `inHand` overrides. */
+export const OVERRIDABLE = ["INSUFFICIENT_STOCK", "ITEM_ARCHIVED", "LOCATION_CLOSED"];
+
+/** Says that another page has taken over a request that wasn't recorded from this one. */
+export const takenOverView = () => h("div", { class: "told", "data-kind": "unknown", role: "alert" },
+  h("h3", {}, t("tillTakenOver")), h("p", {}, t("tillTakenOverHint")));
+
 /** The reasons that have the same text as a status or a hint of the till. */
 const SHARED_TEXTS = new Map(Object.entries({
   UNREACHABLE: "tillGone", UNAUTHENTICATED: "tillUnknownPerson", ROLE: "tillWrongPerson", STORE_SCOPE: "tillWrongPerson",

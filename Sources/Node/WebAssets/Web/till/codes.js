@@ -2,12 +2,14 @@
 import { get, post, segment, uuid } from "../shared/api.js";
 import { h } from "../shared/dom.js";
 import { isMeasured, wholeUnit } from "../shared/measure.js";
+import { itemName } from "../shared/names.js";
 import { t } from "../shared/text.js";
 import { complain, offer, refuse } from "./answer.js";
 import { field, question } from "./ask.js";
 import { NUMBER, numbersOf, PAYING, RECEIPT_CODE } from "./bars.js";
 import { addScan, readCode } from "./goods.js";
 import { look } from "./items.js";
+import { payBy } from "./money.js";
 import { isPurchaseCode, takePurchaseCode } from "./purchase-code.js";
 import { boundedQuantityInput } from "./quantity.js";
 import { findSale, openSale } from "./return.js";
@@ -28,7 +30,7 @@ async function attach(code) {
     const answer = await get(`/v1/items?q=${segment(text.trim())}`).catch(complain);
     if (!answer || text !== target.value) return;
     const { items } = answer.data;
-    found.replaceChildren(...items.map((item) => h("option", { value: item.sku, selected: items.length === 1 }, `${item.title} · ${item.sku}`)));
+    found.replaceChildren(...items.map((item) => h("option", { value: item.sku, selected: items.length === 1 }, `${itemName(item)} · ${item.sku}`)));
   }
   const said = await question(t("tillAttachCode", { code }), "tillAttach",
     field("tillSearch", h("input", { type: "text", maxlength: 60, oninput })), field("tillShelf", found),
@@ -72,7 +74,7 @@ export async function take(code) {
   else if (PAYING.has(code)) {
     if (!isPaying() || slip.lines.length === 0) refuse("tillSellHint");
     else {
-      change(() => { slip.method = PAYING.get(code); });
+      change(() => payBy(PAYING.get(code)));
       send();
     }
   } else if (RECEIPT_CODE.test(code)) await openBarcode(code);

@@ -5,14 +5,15 @@ import { isMeasured, unitSymbol } from "../shared/measure.js";
 import { t } from "../shared/text.js";
 import { field, question } from "./ask.js";
 import { change, filled } from "./state.js";
+import { isCashier } from "./status.js";
 
 /** @typedef {import("./state.js").Line} Line */
 
 /**
- * Returns the total cost of a line, if staff have given one.
+ * Returns the total cost of a line, if staff have given one. A cashier may have taken over their basket.
  * @param {Line} line
  */
-export const costOf = (line) => (line.cost ? { amount: totalCost(line.cost.unitCost, line.quantity, line), currency: line.cost.currency } : undefined);
+export const costOf = (line) => (line.cost && !isCashier() ? { amount: totalCost(line.cost.unitCost, line.quantity, line), currency: line.cost.currency } : undefined);
 
 /** Asks for the unit cost of each line of the slip. An empty field or 0 leaves the cost unknown. */
 export async function askCosts() {

@@ -2,6 +2,7 @@
 import { get, post, segment, uuid } from "../shared/api.js";
 import { h } from "../shared/dom.js";
 import { formatQuantity } from "../shared/measure.js";
+import { itemName } from "../shared/names.js";
 import { t } from "../shared/text.js";
 import { complain, done, failed } from "./answer.js";
 import { areMeant, question } from "./ask.js";
@@ -16,7 +17,7 @@ export async function askCount() {
   try {
     for (let after = ""; after !== null;) {
       const { data } = await get(`/v1/counts/open?limit=${LINES_MAX}${after && `&after=${segment(after)}`}`);
-      lines.push(...data.lines.map((line) => ({ ...line, title: line.title || line.sku, quantity: line.counted - line.book })));
+      lines.push(...data.lines.map((line) => ({ ...line, title: itemName(line), quantity: line.counted - line.book })));
       after = data.nextAfter;
     }
     counted = lines;

@@ -1,5 +1,6 @@
 // The items that the till has seen, with their titles and stock.
 import { get, segment } from "../shared/api.js";
+import { itemName } from "../shared/names.js";
 
 /**
  * @typedef {import("./stock.js").Stock & {sku: string, title: string, price: import("./return.js").Money | null,
@@ -44,8 +45,11 @@ export const inStock = (item) => item.onHand - item.unavailable - item.reserved;
  * Returns an item's title, with those of its options that the title doesn't have, so that variants differ on a receipt.
  * @param {string} sku
  */
-export function titleOf(sku) {
-  const { title, options = [] } = /** @type {Item} */ (known.get(sku) ?? {});
-  const words = (/** @type {string} */ text) => ` ${text.toLowerCase().replace(/[^\p{L}\p{N}]+/gu, " ").trim()} `;
-  return [title || sku, ...options.map((option) => option.value).filter((value) => !words(title ?? "").includes(words(value)))].join(" · ");
-}
+export const titleOf = (sku) => itemName({ sku, ...known.get(sku) });
+
+/**
+ * Looks up the items of a receipt that the till hasn't seen, so that it can name them.
+ * @param {{lines: {sku: string}[], return?: {lines: {sku: string}[]}}} receipt
+ */
+export const lookReceipt = (receipt) => lookAll(
+  [...new Set([...receipt.lines, ...receipt.return?.lines ?? []].map(({ sku }) => sku))].filter((sku) => !known.has(sku)));

@@ -2,7 +2,8 @@
 import { home } from "./ask.js";
 import { askCosts } from "./costs.js";
 import { discardCount } from "./count.js";
-import { askDiscount, methods } from "./money.js";
+import { methods, payBy } from "./money.js";
+import { askDiscount, askSplit } from "./money-ask.js";
 import { nameReceipt, openSale, startExchange } from "./return.js";
 import { inTurn, isReady, isReviewing, send } from "./send.js";
 import { pick } from "./slip.js";
@@ -20,17 +21,18 @@ function finish() {
 
 const KEYS = {
   F2: finish,
+  F3: () => inTurn(() => part("split").checkVisibility() && part("split").click()),
   F4: () => {
-    if (part("condition").parentNode.hidden) change(() => { slip.method = beside(methods, slip.method, 1); });
+    if (part("condition").parentNode.hidden) change(() => payBy(beside(methods, slip.method, 1)));
     // The scans that are still queued must keep their condition.
     else inTurn(() => change(() => { slip.condition = beside(["good", "damaged"], slip.condition, 1); }));
   },
-  F6: () => { change(() => { slip.method = "CASH"; }); part("cash").focus(); },
+  F6: () => { change(() => payBy("CASH")); part("cash").focus(); },
   F7: () => inTurn(() => document.querySelector(".line[data-last] input")?.focus()),
-  F8: () => inTurn(() => {
-    const button = document.querySelector("#pay > button:not([hidden])");
+  F8: ({ shiftKey }) => inTurn(() => {
+    if (slip.mode === "sell") return (shiftKey ? document.querySelector(".line[data-last] .line-discount:not([hidden])") : part("discount"))?.click();
     // A click would queue the exchange behind later scans, which belong to its sale and not to its return.
-    if (button?.id !== "exchange") return button?.click();
+    if (slip.mode !== "return") return null;
     home();
     return isReady() && startExchange();
   }),
@@ -44,9 +46,12 @@ export function startKeys() {
   on("do", "click", finish);
   on("undo", "click", () => { home(); if (isTransferOpen()) closeTransfer(); else if (isReviewing()) discardCount(); else change(empty); });
   on("costs", "click", askCosts);
-  on("discount", "click", askDiscount);
+  on("discount", "click", () => askDiscount());
+  on("split", "click", askSplit);
+  // A click on the method that is chosen already ends a refund's division too.
+  on("methods", "click", ({ target }) => { if (target.matches("input")) change(() => payBy(target.value)); });
   on("exchange", "click", () => { home(); inTurn(() => isReady() && startExchange()); });
-  for (const id of ["document", "disposition", "reason", "method", "cash", "condition"]) on(id, "input", () => change(() => { slip[id] = part(id).value; }));
+  for (const id of ["document", "disposition", "reason", "cash", "condition"]) on(id, "input", () => change(() => { slip[id] = part(id).value; }));
   on("order-query", "input", () => findOrders(part("order-query").value));
   onEnter("cash", finish);
   onEnter("receipt", home);
@@ -69,6 +74,6 @@ export function startKeys() {
     const act = event.ctrlKey ? event.key === "Enter" && finish : KEYS[event.key];
     if (!act || event.altKey || event.metaKey || document.querySelector("dialog[open]")) return;
     if (event.key !== "Escape") event.preventDefault();
-    if (!event.repeat) act();
+    if (!event.repeat) act(event);
   });
 }

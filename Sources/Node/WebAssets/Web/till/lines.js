@@ -5,12 +5,15 @@ import { isMeasured, parseQuantity, quantityText, unitSymbol, wholeUnit } from "
 import { money, t } from "../shared/text.js";
 import { bound, home } from "./ask.js";
 import { costOf } from "./costs.js";
+import { askElsewhere } from "./elsewhere.js";
 import { known } from "./items.js";
 import { quantified, worthOf } from "./measure.js";
-import { priceOf } from "./money.js";
+import { discountOf, labelled, priceOf } from "./money.js";
+import { askDiscount } from "./money-ask.js";
 import { quantityInput } from "./quantity.js";
 import { least, most, ordered, remove, set, unitsOf } from "./slip.js";
 import { isPaying, slip, soldLine } from "./state.js";
+import { isCashier } from "./status.js";
 import { isOffline, saleText, sellable, stockText } from "./stock.js";
 
 /** @typedef {import("./state.js").Line & {expected?: number, limit?: number, isInvoiced?: boolean}} Line */
@@ -43,6 +46,19 @@ function note(line) {
   return [(isMeasured(line) && line.price ? `${unitPrice(line.price, line)} · ` : "") + saleText(item),  unitsOf(line.sku) > sellable(item) || item.state === "ARCHIVED"];
 }
 
+/** @param {Line} line */
+function netWorth(line) {
+  const worth = worthOf(line, priceOf(line) ?? null);
+  return worth && { ...worth, amount: worth.amount - discountOf(line) };
+}
+
+/** @param {Line} line */
+function discountText(line) {
+  const amount = discountOf(line);
+  if (!amount) return "";
+  return `${t("tillDiscount")}${line.discount ? `: ${labelled(line.discount.label)}` : ""} ${money({ ...priceOf(line), amount: -amount })}`;
+}
+
 /** @type {Editor} */
 const slipEditor = {
   note,
@@ -52,7 +68,7 @@ const slipEditor = {
   most: (line) => most(line.sku),
   last: () => slip.last,
   hasDamaged: () => slip.mode === "count",
-  sum: (line) => (isPaying() && !line.price ? t("tillNoPrice") : money(costOf(line) ?? worthOf(line, priceOf(line) ?? null))),
+  sum: (line) => (isPaying() && !line.price ? t("tillNoPrice") : money(costOf(line) ?? netWorth(line))),
 };
 
 /**
@@ -94,7 +110,13 @@ function makeRow(line, editor) {
   const captioned = ({ field, node }) => h("div", { class: "captioned" },
     h("span", { "aria-hidden": "true" }, t(field === "damaged" ? "tillDamagedUnits" : "tillGood")), node);
   const [sum, left] = [h("span", { class: "line-sum" }), h("span", { class: "line-left" })];
-  const node = h("li", { class: "line", "data-sku": line.sku, "data-split": hasDamaged }, h("span", { class: "line-title" }, line.title), sum, left,
+  const off = h("span", { class: "line-off" });
+  const discount = h("button", { type: "button", class: "line-discount", "aria-label": t("tillDiscountOn", line), onclick: () => askDiscount(line) }, "%");
+  const elsewhere = h("button", {
+    type: "button", class: "elsewhere", "aria-label": t("tillElsewhereOf", line), onclick: () => askElsewhere([known.get(line.sku)], line.title),
+  }, t("tillElsewhere"));
+  const node = h("li", { class: "line", "data-sku": line.sku, "data-split": hasDamaged }, h("span", { class: "line-title" }, line.title),
+    h("div", { class: "line-end" }, discount, sum), h("div", { class: "line-notes" }, left, off, elsewhere),
     h("div", { class: "line-tools" },
       hasDamaged ? steppers.map(captioned) : steppers[0].node,
       button("tillRemove", "×", () => editor.remove(line), "remove")));
@@ -106,15 +128,18 @@ function makeRow(line, editor) {
    */
   function draw(isLast) {
     // A scan changes one line of up to 200.
-    const of = [line.quantity, isMeasured(line) && unitsOf(line.sku), line.damaged, line.expected, line.limit, line.isInvoiced, line.price, line.cost, isLast, slip.mode, slip.sale, known.get(line.sku), bound(), isOffline()];
+    const of = [line.quantity, isMeasured(line) && unitsOf(line.sku), line.damaged, line.expected, line.limit, line.isInvoiced, line.price, line.cost, line.discount, isCashier(), isLast, slip.mode, slip.sale, known.get(line.sku), bound(), isOffline()];
     if (of.every((one, index) => one === drawnOf[index])) return false;
     drawnOf = of;
     const [text, isOver] = editor.note(line);
     say(left, text);
     say(sum, editor.sum(line));
+    say(off, discountText(line));
+    discount.hidden = slip.mode !== "sell" || !line.price;
+    elsewhere.hidden = slip.mode !== "sell" || !isOver || !known.has(line.sku);
     node.toggleAttribute("data-over", isOver);
     // On a phone, only a few words fit beside the stepper.
-    node.toggleAttribute("data-long", text.length > 18);
+    node.toggleAttribute("data-long", text.length > 18 || off.textContent !== "" || !elsewhere.hidden);
     node.toggleAttribute("data-last", isLast);
     for (const { input } of steppers) Object.assign(input, { ariaValueMin: editor.least() / wholeUnit(line), ariaValueMax: editor.most(line) / wholeUnit(line) });
     const changed = steppers.filter((one) => one.shown !== line[one.field]);

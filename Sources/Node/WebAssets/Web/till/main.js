@@ -7,16 +7,19 @@ import { askCount } from "./count.js";
 import { addItem } from "./goods.js";
 import { look } from "./items.js";
 import { startKeys } from "./keys.js";
+import { startLeftovers } from "./leftovers.js";
 import { drawLines } from "./lines.js";
 import { askDue } from "./order.js";
+import { codeOfScan } from "./reading.js";
 import { askRefund } from "./return.js";
 import { startScanner } from "./scanner.js";
 import { inTurn, settled, unknownView } from "./send.js";
 import { startShelf } from "./shelf.js";
-import { isLocked, isTransferOpen, onChange, slip, tell } from "./state.js";
+import { isLocked, isTransferOpen, onChange, slip, tell, unsettledID } from "./state.js";
 import { drawStatus, onStatus, startStatus } from "./status.js";
 import { shelfNotes } from "./stock.js";
 import { askStores } from "./stores.js";
+import { reclaim } from "./unsettled.js";
 import { draw } from "./view.js";
 import { askWaiting, startWaiting } from "./waiting.js";
 
@@ -41,16 +44,20 @@ onChange(() => {
 });
 startWaiting(draw);
 startKeys();
+if (unsettledID()) reclaim(unsettledID());
+startLeftovers();
 tell(isLocked() ? unknownView : null);
 if (slip.mode === "count") askCount();
 startStatus();
 offerSignOut();
 askStores().then(() => askWaiting());
-startScanner((code) => {
+startScanner((readings) => {
   const isInDocument = document.activeElement.id === "document";
   dismiss();
   home();
   inTurn(async () => {
+    const code = await codeOfScan(readings);
+    if (code === null) return;
     const unknown = await (isInDocument ? takeDocument(code) : take(code));
     if (unknown) await takeUnknown(code, unknown);
   });

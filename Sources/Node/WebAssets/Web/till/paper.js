@@ -43,7 +43,7 @@ export function paidRows(receipt) {
   const other = kind === "HAND_OVER" ? due + sum(discounts) - sum(receipt.lines, (line) => worthOf(line)?.amount ?? 0) : 0;
   return [
     other ? row(t("tillOtherAmounts"), shown(other)) : null,
-    discounts.map((part) => row(`${t("tillDiscount")}: ${labelled(part.label)}`, shown(-part.amount))),
+    discounts.map((part) => row(`${t("tillDiscount")}: ${labelled(part.label)}${part.sku ? ` (${titleOf(part.sku)})` : ""}`, shown(-part.amount))),
     returned && [row(t("tillNewProducts"), shown(due + sum(refunds))), row(t("tillReturnedProducts"), shown(-sum(refunds) || 0))],
     row(t(kind === "RETURN" || due < 0 ? "tillRefund" : "tillTotal"), shown(Math.abs(due)), "large"),
     [...tenders, ...refunds].filter((part) => !returned || part.label !== EXCHANGE).map((part) => row(labelled(part.label), shown(part.amount))),

@@ -7,7 +7,8 @@ import { field, question } from "./ask.js";
 import { SHORT_NUMBER } from "./bars.js";
 import { lookAll } from "./items.js";
 import { totalText } from "./measure.js";
-import { amountField, amountOf, methods } from "./money.js";
+import { amountOf, takenBy } from "./money.js";
+import { amountField } from "./money-ask.js";
 import { beep } from "./scanner.js";
 import { newLine } from "./slip.js";
 import { change, now, refundOf, returnedLines, slip, switchTo, tell, whileLocked } from "./state.js";
@@ -26,7 +27,7 @@ import { change, now, refundOf, returnedLines, slip, switchTo, tell, whileLocked
  * @property {number} [epoch] Only this store's own receipts have one.
  * @property {boolean} checked Whether the ledger answered.
  * @property {SoldLine[]} lines
- * @property {{receipt: string, tenders: {label: string, amount: number}[], change: number}} [payment]
+ * @property {{receipt: string, tenders: {label: string, amount: number}[], change: number, discounts: {label: string, amount: number, sku?: string}[]}} [payment]
  * @property {Money | null} paid
  * @property {Money | null} refunded
  */
@@ -71,7 +72,7 @@ function byProduct(lines) {
 export function nameReceipt(receipt) {
   // A scan passes through the field, and leaves it as it was.
   if (receipt === slip.receipt) return;
-  Object.assign(slip, { receipt, sale: null, unknownTo: null, quote: null, lines: slip.lines.filter((line) => line.quantity > 0) });
+  Object.assign(slip, { receipt, sale: null, unknownTo: null, quote: null, parts: [], lines: slip.lines.filter((line) => line.quantity > 0) });
 }
 
 /**
@@ -93,12 +94,12 @@ export async function openSale(number) {
     // Products that were scanned before the receipt stay, also if the receipt lacks them, so that staff see the mismatch.
     const scanned = isAnother ? [] : slip.lines.filter((line) => line.quantity > 0);
     const others = sold.filter(({ sku }) => !scanned.some((line) => line.sku === sku)).map(({ sku }) => newLine(sku));
-    const paidBy = sale?.payment?.tenders.find(({ label }) => methods.includes(label))?.label;
+    const paidBy = takenBy(sale?.payment).at(-1)?.label;
     Object.assign(slip, {
       sale: sale && { ...sale, lines: sold }, unknownTo, quote: null, lines: [...scanned, ...others],
       receipt: sale?.order ?? sale?.payment?.receipt ?? number,
     });
-    if (sale) slip.method = paidBy ?? (sale.reservation ? "OTHER" : "CASH");
+    if (sale) Object.assign(slip, { method: paidBy ?? (sale.reservation ? "OTHER" : "CASH"), parts: [], refundsAsPaid: true });
   });
 }
 

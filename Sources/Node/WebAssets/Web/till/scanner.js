@@ -1,29 +1,49 @@
 // A barcode scanner is a keyboard: it types a code and Enter, wherever the focus is, faster than any hand.
+import { isSeparator, literal, readingsOf, SEPARATOR } from "./keystrokes.js";
 
 /** Longer than a scanner waits between two keys, in milliseconds. */
 const PACE = 50;
 /** No hand types so many keys in a row at that pace. */
 const LEAST = 4;
 
-/** Calls back with each code; fields that had the focus are as they were before. */
+/** The keys that only change the next one. Windows reports AltGr as Control and AltGraph. */
+const MODIFIERS = ["Shift", "CapsLock", "NumLock", "Control", "Alt", "AltGraph"];
+
+/**
+ * Calls back with each scan; fields that had the focus are as they were before.
+ * @param {(readings: import("./keystrokes.js").Readings) => void} scanned
+ */
 export function startScanner(scanned) {
-  let code = "";
+  /** @type {import("./keystrokes.js").Stroke[]} */
+  let strokes = [];
+  /** The number of a character so far, which a scanner may type on the keypad while it holds Alt. */
+  let digits = "";
   let last = -Infinity;
   const before = new Map();
   document.addEventListener("keydown", (event) => {
-    const isQuick = event.timeStamp - last < PACE;
+    const { key = "", code = "", shiftKey, ctrlKey, altKey, target } = event;
+    if (event.timeStamp - last >= PACE) [strokes, digits] = [[], ""];
     last = event.timeStamp;
-    if (!isQuick) code = "";
-    // Inside a GS1 code, a scanner types the separator of fields as Ctrl+].
-    if (code && event.ctrlKey && ["Control", "]"].includes(event.key)) {
-      if (event.key === "]") code += "\x1d";
+    if (strokes.length === 0 && !digits) before.clear();
+    if (target.matches("input:not([type=radio]), select") && !before.has(target)) before.set(target, target.value);
+    const isAltGraph = event.getModifierState?.("AltGraph") || (ctrlKey && altKey);
+    if (altKey && !isAltGraph && /^Numpad\d$/.test(code)) {
+      digits += code.at(-1);
+      event.preventDefault();
+      return;
+    }
+    if (digits) strokes.push(literal(String.fromCharCode(Number(digits))));
+    digits = "";
+    if (MODIFIERS.includes(key)) return;
+    if (strokes.length > 0 && isSeparator(event)) {
+      strokes.push(literal(SEPARATOR));
       event.preventDefault();
     // Keepers of passwords type as fast as scanners.
-    } else if (event.repeat || event.ctrlKey || event.altKey || event.metaKey || event.target.type === "password") {
-      code = "";
-    } else if (event.key === "Enter" || event.key === "Tab") {
-      const read = code;
-      code = "";
+    } else if (event.repeat || ((ctrlKey || altKey) && !isAltGraph) || event.metaKey || target.type === "password") {
+      strokes = [];
+    } else if (key === "Enter" || key === "Tab") {
+      const read = strokes;
+      strokes = [];
       if (read.length < LEAST) return;
       event.preventDefault();
       event.stopImmediatePropagation();
@@ -31,13 +51,11 @@ export function startScanner(scanned) {
         field.value = value;
         for (const kind of ["input", "change"]) field.dispatchEvent(new Event(kind, { bubbles: true }));
       }
-      scanned(read);
-    } else if (event.key?.length === 1) {
-      if (!code) before.clear();
-      const { target } = event;
-      if (target.matches("input, select") && !before.has(target)) before.set(target, target.value);
-      code += event.key;
-      if (target.matches("input") || code.length === 1) return;
+      scanned(readingsOf(read));
+    // While an accent waits for its letter, some systems report the next key as "Process".
+    } else if (key.length === 1 || key === "Dead" || key === "Process") {
+      strokes.push({ key, code, shiftKey, isAltGraph });
+      if (target.matches("input:not([type=radio])") || strokes.length === 1) return;
       // A blank would press the button that has the focus, and a slash go to the search.
       event.preventDefault();
       event.stopImmediatePropagation();

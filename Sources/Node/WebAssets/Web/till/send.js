@@ -2,23 +2,23 @@
 import { post, segment, uuid } from "../shared/api.js";
 import { announce } from "../shared/dom.js";
 import { t } from "../shared/text.js";
-import { complain, done, failed, offer, refuse, staysUnknown } from "./answer.js";
+import { complain, done, failed, offer, OVERRIDABLE, refuse, staysUnknown, takenOverView } from "./answer.js";
 import { areMeant } from "./ask.js";
 import { costOf } from "./costs.js";
 import { askCount, bookCount, counted } from "./count.js";
-import { lookAll } from "./items.js";
+import { known, lookAll } from "./items.js";
 import { reportedView } from "./missing.js";
-import { askPrice, bill, exchangePayments, payment } from "./money.js";
+import { bill, exchangePayments, payment } from "./money.js";
+import { askPrice } from "./money-ask.js";
 import { askHandOver, handedOverLines, restOfOrder, settleDue } from "./order.js";
 import { refusedField } from "./quantity.js";
 import { openSale, returnBody, settleRefund } from "./return.js";
 import { beep } from "./scanner.js";
 import { empty, exchanged, filled, hasBasket, isLocked, isPaying, isTransferOpen, MODES, now, slip, switchTo, tell } from "./state.js";
+import { agent, isCashier } from "./status.js";
 import { bookTransfer, canBookTransfer, sendSteps } from "./transfer-send.js";
+import { keep, release } from "./unsettled.js";
 import { askWaiting } from "./waiting.js";
-
-/** The refusals of a sale that `inHand` overrides. */
-const OVERRIDABLE = ["INSUFFICIENT_STOCK", "ITEM_ARCHIVED", "LOCATION_CLOSED"];
 
 /** @type {Promise<unknown>} */
 let turn = Promise.resolve();
@@ -73,6 +73,13 @@ function heading() {
   return exchanged() ? "tillExchanged" : slip.order && restOfOrder().length > 0 ? "tillPartHandedOver" : MODES[slip.mode].said;
 }
 
+/** Replaces the basket's prices by the store's, after the agent has refused a cashier's outdated ones. */
+async function renewPrices() {
+  const isAgreed = (/** @type {string} */ sku) => slip.order?.lines.some((line) => line.sku === sku && line.price);
+  await lookAll(slip.lines.map(({ sku }) => sku)).catch(() => {});
+  for (const line of slip.lines.filter(({ sku }) => !isAgreed(sku))) line.price = known.get(line.sku)?.price ?? null;
+}
+
 /** @param {object} [more] */
 async function deliver(more) {
   const wasUnknown = slip.request !== null;
@@ -80,12 +87,18 @@ async function deliver(more) {
   const { order } = slip;
   slip.request ??= uuid();
   slip.body ??= body(more);
+  const key = slip.request;
+  if (!wasUnknown) {
+    const lines = filled().map((line) => ({ ...line, quantity: line.quantity + line.damaged }));
+    keep({ id: key, steps: [{ path: path(), body: slip.body, key }], mode: slip.mode, lines, instance: agent.status?.instance });
+  }
   now.isSending = true;
   tell(null);
   let told = null;
   let isSaleOutdated = false;
   try {
-    const { data } = await post(path(), slip.body, 10000, { "idempotency-key": slip.request });
+    const { data } = await post(path(), slip.body, 10000, { "idempotency-key": key });
+    release(key);
     const { document, releasesRest } = slip.body;
     const { disposition } = exchanged() ?? slip;
     if (slip.order) await askWaiting();
@@ -100,7 +113,15 @@ async function deliver(more) {
   } catch (failure) {
     beep();
     if (staysUnknown(failure, wasUnknown)) told = unknownView;
-    else {
+    else if (!release(key)) {
+      if (exchanged()) delete slip.parked.return;
+      empty();
+      told = takenOverView;
+    } else if (isCashier() && failure.problem.violations?.some(({ field }) => field === "lines.price")) {
+      Object.assign(slip, { request: null, body: null });
+      await renewPrices();
+      told = () => failed({ reason: "PRICE_CHANGED", problem: {} });
+    } else {
       Object.assign(slip, { request: null, body: null });
       // The refusal is explained with the item's stock, which must be as recent as the refusal.
       if (failure.reason === "INSUFFICIENT_STOCK") await lookAll(failure.problem.lines.map((/** @type {{sku: string}} */ { sku }) => sku)).catch(() => {});
@@ -125,19 +146,24 @@ export const unknownView = () => failed({ isUncertain: true }, () => start());
 
 async function checkAndDeliver() {
   if (slip.order && !slip.order.isMissing && !await settleDue()) return;
-  const { isMixed, back } = bill() ?? {};
+  const { isMixed, back, rest } = bill() ?? {};
   const unpriced = isPaying() && bill() && filled().find((line) => !line.price);
   if (isReviewing()) await bookCount();
   else if (slip.order?.isMissing) await deliver();
   else if (!/^[!-~]{0,64}$/.test(documentNumber())) refuse("tillBadDocument");
   else if (isMixed) refuse(slip.order ? "tillMixedOrder" : "tillMixed");
+  else if (unpriced && isCashier()) refuse("tillWhy_ITEM_NOT_PRICED");
   else if (unpriced) await askPrice(unpriced);
+  else if (rest < 0) refuse("tillPartsTooLarge");
   else if (Number.isNaN(back)) refuse("tillBadCash");
   else if (slip.order?.takesPayment && !bill()) refuse("tillOrderHasNoPrice");
   else if (slip.order) {
     const decided = await askHandOver();
     if (decided) await deliver(decided);
-  } else if (await areMeant(slip.lines) && (slip.mode !== "return" || await settleRefund())) await deliver();
+  } else if (await areMeant(slip.lines) && (slip.mode !== "return" || await settleRefund())) {
+    // The refund may be known only now.
+    if (bill()?.rest < 0) refuse("tillPartsTooLarge"); else await deliver();
+  }
 }
 
 /** Returns whether the basket can be sent now, and points at a refused quantity if that is why it can't. */

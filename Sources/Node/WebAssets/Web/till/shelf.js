@@ -4,8 +4,10 @@ import { get, segment } from "../shared/api.js";
 import { h } from "../shared/dom.js";
 import { wholeUnit } from "../shared/measure.js";
 import { t } from "../shared/text.js";
+import { elsewhereButton } from "./elsewhere.js";
 import { inStock, known, titleOf } from "./items.js";
-import { isOffline, saleText, stockText } from "./stock.js";
+import { quantified } from "./measure.js";
+import { isOffline, saleText } from "./stock.js";
 
 const list = document.getElementById("items");
 const note = document.getElementById("items-note");
@@ -24,11 +26,12 @@ const optionsText = (item) => (item.options ?? []).map((option) => option.value)
 const priceText = (item) => unitPrice(item.price, item);
 
 function card(item, choose) {
-  return h("li", {}, h("button", { type: "button", class: "item", "data-sku": item.sku, onclick: () => choose(item) },
+  return h("li", { class: "single" }, h("button", { type: "button", class: "item", "data-sku": item.sku, onclick: () => choose(item) },
     h("span", { class: "item-title" }, titleOf(item.sku)),
     h("span", { class: "item-price" }, priceText(item)),
     h("span", { class: "item-sku" }, item.sku),
-    h("span", { class: "item-stock", "data-level": level(item) }, saleText(item))));
+    h("span", { class: "item-stock", "data-level": level(item) }, saleText(item))),
+  elsewhereButton([item], titleOf(item.sku)));
 }
 
 const SIZES = ["XXS", "XS", "PP", "S", "P", "M", "L", "G", "XL", "GG", "XXL", "XXXL"];
@@ -46,7 +49,8 @@ function productCard({ title, productTitle, variants: unsorted }, choose) {
     h("span", { class: "item-price" }, hasOnePrice ? priceText(variants[0]) : ""),
     h("div", { class: "variants" }, variants.map((item) => h("button", { type: "button", class: "variant", "data-sku": item.sku, onclick: () => choose(item) },
       h("b", {}, optionsText(item) || item.title || item.sku), " ", !hasOnePrice && [h("span", {}, priceText(item)), " "],
-      h("span", { class: "item-stock", "data-level": level(item) }, stockText(item))))));
+      h("span", { class: "item-stock", "data-level": level(item) }, quantified("tillLeft", { count: inStock(item) }, item))))),
+    elsewhereButton(variants, name));
 }
 
 /** The shelf; `choose` gets an item that was picked, and `enter` a text that was typed. */
@@ -54,9 +58,9 @@ export function startShelf(choose, enter) {
   let wasOffline = false;
   function draw() {
     wasOffline = isOffline();
-    const focused = document.activeElement?.dataset?.sku;
+    const { sku, key } = list.contains(document.activeElement) ? document.activeElement.dataset : {};
     list.replaceChildren(...shown.map((item) => (item.variants?.length > 1 ? productCard : card)(item, choose)));
-    if (focused) list.querySelector(`[data-sku="${CSS.escape(focused)}"]`)?.focus({ preventScroll: true });
+    if (sku ?? key) list.querySelector(`[data-${sku ? "sku" : "key"}="${CSS.escape(sku ?? key)}"]`)?.focus({ preventScroll: true });
     note.textContent = shown.length === 0 ? t(query.value.trim() ? "tillNoItems" : "tillEmptyShelf")
       : shown.length === LIMIT ? t("tillMore", { count: LIMIT }) : "";
   }

@@ -10,13 +10,15 @@ export const MODES = {
   damage: { path: "/v1/damage", name: "tillDamage", hint: "tillDamageHint", go: "tillDoDamage", said: "tillDamaged" },
   pickups: { name: "tillPickups", waiting: true, go: "tillDoHandOver", said: "tillHandedOver" },
   deliveries: { name: "tillDeliveries", waiting: true },
+  receipts: { name: "tillReceipts" },
   day: { name: "tillDay" },
 };
 
 /** @typedef {import("./return.js").Money} Money */
+/** @typedef {{label: string, percent?: number, amount?: number}} Discount */
 /**
  * @typedef {{sku: string, title: string, price: Money | null, book: number, quantity: number, damaged: number,
- *   unit?: string, decimals?: number, total?: number, isWeighed?: boolean, cost?: {unitCost: number, currency: string}}} Line
+ *   unit?: string, decimals?: number, total?: number, isWeighed?: boolean, cost?: {unitCost: number, currency: string}, discount?: Discount}} Line
  *   `total` is the price that a scale printed.
  */
 
@@ -35,9 +37,11 @@ export const MODES = {
  * @property {string} document
  * @property {string} reason
  * @property {string} condition
- * @property {string} method
+ * @property {string} method The method of the payment, or of what `parts` leave.
+ * @property {{label: string, amount: number}[]} parts
+ * @property {boolean} refundsAsPaid Whether a refund is divided among the methods as the sale's payment was.
  * @property {string} cash
- * @property {{label: string, percent?: number, amount?: number} | null} discount
+ * @property {Discount | null} discount
  * @property {string | null} request The idempotency key. It locks the till until the outcome is known, also after a reload.
  * @property {Record<string, any> | null} body The body that was sent under that key.
  */
@@ -46,6 +50,7 @@ export const MODES = {
 const fresh = () => ({
   lines: [], last: null, receipt: "", sale: null, reason: "broken", method: "CASH", cash: "", discount: null, request: null, body: null,
   condition: "good", document: "", unknownTo: null, quote: null, disposition: "RESTOCK", isExchange: false, order: null, transfer: null,
+  parts: [], refundsAsPaid: false,
 });
 /** The members of `fresh` are the basket of the open tab, and `parked` has the baskets of the other tabs. */
 export const slip = { mode: "sell", parked: /** @type {Record<string, Basket>} */ ({}), ...fresh() };
@@ -68,6 +73,9 @@ export function tell(told) {
 }
 
 export const isLocked = () => now.isSending || slip.request !== null || slip.transfer?.steps.length > 0;
+
+/** The id under which the browser keeps the slip's requests while their outcome is unknown. */
+export const unsettledID = () => slip.request ?? slip.transfer?.steps.at(-1)?.key;
 
 export function change(body) {
   if (isLocked()) return;

@@ -14,6 +14,8 @@ const SILENCE = 15_000;
 /** What the agent said last; `refusal` is why it says nothing, if it has said that. */
 export const agent = { status: null, isGone: false, refusal: null };
 export const shopName = () => agent.status?.name || agent.status?.location;
+/** A cashier sees no costs and sets no prices, which the agent enforces. */
+export const isCashier = () => agent.status?.role === "cashier";
 /** What is said of refusals that a person can do something about. */
 const REFUSALS = { UNAUTHENTICATED: "tillUnknownPerson", ROLE: "tillWrongPerson", STORE_SCOPE: "tillWrongPerson" };
 /** The agent's clock less the reader's, so that ages are the agent's. */
@@ -64,7 +66,7 @@ function take(status) {
   agent.status = status;
   agent.isGone = false;
   drawStatus();
-  const hasMoved = !before || ["sequence", "position", "acknowledged", "state"].some((name) => before[name] !== status[name])
+  const hasMoved = !before || ["sequence", "position", "acknowledged", "state", "role"].some((name) => before[name] !== status[name])
     || before.sinceStart.grants !== status.sinceStart.grants;
   if (hasMoved) for (const listener of listeners) listener();
 }

@@ -9,6 +9,9 @@ try { names = new Map(JSON.parse(localStorage.getItem(KEY))); } catch { /* the a
 
 export const storeIds = () => [...names.keys()];
 
+/** @param {string[]} ids */
+export const knowsStores = (ids) => ids.every((id) => names.has(id));
+
 /** @param {string} id */
 export const storeName = (id) => names.get(id) || id;
 

@@ -3,13 +3,15 @@
 import { post } from "../shared/api.js";
 import { announce, h } from "../shared/dom.js";
 import { t } from "../shared/text.js";
-import { complain, done, failed, offer, refuse, staysUnknown } from "./answer.js";
+import { complain, done, failed, offer, refuse, staysUnknown, takenOverView } from "./answer.js";
 import { lookAll } from "./items.js";
 import { askDelivery } from "./purchase.js";
 import { beep } from "./scanner.js";
-import { now, slip, tell, whileLocked } from "./state.js";
+import { now, slip, tell, unsettledID, whileLocked } from "./state.js";
+import { agent } from "./status.js";
 import { closeTransfer, currentDraft, updateExpected } from "./transfer.js";
 import { askArrival, askShipment } from "./transfer-ask.js";
+import { keep, release } from "./unsettled.js";
 import { askWaiting, fetchOpenLines } from "./waiting.js";
 
 /** @typedef {import("./transfer-ask.js").Shortage} Shortage */
@@ -105,6 +107,11 @@ export async function sendSteps(retry, isRetry) {
   const retried = isRetry ? draft.steps[0] : null;
   const heading = draft.act === "ship" ? "tillShipped" : "tillArrived";
   const releasesRest = draft.steps.at(-1).body.closes;
+  const id = unsettledID();
+  if (!isRetry) {
+    const lines = draft.lines.map((line) => ({ ...line, quantity: line.quantity + line.damaged })).filter((line) => line.quantity > 0);
+    keep({ id, steps: draft.steps, mode: slip.mode, lines, instance: agent.status?.instance });
+  }
   let view;
   now.isSending = true;
   try {
@@ -114,6 +121,7 @@ export async function sendSteps(retry, isRetry) {
       const { path, body, key } = draft.steps[0];
       completeStep((await post(path, body, 10000, { "idempotency-key": key })).data.lines);
     }
+    release(id);
     // The stored draft still has its last step until the list is current, and repeating that step is harmless.
     await askWaiting();
     slip.transfer = null;
@@ -123,7 +131,12 @@ export async function sendSteps(retry, isRetry) {
     beep();
     // A temporary refusal in the middle keeps the remaining steps too, so that the booking can be completed.
     const isStarted = draft.steps[0] === retried || draft.booked.length > 0;
-    view = staysUnknown(failure, isStarted) ? retry.unknownView : await abandonSteps(failure, retry);
+    if (staysUnknown(failure, isStarted)) view = retry.unknownView;
+    else if (release(id)) view = await abandonSteps(failure, retry);
+    else {
+      slip.transfer = null;
+      view = takenOverView;
+    }
   }
   now.isSending = false;
   tell(view);

@@ -7,11 +7,13 @@ import { counted, countView } from "./count.js";
 import { dayView } from "./day.js";
 import { drawLines } from "./lines.js";
 import { totalText } from "./measure.js";
-import { bill } from "./money.js";
+import { bill, labelled } from "./money.js";
 import { orderGuide, paymentText } from "./order.js";
+import { receiptsView } from "./receipts.js";
 import { cautionFor, exchangeView, purchaseView } from "./return-view.js";
 import { canSend, isReviewing } from "./send.js";
-import { basketOf, exchanged, hasBasket, isLocked, isPaying, isTransferOpen, MODES, now, slip } from "./state.js";
+import { basketOf, change, exchanged, hasBasket, isLocked, isPaying, isTransferOpen, MODES, now, slip } from "./state.js";
+import { isCashier } from "./status.js";
 import { drawShelfNotes } from "./stock.js";
 import { transferEditor } from "./transfer.js";
 import { waitingCount } from "./waiting.js";
@@ -42,7 +44,7 @@ function drawModes() {
     const count = MODES[mode].waiting ? waitingCount(mode) : left.length;
     button.setAttribute("aria-checked", String(mode === slip.mode));
     button.tabIndex = mode === slip.mode ? 0 : -1;
-    if (mode !== "day") say(button.lastChild, count ? number(count) : "");
+    if (button.lastChild.matches(".badge")) say(button.lastChild, count ? number(count) : "");
   }
 }
 
@@ -58,6 +60,7 @@ function drawBody() {
   else if (waiting) fill("view", {}, () => drawWaiting(mode));
   else if (listsPurchases()) fill("view", {}, () => h("div", {}, h("p", { class: "slip-hint" }, t("tillPurchaseHint")), drawWaiting(mode)));
   else if (mode === "day") fill("view", mode, dayView);
+  else if (mode === "receipts") fill("view", mode, receiptsView);
   else if (isReviewing()) fill("view", counted, countView);
   else if (sale) fill("view", sale, () => purchaseView(sale));
   else if (exchanged()) fill("view", exchanged(), () => exchangeView(exchanged()));
@@ -99,13 +102,27 @@ function action() {
   return slip.order?.takesPayment ? "tillDoPayAndHandOver" : MODES[slip.mode].go;
 }
 
+/** Lists the parts of a split payment, each with a button that removes it, and then the rest. */
+function partsView() {
+  const { currency, parts, rest } = bill();
+  /** @type {(label: string, amount: number) => string} */
+  const text = (label, amount) => `${labelled(label)} ${money({ amount, currency })}`;
+  /** @param {string} label */
+  const remove = (label) => change(() => Object.assign(slip, { parts: parts.filter((one) => one.label !== label), refundsAsPaid: false }));
+  return h("ul", { class: "parts" },
+    parts.map(({ label, amount }) => h("li", {}, h("button", {
+      type: "button", "aria-label": t("tillRemove", { title: text(label, amount) }), onclick: () => { remove(label); home(); },
+    }, `${text(label, amount)} `, h("span", { "aria-hidden": "true" }, "×")), " ")),
+    h("li", { "data-over": rest < 0 }, `${t("tillTheRest")} ${text(slip.method, rest)}`));
+}
+
 function drawEnd() {
-  const { currency, due, other, off, credit, back, isMixed } = bill() ?? {};
+  const { currency, due, other, off, credit, back, isMixed, parts = [], rest } = bill() ?? {};
   const amount = (minor) => money({ amount: minor, currency });
   const isSale = slip.mode === "sell";
   const act = isTransferOpen() ? slip.transfer.act : null;
   const isReturn = slip.mode === "return";
-  part("pay").hidden = part("total").hidden = !isPaying() && !isReturn;
+  part("pay").hidden = part("total-note").hidden = part("total").hidden = !isPaying() && !isReturn;
   part("condition").parentNode.dataset.condition = slip.condition;
   part("cash").parentNode.hidden = !isPaying();
   part("discount").hidden = !isSale;
@@ -113,10 +130,15 @@ function drawEnd() {
   part("exchange").disabled = !canSend();
   part("cash").disabled = slip.method !== "CASH" || due < 0;
   part("discount").disabled = !currency;
+  part("split").disabled = !(rest > 1) || isMixed;
+  part("methods").querySelector(`[value="${slip.method}"]`).checked = true;
+  fill("parts", JSON.stringify([parts, rest, slip.method]), parts.length > 0 ? partsView : null);
+  part("change").hidden = !(back > 0);
+  say(part("change-due"), back > 0 ? amount(back) : "");
   say(part("total-name"), t(isReturn || due < 0 ? "tillRefund" : "tillTotal"));
-  const notes = [["tillDiscount", off], ["tillLessReturned", credit], ["tillChange", back]].filter(([, minor]) => minor > 0);
+  const notes = [["tillDiscount", off], ["tillLessReturned", credit]].filter(([, minor]) => minor > 0);
   if (other) notes.unshift(["tillOtherAmounts", other]);
-  say(part("total-note"), notes.map(([key, minor]) => `${t(key)} ${amount(minor)}`).join("\n"));
+  say(part("total-note"), notes.map(([key, minor]) => `${t(key)} ${amount(minor)}`).join(" · "));
   say(part("due"), isMixed ? totalText(slip.lines) : currency ? amount(Math.abs(due)) : "–");
   say(part("do"), t(action()));
   say(part("undo"), t(act ? "tillCancel" : slip.order ? "tillBack" : "tillClear"));
@@ -128,12 +150,13 @@ export function draw() {
   part("fields").disabled = part("end").disabled = isLocked();
   part("receipt").parentNode.hidden = slip.mode !== "return";
   part("document").parentNode.hidden = slip.mode !== "receive" || isTransferOpen() || !hasLines;
-  part("costs").hidden = part("document").parentNode.hidden || slip.lines.length === 0;
+  part("costs").hidden = part("document").parentNode.hidden || slip.lines.length === 0 || isCashier();
   part("order-query").parentNode.hidden = slip.mode !== "pickups" || hasLines || (waitingCount("pickups") === 0 && !part("order-query").value);
   part("reason").parentNode.hidden = slip.mode !== "damage";
   part("condition").parentNode.hidden = slip.mode !== "count" && !(isTransferOpen() && slip.transfer.act !== "ship");
+  part("main").toggleAttribute("data-lists", !hasBasket() && !isTransferOpen());
   part("end").hidden = !hasLines && !isTransferOpen();
-  for (const id of ["receipt", "document", "disposition", "reason", "method", "cash", "condition"]) if (part(id).value !== slip[id]) part(id).value = slip[id];
+  for (const id of ["receipt", "document", "disposition", "reason", "cash", "condition"]) if (part(id).value !== slip[id]) part(id).value = slip[id];
   drawModes();
   drawGuide();
   if (!part("end").hidden) drawEnd();

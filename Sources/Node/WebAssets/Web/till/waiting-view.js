@@ -1,7 +1,7 @@
 // The cards of the orders, transfers and purchase orders that wait at the store.
 import { h } from "../shared/dom.js";
 import { formatQuantity, isMeasured } from "../shared/measure.js";
-import { calendarDay, t } from "../shared/text.js";
+import { calendarDay, dateFormat, knownZone, t } from "../shared/text.js";
 import { home } from "./ask.js";
 import { titleOf } from "./items.js";
 import { lineText } from "./measure.js";
@@ -10,6 +10,8 @@ import { seeOrders } from "./news.js";
 import { openOrder, paymentText } from "./order.js";
 import { inTurn, send } from "./send.js";
 import { isTransferOpen, slip } from "./state.js";
+import { agent } from "./status.js";
+import { storeName } from "./stores.js";
 import { openTransfer } from "./transfer.js";
 import { cards, foundOrders } from "./waiting.js";
 
@@ -74,7 +76,7 @@ function orderWarnings({ isAtRisk, missing, sendTo, awaitsGoods }) {
   const products = missing.map((line) => lineText(line, titleOf(line.sku))).join(", ");
   return [
     missing.length > 0 ? t("tillRiskMissing", { products }) : isAtRisk && t("tillRiskShort"),
-    sendTo && t("tillSendToStore", { store: sendTo }),
+    sendTo && t("tillSendToStore", { store: storeName(sendTo) }),
     awaitsGoods && t("tillAwaitsGoods"),
   ].filter(Boolean).map((text) => h("p", { class: "caution" }, text));
 }
@@ -94,6 +96,9 @@ function cardView(card) {
     h("div", { class: "waiting-head" }, card.act === "deliver" ? purchaseHead(card) : [
       h("h3", {}, t(card.about), " ", h("span", { class: "receipt" }, card.title)), " ",
       isOrder && card.lines.length > 0 && h("p", { class: "payment", "data-paid": card.isPaid }, paymentText(card))]),
+    isOrder && h("p", { class: "muted" }, t("tillOrderedAt", {
+      time: dateFormat({ dateStyle: "medium", timeStyle: "short", timeZone: knownZone(agent.status?.timeZone) }).format(new Date(card.created)),
+    })), " ",
     recipient && [
       h("p", {}, h("strong", {}, recipient.name), ` · ${recipient.contact}`),
       !card.sendTo && h("p", {}, t(recipient.address ? "sendTo" : "comesBy", recipient)),
@@ -104,6 +109,10 @@ function cardView(card) {
     h("div", { class: "buttons" }, isOrder ? orderButtons(card) : transferButtons(card)));
 }
 
+const requestedView = () => h("div", { class: "requested" }, h("h3", {}, t("tillRequestedList")),
+  h("ul", {}, cards.requested.map((card) => (
+    h("li", {}, h("b", {}, card.title), `: ${card.lines.map((line) => lineText(line, titleOf(line.sku))).join(", ")}`)))));
+
 /**
  * Returns a tab's list of cards.
  * @param {keyof typeof cards} list
@@ -111,6 +120,7 @@ function cardView(card) {
 export function drawWaiting(list) {
   if (list === "pickups") seeOrders(cards.pickups);
   const shown = list === "pickups" ? foundOrders() : cards[list];
-  if (shown.length > 0) return h("ul", { class: "waitings" }, shown.map(cardView));
-  return h("p", { class: "slip-hint" }, t(list !== "pickups" ? "tillNoDeliveries" : cards.pickups.length > 0 ? "tillNoOrderFound" : "tillNoPickups"));
+  const view = shown.length > 0 ? h("ul", { class: "waitings" }, shown.map(cardView))
+    : h("p", { class: "slip-hint" }, t(list !== "pickups" ? "tillNoDeliveries" : cards.pickups.length > 0 ? "tillNoOrderFound" : "tillNoPickups"));
+  return list === "deliveries" && cards.requested.length > 0 ? h("div", {}, view, requestedView()) : view;
 }

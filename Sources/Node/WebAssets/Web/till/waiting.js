@@ -6,14 +6,14 @@ import { tellOrders } from "./news.js";
 import { receivableLines } from "./purchase.js";
 import { slip } from "./state.js";
 import { agent } from "./status.js";
-import { storeName } from "./stores.js";
+import { askStores, knowsStores, storeName } from "./stores.js";
 
 /** @typedef {import("./transfer.js").OpenLine} OpenLine */
 /** @typedef {import("./transfer.js").Draft["act"]} Act */
 /** @typedef {Record<string, any>} Row A row of one of the agent's lists. */
 /** @typedef {{sku: string, quantity: number, unit?: string, decimals?: number}} Line */
 /**
- * @typedef {import("./order.js").Card & {act: "handOver", about: string, recipient?: Row, isDelivery: boolean, isAtRisk: boolean,
+ * @typedef {import("./order.js").Card & {act: "handOver", about: string, created: string, recipient?: Row, isDelivery: boolean, isAtRisk: boolean,
  *   missing: Line[], sendTo?: string, awaitsGoods: boolean}} OrderCard `sendTo` is another store, at which the customer collects the goods.
  */
 /** @typedef {{act: "ship" | "arrive", id: string, title: string, about: string, open: OpenLine[], lines: Line[]}} TransferCard */
@@ -24,8 +24,8 @@ const PAGE = 100;
 /** The number of lines that a purchase order's card lists. An order can have a thousand. */
 const PREVIEW = 5;
 
-/** @type {{pickups: OrderCard[], deliveries: TransferCard[], receive: PurchaseCard[]}} The cards of each tab. */
-export let cards = { pickups: [], deliveries: [], receive: [] };
+/** @type {{pickups: OrderCard[], deliveries: TransferCard[], receive: PurchaseCard[], requested: TransferCard[]}} The cards of each tab, and the transfers that have yet to be shipped here. */
+export let cards = { pickups: [], deliveries: [], receive: [], requested: [] };
 let redraw = () => {};
 /** @type {{text: string, ids: Set<string> | null}} What staff search for, and the orders that match it. Null shows all. */
 const search = { text: "", ids: null };
@@ -64,7 +64,7 @@ function pickUp(found, place) {
   const hasTotals = found.lines.some((line) => line.total && line.total.amount !== linePrice(line.price, line.requested - line.released, line).amount);
   const collectedAt = found.routing?.pickUp;
   return {
-    act: "handOver", id: found.reservation, title: found.order ?? found.owner.reference, about: "tillOrder", lines,
+    act: "handOver", id: found.reservation, title: found.order ?? found.owner.reference, about: "tillOrder", created: found.created, lines,
     isPaid: found.paid && !found.amountDue?.length, due: isAllHere ? found.amountDue : null, hasAmounts: hasTotals || Boolean(found.discount),
     recipient: found.recipient, isDelivery: found.handover === "DELIVERY", isAtRisk: Boolean(found.atRisk),
     missing: filled(here.map((line) => ({ sku: line.sku, quantity: line.waiting ?? 0, ...measureOf(line) }))),
@@ -119,6 +119,13 @@ function delivery(found, place) {
 }
 
 /**
+ * @param {Row & {lines: Row[]}} found
+ * @param {string} place
+ * @returns {TransferCard}
+ */
+const requested = (found, place) => ({ ...delivery(found, place), lines: expectedLines(openLines(found, "ship")) });
+
+/**
  * @param {import("./purchase.js").PurchaseOrder} found
  * @returns {PurchaseCard}
  */
@@ -156,14 +163,19 @@ export async function askWaiting(needsPurchases = slip.mode === "receive") {
   try {
     const [orders, transfers, purchases] = await Promise.all([
       all("/v1/pickups", "pickups"), all("/v1/transfers", "transfers"), needsPurchases ? allPurchaseOrders() : null, askMatches()]);
+    // A store may have opened since the till learned the names. The lists don't wait for head office.
+    const others = [...transfers.flatMap(({ from, to }) => [from, to]), ...orders.flatMap(({ routing }) => routing?.pickUp ?? [])];
+    if (!knowsStores(others)) askStores().then(() => knowsStores(others) && askWaiting());
     /** @type {(card: Card) => Line[]} */
     const linesOf = (card) => (card.act === "handOver" ? [...card.lines, ...card.missing] : card.lines);
     /** @type {(card: Card) => boolean} */
     const hasLines = (card) => linesOf(card).length > 0;
     cards = {
       // What nobody has confirmed is no order yet.
-      pickups: orders.filter((found) => found.state === "CONFIRMED").map((found) => pickUp(found, place)).filter(hasLines),
+      pickups: orders.filter((found) => found.state === "CONFIRMED").map((found) => pickUp(found, place)).filter(hasLines)
+        .sort((one, other) => Date.parse(one.created) - Date.parse(other.created)),
       deliveries: transfers.map((found) => delivery(found, place)).filter(hasLines),
+      requested: transfers.filter(({ to }) => to === place).map((found) => requested(found, place)).filter(hasLines),
       receive: purchases?.map(purchase) ?? cards.receive,
     };
     tellOrders(cards.pickups);
