@@ -27,9 +27,11 @@ def fill(shop):
                    kind={"store": 1, "warehouse": 2}[row["kind"]], priority=int(row["priority"]), sells_online=True,
                    **{name: row[name] for name in ("address", "coordinates", "time_zone", "opening_hours")})
     for row in _rows("items.csv"):
-        attributes = {name[10:]: value for name, value in row.items() if name.startswith("attribute:")}
+        attributes = {name[10:]: value for name, value in row.items() if name.startswith("attribute:") and value}
+        options = [dict(zip(("name", "value"), one.split("="))) for one in row["options"].split("|") if one]
         asking.ask(shop.node, "UpsertItem", sku=row["sku"], title=row["title"], state=1, currency=row["currency"],
-                   price=round(float(row["price"]) * 100), attributes=attributes)
+                   price=round(float(row["price"]) * 100), attributes=attributes, image=row["image_url"],
+                   product=row["product"], product_title=row["product_title"], options=options)
     lines = [asking.line(row["sku"], row["location"], int(row["receive"])) for row in _rows("stock.csv")]
     asking.ask(shop.node, "Receive", lines=lines)
 
