@@ -1,6 +1,5 @@
 """Holds in a cart, and every end that they can have."""
 import json
-import re
 
 from playwright.sync_api import expect
 
@@ -171,7 +170,7 @@ def a_cart_outlives_its_page_and_belongs_to_its_browser(shop):
         expect(page.locator(".held-note")).to_be_visible()
         page.reload()
         expect(page.locator(".cart-count")).to_have_text("1")
-        expect(page.locator("#cart-time")).to_have_text(re.compile(r"^1(9|10):\d\d$"))
+        expect(page.locator("#cart-time")).to_have_text("1")
         other = stranger.go("/cart")
         expect(other.get_by_role("heading", name="Your cart is empty")).to_be_visible()
         # Whoever knows the reservation's id doesn't have the cart's secret.

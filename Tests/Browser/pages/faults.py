@@ -11,7 +11,7 @@ from pages.ages import WATCH_AGE
 from pages.carts import hold
 from pages.shop import intercept, ready, stock_of
 
-CANT_CONFIRM = re.compile(r"We can’t confirm stock right now. Last updated \d+(\.\d)?\ss ago\.")
+CANT_CONFIRM = re.compile(r"We can’t confirm stock right now. We last checked .*at \d\d:\d\d, and it may have changed\.")
 
 
 @check

@@ -16,7 +16,7 @@ def the_browsers_language_is_spoken_and_the_switch_is_remembered(shop):
         assert page.locator("html").get_attribute("lang") == "pt-BR"
         expect(stock_of(page)).to_have_text("7 em estoque")
         expect(page.locator(".product-price")).to_have_text(re.compile(r"€\s1\.234,50"))
-        expect(page.locator("#certificate-text")).to_contain_text("Estoque atualizado há")
+        expect(page.locator("#certificate-text")).to_contain_text("O estoque está atualizado")
         page.get_by_role("button", name="English").click()
         expect(page.locator("html")).to_have_attribute("lang", "en")
         expect(stock_of(page)).to_have_text("7 in stock")

@@ -152,10 +152,10 @@ def an_offline_store_shows_its_last_known_shelf_until_it_is_back(shop):
 
         agent.kill()
         for line in lines:
-            expect(line).to_have_text(re.compile(f"^7 in store at {TIME}; available on request$"), timeout=OFFLINE_MS)
+            expect(line).to_have_text("Available on request (store offline)", timeout=OFFLINE_MS)
         entry = page.request.get(f"{visitor.base}/v1/availability?sku={sku}&location={place}").json()["items"][0]
         known = datetime.datetime.fromisoformat(entry["knownThrough"].replace("Z", "+00:00"))
-        expect(lines[0]).to_contain_text(f"at {known + datetime.timedelta(hours=9):%H:%M};")
+        expect(page.locator(".order")).to_contain_text(f"We last heard from it at {known + datetime.timedelta(hours=9):%H:%M}.")
         expect(button).to_be_enabled()
         expect(page.locator(".order")).to_contain_text("The store is offline, so we can’t promise this yet.")
         expect(page.locator("main")).not_to_contain_text("Out of stock")
@@ -165,8 +165,7 @@ def an_offline_store_shows_its_last_known_shelf_until_it_is_back(shop):
         screenshot(shop, catalogue, "offline-catalogue")
 
         later.page.clock.set_fixed_time(known + datetime.timedelta(days=2))
-        expect(stock_of(ready(later.go(f"/item/{sku}")), place)).to_have_text(
-            re.compile(rf"^7 na loja em \d+ de \w+\.? às {TIME}; disponível sob solicitação$"))
+        expect(later.go(f"/item/{sku}").locator(".order")).to_contain_text(re.compile(rf"O último contato foi em \d+ de \w+\.? às {TIME}"))
         screenshot(shop, later.page, "offline-product-phone")
 
         agent.start()
@@ -188,15 +187,15 @@ def an_offline_store_leaves_its_guaranteed_units_and_other_stores_reservable(sho
         page.locator(".place", has_text="Porto").click()
 
         first.kill()
-        expect(stock_of(page, porto)).to_have_text(re.compile(f"^20 in store at {TIME}; 12 can be reserved right now$"), timeout=OFFLINE_MS)
+        expect(stock_of(page, porto)).to_have_text("12 in stock, more on request (store offline)", timeout=OFFLINE_MS)
         for total in totals:
-            expect(total).to_have_text(re.compile(f"^23 in store at {TIME}; 15 can be reserved right now$"))
+            expect(total).to_have_text("15 in stock, more on request (store offline)")
         hold(page, 21)
         expect(page.locator(".problem li")).to_have_text("Cork stool: you asked for 21, but only 20 are left.")
 
         second.kill()
         for total in totals:
-            expect(total).to_contain_text("; 12 can be reserved right now", timeout=OFFLINE_MS)
+            expect(total).to_contain_text("12 in stock, more on request", timeout=OFFLINE_MS)
         hold(page, 12)
         expect(page.locator(".held-note")).to_contain_text("12 items are reserved for you.")
 

@@ -75,9 +75,8 @@ def stores_are_sorted_by_distance_and_the_position_stays_in_the_browser(shop):
         sent = []
         visitor.page.on("request", lambda request: sent.append(f"{request.url} {request.headers} {request.post_data}"))
         page = ready(visitor.go(f"/item/{sku}"))
-        page.get_by_role("button", name="Sort stores by distance").click()
         expect(page.locator(".place-name")).to_contain_text(
-            ["Any store", "Porto11 km · Rua das Flores 120", "Faro473 km · Store", "BragaStore"])
+            ["Online", "Porto11 km · Rua das Flores 120", "Faro473 km · Store", "BragaStore"])
         assert_accessible(page, "stores by distance")
         hold(page)
         page.get_by_role("link", name="View cart").click()

@@ -11,6 +11,7 @@ from pages.carts import check_out, hold, kept, reservation
 from pages.offline import OFFLINE_MS, agent_at, screenshot
 from pages.prices import fill_in, heading, set_price, to_cart
 from pages.shop import intercept, ready, speak
+from pages.storefront import expect_progress
 from pages.window import PHONE
 
 ADDRESS = "Rua do Ouro 1, Lisboa"
@@ -135,6 +136,7 @@ def requests_to_an_offline_store_are_accepted_served_from_the_backing_or_decline
         send(accepted, "Request sent")
         expect(accepted.locator(".payment-state")).to_have_text("Nothing to pay yet")
         expect(accepted.locator(".done")).to_contain_text("This page will show the answer by")
+        expect_progress(accepted, {"Requested": "done", "Store’s answer": "current", "Picked up": "later"}, "the store checks")
         assert_accessible(accepted, "a request")
         narrow_enough(accepted, "a request")
         screenshot(shop, accepted, "routing-request")
@@ -153,6 +155,7 @@ def requests_to_an_offline_store_are_accepted_served_from_the_backing_or_decline
         expect(cancelled.locator(".offline-notice")).to_contain_text("Porto is offline.")
         cancel(cancelled)
         expect(heading(cancelled)).to_have_text("Cancellation waiting for the store")
+        expect_progress(cancelled, {"Ordered": "done", "Store’s answer": "current", "Cancelled": "later"}, "confirms the cancellation")
         screenshot(shop, cancelled, "routing-cancelling")
 
         agent.kill()
@@ -163,6 +166,8 @@ def requests_to_an_offline_store_are_accepted_served_from_the_backing_or_decline
                                   (cancelled, "Order cancelled", "contact us")):
             expect(heading(page)).to_have_text(title, timeout=OFFLINE_MS)
             expect(page.locator(".done")).to_contain_text(text)
+        expect_progress(served, {"Ordered": "done", "On its way to the store": "current", "Picked up": "later"}, "arrive at the store")
+        expect_progress(declined, {"Requested": "done", "Declined": "stopped"})
         screenshot(shop, served, "routing-served")
         speak(declined, "pt-BR")
         expect(heading(declined)).to_have_text("Solicitação recusada")
@@ -204,6 +209,7 @@ def an_order_at_risk_says_so_and_only_the_browser_that_placed_it_can_cancel_it(s
         address = visitor.page.url
         asking.ask(shop.node, "Count", lines=[{"sku": sku, "location_id": place, "counted": 0, "book": 2}])
         expect(heading(visitor.page)).to_have_text("Your order is at risk")
+        expect_progress(visitor.page, {"Ordered": "done", "Looking for your items": "current", "Picked up": "later"}, "another way")
         screenshot(shop, visitor.page, "routing-at-risk")
         stranger.page.goto(address)
         expect(stranger.page.locator(".other-browser")).to_contain_text("open this page in the browser in which you ordered")

@@ -87,14 +87,14 @@ def the_age_of_the_stock_is_told_and_stays_young(shop):
         page = ready(visitor.go(f"/item/{sku}"))
         strip = page.locator("#certificate")
         expect(strip).to_have_attribute("data-state", "fresh")
-        expect(page.locator("#certificate-text")).to_contain_text("Stock updated")
+        expect(page.locator("#certificate-text")).to_have_text("Stock is up to date")
         expect(strip).to_have_attribute("data-node", shop.node.name)
         expect(strip).not_to_contain_text(shop.node.name)
         # The stream's certificates arrive once a second; without them the age would pass this.
         page.wait_for_timeout(5_000)
         expect(strip).to_have_attribute("data-state", "fresh")
-        age = float(page.locator("#certificate-text").inner_text().split()[2])
-        assert age < 3, age
+        age = page.evaluate("import('/assets/shop/freshness.js').then((module) => module.currentAge())")
+        assert age < 3_000, age
 
 
 @check

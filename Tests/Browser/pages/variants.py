@@ -44,12 +44,10 @@ def variants_share_a_card_and_are_picked_with_their_stock_in_each_store(shop):
             expect(page.get_by_role("heading", level=1)).to_have_text("Linen shirt")
             expect(chips(page, "[aria-pressed=true]")).to_have_text(["Blue", "M"])
             expect(chips(page, "[data-kind=out]")).to_have_text(["White <b>", "S"])
-            page.get_by_text("Stock in each store").click()
             cells = page.locator(".variant-stock").locator("th, td > :first-child")
             expect(cells).to_have_text(["Store", "S", "M", "L", "Lisboa", "–", "7", "–", "Porto", "–", "1", "100+"])
             desk.sell("porto", "shirt-BL", 118)
             expect(cells.last).to_have_text("2")
-            page.locator(".order summary").click()
             page.locator(".place", has_text="Lisboa").click()
             expect(chips(page, "[data-kind=out]")).to_have_text(["White <b>", "S", "L"])
             assert_well_made(shop, page, "variants-product")
@@ -68,7 +66,7 @@ def variants_share_a_card_and_are_picked_with_their_stock_in_each_store(shop):
             expect(page.locator(".line")).to_contain_text("Colour: White <b> · Size: S · from Lisboa")
             page.go_back()
             page.get_by_role("link", name="All products").click()
-            page.get_by_label("Size").select_option("S")
+            page.get_by_role("group", name="Size").get_by_role("button", name="S", exact=True).click()
             expect(card.get_by_role("link")).to_have_attribute("href", "/item/shirt-WS")
 
 

@@ -49,7 +49,7 @@ def weighed_goods_are_ordered_by_the_gram_and_charged_as_handed_over(shop):
         with storefront(shop, desk) as visitor:
             page = visitor.go("/")
             expect(page.locator(".card", has_text="cheese").locator("p")).to_have_text(["€24.90/kg", "Only 4.35 kg left"])
-            expect(page.locator(".card", has_text="olives").locator(".stock")).to_have_text("100 kg or more in stock")
+            expect(page.locator(".card", has_text="olives").locator(".stock")).to_have_text("In stock")
             page.get_by_role("link", name="Sheep's cheese").click()
             expect(page.locator(".estimate")).to_have_text("500 g for €12.45")
             page.get_by_role("button", name="Add to cart").click()

@@ -69,8 +69,9 @@ def the_button_is_under_the_price_and_sold_out_says_where_and_when(shop):
         page = visitor.go(f"/item/{sku}")
         button = page.locator(".order .primary")
         expect(button).to_be_in_viewport(ratio=1)
-        expect(page.locator(".place").first).to_be_hidden()
+        expect(page.locator(".place:visible")).to_have_count(6)
         assert page.evaluate(SHIFT) < 0.1
+        page.get_by_role("button", name="Show all 14 stores").click()
         ready(page).locator(".place", has_text="Braga").click()
         expect(button).to_be_disabled()
         expect(button).to_have_text("Out of stock at this store")
@@ -98,13 +99,13 @@ def shelves_are_filtered_and_sorted_and_back_returns_to_the_place(shop):
     with shop.visitor(viewport=PHONE) as visitor:
         searchable(visitor)
         page = visitor.go("/?q=thimbles")
-        titles = page.locator(".compact .card-title")
+        titles = page.locator(".card-title")
         expect(titles).to_have_count(24)
         assert page.evaluate(SHIFT) < 0.1
         page.get_by_role("link", name="Sewing").click()
-        expect(page.locator(".chip[aria-current]")).to_have_text("Sewing")
+        expect(page.locator(".categories [aria-current]")).to_have_text("Sewing")
         # In one go, so that the choice comes before the browser has told that the filters are open.
-        page.get_by_text("Filter and sort").evaluate("""summary => {
+        page.get_by_text("Filters").evaluate("""summary => {
             summary.click();
             Object.assign(document.getElementById("sort"), { value: "price" }).dispatchEvent(new Event("change"));
         }""")
@@ -112,7 +113,7 @@ def shelves_are_filtered_and_sorted_and_back_returns_to_the_place(shop):
         page.get_by_label("Sort by").select_option(label="Highest price")
         expect(titles.first).to_have_text("Thimble 35")
         expect(page.get_by_label("Sort by")).to_be_focused()
-        page.get_by_label("metal").select_option(label="Brass")
+        page.get_by_role("group", name="metal").get_by_role("button", name="Brass").click()
         expect(titles.nth(5)).to_have_text("Thimble 29")
         page.get_by_role("button", name="Show more").click()
         expect(titles).to_have_count(30)
@@ -145,7 +146,7 @@ def prices_have_the_decimals_of_the_ledger(shop):
 def a_shop_has_its_own_name_colours_logo_texts_and_pictures(shop):
     name = "Chá & <Cia>"
     with picture_host() as host, picture_host() as other, branded(
-            shop, name=name, logo="mark.svg", imageHosts=[host], colours={"light": {"accent": "#7a2048"}},
+            shop, name=name, logo="mark.svg", imageHosts=[host], colours={"light": {"accent": "#7a2048", "paper": "#fffaf0"}},
             texts={"en": {"catalogue": "Fresh this week"}}) as node:
         for sku, image in (("shown", f"{host}/there.svg"), ("lost", f"{host}/gone.svg"), ("foreign", f"{other}/there.svg")):
             node.run("item", "upsert", sku, "--title", sku, "--image", image)
@@ -154,13 +155,14 @@ def a_shop_has_its_own_name_colours_logo_texts_and_pictures(shop):
             page = visitor.go("/")
             expect(page.get_by_role("heading", level=1)).to_have_text("Fresh this week")
             expect(page.locator(".brand")).to_have_text(name)
-            expect(page.locator(".initial")).to_have_text(["l", "f"])
+            expect(page.locator(".card:has(.placeholder) h2")).to_have_text(["lost", "foreign"])
             for image in (".brand img", ".card img"):
                 expect(page.locator(image)).to_have_js_property("naturalWidth", 90)
-            expect(page.locator("summary")).to_have_css("color", "rgb(122, 32, 72)")
             expect(page.locator('a[href="/ops"]')).to_have_count(0)
             narrow_enough(page, "pictures")
             page.get_by_role("link", name="shown").click()
             expect(page.locator(".order .primary")).to_be_in_viewport(ratio=1)
+            expect(page.locator(".skip")).to_have_css("background-color", "rgb(122, 32, 72)")
+            expect(page.locator("body")).to_have_css("background-color", "rgb(255, 250, 240)")
             expect(page).to_have_title(f"shown · {name}")
             assert host not in page.request.get(f"http://{node.staff}/ops").headers["content-security-policy"]

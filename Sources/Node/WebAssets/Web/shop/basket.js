@@ -1,7 +1,7 @@
 // The cart's page: what is held and for how long, and every end that a hold can have.
 import { announce, h, say } from "../shared/dom.js";
 import { clock, t } from "../shared/text.js";
-import { cart, TTL } from "./cart.js";
+import { cart, LAST_MINUTE } from "./cart.js";
 import { checkout } from "./checkout.js";
 import { showFreshness } from "./freshness.js";
 import { lineList, sum, titleOf, toleranceNote } from "./lines.js";
@@ -10,12 +10,14 @@ import { Quote } from "./quote.js";
 import { RequestNotice } from "./requests.js";
 import { stepper } from "./stepper.js";
 
+/** The time left in minutes; only the last one is counted down in seconds. */
+const timeLeft = () => (cart.left < LAST_MINUTE ? clock(cart.left) : t("minutesLeft", { count: Math.round(cart.left / 60_000) }));
+
 /** Shows the cart in `root`; returns what ends it. */
 export function basket(root, navigate) {
   showFreshness(false);
   const heading = h("h1", {}, t("cartTitle"));
   const left = h("strong", { class: "timer-value number" });
-  const bar = h("div", { class: "timer-bar" }, h("span"));
   const result = h("div", { class: "result" });
   const content = h("div");
   const goods = h("div");
@@ -69,10 +71,10 @@ export function basket(root, navigate) {
     empty: () => h("div", { class: "empty" }, h("h2", {}, t("cartEmpty")), h("p", {}, t("cartEmptyHint")),
       h("a", { class: "button primary", href: "/" }, t("browse"))),
     held: () => [
-      h("section", { class: "panel timer", "aria-label": t("timeLeftLabel") },
-        h("p", { class: "timer-text" }, t(cart.isRequest ? "timeLeftRequest" : "timeLeft"), " ", left), bar, button("", "extend", run(() => cart.extend(), () => t("extended", { time: clock(cart.left) })))),
       goods,
       h("div", { class: "actions" }, button("quiet", "release", run(() => cart.release(), () => t("released"))), button("primary check-out", "checkOut", form.open)),
+      h("section", { class: "timer", "aria-label": t("timeLeftLabel") },
+        h("p", {}, t(cart.isRequest ? "timeLeftRequest" : "timeLeft"), " ", left), button("quiet", "extend", run(() => cart.extend(), () => t("extended", { time: timeLeft() })))),
     ],
     expired: () => [
       h("section", { class: "panel notice", "data-state": "expired" }, h("h2", { tabindex: "-1" }, t("expiredTitle")), h("p", {}, t("expiredHint")),
@@ -104,12 +106,11 @@ export function basket(root, navigate) {
   function tick() {
     clearTimeout(ticking);
     if (isGone || cart.phase !== "held") return;
-    say(left, clock(cart.left));
-    bar.firstChild.style.inlineSize = `${Math.min(100, Math.max(0, (100 * cart.left) / TTL))}%`;
-    const isLow = cart.left < 60_000;
+    say(left, timeLeft());
+    const isLow = cart.left < LAST_MINUTE;
     if (isLow && !wasLow) announce(t("timeLow"));
     wasLow = isLow;
-    bar.parentNode?.classList.toggle("low", isLow);
+    left.closest(".timer")?.classList.toggle("low", isLow);
     ticking = setTimeout(tick, 250);
   }
 

@@ -8,6 +8,8 @@ import { isMeasured } from "../shared/measure.js";
 const KEY = "estoque.cart";
 /** How long a hold lasts, and is extended by. */
 export const TTL = 10 * 60 * 1000;
+/** The pages count down only when less time than this is left. */
+export const LAST_MINUTE = 60_000;
 const ORDERS_KEPT = 20;
 const RETRY = 2000;
 /** The refusals of a hold at one location that other locations may not share. */

@@ -1,62 +1,16 @@
 // The shelves: a search, and a card for each product.
-import { unitPrice } from "../shared/amounts.js";
 import { get, segment } from "../shared/api.js";
 import { announce, h, say } from "../shared/dom.js";
-import { hasPicture, picture } from "../shared/picture.js";
 import { signIn } from "../shared/signin.js";
 import { t } from "../shared/text.js";
+import { card } from "./card.js";
 import { filters, itemsPath } from "./filters.js";
 import { certify, showFreshness } from "./freshness.js";
 import { locationsOf } from "./places.js";
-import { availability, canWatch, gathered, needsLocations, shelf, stockLine, watch, withReservable } from "./stock.js";
-import { isOnOffer, productTitle } from "./variants.js";
+import { availability, canWatch, gathered, needsLocations, watch, withReservable } from "./stock.js";
 
 const PAGE = 24;
 const PAGE_MAX = 500;
-
-/** Returns the words and the kind for the stock of a product's variants, given the availability of each. */
-function variantsShelf(entries) {
-  if (entries.includes(undefined)) return shelf(undefined);
-  const count = entries.filter(isOnOffer).length;
-  return count ? { kind: "in", key: "variantsInStock", values: { count, all: entries.length } } : { kind: "out", key: "outOfStock", values: {} };
-}
-
-/** Returns the lowest price among items or availabilities, with "From" if another is higher. */
-function lowestPrice(entries) {
-  const priced = entries.filter(({ price }) => price).sort((one, other) => one.price.amount - other.price.amount);
-  const [low, high] = [priced[0], priced.at(-1)].map((entry) => unitPrice(entry?.price, entry));
-  return low === high ? low || t("noPrice") : t("priceFrom", { price: low });
-}
-
-/** Returns the card of an item, or of a whole product if it has several variants. */
-function card(item, all, wish) {
-  const isProduct = all.length > 1;
-  const variants = isProduct ? [item, ...all.filter(({ sku }) => sku !== item.sku)] : [item];
-  const filtersOf = ({ options = [] }) => options.map(({ name, value }) => `${name}:${value}`).filter((one) => wish.attributes.includes(one));
-  // A search may be for one variant, by its barcode for example, so its result keeps its link.
-  const fitting = wish.text ? [item] : variants.filter((one) => filtersOf(one).length >= filtersOf(item).length);
-  const titleOf = (one) => (isProduct ? productTitle(one) : one.title || one.sku);
-  const entries = new Map();
-  const stock = stockLine("stock", isProduct ? variantsShelf : shelf);
-  const price = h("p", { class: "price number" }, lowestPrice(variants));
-  const title = h("h2", { class: "card-title" }, titleOf(item));
-  const link = h("a", { href: `/item/${segment(item.sku)}`, class: "card-link", "data-key": `item ${item.sku}` }, picture(item), title, price, stock.node);
-  return {
-    node: h("li", { class: "card" }, link),
-    skus: variants.map(({ sku }) => sku),
-    get news() { return t("changedTo", { title: title.textContent, stock: stock.node.textContent }); },
-    rename(edited) { if (edited.sku === item.sku) say(title, titleOf(edited)); },
-    show(entry, isLive) {
-      entries.set(entry.sku, entry);
-      if (entry.price) say(price, lowestPrice(variants.map((one) => entries.get(one.sku) ?? one)));
-      if (!isProduct) return stock.show(entry, isLive);
-      // The link leads to a variant that fits the filters and can be ordered, if there is one.
-      const offered = fitting.find(({ sku }) => isOnOffer(entries.get(sku))) ?? item;
-      link.setAttribute("href", `/item/${segment(offered.sku)}`);
-      return stock.show(variants.map(({ sku }) => entries.get(sku)), isLive);
-    },
-  };
-}
 
 /** Shows the shelves that are wished for in `root`, as they were left; returns what ends it. */
 export function catalogue(root, wish, navigate) {
@@ -143,9 +97,8 @@ export function catalogue(root, wish, navigate) {
       for (const one of added) for (const sku of one.skus) cards.set(sku, one);
       grid.append(...added.map(({ node }) => node));
       if (isFirst) {
-        grid.classList.toggle("compact", 2 * data.items.filter(hasPicture).length < data.items.length);
         while (head.nextSibling) head.nextSibling.remove();
-        head.after(above, grid, below);
+        head.after(...above, grid, below);
       }
       grid.setAttribute("aria-busy", "false");
       more.hidden = !token || !canWatch([...[...new Set(cards.values())].map(({ skus }) => skus[0]), ...Array(PAGE).fill("x".repeat(64))]);
@@ -166,9 +119,10 @@ export function catalogue(root, wish, navigate) {
   }
 
   function goOn() {
-    const chip = root.querySelector(".chip[aria-current]");
-    chip?.parentNode.scrollTo(chip.offsetLeft - chip.offsetWidth, 0);
-    if (left.key) root.querySelector(`[data-key="${CSS.escape(left.key)}"]`)?.focus({ preventScroll: true });
+    const category = root.querySelector(".categories [aria-current]");
+    category?.parentNode.scrollTo(category.offsetLeft - category.offsetWidth, 0);
+    // A filter's button is gone once it has been used to remove that filter.
+    if (left.key) (root.querySelector(`[data-key="${CSS.escape(left.key)}"]`) ?? grid.querySelector("a"))?.focus({ preventScroll: true });
     if (left.scroll !== undefined) scrollTo(0, left.scroll);
   }
 

@@ -18,6 +18,13 @@ const RETRY = 2000;
 const isContact = (text) => /^\S+@\S+\.\S+$/.test(text) || (/^[\d\s()+./-]+$/.test(text) && text.replace(/\D/g, "").length >= 6);
 
 /**
+ * Whether a text can be a street with its town. Countries differ too much for a stricter rule, and some write no spaces.
+ *
+ * @param {string} text
+ */
+const isAddress = (text) => /\p{L}/u.test(text) && (text.match(/[\p{L}\p{N}]/gu) ?? []).length >= 8 && /[\s,]|[^\p{Script=Latin}\P{L}]/u.test(text);
+
+/**
  * The form, hidden at first. `run(work)` does what it asks for and shows what went wrong.
  *
  * The form keeps `quote` at the prices of its `orderLines()`, and calls `onPrices` after each change.
@@ -51,7 +58,34 @@ export function checkout(run, quote, onPrices) {
   let routing = null;
   /** @param {Control} control */
   const text = (control) => control.value.replace(/\s+/g, " ").trim();
-  contact.addEventListener("input", () => contact.setCustomValidity(isContact(text(contact)) ? "" : t("contactWrong")));
+
+  /**
+   * Returns a field that refuses an invalid text, and then explains below it until the text is corrected.
+   *
+   * @param {string} key
+   * @param {HTMLInputElement} control
+   * @param {(text: string) => boolean} isValid
+   * @param {string} advice
+   */
+  function checkedField(key, control, isValid, advice) {
+    const message = h("p", { class: "field-error", id: `${control.id}-error` });
+    /** @param {boolean} isWrong */
+    const mark = (isWrong) => { say(message, isWrong ? advice : ""); control.ariaInvalid = String(isWrong); };
+    control.setAttribute("aria-describedby", message.id);
+    control.addEventListener("invalid", (event) => {
+      // The browser's own bubble would cover the message. Without the bubble, the field doesn't get the focus by itself.
+      event.preventDefault();
+      mark(true);
+      if (control.form.querySelector(":invalid") === control) control.focus();
+    });
+    control.addEventListener("input", () => {
+      control.setCustomValidity(isValid(text(control)) ? "" : advice);
+      if (control.validity.valid) mark(false);
+    });
+    const node = field(key, control);
+    node.append(message);
+    return node;
+  }
 
   /** The store at which the customer wants to pick up, while the cart is held somewhere else. */
   function otherStore() {
@@ -156,9 +190,9 @@ export function checkout(run, quote, onPrices) {
   const onkeydown = (event) => { if (event.key === "Enter" && event.repeat) event.preventDefault(); };
 
   const node = h("form", { class: "panel checkout", hidden: true, onsubmit, onkeydown },
-    h("h2", {}, t("yourDetails")), field("yourName", name), field("yourContact", contact),
+    h("h2", {}, t("yourDetails")), field("yourName", name), checkedField("yourContact", contact, isContact, t("contactWrong")),
     settings.delivery && h("div", { class: "ways", role: "radiogroup", "aria-label": t("handover") }, way("pickUp", store), way("deliver", address)),
-    choice.node, field("deliverTo", address),
+    choice.node, checkedField("deliverTo", address, isAddress, t("addressWrong")),
     h("p", { class: "muted small" }, t("checkoutNote")), request.node, totalNotice, due, submit);
   choice.node.append(cards);
   use(store);

@@ -1,7 +1,7 @@
-// The line at the foot: how old what is shown may be, counted on from the node's last certificate.
+// The line at the foot: whether what is shown is up to date, counted on from the node's last certificate.
 import { moment, since } from "../shared/api.js";
 import { announce, say } from "../shared/dom.js";
-import { age, t } from "../shared/text.js";
+import { age, shortDay, t, time } from "../shared/text.js";
 
 /** Older than this, the page says so plainly. */
 export const OLD = 4000;
@@ -18,6 +18,12 @@ let state = "waiting";
 export function currentAge() {
   return certificate ? certificate.staleness + since(certificate.at) : null;
 }
+
+/** A past moment in words: "at 14:05", with the day if that isn't today. */
+export const atMoment = (date) => t(date.toDateString() === new Date().toDateString() ? "atTime" : "onDayAtTime", { day: shortDay(date), time: time(date) });
+
+/** A shop's own texts may use `{age}`. */
+const worded = (key, milliseconds) => t(key, { age: age(milliseconds), when: atMoment(new Date(Date.now() - milliseconds)) });
 
 /** Of answers that are shown together, the one from the earliest state: it tells the age of all. */
 export const earliest = (stamps) => stamps.reduce((one, other) => (other?.position < one?.position ? other : one), stamps[0]);
@@ -49,7 +55,7 @@ function draw() {
   const next = milliseconds === null ? (isUnknown ? "old" : "waiting")
     : milliseconds <= OLD ? "fresh" : isBack ? "waiting" : "old";
   if (next !== state) {
-    if (next === "old" && !strip.hidden) announce(milliseconds === null ? t("cutOffUnknown") : t("cutOff", { age: age(milliseconds) }));
+    if (next === "old" && !strip.hidden) announce(milliseconds === null ? t("cutOffUnknown") : worded("cutOff", milliseconds));
     if (next === "fresh" && state === "old" && !strip.hidden) announce(t("recovered"));
     state = next;
     strip.dataset.state = next;
@@ -57,7 +63,7 @@ function draw() {
   }
   if (next === "waiting") say(text, t("asking"));
   else if (milliseconds === null) say(text, t("cutOffUnknown"));
-  else say(text, next === "old" ? t("cutOff", { age: age(milliseconds) }) : t("asOf", { age: age(milliseconds) }));
+  else say(text, worded(next === "old" ? "cutOff" : "asOf", milliseconds));
   strip.dataset.node = certificate?.node ?? "";
 }
 

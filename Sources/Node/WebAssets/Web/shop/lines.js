@@ -4,12 +4,13 @@ import { get, segment } from "../shared/api.js";
 import { h } from "../shared/dom.js";
 import { openingHours } from "./hours.js";
 import { isMeasured, linePrice, toleranceOf as itemTolerance } from "../shared/measure.js";
-import { picture } from "../shared/picture.js";
+import { itemName } from "../shared/names.js";
+import { productPicture } from "./pictures.js";
 import { money, t, total } from "../shared/text.js";
 import { optionsText } from "./variants.js";
 
 /** @typedef {{ sku: string, location: string, unit?: string, decimals?: number }} Place The item and the location of a line. */
-/** @typedef {Place & { quantity: number, waiting?: number, price?: API.Price, total?: API.Price | null, note?: string | false }} Line */
+/** @typedef {Place & { quantity: number, waiting?: number, price?: API.Price, total?: API.Price | null, note?: string | false, badge?: HTMLElement | false }} Line */
 
 /** Items and places by their ids; asked for once. */
 const items = new Map();
@@ -23,7 +24,7 @@ const places = new Map();
  */
 export async function learn(lines, locations = []) {
   /** @type {(known: Map<string, object>, path: string, ids: string[]) => Promise<void>[]} */
-  const ask = (known, path, ids) => [...new Set(ids)].filter((id) => !known.has(id)).map(async (id) => {
+  const ask = (known, path, ids) => [...new Set(ids)].filter((id) => id && !known.has(id)).map(async (id) => {
     try { known.set(id, (await get(`${path}/${segment(id)}`)).data); } catch { /* the id has to do */ }
   });
   await Promise.all([
@@ -34,8 +35,12 @@ export async function learn(lines, locations = []) {
 
 /** @param {string} sku */
 export const itemOf = (sku) => items.get(sku) ?? { sku };
-/** @param {string} sku */
-export const titleOf = (sku) => itemOf(sku).title || sku;
+/**
+ * The item's name, with its size and colour.
+ *
+ * @param {string} sku
+ */
+export const titleOf = (sku) => itemName(itemOf(sku));
 /**
  * The percentage by which the quantity that is handed over may differ from the line's.
  *
@@ -70,7 +75,7 @@ export function storeCard(id) {
 }
 
 /**
- * Lists lines at their own `total` or `price`, and with their `note`.
+ * Lists lines at their own `total` or `price`, and with their `note` and `badge`.
  *
  * @param {Line[]} lines
  * @param {(line: Line) => Node[]} [controls] Returns what stands before and behind the price.
@@ -80,10 +85,10 @@ export function lineList(lines, controls = (line) => [h("span", { class: "number
     const item = itemOf(line.sku);
     const [before, behind] = controls(line);
     const each = line.price && (isMeasured(line) ? unitPrice(line.price, line) : line.quantity > 1 && t("each", { price: money(line.price) }));
-    return h("li", { class: "line" }, picture(item),
-      h("div", { class: "line-text" }, h("a", { href: `/item/${segment(line.sku)}`, class: "line-title" }, titleOf(line.sku)),
+    return h("li", { class: "line" }, productPicture(item),
+      h("div", { class: "line-text" }, h("a", { href: `/item/${segment(line.sku)}`, class: "line-title" }, item.title || item.sku),
         h("p", { class: "muted small" }, [optionsText(item), t("fromPlace", { place: placesOf([line]) }), each].filter(Boolean).join(" · ")),
-        line.note && h("p", { class: "small line-note" }, line.note)),
+        line.note && h("p", { class: "small line-note" }, line.note), line.badge),
       h("div", { class: "line-amounts" }, before, h("p", { class: "number line-price" }, money(line.total ?? linePrice(line.price, line.quantity, line))), behind));
   }));
 }

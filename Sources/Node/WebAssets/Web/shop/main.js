@@ -1,6 +1,6 @@
 // The storefront: which page is shown, the search, and the way from one to the other.
 import { basket } from "./basket.js";
-import { cart } from "./cart.js";
+import { cart, LAST_MINUTE } from "./cart.js";
 import { catalogue } from "./catalogue.js";
 import { say } from "../shared/dom.js";
 import { shelfPath, wanted } from "./filters.js";
@@ -117,7 +117,7 @@ function drawCart() {
   const isHeld = cart.phase === "held";
   cartTime.hidden = !isHeld && cart.phase !== "expired";
   cartLink.dataset.phase = cart.phase;
-  if (isHeld) { say(cartCount, String(cart.count)); say(cartClock, clock(cart.left)); }
+  if (isHeld) { say(cartCount, String(cart.count)); say(cartClock, cart.left < LAST_MINUTE ? clock(cart.left) : ""); }
   else if (cart.phase === "expired") { say(cartCount, ""); say(cartClock, "!"); }
   cartLink.setAttribute("aria-label", isHeld ? `${t("cart")}: ${t(cart.isRequest ? "inCart" : "held", { count: cart.count })}`
     : cart.phase === "expired" ? `${t("cart")}: ${t("expiredTitle")}` : t("cart"));

@@ -17,6 +17,13 @@ const POSITION_TIMEOUT_MS = 15_000;
 let position = null;
 
 /**
+ * The details of all stores by their ids, which are loaded once for all pages.
+ *
+ * @type {Map<string, Store>}
+ */
+const stores = new Map();
+
+/**
  * Returns the distance along the earth's surface, by the haversine formula.
  *
  * @param {Point} from
@@ -36,9 +43,7 @@ export class Nearby {
   #message = h("p", { class: "muted small", role: "status" });
   /** The element is hidden unless there is something to sort, and the browser can locate the customer. */
   node = h("div", { class: "nearby", hidden: true },
-    h("button", { type: "button", class: "button", onclick: () => this.#locate() }, t("sortByDistance")), this.#message);
-  /** @type {Map<string, Store>} */
-  #stores = new Map();
+    h("button", { type: "button", class: "button quiet", onclick: () => this.#locate() }, t("sortByDistance")), this.#message);
   #onChange;
 
   /** @param {() => void} onChange Is called when the stores' details or the customer's position have arrived. */
@@ -47,20 +52,25 @@ export class Nearby {
   /**
    * Loads the stores' details, unless they are loaded already. If that fails, the stores are shown without them.
    *
+   * A customer who has allowed the page to read their position gets the nearest stores first, without being asked again.
+   *
    * @returns {Promise<void>}
    */
   async load() {
-    if (this.#stores.size) return;
-    const { rows } = await list("/v1/locations", "locations").catch(() => ({ rows: [] }));
-    for (const store of rows) this.#stores.set(store.location, store);
+    if (stores.size === 0) {
+      const { rows } = await list("/v1/locations", "locations").catch(() => ({ rows: [] }));
+      for (const store of rows) stores.set(store.location, store);
+    }
+    const permission = await navigator.permissions?.query({ name: "geolocation" }).catch(() => null);
     this.#onChange();
+    if (!position && !this.node.hidden && permission?.state === "granted") this.#locate();
   }
 
   /**
    * @param {string} id
    * @returns {string | undefined}
    */
-  addressOf(id) { return this.#stores.get(id)?.address; }
+  addressOf(id) { return stores.get(id)?.address; }
 
   /**
    * @param {string} id
@@ -80,7 +90,7 @@ export class Nearby {
    * @returns {Place[]} Stores whose distance is unknown come last, in their original order.
    */
   arrange(places) {
-    const located = places.filter(({ location }) => this.#stores.get(location)?.coordinates);
+    const located = places.filter(({ location }) => stores.get(location)?.coordinates);
     // Browsers give the position only to pages that came over HTTPS or from the same machine.
     this.node.hidden = !isSecureContext || !navigator.geolocation || places.length < 2 || located.length === 0;
     const measured = places.map((place) => ({ place, distance: this.#kilometresTo(place.location) }));
@@ -92,7 +102,7 @@ export class Nearby {
    * @returns {number}
    */
   #kilometresTo(id) {
-    const coordinates = this.#stores.get(id)?.coordinates;
+    const coordinates = stores.get(id)?.coordinates;
     if (!position || !coordinates) return Infinity;
     const [latitude, longitude] = coordinates.split(",").map(Number);
     return kilometres(position, { latitude, longitude });

@@ -1,4 +1,5 @@
 // How an order stands. Its address has the reservation's random id; the node tells nobody who has ordered.
+import { amount } from "../shared/amounts.js";
 import { get, segment } from "../shared/api.js";
 import { cart } from "./cart.js";
 import { orderChanges } from "./changes.js";
@@ -6,6 +7,7 @@ import { announce, h, say } from "../shared/dom.js";
 import { showFreshness } from "./freshness.js";
 import { learn, lineList, storeCard, toleranceNote } from "./lines.js";
 import { OfflineNotice } from "./offline.js";
+import { progressLine } from "./progress.js";
 import { settings } from "../shared/settings.js";
 import { cancelledOf, isMissing, isPromised, openLines, routedPlaces, standing } from "./standing.js";
 import { calendarDay, t, time, total } from "../shared/text.js";
@@ -113,6 +115,19 @@ function totals(hold, kept) {
 }
 
 /**
+ * Says how much of a line has been sent or picked up.
+ *
+ * @param {Order["lines"][number] & Line} line
+ * @param {Order} hold
+ */
+function handOverBadge(line, { handover }) {
+  const state = line.fulfilled === 0 ? "none" : line.fulfilled < line.quantity ? "some" : "all";
+  const keys = handover === "DELIVERY"
+    ? { none: "lineNotSent", some: "linePartlySent", all: "stepSent" } : { none: "lineNotPickedUp", some: "linePartlyPickedUp", all: "stepPickedUp" };
+  return h("p", { class: "line-badge", "data-left": state }, t(keys[state], { count: amount(line.fulfilled, line), all: amount(line.quantity, line) }));
+}
+
+/**
  * @param {Order} hold
  * @param {import("./standing.js").Standing} standing
  * @param {(order: Order) => void} onChange
@@ -127,13 +142,17 @@ function details(hold, { texts, isUnsettled, stores = [] }, onChange) {
   /** @param {(line: Order["lines"][number]) => number} count */
   const lines = (count) => hold.lines.map((line) => ({ ...line, quantity: count(line), total: totalOf(line, count(line)) })).filter((line) => line.quantity > 0);
   const [kept, cancelled, returned] = [lines((line) => line.requested - line.released), lines(cancelledOf), lines((line) => line.returned)];
-  const noted = kept.map((line) => ({ ...line, note: line.waiting > 0 && t(isMissing(line, hold) ? "lineMissing" : "onRequest") }));
+  const isPartial = hold.lines.some((line) => line.fulfilled > 0) && openLines(hold).length > 0;
+  const noted = kept.map((line) => ({
+    ...line, note: line.waiting > 0 && t(isMissing(line, hold) ? "lineMissing" : "onRequest"), badge: isPartial && handOverBadge(line, hold),
+  }));
   /** @type {(key: string, some: Line[]) => HTMLElement[] | false} */
   const section = (key, some) => some.length > 0 && [h("h2", { class: "other-lines" }, t(key)), lineList(some)];
   const recipient = recipientOf(hold.reservation);
   const isUnpaid = isPayable(hold) && !hasPayments(hold);
   const payment = isUnpaid && settings.paymentUrl?.replace(/\{(order|reservation)\}/g, (/** @type {string} */ _, /** @type {string} */ name) => segment(name === "order" ? hold.order : hold.reservation));
-  return h("div", {},
+  return h("div", { class: "order-page" },
+    progressLine(hold, isUnpaid && balance(hold, "due").length > 0),
     h("section", { class: isUnsettled ? "panel done unsettled" : "panel done", "data-state": hold.state },
       h("h2", {}, t("order"), " ", h("span", { class: "order-number number" }, hold.order)),
       texts.map((text) => h("p", {}, text)),
@@ -143,7 +162,7 @@ function details(hold, { texts, isUnsettled, stores = [] }, onChange) {
       h("p", { class: "muted small" }, t("keepPage")),
       h("div", { class: "actions start" }, payment && h("a", { class: "button primary", href: payment }, t("pay")),
         h("a", { class: "button", href: "/" }, t("keepShopping")), orderChanges(hold, onChange))),
-    lineList(noted), totals(hold, kept), section("cancelledLines", cancelled), section("returnedLines", returned));
+    h("div", { class: "order-goods" }, lineList(noted), totals(hold, kept), section("cancelledLines", cancelled), section("returnedLines", returned)));
 }
 
 /**
@@ -160,7 +179,7 @@ export function order(root, id) {
   /** @type {Line[]} */
   let readyLines = [];
   const offline = new OfflineNotice(() => readyLines);
-  root.replaceChildren(h("div", { class: "narrow" }, heading, trouble, offline.node, content));
+  root.replaceChildren(h("div", { class: "narrow roomy" }, heading, trouble, offline.node, content));
   /** @type {Order | null} */
   let shown = null;
   let isGone = false;

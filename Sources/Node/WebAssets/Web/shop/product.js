@@ -3,21 +3,23 @@ import { amount, unitPrice } from "../shared/amounts.js";
 import { get, including, segment } from "../shared/api.js";
 import { announce, glow, h, say } from "../shared/dom.js";
 import { isMeasured, linePrice } from "../shared/measure.js";
-import { hasPicture, picture } from "../shared/picture.js";
+import { itemName } from "../shared/names.js";
 import { entitle } from "../shared/settings.js";
 import { money, t } from "../shared/text.js";
 import { cart } from "./cart.js";
 import { certify, earliest, showFreshness } from "./freshness.js";
+import { learn, titleOf } from "./lines.js";
+import { productPicture } from "./pictures.js";
 import { locationsOf, picker, priceText, prospects } from "./places.js";
 import { problem } from "./problem.js";
 import { firstQuantity, stepper } from "./stepper.js";
-import { availability, canWatch, gathered, reservable, shelf, stockLine, watch, withReservable } from "./stock.js";
+import { availability, canWatch, gathered, knownAt, reservable, shelf, stockLine, watch, withReservable } from "./stock.js";
 import { productTitle, variantPicker, variantsOf } from "./variants.js";
 
 /** How often the shops are listed again. The stream doesn't cover a shop that gets the product for the first time. */
 const RELIST_EVERY = 15_000;
 
-/** The focused control, the chosen store and the table's state, while one variant's page replaces another's. */
+/** The focused control and the chosen store, while one variant's page replaces another's. */
 let carried = null;
 
 /** Shows a product in `root`; returns what ends it. */
@@ -82,17 +84,18 @@ export function product(root, sku, navigate) {
     const { item } = first;
     showFreshness(true);
     const price = h("p", { class: "product-price number" });
-    const options = variants.length > 0 && variantPicker(item, variants, chooseVariant, before?.isTableOpen);
+    const options = variants.length > 0 && variantPicker(item, variants, chooseVariant);
     const order = orderForm(item, price, (place) => options && options.showAt(place));
     const facts = [[t("skuLabel"), item.sku], ...Object.entries(item.attributes ?? {}).filter(([name]) => name !== "restock")];
     // The heading stays where it is: taken out it would lose the focus.
     heading.nextSibling?.remove();
-    heading.after(h("div", { class: "product-body" }, price, options.node, order.node, options.table), h("section", { class: "facts", "aria-label": t("details") },
-      h("dl", {}, facts.map(([name, value]) => [h("dt", {}, name), h("dd", {}, value)]))));
-    if (hasPicture(item)) heading.after(picture(item));
+    heading.before(productPicture(item));
+    heading.after(h("div", { class: "product-body" }, price, options.node, order.node), h("div", { class: "product-more" },
+      h("section", { class: "facts" }, h("h2", {}, t("details")), h("dl", {}, facts.map(([name, value]) => [h("dt", {}, name), h("dd", {}, value)]))),
+      options.table));
 
     function chooseVariant(next, key) {
-      carried = { key, place: order.place, isTableOpen: options.table.open };
+      carried = { key, place: order.place };
       // Until the next page has loaded, the form would add this variant.
       order.node.inert = true;
       navigate(`/item/${segment(next)}`, { replaces: true, state: history.state });
@@ -100,8 +103,8 @@ export function product(root, sku, navigate) {
 
     function draw(found, isLive) {
       if (isGone) return;
-      say(heading, options ? productTitle(found.item) : found.item.title || sku);
-      entitle(heading.textContent);
+      say(heading, options ? productTitle(found.item) : itemName(found.item));
+      entitle(itemName(found.item));
       order.show(found, isLive);
     }
     draw(first, false);
@@ -176,7 +179,7 @@ function orderForm(item, price, onPlace) {
     say(button, t(isHolding ? "holding" : isOffline ? "cannotReserve" : kind !== "out" ? (isUnpriced ? "notSoldOnline" : "hold") : place ? "outOfStockHere" : key));
     const next = isOffline || key === "outOfStock"
       ? prospects(known.item, known.locations, isOffline, (id) => { where.select(id); button.focus(); })
-      : h("p", { class: "muted small" }, kind !== "out" && t(isUnpriced ? "askForPrice" : isRequest ? "requestNote" : "holdNote"));
+      : h("p", { class: "muted small" }, kind !== "out" && t(isUnpriced ? "askForPrice" : isRequest ? "requestNote" : "holdNote", { when: knownAt(chosen() ?? {}) }));
     if (next.textContent !== note.textContent) { note.replaceWith(next); note = next; }
   }
 
@@ -193,8 +196,10 @@ function orderForm(item, price, onPlace) {
       result.replaceChildren(h("p", { class: "held-note" }, h("span", {}, text), " ",
         h("a", { href: "/cart" }, t("toCart"))));
     } catch (failure) {
+      // The refusal may be about other items of the cart.
+      await learn(failure.problem?.lines ?? []);
       result.replaceChildren(problem(failure, {
-        titleOf: (sku) => (sku === item.sku && item.title) || sku, added, seemedThere,
+        titleOf, added, seemedThere,
         retry: failure.isUncertain ? () => hold(added, true) : null,
         takeLeft: (left) => { quantity.set(left); hold(left); },
       }));
@@ -208,13 +213,13 @@ function orderForm(item, price, onPlace) {
   const node = h("form", { class: "order", onsubmit: (event) => {
     event.preventDefault();
     if (button.getAttribute("aria-disabled") !== "true") hold(quantity.value);
-  } }, h("div", { class: "order-row" }, quantity.node, button), estimate, result, stock.node, note, where.node);
+  } }, stock.node, h("div", { class: "order-row" }, quantity.node, button), estimate, result, note, where.node);
 
   return { node, told: where.told, select: where.select, get place() { return place; }, show(found, isLive) {
     where.show(found.entry, found.locations, isLive);
     const { key, values } = shelf(found.entry);
     if (isLive && JSON.stringify(shelf(found.entry)) !== JSON.stringify(shelf(known.entry))) {
-      announce(t("changedTo", { title: item.title || item.sku, stock: t(key, values) }));
+      announce(t("changedTo", { title: itemName(item), stock: t(key, values) }));
     }
     known = found;
     taken = 0;

@@ -2,8 +2,8 @@
 import { amount } from "../shared/amounts.js";
 import { get, including, moment, segment } from "../shared/api.js";
 import { glow, h, say } from "../shared/dom.js";
-import { shortDay, t, time } from "../shared/text.js";
-import { certify, earliest, OLD } from "./freshness.js";
+import { t, time } from "../shared/text.js";
+import { atMoment, certify, earliest, OLD } from "./freshness.js";
 
 /** SKUs in one question; the node takes no more. */
 const BATCH = 100;
@@ -142,20 +142,16 @@ export function withReservable(total, locations) {
 }
 
 /** The time up to which a store's sales are known: "at 14:05", with the day if that isn't today. */
-export function knownAt({ knownThrough }) {
-  if (!knownThrough) return t("atLastReport");
-  const date = new Date(knownThrough);
-  return t(date.toDateString() === new Date().toDateString() ? "atTime" : "onDayAtTime", { day: shortDay(date), time: time(date) });
-}
+export const knownAt = ({ knownThrough }) => (knownThrough ? atMoment(new Date(knownThrough)) : t("atLastReport"));
 
 /** The words and the kind for an offline store's shelf. The kind is "offline" if none of it can be promised. */
 function offlineShelf(entry) {
   const count = reservable(entry);
   const units = t(entry.availableCapped ? "orMore" : "exactCount", { count: amount(entry.available, entry) });
-  // A shop's own texts for the `notReporting` keys may use `{time}`.
+  // A shop's own texts may use `{units}`, `{when}` and `{time}`.
   const values = { units, count: amount(count, entry), when: knownAt(entry), time: entry.knownThrough && time(new Date(entry.knownThrough)) };
   if (count === 0) return { kind: "offline", key: entry.available > 0 ? "offlineNone" : "offlineEmpty", values };
-  return { kind: "partly", key: entry.availableCapped && count === entry.available ? "notReportingMany" : "notReporting", values };
+  return { kind: "partly", key: count < entry.available ? "notReporting" : entry.availableCapped ? "notReportingMany" : "notReportingAll", values };
 }
 
 /** The words and the kind of a status. */
@@ -186,8 +182,8 @@ export function stockLine(className = "stock", describe = shelf) {
       const text = t(key, values);
       node.dataset.kind = kind;
       say(words, text);
-      const hasChanged = last !== undefined && last !== JSON.stringify([kind, values]);
-      last = JSON.stringify([kind, values]);
+      const hasChanged = last !== undefined && last !== text;
+      last = text;
       if (hasChanged && isLive) glow(node);
       return hasChanged;
     },

@@ -2,11 +2,12 @@
 import { amount } from "../shared/amounts.js";
 import { list, segment } from "../shared/api.js";
 import { h } from "../shared/dom.js";
-import { locationsOf, nameOf } from "./places.js";
+import { swatch } from "./pictures.js";
+import { isStore, locationsOf, nameOf } from "./places.js";
 import { availability, gathered, shelf } from "./stock.js";
 import { t } from "../shared/text.js";
 
-/** @typedef {{ sku: string, title?: string, product?: string, productTitle?: string, options?: { name: string, value: string }[] }} Variant */
+/** @typedef {{ sku: string, title?: string, product?: string, productTitle?: string, image?: string, options?: { name: string, value: string }[] }} Variant */
 
 /** The table has at most this many columns, each of which costs a request. */
 const COLUMNS_MAX = 20;
@@ -93,25 +94,26 @@ function stockCell(entry) {
 }
 
 /**
- * Returns the table of stock by store for the option with the most values, such as the size. It loads only while it is open.
+ * Returns the table of stock by store for the option with the most values, such as the size. It loads only while it is near the screen.
  * @param {ReturnType<typeof choicesFor>} options
- * @param {boolean} isOpen
  */
-function stockTable(options, isOpen) {
+function stockTable(options) {
   const across = options.reduce((most, one) => (one.choices.length > most.choices.length ? one : most));
   const columns = across.choices.filter(({ isExact }) => isExact).slice(0, COLUMNS_MAX);
   const fixed = options.filter((one) => one !== across).map(({ name, own }) => `${name}: ${own}`).join(", ");
   const caption = fixed ? `${across.name} (${fixed})` : across.name;
   const frame = h("div", { class: "variant-frame", tabindex: "0", role: "group", "aria-label": t("stockByStore") }, h("p", { class: "muted" }, t("loading")));
+  let isNear = false;
   const refresh = gathered(async () => {
-    if (!node.open) return;
+    if (!isNear) return;
     const lists = await Promise.all(columns.map(async ({ sku }) => new Map((await locationsOf(sku)).locations.map((place) => [place.location, place]))));
-    const places = [...new Map(lists.flatMap((one) => [...one])).values()].sort((one, other) => nameOf(one).localeCompare(nameOf(other)));
-    frame.replaceChildren(h("table", {}, h("caption", {}, caption),
+    const places = [...new Map(lists.flatMap((one) => [...one])).values()].filter(isStore).sort((one, other) => nameOf(one).localeCompare(nameOf(other)));
+    frame.replaceChildren(places.length === 0 ? h("p", { class: "muted" }, t("inNoStore")) : h("table", {}, h("caption", {}, caption),
       h("thead", {}, h("tr", {}, h("th", { scope: "col" }, t("store")), columns.map(({ value }) => h("th", { scope: "col" }, value)))),
       h("tbody", {}, places.map((place) => h("tr", {}, h("th", { scope: "row" }, nameOf(place)), lists.map((one) => stockCell(one.get(place.location))))))));
   }, 300);
-  const node = h("details", { class: "picker variant-stock", open: isOpen, ontoggle: refresh }, h("summary", {}, t("stockByStore")), frame);
+  const node = h("section", { class: "variant-stock" }, h("h2", {}, t("stockByStore")), frame);
+  new IntersectionObserver((entries) => { isNear = entries.at(-1).isIntersecting; refresh(); }, { rootMargin: "100%" }).observe(node);
   return { node, refresh };
 }
 
@@ -120,11 +122,10 @@ function stockTable(options, isOpen) {
  * @param {Variant} item
  * @param {Variant[]} variants
  * @param {(sku: string, key: string) => void} choose Gets the chosen variant, and the `data-key` of the control that chose it.
- * @param {boolean} isTableOpen
  */
-export function variantPicker(item, variants, choose, isTableOpen) {
+export function variantPicker(item, variants, choose) {
   const options = choicesFor(item, variants);
-  const table = stockTable(options, isTableOpen);
+  const table = stockTable(options);
   const groups = options.map(({ name, own, choices }, index) => ({
     name,
     buttons: choices.map(({ value, sku, isExact }) => {
@@ -132,7 +133,7 @@ export function variantPicker(item, variants, choose, isTableOpen) {
       const note = h("span", { class: "hidden" });
       const node = h("button", {
         type: "button", class: "chip", "data-key": key, "aria-pressed": String(value === own), onclick: () => choose(sku, key),
-      }, h("span", {}, value), note);
+      }, h("span", {}, swatch({ name, value }), value), note);
       return { sku, isExact, node, note };
     }),
   }));
