@@ -76,6 +76,18 @@ def ignores_the_health_of_a_source(cluster: Cluster, node: Node, location: str) 
     assert [store["sourceHealth"]["healthy"] for store in listed if store["location"] == location] == [True]
 
 
+def finds_variants_by_their_options(cluster: Cluster, node: Node) -> None:
+    """The release indexed only titles, so the node must have replaced its search index."""
+    at = ("--node", f"127.0.0.1:{node.rpc_port}")
+
+    def found(*words: str) -> list[str]:
+        return [item["sku"] for item in run(cluster, "search", *words, *at)["items"]]
+
+    assert found("shirt", "m") == ["tee-M"]
+    run(cluster, "item", "edit", "tee-M", "--option", "Size=Medium", *at)
+    eventually(lambda: found("shirt", "medium") == ["tee-M"], 20, "the variant is found by its option")
+
+
 def the_data_that_the_release_stored_opens_whole(cluster):
     work = unpacked(cluster, "released")
     database = [work / "data/n1" / name for name in ("ledger.sqlite", "ledger.sqlite-wal")]
@@ -112,6 +124,8 @@ def the_data_that_the_release_stored_opens_whole(cluster):
         holds_what(work / "stock-after-agent.csv", exported(old, "stock", *nodes)[0], ("sku", "location", "book"))
         assert run(old, "cluster", "verify", *nodes)["isWell"]
         assert "installed a snapshot" not in late.log
+        if RELEASE == "0.3.0":
+            finds_variants_by_their_options(old, early[0])
     finally:
         for node in old.nodes:
             if node.process:

@@ -1,4 +1,5 @@
 import Ledger
+import SQLiteSupport
 import TestSupport
 import Testing
 
@@ -27,7 +28,10 @@ struct OptionSearchTests {
         of productTitle: String
     ) throws {
         var edit = UpsertItem(sku: SKU(unchecked: sku), title: title)
-        edit.fields.formUnion([.product, .productTitle, .options])
+        // Only an edit with a mask clears fields, and it creates no item.
+        if twin.memory.itemKey(edit.sku) != nil {
+            edit.fields = [.title, .product, .productTitle, .options]
+        }
         edit.product = productTitle.isEmpty ? "" : String(sku.prefix(3))
         edit.productTitle = productTitle
         edit.options = try #require([Attribute](optionsText: options))
