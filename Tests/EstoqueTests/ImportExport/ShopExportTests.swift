@@ -105,7 +105,7 @@ import Testing
         """
         Handle,Title,Option1 Name,Option1 Value,Option2 Name,Option2 Value,SKU,COO,Location,\
         Available (not editable),On hand (current),On hand (new)
-        apron,Work apron,Size,Extra large,Colour,Navy,,,High Street,3,5,
+        apron,Work apron,Size,Extra large,Colour,Navy,,,High Street,5,5,
         apron,Work apron,Size,Extra large,Colour,Navy,,,Harbour,not stocked,not stocked,
         peg,Peg,Title,Default Title,,,,,Harbour,1,1,8
         """,
