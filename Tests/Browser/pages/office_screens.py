@@ -40,8 +40,9 @@ CUT_OFF = """() => [...document.querySelectorAll("header *, main *, dialog[open]
       .measureText(text).width;
     // A drop-down clips its text without overflowing. Its arrow and padding take about 36 pixels.
     const needed = node.matches("select") ? textWidth(node.selectedOptions[0]?.text ?? "") + 36 : node.scrollWidth;
-    const overflows = !node.matches("input") && node.clientWidth > 0 && needed > node.clientWidth + 1;
-    return box.left < -1 || box.right > innerWidth + 1 || overflows;
+    // The grid of stock scrolls sideways, so only its frame must fit the window.
+    const overflows = !node.matches("input, .stock-grid") && node.clientWidth > 0 && needed > node.clientWidth + 1;
+    return overflows || (!node.matches(".stock-grid *") && (box.left < -1 || box.right > innerWidth + 1));
   })
   .slice(-3).map((node) => `cut off: ${node.outerHTML.slice(0, 150)}`)"""
 
@@ -109,7 +110,7 @@ def office_screens_fit_three_widths_without_axe_violations_or_jumps(shop):
             upload(page, "stock", "delivery.csv", "sku,location,receive,document,Remark\ntea,lisbon,5,N1,fragile\nnone,porto,1,N1,\n")
             imported = page.url.partition("/office")[2]
         screens = [*LISTS, *details(o, "lisbon"), "/products?new=1", "/transfers?new=1&sku=bowl", "/receiving?sku=bowl",
-                   f"/orders/{reservation_of(o, 'open-lisbon')}/slip/lisbon", "/people", "/people/audit", imported]
+                   f"/orders/{reservation_of(o, 'open-lisbon')}/slip/lisbon", "/settings", "/people", "/people/audit", imported]
         # Portuguese has the longer words, so it gets the narrowest screen.
         for viewport, options in ((PHONE, {"locale": "pt-BR", "has_touch": True}), (TABLET, {"color_scheme": "dark"}), (LAPTOP, {})):
             with o.visit(viewport=viewport, reduced_motion="reduce", **options) as page:
